@@ -10,9 +10,10 @@ LONGEST_AGO = timedelta(hours=72)
 
 
 def counted_at(done_at: datetime | UnsetType | None, *, after: datetime, now: datetime) -> datetime | None:
-    """Return `done_at` if it follows the previous step and is at most 72 hours old.
+    """Return the time to record for an offline step, or None if its time of arrival applies.
 
-    None means that the time of arrival applies. Raises: Invalid for a time without a zone.
+    `done_at` is accepted if it follows the previous step (`after`) and is at most 72 hours old. Raises:
+    Invalid for a time without a zone.
     """
     if not isinstance(done_at, datetime):
         return None

@@ -60,7 +60,7 @@ def list_parked(database: Database, principal: Principal, _query: ListParked) ->
                 reason=each.reason,
                 parked_at=each.parked_at,
                 waiting=each.waiting,
-                obstacle=_obstacle(database.source, each),
+                obstacle=_replay_obstacle(database.source, each),
             )
             for each in found
         )
@@ -79,7 +79,7 @@ def replay_parked(command: ReplayParked, uow: UnitOfWork) -> ReplayReceipt:
     [parked] = rows
     if parked.state != _PARKED:
         raise IllegalTransition(parked.state, "replay")
-    if (found := _obstacle(uow.source, parked)) is not None:
+    if (found := _replay_obstacle(uow.source, parked)) is not None:
         raise IllegalTransition(found, "replay")
     by = uow.principal.subject
     settling.record(direct.driver(uow.connection), parked, action=_REPLAYED, by=by, because=command.because)
@@ -87,7 +87,8 @@ def replay_parked(command: ReplayParked, uow: UnitOfWork) -> ReplayReceipt:
     return ReplayReceipt(key=command.key)
 
 
-def _obstacle(service: str, parked: _Row) -> str | None:
+def _replay_obstacle(service: str, parked: _Row) -> str | None:
+    """Return the reason why a parked message cannot be replayed, or None if it can be."""
     return _ALREADY if parked.reason == REPLAY_REQUESTED else settling.replay_obstacle(service, parked)
 
 

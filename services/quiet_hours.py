@@ -13,7 +13,7 @@ def is_day(moment: datetime) -> bool:
 
 
 def by_day(moment: datetime) -> datetime:
-    """Return the moment itself, or the next morning if it falls in the quiet hours."""
+    """Return `moment` unchanged, or the next morning if `moment` falls in the quiet hours."""
     return moment if is_day(moment) else next_at(MORNING, moment)
 
 

@@ -46,6 +46,6 @@ class EvidenceMissing(Refusal):
 
 
 class UnknownPlace(Refusal):
-    """No such place exists on this day, or its tier is not allowed here."""
+    """The place does not exist on this day, or is at a level of the hierarchy that is not allowed here."""
 
     code = "unknown_place"

@@ -33,11 +33,12 @@ def delete_old(database: Database, *, now: datetime) -> None:
     """Delete this service's rows that have expired by `now`, in short transactions."""
     for each in RETENTION:
         is_ours = each.database == database.source and each.since
-        if is_ours and (number := _delete(database, each, now)):
+        if is_ours and (number := _delete_expired_rows(database, each, now)):
             log.info("retention.deleted", table=each.table, rows=number)
 
 
-def _delete(database: Database, kept: Kept, now: datetime) -> int:
+def _delete_expired_rows(database: Database, kept: Kept, now: datetime) -> int:
+    """Delete one table's expired rows in batches; return how many."""
     if kept.period is None:
         return 0
     sql = _DELETE.format(table=kept.table, since=kept.since, only=kept.only)

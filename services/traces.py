@@ -53,7 +53,7 @@ def list_sent(database: Database, principal: Principal, query: ListSent) -> Sent
     _require_operator(principal)
     with database.reading() as connection:
         rows = direct.values(connection, _Row, _SENT, {"case": str(query.case_id)})
-    return SentMessages(items=tuple(map(_sent_view, rows)))
+    return SentMessages(items=tuple(map(_sent_message_view, rows)))
 
 
 def list_received(database: Database, principal: Principal, query: ListReceived) -> ReceivedMessages:
@@ -64,7 +64,7 @@ def list_received(database: Database, principal: Principal, query: ListReceived)
         return ReceivedMessages(items=tuple(direct.values(connection, ReceivedMessage, _RECEIVED, given)))
 
 
-def _sent_view(row: _Row) -> SentMessage:
+def _sent_message_view(row: _Row) -> SentMessage:
     event = decode(row.body)
     return SentMessage(
         id=event.id,

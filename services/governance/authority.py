@@ -40,8 +40,8 @@ def community_of(principal: Principal, *roles: str) -> str:
 def authorize(principal: Principal, community: str, *roles: R) -> R:
     """Return the role in which the caller may act in a community. Raises: Forbidden.
 
-    Dispatchers act in any community. Others act in their own, and in the dissolved communities whose heir it
-    is.
+    Dispatchers may act in any community. Other roles may act in their own community, and in any dissolved
+    community that their own has taken over.
     """
     at_home = community in principal.communities
     for role in sorted(roles):

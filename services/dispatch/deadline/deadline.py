@@ -28,10 +28,10 @@ class Clock(NamedTuple):
 
 
 class Term(msgspec.Struct, frozen=True, kw_only=True):
-    """A department's current deadline: the copy of the newest ledger row that its order carries.
+    """A department's current deadline, copied into the order from the newest row of the ledger.
 
-    `card` is the last card issued for it. `left_s` holds the remaining seconds while the deadline is paused,
-    and is None while it runs.
+    `card` is the last reminder card issued for this deadline. `left_s` holds the remaining seconds while the
+    deadline is paused, and is None while it runs.
     """
 
     due_at: datetime
@@ -67,7 +67,7 @@ def new_due_time(limit: Limit, clock: Clock, *, due_on: date | None = None) -> D
 
 
 def extended_due_time(term: Term, limit: Limit, clock: Clock, *, days: int) -> Due:
-    """Return the due time extended by `days`, counted in the limit's own kind of days."""
+    """Return the due time extended by `days`, which are working or calendar days as in `limit`."""
     return working_time.extended(term.due_at, days, limit, clock.calendar)
 
 
@@ -78,7 +78,7 @@ def pause(term: Term, limit: Limit, clock: Clock) -> Term:
 
 
 def resumed_due_time(term: Term, limit: Limit, clock: Clock) -> Due:
-    """恢复: return the due time that the remaining time gives when counted from now."""
+    """恢复: return the new due time of a paused deadline: now plus the time that remained."""
     left = timedelta(seconds=term.left_s or 0)
     return working_time.resumed(clock.now, left, limit, clock.calendar)
 
@@ -101,7 +101,7 @@ def next_card(term: Term) -> tuple[Card, datetime] | None:
 
 
 def sign_by(urgency: Urgency, clock: Clock) -> datetime:
-    """Return the time by which an order must be signed before it is offered again."""
+    """Return the deadline for signing an order; an order that is unsigned by then is offered again."""
     limit = _SIGN_URGENT_WITHIN if urgency is Urgency.URGENT else _SIGN_WITHIN
     return working_time.due(clock.now, limit, clock.calendar).at
 

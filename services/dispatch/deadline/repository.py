@@ -48,7 +48,7 @@ _CLEAR = "DELETE FROM due WHERE order_id = ANY(%(orders)s)"
 
 
 class Ledger(TableJournal[Deadline], table=deadline):
-    """The deadlines that were granted."""
+    """The append-only ledger of the deadlines granted to departments."""
 
 
 class Schedule(NamedTuple):

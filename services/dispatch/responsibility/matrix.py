@@ -22,7 +22,7 @@ _LONGEST_LIMITS = {
 
 
 class Assignment(msgspec.Struct, frozen=True, kw_only=True):
-    """The assignment of a category to a department, valid until the next one begins."""
+    """The assignment of a category to a department, valid until the category's next assignment."""
 
     category: str
     valid_from: date
@@ -69,6 +69,6 @@ def responsible_on(matrix: Matrix | None, day: date) -> str:
 
 
 def limit_on(matrix: Matrix | None, day: date, urgency: Urgency) -> str:
-    """Return the time limit in force on `day`, or else the longest one for the urgency."""
+    """Return the time limit in force on `day`; if there is none, the longest limit for the urgency."""
     held = assigned_on(matrix, day)
     return _LONGEST_LIMITS[urgency] if held is None else held.limit

@@ -52,7 +52,7 @@ def responsibility(database: Database, query: GetResponsibilities) -> Responsibi
     """
     with database.reading() as connection:
         day = query.on or local_day(cell_now(connection))
-        if query.category is not None and not _history(connection, query.category):
+        if query.category is not None and not _load_assignments(connection, query.category):
             raise NotFound
         rows = connection.execute(_ON_A_DAY, {"category": query.category, "on": day}).mappings().all()
     return Responsibilities(items=tuple(msgspec.convert(row, ResponsibilityView) for row in rows))
@@ -61,13 +61,13 @@ def responsibility(database: Database, query: GetResponsibilities) -> Responsibi
 def responsibility_history(database: Database, query: GetResponsibilityHistory) -> Responsibilities:
     """Return all assignments of a category, oldest first. Raises: NotFound."""
     with database.reading() as connection:
-        items = _history(connection, query.category)
+        items = _load_assignments(connection, query.category)
     if not items:
         raise NotFound
     return Responsibilities(items=items)
 
 
-def _history(connection: Connection, category: str) -> tuple[ResponsibilityView, ...]:
+def _load_assignments(connection: Connection, category: str) -> tuple[ResponsibilityView, ...]:
     # A code comes from a caller; PostgreSQL takes no null character even to compare.
     if "\0" in category:
         return ()

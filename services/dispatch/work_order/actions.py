@@ -33,11 +33,14 @@ _ALSO_NEEDED: dict[Step, tuple[str, ...]] = {
 
 def actions_of(found: OrderDetails, principal: Principal, *, now: datetime) -> tuple[OrderAction, ...]:
     """Return the steps available to the caller, in table order."""
-    steps = (_action(found, step, principal, now) for step in ORDER.commands_in(found.order.state))
+    steps = (_action_if_allowed(found, step, principal, now) for step in ORDER.commands_in(found.order.state))
     return tuple(each for each in steps if each is not None)
 
 
-def _action(found: OrderDetails, step: Step, principal: Principal, now: datetime) -> OrderAction | None:
+def _action_if_allowed(
+    found: OrderDetails, step: Step, principal: Principal, now: datetime
+) -> OrderAction | None:
+    """Return a step with the inputs that it needs, or None if the caller cannot take it now."""
     try:
         by = caller_of(principal, step)
     except Forbidden:
@@ -55,7 +58,11 @@ def _action(found: OrderDetails, step: Step, principal: Principal, now: datetime
 
 
 def _may_act_on(order: WorkOrder, by: Caller) -> bool:
-    """Return whether the caller may act on an order: its departments, or the centre unless a test."""
+    """Return whether the caller may act on an order.
+
+    A department must be a party to the order. The guidance centre may act on any order except a sandbox
+    order.
+    """
     return by.department in order.departments if by.role is By.DEPARTMENT else not order.sandbox
 
 

@@ -114,7 +114,10 @@ def renew_deadlines(
     whose: Callable[[Party], bool],
     due_of: Callable[[Party], Due],
 ) -> tuple[tuple[Party, ...], tuple[Deadline, ...]]:
-    """Give new deadlines to the parties that `whose` selects; return all parties and the ledger rows."""
+    """Give new deadlines to some parties of an order; return all parties and the new ledger rows.
+
+    `whose` selects the parties, and `due_of` computes each party's new due time.
+    """
     parties, rows = [], []
     for party in order.parties:
         if whose(party):
@@ -177,6 +180,6 @@ def due_of(order: WorkOrder, department: str) -> datetime | None:
 
 
 def is_open_to(order: WorkOrder, department: str) -> bool:
-    """Return whether a department still has work to do on an order, even a suspended one."""
+    """Return whether a department still has work to do on an order, even if the order is suspended."""
     party = order.party(department)
     return party is not None and party.is_open and order.state in OPEN

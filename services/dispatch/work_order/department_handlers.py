@@ -45,7 +45,7 @@ def return_order(command: ReturnOrder, uow: UnitOfWork) -> OrderReceipt:
     outcome, remembered = handling.return_order(
         order,
         record,
-        _named_statement(command.statement_id, command.statement_sha256, uow),
+        _load_named_statement(command.statement_id, command.statement_sha256, uow),
         suggested=command.suggested,
         suggested_is_known=is_department(command.suggested, uow),
         by=move.by,
@@ -58,7 +58,7 @@ def return_order(command: ReturnOrder, uow: UnitOfWork) -> OrderReceipt:
 def ask_extension(command: AskExtension, uow: UnitOfWork) -> OrderReceipt:
     """申请延期: request an extension."""
     order, move = load_for_step(command, Step.ASK_EXTENSION, uow)
-    named = _named_statement(command.statement_id, command.statement_sha256, uow)
+    named = _load_named_statement(command.statement_id, command.statement_sha256, uow)
     outcome = requests.ask_extension(order, named, days=command.days, by=move.by, now=uow.now)
     return save_outcome(outcome, uow, move)
 
@@ -68,7 +68,7 @@ def ask_suspension(command: AskSuspension, uow: UnitOfWork) -> OrderReceipt:
     order, move = load_for_step(command, Step.ASK_SUSPENSION, uow)
     outcome = requests.ask_suspension(
         order,
-        _named_statement(command.statement_id, command.statement_sha256, uow),
+        _load_named_statement(command.statement_id, command.statement_sha256, uow),
         reason=command.reason,
         review_on=command.review_on,
         by=move.by,
@@ -144,6 +144,7 @@ def is_department(code: str | None, uow: UnitOfWork) -> bool:
     return "\0" not in code and uow.store(Departments).get(code) is not None
 
 
-def _named_statement(statement_id: UUID | None, sha256: str, uow: UnitOfWork) -> NamedStatement:
+def _load_named_statement(statement_id: UUID | None, sha256: str, uow: UnitOfWork) -> NamedStatement:
+    """Return a command's reference to a statement, together with the stored statement, if any."""
     found = None if statement_id is None else uow.store(Statements).get(statement_id)
     return NamedStatement(statement_id, sha256, found)

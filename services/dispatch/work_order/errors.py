@@ -22,7 +22,7 @@ class NotACoHandler(Refusal):
 
 
 class PartNotOpen(Refusal):
-    """There is no such part, or it is done or excused; `department` says whose."""
+    """The co-handler's part does not exist, or is done or excused; `department` names the co-handler."""
 
     code = "part_not_open"
 
@@ -34,7 +34,7 @@ class PartsOpen(Refusal):
 
 
 class Designated(Refusal):
-    """A designated department cannot return the order."""
+    """The lead department was designated, and therefore cannot return the order."""
 
     code = "designated"
 
@@ -70,7 +70,7 @@ class PastDue(Refusal):
 
 
 class AskedBefore(Refusal):
-    """A request is waiting for the dispatcher, or an extension of this order was requested before."""
+    """Another request is still pending, or an extension has already been requested for this order."""
 
     code = "asked_before"
 
@@ -92,13 +92,13 @@ class NotAsked(Refusal):
 
 
 class ReviewTooFar(Refusal):
-    """The review is too far ahead; `at_most` is the last day that is allowed."""
+    """The review date of a suspension is too far ahead; `at_most` is the last day allowed."""
 
     code = "review_too_far"
 
 
 class ReviewInvalid(Invalid):
-    """The review is not after today."""
+    """The review date of a suspension must be later than today."""
 
 
 class UnknownStatement(Refusal):

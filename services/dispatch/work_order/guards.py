@@ -22,11 +22,12 @@ NEEDED_EVIDENCE = {
 
 
 class GuardInput(msgspec.Struct, frozen=True, kw_only=True):
-    """The values that guards inspect; each step fills in only the ones that it needs.
+    """The values that guards inspect; each step fills in only the fields that it needs.
 
-    `by` is the acting role and `asking` the caller's department. `named` is the department being suggested,
-    assigned or excused. `part` is the state of the co-handler's part in question. `today` is the district's
-    date, and `limit_days` the original time limit in its own kind of days.
+    `by` is the acting role, and `asking` is the caller's department. `named` is the department being
+    suggested, assigned or excused. `part` is the state of the co-handler's part that the step concerns.
+    `today` is the date in the district. `limit_days` is the length of the original time limit, in working or
+    calendar days as that limit specifies.
     """
 
     by: str
@@ -62,7 +63,7 @@ class GuardInput(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def timer_due(facts: GuardInput) -> bool:
-    """The limit of the state has passed, or the day of review has begun."""
+    """The state's time limit has passed, or the review date of a suspension has come."""
     return facts.falls_due_at is not None and facts.now is not None and facts.now > facts.falls_due_at
 
 
@@ -97,7 +98,7 @@ def not_designated(facts: GuardInput) -> None:
 
 
 def not_returned_before(facts: GuardInput) -> None:
-    """A department returns a case once. Raises: ReturnedBefore."""
+    """The department has not returned this case before. Raises: ReturnedBefore."""
     if facts.asking in facts.returned_by:
         raise errors.ReturnedBefore
 
@@ -121,13 +122,13 @@ def not_merged(facts: GuardInput) -> None:
 
 
 def not_urgent(facts: GuardInput) -> None:
-    """Urgent orders are never extended. Raises: NeverExtended."""
+    """The order is not urgent, since urgent orders are never extended. Raises: NeverExtended."""
     if facts.urgency is Urgency.URGENT:
         raise errors.NeverExtended
 
 
 def no_extension_asked(facts: GuardInput) -> None:
-    """An extension is requested once per order, whatever the answer. Raises: AskedBefore."""
+    """No extension has been requested for this order before, granted or not. Raises: AskedBefore."""
     if facts.extension_asked:
         raise errors.AskedBefore
 
@@ -174,7 +175,7 @@ def review_date_valid(facts: GuardInput) -> None:
 
 
 def reason_given(facts: GuardInput) -> None:
-    """A reason of 1 to 5,000 characters. Raises: Invalid, TextTooShort, TextTooLong."""
+    """The reason has 1 to 5,000 characters. Raises: Invalid, TextTooShort, TextTooLong."""
     check_storable({"reason": facts.reason})
     check_length(facts.reason)
 
@@ -193,7 +194,7 @@ def statement_handed_in(facts: GuardInput) -> None:
 
 
 def statement_if_named(facts: GuardInput) -> None:
-    """A statement that is named has been handed in by the lead, for this order and this step."""
+    """If the command cites a statement, the lead has handed it in for this order and this step."""
     if facts.statement_id is not None:
         statement_handed_in(facts)
 

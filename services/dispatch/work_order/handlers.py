@@ -35,7 +35,7 @@ from services.dispatch.work_order.work_order import CaseRecord, order_id_of
 def case_classified(event: CaseClassified, uow: UnitOfWork) -> None:
     """派遣: offer a case's first order to the lead named in the event."""
     handlers = Handlers(event.lead, event.co_handlers, event.designated)
-    terms = Terms(_limit(event, uow), DeadlineReason.INITIAL)
+    terms = Terms(_original_limit(event, uow), DeadlineReason.INITIAL)
     _start_cycle(event, uow, step=Step.CASE_CLASSIFIED, handlers=handlers, terms=terms)
 
 
@@ -43,14 +43,14 @@ def case_reworked(event: CaseReworked, uow: UnitOfWork) -> None:
     """返工: offer a new order to the same departments, with half the time limit."""
     last = uow.store(Cases).get(event.case_id)
     stays = last is not None and last.lead == event.lead
-    handlers = _same_handlers(last) if last is not None and stays else Handlers(event.lead)
-    terms = Terms(_limit(event, uow), DeadlineReason.REWORK)
+    handlers = _previous_handlers(last) if last is not None and stays else Handlers(event.lead)
+    terms = Terms(_original_limit(event, uow), DeadlineReason.REWORK)
     _start_cycle(event, uow, step=Step.CASE_REWORKED, handlers=handlers, terms=terms)
 
 
 def case_reopened(event: CaseReopened, uow: UnitOfWork) -> None:
-    """重新办理: offer the order of a new cycle; the co-handlers stay if the lead does."""
-    terms = Terms(_limit(event, uow), DeadlineReason.REOPENING, event.due_on)
+    """重新办理: offer the order for a new cycle; the co-handlers are kept if the lead is unchanged."""
+    terms = Terms(_original_limit(event, uow), DeadlineReason.REOPENING, event.due_on)
     detail = {"cause": event.cause.value}
     if event.due_on is not None:
         detail["due_on"] = event.due_on.isoformat()
@@ -106,6 +106,7 @@ def _start_cycle(
     terms: Terms,
     detail: dict[str, str] | None = None,
 ) -> None:
+    """Offer and save the order for a case's new cycle; record a late fact if the order exists."""
     move = StepInfo(step, INTAKE, Trigger.FACT)
     existing = uow.store(Orders).get(order_id_of(event.case_id, event.cycle))
     outcome = offering.offer(event, step, existing, handlers=handlers, terms=terms, clock=clock_of(uow))
@@ -119,25 +120,26 @@ def _start_cycle(
 
 
 def _next_handlers(event: CaseReopened, uow: UnitOfWork) -> Handlers:
-    """Choose a new cycle's departments: the event's lead, else the previous ones, else the matrix's.
+    """Choose the departments for a new cycle.
 
-    A lead named by the joint conference counts as designated.
+    The lead named in the event comes first, then the departments of the previous cycle, then the department
+    in the responsibility matrix. A lead named by the joint conference counts as designated.
     """
     last = uow.store(Cases).get(event.case_id)
     if last is not None and event.lead in (None, last.lead):
-        return _same_handlers(last)._replace(designated=last.designated or event.lead is not None)
+        return _previous_handlers(last)._replace(designated=last.designated or event.lead is not None)
     if event.lead is not None:
         return Handlers(event.lead, designated=True)
     matrix = uow.store(Responsibilities).get(event.category)
     return Handlers(responsible_on(matrix, local_day(event.at)))
 
 
-def _same_handlers(last: CaseRecord) -> Handlers:
+def _previous_handlers(last: CaseRecord) -> Handlers:
     return Handlers(last.lead, last.co_handlers, last.designated)
 
 
-def _limit(event: AcceptedCaseEvent, uow: UnitOfWork) -> str:
-    """Return the case's original time limit: that of its category when it was classified."""
+def _original_limit(event: AcceptedCaseEvent, uow: UnitOfWork) -> str:
+    """Return the time limit that the case's category had when the case was classified."""
     last = uow.store(Cases).get(event.case_id)
     if last is not None:
         return last.limit
@@ -145,12 +147,13 @@ def _limit(event: AcceptedCaseEvent, uow: UnitOfWork) -> str:
     return limit_on(matrix, local_day(event.at), event.urgency)
 
 
-def _order_of_case(event: AcceptedCaseEvent) -> UUID:
+def _first_order_id(event: AcceptedCaseEvent) -> UUID:
+    """Return the id of the first order in the event's cycle."""
     return order_id_of(event.case_id, event.cycle)
 
 
 _LOADS = (
-    (Orders, _order_of_case),
+    (Orders, _first_order_id),
     # Also those of new orders, which `Orders` cannot load. Always after the orders, to avoid deadlocks.
     (EventCounts, lambda event: event.case_id),
     (Cases, lambda event: event.case_id),

@@ -171,7 +171,7 @@ def complete(
 
 
 def check_takes_result(order: WorkOrder, *, by: str) -> None:
-    """Check that `by` may hand in a result; it changes no state. Raises: IllegalTransition, PartNotOpen."""
+    """Check that the caller may hand in a result for this order. Raises: IllegalTransition, PartNotOpen."""
     if order.state not in OPEN:
         raise IllegalTransition(order.state, "hand_in_result")
     party = order.party(by)
@@ -180,7 +180,10 @@ def check_takes_result(order: WorkOrder, *, by: str) -> None:
 
 
 def check_takes_statement(order: WorkOrder, *, by: str) -> None:
-    """Check that `by` may hand in a statement; it changes no state. Raises: NotTheLead, IllegalTransition."""
+    """Check that the caller may hand in a statement for this order.
+
+    Raises: NotTheLead, IllegalTransition.
+    """
     if by != order.lead:
         raise NotTheLead
     if order.state not in (State.OFFERED, State.SIGNED):
@@ -188,6 +191,7 @@ def check_takes_statement(order: WorkOrder, *, by: str) -> None:
 
 
 def _offline_time(order: WorkOrder, done_at: DoneAt, now: datetime) -> datetime | None:
+    """Return the time to record for an offline step, or None if its time of arrival applies."""
     return counted_at(done_at, after=order.signed_at or order.offered_at, now=now)
 
 

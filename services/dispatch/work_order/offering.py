@@ -47,7 +47,10 @@ class Terms(NamedTuple):
 
 
 class Handlers(NamedTuple):
-    """The departments that handle a cycle; a `designated` lead cannot return the order."""
+    """The departments that handle a cycle.
+
+    `designated` is true if the lead is not allowed to return the order.
+    """
 
     lead: str
     co_handlers: tuple[str, ...] = ()
@@ -64,7 +67,7 @@ def offer(
     clock: Clock,
     sandbox_id: UUID | None = None,
 ) -> StepOutcome | None:
-    """派遣: create the order for a case's new cycle; None if the cycle already has one.
+    """派遣: create the order for a case's new cycle; None if the cycle already has an order.
 
     A test order uses `sandbox_id` as its id.
     """
@@ -278,7 +281,10 @@ def _record_redirect(record: CaseRecord, order: WorkOrder) -> CaseRecord:
 def _offer_outcome(
     order: WorkOrder, concerned: tuple[Party, ...], *, due: Due, reason: DeadlineReason, clock: Clock
 ) -> StepOutcome:
-    """Return the outcome for a new order, with a deadline and a message for each party `concerned`."""
+    """Return the outcome of offering a new order.
+
+    Each party in `concerned` gets a deadline and a message.
+    """
     events = event(
         WorkOrderOffered,
         order,

@@ -42,7 +42,10 @@ class RequestKind(StrEnum):
 
 
 class Request(msgspec.Struct, frozen=True, kw_only=True):
-    """A request that waits for the dispatcher: an extension by `days`, a suspension until `review_on`."""
+    """A lead's request that awaits the dispatcher's decision.
+
+    `days` is the length of a requested extension. `review_on` is the review date of a requested suspension.
+    """
 
     kind: RequestKind
     asked_at: datetime

@@ -66,7 +66,7 @@ def save_outcome(
     save_order(order, uow)
     for deadline in outcome.deadlines:
         uow.store(Ledger).append(deadline)
-    _send(outcome, uow)
+    _publish_outcome(outcome, uow)
     add_timeline_entry(order, uow, move, detail=outcome.detail | (detail or {}))
     if not order.sandbox:
         uow.after_commit(partial(_record_metrics, outcome, move.step, uow.now))
@@ -113,7 +113,8 @@ def record_late_fact(order: WorkOrder | None, uow: UnitOfWork, move: StepInfo) -
         uow.after_commit(metrics.LATE.labels(move.step).inc)
 
 
-def _send(outcome: StepOutcome, uow: UnitOfWork) -> None:
+def _publish_outcome(outcome: StepOutcome, uow: UnitOfWork) -> None:
+    """Add an outcome's events and its messages to departments to the outbox."""
     order = outcome.order
     # All orders of a case share one sequence: the end of the old one arrives before the offer of the new one.
     case, sequences = str(order.case_id), uow.store(EventCounts)
@@ -152,5 +153,6 @@ def _record_metrics(outcome: StepOutcome, step: str, now: datetime) -> None:
 
 
 def _count_answer(order: WorkOrder, department: str, now: datetime) -> None:
+    """Count a department's result in the metrics, as on time or late."""
     party = order.party(department)
     metrics.answered(department, in_time=party is not None and now <= party.term.due_at)

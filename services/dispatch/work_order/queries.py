@@ -55,15 +55,16 @@ def get_order(database: Database, principal: Principal, query: GetOrder) -> Orde
         found, now = reads.order(connection, query.order_id), cell_now(connection)
     if found is None or not may_see(principal, found):
         raise UnknownOrder
-    return _view(principal, found, now)
+    return _order_view(principal, found, now)
 
 
 def list_orders(database: Database, principal: Principal, query: ListOrders) -> OrderPage:
-    """Return a page of orders: a department's own, led or co-handled, or any for district staff.
+    """Return a page of orders.
 
-    Raises: Forbidden, Invalid, MalformedCursor, UnknownDepartment.
+    A department sees the orders that it leads or co-handles; district staff see all orders. Raises:
+    Forbidden, Invalid, MalformedCursor, UnknownDepartment.
     """
-    department = _department(principal, query.department)
+    department = _department_to_list(principal, query.department)
     behind = _CURSORS.decode(query.cursor)
     order = _page_order(_parse_enum(PageOrder, query.order, field="order"), behind)
     filters = reads.OrderFilters(
@@ -77,21 +78,21 @@ def list_orders(database: Database, principal: Principal, query: ListOrders) -> 
         drills=department == SANDBOX and principal.has(Role.DISPATCHER, Role.DEPARTMENT),
         order=order,
         after=behind and reads.PagePosition(behind.offered_at, behind.order_id, behind.danger, behind.due_at),
-        limit=_limit(query.limit),
+        limit=_checked_page_size(query.limit),
     )
     with database.reading() as connection:
         if filters.department is not None and not department_exists(connection, filters.department):
             raise UnknownDepartment(department=filters.department)
         found, now = reads.page(connection, filters), cell_now(connection)
-    page, next_cursor = _CURSORS.page(found, filters.limit, lambda last: _cursor(last.order, filters))
-    return OrderPage(items=tuple(_view(principal, each, now) for each in page), next_cursor=next_cursor)
+    page, next_cursor = _CURSORS.page(found, filters.limit, lambda last: _cursor_after(last.order, filters))
+    return OrderPage(items=tuple(_order_view(principal, each, now) for each in page), next_cursor=next_cursor)
 
 
 def orders_of_case(database: Database, principal: Principal, query: ListOrdersOfCase) -> OrderPage:
     """Return every order of a case that the caller may see, newest first."""
     with database.reading() as connection:
         found, now = reads.of_case(connection, query.case_id), cell_now(connection)
-    views = tuple(_view(principal, each, now) for each in found if may_see(principal, each))
+    views = tuple(_order_view(principal, each, now) for each in found if may_see(principal, each))
     return OrderPage(items=views, next_cursor=None)
 
 
@@ -109,12 +110,12 @@ def count_waiting(database: Database) -> dict[str, int]:
     return {waiting.value: counts.get(waiting.value, 0) for waiting in Waiting}
 
 
-def _view(principal: Principal, found: reads.OrderDetails, now: datetime) -> OrderView:
+def _order_view(principal: Principal, found: reads.OrderDetails, now: datetime) -> OrderView:
     """Return an order as the caller sees it, with the steps that the caller may take."""
     return msgspec.structs.replace(view_for(principal, found), actions=actions_of(found, principal, now=now))
 
 
-def _department(principal: Principal, requested: str | None) -> str | None:
+def _department_to_list(principal: Principal, requested: str | None) -> str | None:
     """Return the department whose orders to list, or None for all. Raises: Forbidden."""
     if principal.has(*SEES_DISTRICT):
         return requested
@@ -146,13 +147,13 @@ def _checked_time(at: datetime | None) -> datetime | None:
     return at
 
 
-def _limit(limit: int) -> int:
+def _checked_page_size(limit: int) -> int:
     if not 1 <= limit <= LARGEST_PAGE:
         raise Invalid(f"from 1 to {LARGEST_PAGE}", field="limit")
     return limit
 
 
-def _cursor(last: WorkOrder, filters: reads.OrderFilters) -> _Cursor:
+def _cursor_after(last: WorkOrder, filters: reads.OrderFilters) -> _Cursor:
     if filters.order is not PageOrder.DUE:
         return _Cursor(last.offered_at, last.id, filters.order)
     due_at = due_of(last, filters.department or last.lead)
@@ -160,7 +161,7 @@ def _cursor(last: WorkOrder, filters: reads.OrderFilters) -> _Cursor:
 
 
 def _page_order(requested: PageOrder | None, behind: _Cursor | None) -> PageOrder:
-    """Return the order of a page, which must match that of its cursor. Raises: Invalid."""
+    """Return the sort order of a page, which must match the cursor's sort order. Raises: Invalid."""
     if behind is None:
         return requested or PageOrder.NEWEST
     if requested is not None and requested is not behind.order:

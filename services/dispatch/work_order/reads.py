@@ -42,7 +42,10 @@ _WAITING = sa.text("SELECT waits, count(*) AS number FROM work_order WHERE waits
 
 
 class PagePosition(NamedTuple):
-    """The position after which a page starts; `danger` and `due_at` apply to order by due time."""
+    """The sort key after which a page starts.
+
+    `danger` and `due_at` are set only when the list is sorted by due time.
+    """
 
     offered_at: datetime
     order_id: UUID
@@ -51,10 +54,11 @@ class PagePosition(NamedTuple):
 
 
 class OrderFilters(NamedTuple):
-    """The filters of an order list; None matches everything.
+    """The filters of an order list; a filter that is None matches everything.
 
-    `due_before` and `overdue` apply to the running deadline of `department`, or else of any party. `drills`
-    includes sandbox orders. `case` filters on the order's case columns, and `case_ids` on its case id.
+    `due_before` and `overdue` test the running deadline of `department`, or of any party if no department is
+    given. `drills` is true if sandbox orders are included. `case` holds required values of the columns copied
+    from the case. `case_ids` restricts the list to those cases.
     """
 
     department: str | None
@@ -138,8 +142,8 @@ def of_case(connection: Connection, case_id: UUID) -> list[OrderDetails]:
 
 def page(connection: Connection, filters: OrderFilters) -> list[OrderDetails]:
     """Return the matching orders, sorted, plus one more if another page follows."""
-    sorting = _sorting(filters)
-    conditions = [*_conditions(filters), *sorting.conditions]
+    sorting = _choose_sorting(filters)
+    conditions = [*_filter_conditions(filters), *sorting.conditions]
     if filters.after is not None:
         further = "<" if filters.order is PageOrder.NEWEST else ">"
         conditions.append(f"({', '.join(sorting.keys)}) {further} ({', '.join(sorting.place)})")
@@ -147,7 +151,7 @@ def page(connection: Connection, filters: OrderFilters) -> list[OrderDetails]:
     direction = "DESC" if filters.order is PageOrder.NEWEST else "ASC"
     keys = ", ".join(f"{key} {direction}" for key in sorting.keys)
     statement = f"{_VIEW} {sorting.joins} {where} ORDER BY {keys} LIMIT %(limit)s"
-    return list(map(_to_details, direct.records(connection, statement, _parameters(filters))))
+    return list(map(_to_details, direct.records(connection, statement, _sql_parameters(filters))))
 
 
 def count_open(connection: Connection) -> dict[str, int]:
@@ -160,13 +164,13 @@ def count_waiting(connection: Connection) -> dict[str, int]:
     return {row.waits: row.number for row in connection.execute(_WAITING)}
 
 
-def _sorting(filters: OrderFilters) -> _Sorting:
+def _choose_sorting(filters: OrderFilters) -> _Sorting:
     if filters.order is PageOrder.DUE:
         return _DUE_TO_CENTRE if filters.department is None else _DUE_TO_DEPARTMENT
     return _BY_ORDER if filters.department is None else _BY_PART
 
 
-def _conditions(filters: OrderFilters) -> list[str]:
+def _filter_conditions(filters: OrderFilters) -> list[str]:
     chosen = {
         "p.department = %(department)s": filters.department is not None,
         "o.state = %(state)s": filters.state is not None,
@@ -186,7 +190,7 @@ def _due_before_condition(to: str, filters: OrderFilters) -> str:
     return f"o.id IN (SELECT order_id FROM work_order_part WHERE runs_to < {to})"  # noqa: S608 - our own words
 
 
-def _parameters(filters: OrderFilters) -> dict[str, Any]:
+def _sql_parameters(filters: OrderFilters) -> dict[str, Any]:
     given = {
         "department": filters.department,
         "state": filters.state and filters.state.value,

@@ -58,20 +58,20 @@ class Orders(TableStore[UUID, WorkOrder], table=work_order, lock="UPDATE"):
     def save_many(self, changes: list[Change[UUID, WorkOrder]]) -> None:
         """Write the orders, then the rows of their departments."""
         super().save_many(changes)
-        made = [row for change in changes if change.old is None for row in _parts(change.new)]
+        made = [row for change in changes if change.old is None for row in _party_rows(change.new)]
         bulk.insert(self.connection, work_order_part, made)
         # Most steps change none of them.
         moved = [
             row
             for change in changes
             if change.old is not None
-            for row, before in zip(_parts(change.new), _parts(change.old), strict=True)
+            for row, before in zip(_party_rows(change.new), _party_rows(change.old), strict=True)
             if row != before
         ]
         bulk.update(self.connection, work_order_part, moved, key=("order_id", "department"))
 
 
-def _parts(order: WorkOrder) -> list[dict[str, object]]:
+def _party_rows(order: WorkOrder) -> list[dict[str, object]]:
     return [
         {
             "order_id": order.id,
@@ -98,7 +98,7 @@ class EventCounts(Store[UUID, int]):
         bulk.insert(self.connection, work_order_told, rows, on_conflict=_COUNT)
 
     def next_of(self, case_id: UUID) -> int:
-        """Return the sequence of the next event, from 1."""
+        """Return the sequence number of a case's next event, starting at 1."""
         sequence = (self.get(case_id) or 0) + 1
         self.put(case_id, sequence)
         return sequence

@@ -68,9 +68,10 @@ def ask_extension(
 
 
 def grant_extension(order: WorkOrder, *, by: Caller, clock: Clock) -> StepOutcome:
-    """准予延期: extend the lead's deadline; co-handlers, who finish first, keep theirs.
+    """准予延期: extend the lead's deadline.
 
-    Raises: IllegalTransition, NotAsked.
+    The co-handlers' deadlines do not change, because co-handlers finish first. Raises: IllegalTransition,
+    NotAsked.
     """
     row = check_step(order, Step.GRANT_EXTENSION, by=by, now=clock.now)
     days = (order.request and order.request.days) or 0

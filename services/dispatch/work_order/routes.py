@@ -23,7 +23,7 @@ DEPARTMENT_STEPS: dict[type[commands.OrderCommand], tuple[Handler, tuple[Load, .
     commands.SignOrder: (department_handlers.sign_order, (_ORDER,)),
     commands.ReturnOrder: (
         department_handlers.return_order,
-        (_ORDER, _STATEMENT, (Departments, lambda each: _codes(each.suggested))),
+        (_ORDER, _STATEMENT, (Departments, lambda each: _safe_codes(each.suggested))),
     ),
     commands.AskExtension: (department_handlers.ask_extension, (_ORDER, _STATEMENT)),
     commands.AskSuspension: (department_handlers.ask_suspension, (_ORDER, _STATEMENT)),
@@ -32,12 +32,14 @@ DEPARTMENT_STEPS: dict[type[commands.OrderCommand], tuple[Handler, tuple[Load, .
 }
 
 
-def _codes(*codes: str | None) -> list[str]:
+def _safe_codes(*codes: str | None) -> list[str]:
     """Return the codes that are safe to look up: neither None nor containing NUL."""
     return [code for code in codes if code is not None and "\0" not in code]
 
 
 def _with_sandbox_approval(handler: Handler) -> Handler:
+    """Wrap a handler so that a request made on a sandbox order is granted at once."""
+
     def handle(each: Any, uow: UnitOfWork) -> OrderReceipt:
         receipt = handler(each, uow)
         sandbox.grant_requests(receipt, uow)
@@ -58,7 +60,7 @@ COMMANDS: tuple[CommandRoute, ...] = (
     command(
         commands.RedirectOrder,
         dispatcher_handlers.redirect_order,
-        loads=(_ORDER, (Departments, lambda each: _codes(each.department))),
+        loads=(_ORDER, (Departments, lambda each: _safe_codes(each.department))),
     ),
     command(commands.RecallOrder, dispatcher_handlers.recall_order, loads=(_ORDER,)),
     command(commands.GrantExtension, dispatcher_handlers.grant_extension, loads=(_ORDER,)),
@@ -70,6 +72,6 @@ COMMANDS: tuple[CommandRoute, ...] = (
     command(
         commands.MakeSandboxOrder,
         sandbox.make_sandbox_order,
-        loads=(_ORDER, (Responsibilities, lambda each: _codes(each.category))),
+        loads=(_ORDER, (Responsibilities, lambda each: _safe_codes(each.category))),
     ),
 )

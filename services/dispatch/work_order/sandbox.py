@@ -35,8 +35,8 @@ def make_sandbox_order(command: MakeSandboxOrder, uow: UnitOfWork) -> OrderRecei
         raise NotTheSandbox
     if uow.store(Orders).get(command.order_id) is not None:
         raise OrderConflict
-    assignment = _assignment(command, uow)
-    case = _case(command, assignment, uow)
+    assignment = _current_assignment(command, uow)
+    case = _simulated_classification(command, assignment, uow)
     terms = Terms(assignment.limit, DeadlineReason.INITIAL)
     outcome = offering.offer(
         case,
@@ -70,7 +70,8 @@ def grant_requests(receipt: OrderReceipt, uow: UnitOfWork) -> None:
     save_outcome(outcome, uow, StepInfo(step, SYSTEM))
 
 
-def _assignment(command: MakeSandboxOrder, uow: UnitOfWork) -> Assignment:
+def _current_assignment(command: MakeSandboxOrder, uow: UnitOfWork) -> Assignment:
+    """Return today's assignment of the command's category. Raises: UnknownCategory."""
     known = "\0" not in command.category
     matrix = uow.store(Responsibilities).get(command.category) if known else None
     assignment = assigned_on(matrix, local_day(uow.now))
@@ -79,7 +80,10 @@ def _assignment(command: MakeSandboxOrder, uow: UnitOfWork) -> Assignment:
     return assignment
 
 
-def _case(command: MakeSandboxOrder, assignment: Assignment, uow: UnitOfWork) -> CaseClassified:
+def _simulated_classification(
+    command: MakeSandboxOrder, assignment: Assignment, uow: UnitOfWork
+) -> CaseClassified:
+    """Return the event that intake would have sent if the sandbox order had a real case."""
     return CaseClassified(
         case_id=uuid5(command.order_id, "sandbox case"),
         number=f"{SANDBOX}-{local_day(uow.now):%Y%m%d}-{command.order_id.hex[-6:]}",

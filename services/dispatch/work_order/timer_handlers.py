@@ -68,7 +68,7 @@ def _run_isolated(order: WorkOrder, uow: UnitOfWork, clock: Clock) -> None:
 
 def _run_timers(order: WorkOrder, uow: UnitOfWork, clock: Clock) -> None:
     while (timer := _next_due_timer(order, clock)) is not None:
-        outcome = _decide(order, timer, clock)
+        outcome = _apply_timer(order, timer, clock)
         if outcome is None:
             break
         save_outcome(outcome, uow, StepInfo(_STEPS[timer.kind], SYSTEM, Trigger.TIMER))
@@ -82,7 +82,8 @@ def _next_due_timer(order: WorkOrder, clock: Clock) -> Timer | None:
     return following if following is not None and following.at < clock.now else None
 
 
-def _decide(order: WorkOrder, timer: Timer, clock: Clock) -> StepOutcome | None:
+def _apply_timer(order: WorkOrder, timer: Timer, clock: Clock) -> StepOutcome | None:
+    """Take the step that a due timer triggers; None if there is nothing to do."""
     match timer.kind:
         case TimerKind.OFFER_AGAIN:
             return offering.offer_again(order, clock)

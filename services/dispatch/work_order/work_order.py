@@ -15,13 +15,17 @@ from services.dispatch.work_order.party import Ending, Party, Request, Waiting
 
 
 class WorkOrder(msgspec.Struct, frozen=True, kw_only=True):
-    """The task of one cycle, for a lead 主办, who alone signs and completes it, and co-handlers 协办.
+    """The work order for one cycle of a case, with its lead 主办 and co-handlers 协办.
 
-    `redirect` counts the earlier orders of this cycle, and `limit` is the case's original time limit.
-    `ended_at` is when the order was completed, returned or recalled. `followed` means that a returned or
-    recalled order needs no redirect, because it had one or the case was merged. `again` counts repeated
-    offers, the next being due at `again_at`. `danger` flags a danger to life. `emitted` counts events and
-    `version` changes. A `sandbox` order has no case, and only its department gets messages about it.
+    Only the lead signs and completes the order. `redirect` is the number of earlier orders in this cycle.
+    `limit` is the case's original time limit. `danger` is true for a danger to life.
+
+    `ended_at` is when the order was completed, returned or recalled. `followed` is true if a returned or
+    recalled order needs no redirect, because it has been redirected or the case was merged. `again` is the
+    number of repeated offers, and `again_at` is when the next offer is due.
+
+    `emitted` counts the order's events, and `version` counts its changes. `sandbox` is true for a test order,
+    which has no case; only its department gets messages about it.
     """
 
     id: UUID
@@ -60,27 +64,27 @@ class WorkOrder(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def departments(self) -> tuple[str, ...]:
-        """The lead, then the co-handlers."""
+        """The codes of all departments on the order, the lead first."""
         return tuple(party.department for party in self.parties)
 
     @property
     def co_handlers(self) -> tuple[str, ...]:
-        """The co-handlers."""
+        """The codes of the co-handling departments 协办."""
         return self.departments[1:]
 
     @property
     def whole(self) -> Limit:
-        """The original time limit, parsed."""
+        """The case's full original time limit, parsed from `limit`."""
         return Limit.parse(self.limit)
 
     @property
     def is_running(self) -> bool:
-        """Whether the deadlines of its open parts are running."""
+        """Whether the deadlines of the order's open parts are running."""
         return self.state in {State.OFFERED, State.SIGNED}
 
     @property
     def waits(self) -> Waiting | None:
-        """The action that it needs from the dispatcher, or None."""
+        """The action that the order needs from the dispatcher, or None."""
         if self.sandbox:
             return None
         if self.request is not None:

@@ -48,9 +48,10 @@ class Objection(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Assembly(msgspec.Struct, frozen=True, kw_only=True):
-    """An assembly, bound to the hash of its rule once it has been announced.
+    """An assembly; once it is announced, it is bound to its decision rule by the rule's hash.
 
-    `counts` holds the rule's numbers that are known in advance; `present` is counted at the meeting.
+    `counts` holds the numbers that the rule needs and that are known in advance. `present` is the attendance,
+    which is counted at the meeting.
     """
 
     id: UUID

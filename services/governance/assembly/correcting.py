@@ -70,6 +70,7 @@ def _hands_of(point: AgendaPoint) -> Hands | None:
 def _earlier_hands(
     assembly: Assembly, point: AgendaPoint, reason: str, objection_id: UUID | None, *, now: datetime
 ) -> EarlierHands:
+    """Return a snapshot of a point's counts, to keep on record when they are corrected."""
     return EarlierHands(
         present=assembly.present or 0,
         yes=point.yes or 0,

@@ -59,7 +59,7 @@ def convene(command: ConveneAssembly, *, by: Actor, now: datetime) -> Assembly:
 
     Raises: RuleUnfit, NoticeTooShort, Invalid, MissingCount, ImpossibleCounts, TextTooShort, TextTooLong.
     """
-    rule = _rule_on(command.rule, command.held_at)
+    rule = _require_rule_in_force(command.rule, command.held_at)
     facts = GuardInput(by=by.role, now=now, held_at=command.held_at, notice_days=rule.notice_days)
     row = transition(None, Step.CONVENE, facts)
     # The numbers that the rule needs are known before anybody comes.
@@ -79,7 +79,7 @@ def convene(command: ConveneAssembly, *, by: Actor, now: datetime) -> Assembly:
         sitting=1,
         held_at=command.held_at,
         venue=fit_text(command.venue, "venue", SHORTEST_TITLE, LONGEST_TITLE),
-        agenda=_agenda(command.agenda),
+        agenda=_validated_agenda(command.agenda),
     )
 
 
@@ -88,7 +88,7 @@ def reconvene(assembly: Assembly, command: ReconveneAssembly, *, by: Actor, now:
 
     Raises: IllegalTransition, RuleUnfit, NoticeTooShort, TextTooShort, TextTooLong.
     """
-    _rule_on(assembly.rule, command.held_at)
+    _require_rule_in_force(assembly.rule, command.held_at)
     facts = GuardInput(
         by=by.role, now=now, assembly=assembly, held_at=command.held_at, notice_days=assembly.notice_days
     )
@@ -111,7 +111,7 @@ def attend(assembly: Assembly, present: int, *, by: Actor, now: datetime) -> Ass
         assembly.state, Step.RECORD_ATTENDANCE, GuardInput(by=by.role, now=now, assembly=assembly)
     )
     attended = apply_row(assembly, row, present=present)
-    is_valid(_rule_on(assembly.rule, assembly.held_at), attended.counted)
+    is_valid(_require_rule_in_force(assembly.rule, assembly.held_at), attended.counted)
     return attended
 
 
@@ -155,7 +155,7 @@ def apply_rule(assembly: Assembly, point: AgendaPoint, hands: Hands) -> AgendaPo
     """Return a point with its outcome under the assembly's rule. Raises: Invalid."""
     if sum(hands) > (assembly.present or 0):
         raise Invalid("more votes than people present", field="yes")
-    rule = _rule_on(assembly.rule, assembly.held_at)
+    rule = _require_rule_in_force(assembly.rule, assembly.held_at)
     outcome = decide(rule, msgspec.structs.replace(assembly.counted, y=hands.yes))
     return msgspec.structs.replace(
         point,
@@ -196,9 +196,10 @@ def answer(assembly: Assembly, command: AnswerAssemblyObjection, *, by: Actor, n
 def dispatch(
     assembly: Assembly, point_id: UUID, number: int, *, by: Actor, now: datetime, further: bool = False
 ) -> Assembly:
-    """交办: mark a point as dispatched with `number` actions; `further` adds to earlier ones.
+    """交办: record that work has been assigned for an agenda point.
 
-    Raises: IllegalTransition, UnknownPoint, NotPassed, AlreadyResolved, Invalid.
+    `number` is the number of actions. `further` is true if they are added to an earlier dispatch. Raises:
+    IllegalTransition, UnknownPoint, NotPassed, AlreadyResolved, Invalid.
     """
     point = point_of(assembly, point_id)
     facts = GuardInput(by=by.role, now=now, assembly=assembly, point=point, further=further)
@@ -223,7 +224,7 @@ def apply_row(assembly: Assembly, row: Row, **changes: object) -> Assembly:
     return msgspec.structs.replace(assembly, state=row.target, version=assembly.version + 1, **changes)
 
 
-def _rule_on(code: str, held_at: datetime) -> DecisionRule:
+def _require_rule_in_force(code: str, held_at: datetime) -> DecisionRule:
     """Return a rule if it is in force that day and suits a show of hands. Raises: RuleUnfit."""
     for rule in rules_in_force(local_day(held_at)):
         if rule.code == code and rule.subject is Subject.QUESTION and MEETING.issuperset(rule.electorates):
@@ -231,7 +232,7 @@ def _rule_on(code: str, held_at: datetime) -> DecisionRule:
     raise RuleUnfit(field="rule")
 
 
-def _agenda(points: tuple[Point, ...]) -> tuple[AgendaPoint, ...]:
+def _validated_agenda(points: tuple[Point, ...]) -> tuple[AgendaPoint, ...]:
     if not 1 <= len(points) <= MOST_POINTS or len({each.point_id for each in points}) < len(points):
         raise Invalid(f"from 1 to {MOST_POINTS} points", field="agenda")
     return tuple(
@@ -254,7 +255,10 @@ def check_needs_no_hearing(point: AgendaPoint) -> None:
 
 
 def doubted_subjects(point: AgendaPoint) -> tuple[str, ...]:
-    """Return the subjects requiring a hearing that a point without a topic may concern."""
+    """Return the subjects that require a hearing and that a point's wording suggests.
+
+    This applies only to an agenda point that has no topic.
+    """
     if point.topic_id is not None:
         return ()
     return tuple(

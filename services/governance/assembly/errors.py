@@ -12,7 +12,7 @@ class UnknownAssembly(NotFound):
 
 
 class UnknownPoint(NotFound):
-    """The agenda has no such point, or the assembly no such objection."""
+    """The agenda point or the objection does not exist in this assembly."""
 
 
 class TooLate(Refusal):

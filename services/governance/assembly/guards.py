@@ -20,10 +20,10 @@ from services.governance.rule.rules import rule_of
 
 
 class GuardInput(msgspec.Struct, frozen=True, kw_only=True):
-    """The values that guards inspect; each step fills in only the ones that it needs.
+    """The values that guards inspect; each step fills in only the fields that it needs.
 
-    `held_at` is the planned time of the assembly. `point` and `objection` are those that the step concerns.
-    `further` means that the step adds work to an earlier dispatch.
+    `held_at` is the planned time of the assembly. `point` is the agenda point, and `objection` the objection,
+    that the step concerns. `further` is true if the step adds work to an earlier dispatch.
     """
 
     by: Role
@@ -65,7 +65,7 @@ def quorum(facts: GuardInput) -> None:
 
 
 def not_counted_before(facts: GuardInput) -> None:
-    """The hands for a point are counted once. Raises: AlreadyResolved."""
+    """The hands for this point have not been counted yet. Raises: AlreadyResolved."""
     if facts.point is not None and facts.point.passed is not None:
         raise AlreadyResolved
 
@@ -83,13 +83,16 @@ def after_an_objection(facts: GuardInput) -> None:
 
 
 def objection_stands(facts: GuardInput) -> None:
-    """An objection was upheld, and the numbers have not been corrected. Raises: ObjectionNeeded."""
+    """An objection was upheld, and the counts have not been corrected since.
+
+    Raises: ObjectionNeeded if there is no such objection.
+    """
     if not facts.existing.uncorrected:
         raise ObjectionNeeded
 
 
 def corrected_where_upheld(facts: GuardInput) -> None:
-    """After every objection that was upheld the numbers have been corrected. Raises: ObjectionUpheld."""
+    """Every upheld objection has led to a correction of the counts. Raises: ObjectionUpheld."""
     if facts.existing.uncorrected:
         raise ObjectionUpheld
 

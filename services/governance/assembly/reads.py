@@ -30,7 +30,7 @@ def page(connection: Connection, *, community: str | None, behind: Cursor | None
     found = Assemblies.read(connection, _PAGE, parameters(community, behind, limit))
     items, next_cursor = CURSORS.page(found, limit, lambda last: Cursor(last.convened_at, last.id))
     return AssemblyPage(
-        items=tuple(AssemblySummary(**_summary(each)) for each in items), next_cursor=next_cursor
+        items=tuple(AssemblySummary(**_summary_fields(each)) for each in items), next_cursor=next_cursor
     )
 
 
@@ -40,9 +40,9 @@ def view_by_id(connection: Connection, assembly_id: UUID) -> AssemblyView | None
     if assembly is None:
         return None
     return AssemblyView(
-        **_summary(assembly),
+        **_summary_fields(assembly),
         counts=assembly.counts,
-        agenda=tuple(map(_point, assembly.agenda)),
+        agenda=tuple(map(_point_view, assembly.agenda)),
         objections=tuple(
             AssemblyObjectionView(
                 objection_id=each.id, at=each.at, text=each.text, answer=each.answer, upheld=each.upheld
@@ -54,10 +54,10 @@ def view_by_id(connection: Connection, assembly_id: UUID) -> AssemblyView | None
     )
 
 
-def _summary(assembly: Assembly) -> dict[str, Any]:
+def _summary_fields(assembly: Assembly) -> dict[str, Any]:
     return {"assembly_id": assembly.id, **{name: getattr(assembly, name) for name in _ALIKE}}
 
 
-def _point(point: AgendaPoint) -> PointView:
+def _point_view(point: AgendaPoint) -> PointView:
     stored = {name: getattr(point, name) for name in _OF_POINT}
     return PointView(point_id=point.id, doubted_subjects=doubted_subjects(point), **stored)

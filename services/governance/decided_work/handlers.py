@@ -20,9 +20,10 @@ from services.refusals import UnknownCategory, UnknownGrid
 def commission_all(
     actions: Sequence[Action], source: Source, uow: UnitOfWork, *, added_by: UUID | None = None
 ) -> list[WorkItem]:
-    """Create a case for each action of a decision; `added_by` is the command that adds them later.
+    """Create a case for each action of a decision.
 
-    Raises: UnknownGrid for a grid outside the community, UnknownCategory, TextTooShort, TextTooLong.
+    If the actions are added after the decision, `added_by` is the id of the command that adds them. Raises:
+    UnknownGrid for a grid outside the community, UnknownCategory, TextTooShort, TextTooLong.
     """
     if source.community in uow.principal.communities:
         # What a community has decided before its end is done in its heir.

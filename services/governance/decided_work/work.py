@@ -50,10 +50,10 @@ DONE = frozenset({"closed", "archived", "merged", "refused", "cancelled"})
 
 
 class WorkItem(msgspec.Struct, frozen=True, kw_only=True):
-    """One action and its case; `number` and `case_state` are None until intake's first event.
+    """One action of a decision, and the progress of the case created for it.
 
-    `owner_id` is the responsible account. `due_on` is the date in the decision, not the department's
-    deadline.
+    `number` and `case_state` are None until intake's first event about the case. `owner_id` is the
+    responsible account. `due_on` is the date in the decision, not the department's deadline.
     """
 
     case_id: UUID
@@ -97,8 +97,8 @@ class NewWork(NamedTuple):
 def commission(action: Action, source: Source, *, number: int, added_by: UUID | None = None) -> NewWork:
     """交办: turn one action of a decision into a work item and its event.
 
-    The ids derive from `number` and the decision, or the command `added_by`. Raises: TextTooShort,
-    TextTooLong.
+    The ids are derived from the action's `number` and the id of the decision. For an action that is added
+    later, the command id `added_by` replaces the decision's id. Raises: TextTooShort, TextTooLong.
     """
     resolution_id = uuid5(added_by or source.origin_id, f"{source.origin} {number}")
     item = WorkItem(

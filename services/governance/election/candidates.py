@@ -26,8 +26,11 @@ def slate(
 ) -> tuple[Candidate, ...]:
     """Validate the candidates and return the slate 候选人名单, sorted by code.
 
-    `electors` are the accounts on the roll, and `running` the election committee 居民选举委员会. Raises:
-    TooFewCandidates, CandidateTwice, CodeUnfit, NotEligible, RunsTheElection, TooFewNominators.
+    `electors` holds the accounts on the roll.
+
+    `running` holds the accounts of the election committee 居民选举委员会.
+
+    Raises: TooFewCandidates, CandidateTwice, CodeUnfit, NotEligible, RunsTheElection, TooFewNominators.
     """
     if len(candidates) <= seats:
         raise TooFewCandidates(field="candidates", at_least=seats + 1)

@@ -34,7 +34,7 @@ def name_candidates(command: NameCandidates, uow: UnitOfWork) -> VoteReceipt:
         vote,
         command,
         uow.principal,
-        electors=_electors(vote, uow),
+        electors=_accounts_on_roll(vote, uow),
         holders={each.holder for each in uow.store(MandateStore).get(vote.id) or ()},
         election=None if vote.run_off_of is None else load(vote.run_off_of, uow),
         now=uow.now,
@@ -80,7 +80,7 @@ def withdraw_candidate(command: WithdrawCandidate, uow: UnitOfWork) -> VoteRecei
     )
 
 
-def _electors(vote: Vote, uow: UnitOfWork) -> frozenset[UUID]:
+def _accounts_on_roll(vote: Vote, uow: UnitOfWork) -> frozenset[UUID]:
     entries = [] if vote.roll_id is None else uow.store(Entries).all_of(vote.roll_id)
     return frozenset(account for entry in entries for account in entry.electors)
 

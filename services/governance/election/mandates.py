@@ -31,9 +31,9 @@ def validate_mandate(
     electors: Collection[UUID],
     candidates: Collection[UUID],
 ) -> Mandate:
-    """Check a mandate against the rule and the mandates already `given`, and return it.
+    """Check a new mandate against the rule and the existing mandates (`given`), and return it.
 
-    `electors` and `candidates` are accounts. Raises: NoMandates, NotWritten, HolderUnfit, MandateGiven,
+    `electors` and `candidates` hold account ids. Raises: NoMandates, NotWritten, HolderUnfit, MandateGiven,
     TooManyMandates.
     """
     if rule.proxies == 0:
@@ -60,10 +60,10 @@ def give_mandate(
     electors: Collection[UUID],
     now: datetime,
 ) -> tuple[StepOutcome, Mandate]:
-    """登记委托: record a mandate. `given` are the existing ones, `electors` the accounts on the roll.
+    """登记委托: record a mandate.
 
-    Raises: Forbidden, IllegalTransition, NoCandidates, TextTooShort, TextTooLong, and the refusals of
-    `validate_mandate`.
+    `given` holds the existing mandates, and `electors` holds the accounts on the roll. Raises: Forbidden,
+    IllegalTransition, NoCandidates, TextTooShort, TextTooLong, and the refusals of `validate_mandate`.
     """
     row = check_step(vote, Step.GIVE_MANDATE, principal, now=now)
     assert vote.rule is not None, "a vote whose roll is frozen has its rule"
@@ -88,9 +88,10 @@ def revoke_mandate(
     used: bool,
     now: datetime,
 ) -> StepOutcome:
-    """撤回委托: the committee or the giver revokes a mandate; `used` means its ballot was cast.
+    """撤回委托: revoke a mandate, on behalf of the committee or the elector who gave it.
 
-    Raises: Forbidden, IllegalTransition, Participated, NotFound.
+    `used` is true if a ballot has already been cast for that elector. Raises: Forbidden, IllegalTransition,
+    Participated, NotFound.
     """
     row = check_step(vote, Step.REVOKE_MANDATE, principal, now=now, mandate_used=used)
     own = account_of(principal) == command.giver

@@ -31,11 +31,14 @@ def name_candidates(
     election: Vote | None,
     now: datetime,
 ) -> StepOutcome:
-    """公布候选人: publish the candidates; a run-off takes them over from its `election`.
+    """公布候选人: publish the candidates.
 
-    `electors` are the accounts on the roll. The caller runs the election, so neither they nor the `holders`
-    of mandates can stand. Raises: Forbidden, IllegalTransition, NoElection, NamedAlready, NoRunOff,
-    HoldsMandate, TextTooShort, TextTooLong, and the refusals of `slate`.
+    A run-off takes its candidates from the original `election`. `electors` holds the accounts on the roll,
+    and `holders` the accounts that hold a mandate. Neither a mandate holder nor the caller, who runs the
+    election, can be a candidate.
+
+    Raises: Forbidden, IllegalTransition, NoElection, NamedAlready, NoRunOff, HoldsMandate, TextTooShort,
+    TextTooLong, and the refusals of `slate`.
     """
     row = check_step(vote, Step.NAME_CANDIDATES, principal, now=now)
     if vote.subject is Subject.RUN_OFF:

@@ -40,7 +40,9 @@ def grant_budget(command: commands.GrantBudget, uow: UnitOfWork) -> LedgerReceip
     if not is_active(uow.connection, command.community):
         raise UnknownCommunity(community=command.community)
     shares = ledger.budget_by_fund(command.amount_fen, command.party_percent)
-    whole = _transfer(command, EntryKind.BUDGET, uow, giver=DISTRICT, taker=command.community, fund=Fund.WORK)
+    whole = _build_transfer(
+        command, EntryKind.BUDGET, uow, giver=DISTRICT, taker=command.community, fund=Fund.WORK
+    )
     return _post_transfers([replace(whole, fund=fund, amount_fen=part) for fund, part in shares.items()], uow)
 
 
@@ -49,7 +51,7 @@ def record_arrival(command: commands.RecordArrival, uow: UnitOfWork) -> LedgerRe
 
     Raises: Forbidden, NotFound, Invalid, TextTooShort, TextTooLong.
     """
-    task, today = _own_task(command.task_id, uow), local_day(uow.now)
+    task, today = _load_own_task(command.task_id, uow), local_day(uow.now)
     missing = task.funding_fen - uow.store(Ledger).arrived_fen(task.id)
     if command.amount_fen > missing:
         raise Invalid("more than is still to come for this task", field="amount_fen")
@@ -59,7 +61,7 @@ def record_arrival(command: commands.RecordArrival, uow: UnitOfWork) -> LedgerRe
     if command.amount_fen == missing:
         uow.store(Tasks).put(task.id, replace(task, paused=False))
     parties = {"giver": department_holder(task.department), "taker": task.community}
-    arrival = _transfer(command, EntryKind.ARRIVAL, uow, **parties, fund=Fund.TASK, task_id=task.id)
+    arrival = _build_transfer(command, EntryKind.ARRIVAL, uow, **parties, fund=Fund.TASK, task_id=task.id)
     return _post_transfers([replace(arrival, day=day)], uow)
 
 
@@ -72,8 +74,8 @@ def record_spending(command: commands.RecordSpending, uow: UnitOfWork) -> Ledger
     if (command.fund is Fund.TASK) != (command.task_id is not None):
         raise Invalid(field="task_id")
     paid = replace(
-        _transfer(command, EntryKind.SPENDING, uow, giver=community, taker=PAYEES, fund=command.fund),
-        task_id=command.task_id and _own_task(command.task_id, uow).id,
+        _build_transfer(command, EntryKind.SPENDING, uow, giver=community, taker=PAYEES, fund=command.fund),
+        task_id=command.task_id and _load_own_task(command.task_id, uow).id,
         purpose=fit_text(command.purpose, "purpose", _SHORTEST, _LONGEST),
         payee=fit_text(command.payee, "payee", _SHORTEST, _LONGEST_NAME),
         to_person=command.to_person,
@@ -86,10 +88,10 @@ def return_money(command: commands.ReturnMoney, uow: UnitOfWork) -> LedgerReceip
 
     Raises: Forbidden, NotFound, Invalid, NotEnoughMoney, TextTooShort, TextTooLong.
     """
-    task = _own_task(command.task_id, uow)
+    task = _load_own_task(command.task_id, uow)
     parties = {"giver": task.community, "taker": department_holder(task.department)}
     return _post_transfers(
-        [_transfer(command, EntryKind.RETURN, uow, **parties, fund=Fund.TASK, task_id=task.id)], uow
+        [_build_transfer(command, EntryKind.RETURN, uow, **parties, fund=Fund.TASK, task_id=task.id)], uow
     )
 
 
@@ -118,7 +120,7 @@ def reverse_entry(command: commands.ReverseEntry, uow: UnitOfWork) -> LedgerRece
 
 
 def _attribute_to_heir(transfer: Transfer, principal: Principal) -> Transfer:
-    """Replace a dissolved community in a transfer by the caller's, if that is its heir."""
+    """Return a transfer in which the caller's community replaces dissolved ones that it took over."""
     own = dict.fromkeys(principal.communities, principal.scope.get("community", ""))
     if transfer.kind is EntryKind.BUDGET:
         return transfer
@@ -136,7 +138,7 @@ def _may_reverse(wrong: Transfer, uow: UnitOfWork) -> bool:
 
 def pause_task(command: commands.PauseTask, uow: UnitOfWork) -> TaskReceipt:
     """暂停: pause a task whose funding is overdue. Raises: Forbidden, NotFound, MoneyNotLate."""
-    task = _own_task(command.task_id, uow)
+    task = _load_own_task(command.task_id, uow)
     if not task.is_late(uow.store(Ledger).arrived_fen(task.id), local_day(uow.now)):
         raise MoneyNotLate
     uow.store(Tasks).put(task.id, replace(task, paused=True))
@@ -152,14 +154,15 @@ def _own_community(uow: UnitOfWork) -> str:
     return community
 
 
-def _own_task(task_id: UUID, uow: UnitOfWork) -> Task:
+def _load_own_task(task_id: UUID, uow: UnitOfWork) -> Task:
+    """Load a task of the caller's community. Raises: Forbidden, NotFound."""
     community, task = _own_community(uow), uow.store(Tasks).get(task_id)
     if task is None or task.community != community:
         raise NotFound
     return task
 
 
-def _transfer(
+def _build_transfer(
     command: commands.GrantBudget | commands.RecordArrival | commands.RecordSpending | commands.ReturnMoney,
     kind: EntryKind,
     uow: UnitOfWork,
@@ -177,6 +180,7 @@ def _transfer(
 
 
 def _post_transfers(transfers: Sequence[Transfer], uow: UnitOfWork) -> LedgerReceipt:
+    """Append transfers to the ledger, unless they overdraw a fund. Raises: NotEnoughMoney."""
     books = uow.store(Ledger)
     ledger.check_covered(books.balances(each.giver for each in transfers), transfers)
     for each in transfers:

@@ -68,6 +68,8 @@ _MASKED = dict.fromkeys(("purpose", "payee", "document"))
 
 
 class _Cursor(NamedTuple):
+    """The ledger position of the last line on a page."""
+
     position: int
 
 
@@ -79,13 +81,13 @@ def balances(database: Database, _query: ListBalances) -> Balances:
     with database.snapshot() as connection:
         year = local_day(cell_now(connection)).year
         ((received, paid),) = direct.rows(connection, _OUTSIDE, {})
-        items = direct.values(connection, Balance, _BALANCES, _days_of(year))
+        items = direct.values(connection, Balance, _BALANCES, _year_bounds(year))
     return Balances(year=year, received_fen=received, paid_fen=paid, items=tuple(items))
 
 
 def accounts(database: Database, query: GetAccounts) -> Accounts:
     """Return a community's public accounts. Raises: NotFound, Invalid, MalformedCursor."""
-    return _accounts(database, query, masked=True)
+    return _load_accounts(database, query, masked=True)
 
 
 def books(database: Database, principal: Principal, query: GetBooks) -> Accounts:
@@ -96,10 +98,11 @@ def books(database: Database, principal: Principal, query: GetBooks) -> Accounts
     is_own = principal.has(Role.COMMITTEE) and query.code in principal.communities
     if not is_own and not principal.has(Role.INSPECTOR):
         raise Forbidden
-    return _accounts(database, query, masked=False)
+    return _load_accounts(database, query, masked=False)
 
 
-def _accounts(database: Database, query: GetAccounts | GetBooks, *, masked: bool) -> Accounts:
+def _load_accounts(database: Database, query: GetAccounts | GetBooks, *, masked: bool) -> Accounts:
+    """Load a community's accounts; if `masked` is true, hide the details of payments to individuals."""
     behind, limit = _CURSORS.decode(query.cursor), paging.checked_limit(query.limit)
     with database.snapshot() as connection:
         if not is_known(connection, query.code):
@@ -108,10 +111,10 @@ def _accounts(database: Database, query: GetAccounts | GetBooks, *, masked: bool
         year = query.year or today.year
         if year not in _YEARS:
             raise Invalid(field="year")
-        given = {"community": query.code, **_days_of(year)}
+        given = {"community": query.code, **_year_bounds(year)}
         ((budget, party),) = direct.rows(connection, _BUDGET, given)
         funds = direct.values(connection, FundStatement, _STATEMENT, given)
-        tasks = _tasks(connection, query.code, year, today)
+        tasks = _load_funded_tasks(connection, query.code, year, today)
         rows = direct.records(
             connection, _LINES, {**given, "behind": behind and behind.position, "limit": limit + 1}
         )
@@ -126,12 +129,14 @@ def _accounts(database: Database, query: GetAccounts | GetBooks, *, masked: bool
         on_time_fen=sum(on_time for _, on_time in due),
         funds=tuple(funds),
         tasks=tuple(each for each, _ in tasks),
-        items=tuple(_line(each, masked=masked) for each in lines),
+        items=tuple(_ledger_line(each, masked=masked) for each in lines),
         next_cursor=next_cursor,
     )
 
 
-def _tasks(connection: Connection, community: str, year: int, today: date) -> list[tuple[TaskMoney, int]]:
+def _load_funded_tasks(
+    connection: Connection, community: str, year: int, today: date
+) -> list[tuple[TaskMoney, int]]:
     """Return a year's funded tasks and any unsettled ones, each with the amount that arrived on time."""
     clause = "WHERE community = %(community)s AND funding_fen > 0 ORDER BY proposed_at DESC, id"
     tasks = Tasks.read(connection, clause, {"community": community})
@@ -157,11 +162,11 @@ def _tasks(connection: Connection, community: str, year: int, today: date) -> li
     return found
 
 
-def _line(row: dict[str, Any], *, masked: bool) -> LedgerLine:
+def _ledger_line(row: dict[str, Any], *, masked: bool) -> LedgerLine:
     return msgspec.convert(row | (_MASKED if masked and row["to_person"] else {}), LedgerLine)
 
 
-def _days_of(year: int) -> dict[str, date]:
+def _year_bounds(year: int) -> dict[str, date]:
     return {"since": date(year, 1, 1), "until": date(year + 1, 1, 1)}
 
 

@@ -76,13 +76,14 @@ def actions_of(
 ) -> tuple[DecisionAction, ...]:
     """Return the steps available to the caller, in table order."""
     steps = (step for step in HEARING.commands_in(hearing.state) if step not in _OF_ONE_PERSON)
-    found = (_action(hearing, step, context, principal, now) for step in steps)
+    found = (_action_if_allowed(hearing, step, context, principal, now) for step in steps)
     return tuple(each for each in found if each is not None)
 
 
-def _action(
+def _action_if_allowed(
     hearing: Hearing, step: Step, context: HearingContext, principal: Principal, now: datetime
 ) -> DecisionAction | None:
+    """Return a step with its unmet requirements, or None if it is not available to the caller."""
     try:
         by = authorize(principal, hearing.community, *roles_of(step, hearing.state))
     except Forbidden:
@@ -116,6 +117,7 @@ def _allowed_from(refusal: Refusal, hearing: Hearing) -> datetime | None:
 
 
 def _unmet_requirement(refusal: Refusal, facts: GuardInput) -> DecisionLack:
+    """Describe a guard's refusal as a requirement, with the actual and required numbers if known."""
     people = facts.registrations
     present = sum(each.present for each in people)
     there, needed = None, None

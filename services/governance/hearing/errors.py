@@ -92,7 +92,10 @@ class MinutesMissing(Refusal):
 
 
 class SignedBefore(Refusal):
-    """This person has already signed, or the minutes have signatures and no refusal and so are final."""
+    """This person has already signed, or the minutes are final.
+
+    Minutes are final once somebody has signed them and nobody has refused to.
+    """
 
     code = "signed_before"
 

@@ -40,11 +40,11 @@ _OPPOSITE = {Side.FOR: Side.AGAINST, Side.AGAINST: Side.FOR}
 
 
 class GuardInput(msgspec.Struct, frozen=True, kw_only=True):
-    """The values that guards inspect; each handler fills in only the ones that its step needs.
+    """The values that guards inspect; each handler fills in only the fields that its step needs.
 
-    `person` is the registration that the step concerns. `registered`: the caller already has one. `signs`:
-    the person signs the minutes rather than refusing. `under_way`: the topic has another open hearing.
-    `work_open` counts unfinished work.
+    `person` is the registration that the step concerns. `registered` is true if the caller has already
+    registered. `signs` is true if the person signs the minutes, and false if they refuse. `under_way` is true
+    if the topic has another open hearing. `work_open` is the number of unfinished work items.
     """
 
     by: Role
@@ -68,7 +68,7 @@ class GuardInput(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def no_other_under_way(facts: GuardInput) -> None:
-    """The topic has no other hearing that is under way. Raises: HearingExists."""
+    """The topic has no other open hearing. Raises: HearingExists."""
     if facts.under_way:
         raise HearingExists
 
@@ -103,7 +103,7 @@ def registration_open(facts: GuardInput) -> None:
 
 
 def not_registered(facts: GuardInput) -> None:
-    """One person registers once. Raises: RegisteredBefore."""
+    """The person has not registered yet. Raises: RegisteredBefore."""
     if facts.registered:
         raise RegisteredBefore
 
@@ -123,7 +123,7 @@ def public_value_on_one_line(facts: GuardInput) -> None:
 
 
 def third_represents_the_public(facts: GuardInput) -> None:
-    """Enough have registered to give a third of the seats to interested parties or the public.
+    """Interested parties and the public have enough registrations to fill a third of the seats.
 
     Raises: TooFewRepresentatives.
     """
@@ -136,7 +136,7 @@ def third_represents_the_public(facts: GuardInput) -> None:
 
 
 def has_a_seat(facts: GuardInput) -> None:
-    """The code belongs to a seat. Raises: UnknownRegistration."""
+    """The check-in code belongs to a panel member. Raises: UnknownRegistration."""
     if facts.person is None:
         raise UnknownRegistration
 
@@ -194,7 +194,7 @@ def somebody_speaks(facts: GuardInput) -> None:
 
 
 def sides_take_turns(facts: GuardInput) -> None:
-    """If the other side is waiting, it speaks next. Raises: OtherSideWaits."""
+    """The floor goes to the opposing side if one of its speakers is waiting. Raises: OtherSideWaits."""
     assert facts.person is not None, "the floor is given to somebody"
     speeches = facts.existing.speeches
     sided = [each for each in speeches if each.started_at and each.side in _OPPOSITE]
@@ -206,7 +206,7 @@ def sides_take_turns(facts: GuardInput) -> None:
 
 
 def minutes_may_change(facts: GuardInput) -> None:
-    """Nobody has signed the minutes yet, or somebody refuses to. Raises: SignedBefore."""
+    """Nobody has signed the minutes yet, or somebody has refused to sign. Raises: SignedBefore."""
     answers = {each.signed for each in facts.registrations}
     if True in answers and False not in answers:
         raise SignedBefore
@@ -229,7 +229,7 @@ def minutes_written(facts: GuardInput) -> None:
 
 
 def not_signed_before(facts: GuardInput) -> None:
-    """Each person signs or refuses only once. Raises: SignedBefore."""
+    """The person has neither signed nor refused to sign yet. Raises: SignedBefore."""
     if facts.person is not None and facts.person.signed is not None:
         raise SignedBefore
 
@@ -242,7 +242,10 @@ def everybody_signed_or_refused(facts: GuardInput) -> None:
 
 
 def every_opinion_answered(facts: GuardInput) -> None:
-    """Every opinion has an answer: adopted, partly, or no, with the reason. Raises: OpinionsUnanswered."""
+    """Every opinion has been adopted, partly adopted or rejected, with a reason.
+
+    Raises: OpinionsUnanswered.
+    """
     unanswered = sum(each.answer is None for each in facts.existing.opinions)
     if unanswered:
         raise OpinionsUnanswered(unanswered=unanswered)

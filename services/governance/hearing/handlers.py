@@ -60,7 +60,7 @@ def notice_hearing(message: commands.NoticeHearing, uow: UnitOfWork) -> HearingR
     """
     hearing, by = load_for_step(message.hearing_id, Step.NOTICE, uow)
     noticed = stages.notice(hearing, message, guard_input(hearing, by, uow, notice=message))
-    _store_all(noticed.registrations, uow)
+    _save_registrations(noticed.registrations, uow)
     return save(noticed.hearing, uow, step=Step.NOTICE, by=by)
 
 
@@ -71,7 +71,7 @@ def lock_seats(message: commands.LockSeats, uow: UnitOfWork) -> HearingReceipt:
     """
     hearing, by = load_for_step(message.hearing_id, Step.LOCK_SEATS, uow)
     locked = stages.lock_seats(hearing, guard_input(hearing, by, uow, public_value=message.public_value))
-    _store_all(locked.registrations, uow)
+    _save_registrations(locked.registrations, uow)
     return save(locked.hearing, uow, step=Step.LOCK_SEATS, by=by)
 
 
@@ -82,7 +82,7 @@ def move_hearing(message: commands.MoveHearing, uow: UnitOfWork) -> HearingRecei
     """
     step = Step(message.step.value)
     hearing, by = load_for_step(message.hearing_id, step, uow)
-    facts = guard_input(hearing, by, uow, work_open=_work_open(hearing, step, uow))
+    facts = guard_input(hearing, by, uow, work_open=_count_open_work(hearing, step, uow))
     return save(stages.take_plain_step(hearing, message.step, message.reason, facts), uow, step=step, by=by)
 
 
@@ -93,7 +93,7 @@ def write_minutes(message: commands.WriteMinutes, uow: UnitOfWork) -> HearingRec
     """
     hearing, by = load_for_step(message.hearing_id, Step.WRITE_MINUTES, uow)
     written = stages.write_minutes(hearing, message.text, guard_input(hearing, by, uow))
-    _store_all(written.registrations, uow)
+    _save_registrations(written.registrations, uow)
     return save(written.hearing, uow, step=Step.WRITE_MINUTES, by=by)
 
 
@@ -181,12 +181,12 @@ def save(hearing: Hearing, uow: UnitOfWork, *, step: Step, by: Actor) -> Hearing
     return HearingReceipt(hearing_id=hearing.id, state=hearing.state, version=hearing.version)
 
 
-def _store_all(registrations: tuple[Registration, ...], uow: UnitOfWork) -> None:
+def _save_registrations(registrations: tuple[Registration, ...], uow: UnitOfWork) -> None:
     for each in registrations:
         uow.store(Registrations).put(each.id, each)
 
 
-def _work_open(hearing: Hearing, step: Step, uow: UnitOfWork) -> int:
+def _count_open_work(hearing: Hearing, step: Step, uow: UnitOfWork) -> int:
     """Count the unfinished work that resulted from a hearing; only archiving needs this."""
     if step is not Step.ARCHIVE:
         return 0

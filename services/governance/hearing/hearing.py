@@ -85,9 +85,10 @@ class Note(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Hearing(msgspec.Struct, frozen=True, kw_only=True):
-    """A hearing on one topic; `sitting` counts its notices, starting at 1.
+    """A hearing on one topic.
 
-    A hearing decides nothing. `led_to` records its result: cases, a question for an assembly, or no action.
+    `sitting` is the number of the current sitting: it starts at 1 and increases with each further notice. A
+    hearing decides nothing. `led_to` records its result: cases, a question for an assembly, or no action.
     """
 
     id: UUID

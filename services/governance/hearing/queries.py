@@ -68,11 +68,12 @@ def hearing_actions(database: Database, principal: Principal, query: ListHearing
         next=next_step(hearing),
         actions=actions_of(hearing, context, principal, now=now),
         steps=steps,
-        draft=_draft(hearing),
+        draft=_draft_view(hearing),
     )
 
 
-def _draft(hearing: Hearing) -> HearingDraft | None:
+def _draft_view(hearing: Hearing) -> HearingDraft | None:
+    """Return the settings of a draft hearing, or None if the hearing has been announced."""
     if hearing.noticed_at is not None:
         return None
     return HearingDraft(
@@ -87,9 +88,10 @@ def draw(database: Database, query: GetDraw) -> Draw:
 
 
 def registrations(database: Database, principal: Principal, query: ListRegistrations) -> Registrations:
-    """Return all registrations with names to staff, or a resident's own with its check-in code.
+    """Return the registrations for a hearing.
 
-    Raises: UnknownHearing, Forbidden.
+    Staff get all registrations, with names. A resident gets only their own registration, with its check-in
+    code. Raises: UnknownHearing, Forbidden.
     """
     hearing_id = query.hearing_id
     with database.reading() as connection:
@@ -97,10 +99,10 @@ def registrations(database: Database, principal: Principal, query: ListRegistrat
         people = reads.registrations(connection, hearing_id)
     role = authorize(principal, hearing.community, Role.COMMITTEE, Role.CLERK, Role.RESIDENT)
     if role is not Role.RESIDENT:
-        items = tuple(_view(each, name=each.name or None) for each in people)
+        items = tuple(_registration_view(each, name=each.name or None) for each in people)
     else:
         own = account_of(principal)
-        items = tuple(_view(each, code=each.code) for each in people if each.account_id == own)
+        items = tuple(_registration_view(each, code=each.code) for each in people if each.account_id == own)
     return Registrations(hearing_id=hearing_id, items=items)
 
 
@@ -110,7 +112,9 @@ def _require_announced(hearing: Hearing | None) -> Hearing:
     return hearing
 
 
-def _view(each: Registration, *, name: str | None = None, code: str | None = None) -> RegistrationView:
+def _registration_view(
+    each: Registration, *, name: str | None = None, code: str | None = None
+) -> RegistrationView:
     return RegistrationView(
         registration_id=each.id,
         capacity=each.capacity,

@@ -73,9 +73,10 @@ def edit(hearing: Hearing, command: EditHearing, facts: GuardInput) -> Hearing:
 
 
 def notice(hearing: Hearing, command: NoticeHearing, facts: GuardInput) -> StageOutcome:
-    """公告: announce the first sitting, or another after an adjournment; seats will be drawn again.
+    """公告: announce the first sitting, or a new sitting after an adjournment.
 
-    Raises: IllegalTransition, NoticeTooShort, Invalid, TextTooShort, TextTooLong.
+    The seats are drawn again for a new sitting. Raises: IllegalTransition, NoticeTooShort, Invalid,
+    TextTooShort, TextTooLong.
     """
     row = transition(hearing.state, Step.NOTICE, facts)
     noticed = apply_row(

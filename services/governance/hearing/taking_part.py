@@ -63,7 +63,8 @@ def withdraw(hearing: Hearing, facts: GuardInput) -> ParticipantOutcome:
     """取消报名: withdraw a registration. Raises: IllegalTransition, RegistrationOver."""
     row = transition(hearing.state, Step.WITHDRAW, facts)
     return ParticipantOutcome(
-        apply_row(hearing, row), msgspec.structs.replace(_person(facts), withdrawn_at=facts.now)
+        apply_row(hearing, row),
+        msgspec.structs.replace(_participant_registration(facts), withdrawn_at=facts.now),
     )
 
 
@@ -75,13 +76,15 @@ def check_in(hearing: Hearing, code: str, facts: GuardInput) -> ParticipantOutco
         facts, person=next((each for each in seated if each.code == sought), None)
     )
     row = transition(hearing.state, Step.CHECK_IN, facts)
-    return ParticipantOutcome(apply_row(hearing, row), msgspec.structs.replace(_person(facts), present=True))
+    return ParticipantOutcome(
+        apply_row(hearing, row), msgspec.structs.replace(_participant_registration(facts), present=True)
+    )
 
 
 def ask_floor(hearing: Hearing, facts: GuardInput) -> Hearing:
     """申请发言: ask for the floor. Raises: IllegalTransition, NotPresent, AskedBefore."""
     row = transition(hearing.state, Step.ASK_FLOOR, facts)
-    person = _person(facts)
+    person = _participant_registration(facts)
     speech = Speech(registration_id=person.id, side=person.side, asked_at=facts.now)
     return apply_row(hearing, row, speeches=(*hearing.speeches, speech))
 
@@ -92,7 +95,7 @@ def give_floor(hearing: Hearing, facts: GuardInput) -> Hearing:
     Raises: IllegalTransition, NotPresent, NotAsked, FloorTaken, OtherSideWaits.
     """
     row = transition(hearing.state, Step.GIVE_FLOOR, facts)
-    person = _person(facts)
+    person = _participant_registration(facts)
     speeches = [
         msgspec.structs.replace(each, started_at=facts.now)
         if each.registration_id == person.id and each.started_at is None
@@ -118,7 +121,7 @@ def record_opinion(hearing: Hearing, command: RecordOpinion, facts: GuardInput) 
     Raises: IllegalTransition, NotPresent, Invalid, TextTooShort, TextTooLong.
     """
     row = transition(hearing.state, Step.RECORD_OPINION, facts)
-    person = _person(facts)
+    person = _participant_registration(facts)
     if len(hearing.opinions) >= MOST_OPINIONS or any(
         each.id == command.opinion_id for each in hearing.opinions
     ):
@@ -144,11 +147,11 @@ def sign(hearing: Hearing, command: SignMinutes, facts: GuardInput) -> Participa
     if not command.signs:
         refusal = fit_text(command.reason, "reason", SHORTEST_REASON, LONGEST_REASON)
     signed = msgspec.structs.replace(
-        _person(facts), signed=command.signs, signed_at=facts.now, refusal=refusal
+        _participant_registration(facts), signed=command.signs, signed_at=facts.now, refusal=refusal
     )
     return ParticipantOutcome(apply_row(hearing, row), signed)
 
 
-def _person(facts: GuardInput) -> Registration:
+def _participant_registration(facts: GuardInput) -> Registration:
     assert facts.person is not None, "the guards let nobody else through"
     return facts.person

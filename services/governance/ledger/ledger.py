@@ -23,7 +23,7 @@ BUDGET = (Fund.WORK, Fund.PARTY)
 
 
 class Account(NamedTuple):
-    """One fund of a holder; each task has an account of its own."""
+    """A ledger account: one fund of one holder. Each task has a separate account."""
 
     holder: str
     fund: Fund
@@ -31,7 +31,10 @@ class Account(NamedTuple):
 
 
 class Transfer(msgspec.Struct, frozen=True, kw_only=True):
-    """One line of a ledger entry. For a reorganisation, `entry_id` is its id and `made_by` is None."""
+    """One line of a ledger entry.
+
+    If a reorganisation caused the transfer, `entry_id` is the reorganisation's id and `made_by` is None.
+    """
 
     entry_id: UUID
     day: date
@@ -58,7 +61,10 @@ def department_holder(code: str) -> str:
 
 
 def is_community(holder: str) -> bool:
-    """Return whether a holder is a community or a street office."""
+    """Return whether an account holder is a local unit: a community or a street office.
+
+    The ledger treats a street office as a community, so this is true for both.
+    """
     return ":" not in holder
 
 

@@ -57,7 +57,10 @@ class Ledger(TableJournal[Transfer], table=ledger):
         return Balances({account: balance for account, balance in now.items() if account.holder in wanted})
 
     def about(self, key: UUID) -> list[Transfer]:
-        """Return the transfers of an entry and its reversals, or of a task, by that id."""
+        """Return the transfers that belong to `key`, including unsaved transfers.
+
+        `key` is the id of a task or of a ledger entry. An entry's reversals are included.
+        """
         unwritten = (*self._kept, *self._staged)
         new = (each for each in unwritten if key in (each.entry_id, each.reverses, each.task_id))
         return [*transfers_for(self.connection, key), *new]
@@ -69,7 +72,10 @@ class Ledger(TableJournal[Transfer], table=ledger):
 
 
 def balances_of(connection: Connection, holders: Iterable[str], *, before: UUID | None = None) -> Balances:
-    """Return the stored balances of these holders; with `before`, as they were before that entry."""
+    """Return the stored balances of these account holders.
+
+    If `before` names a ledger entry, return the balances as they were before that entry.
+    """
     rows = direct.rows(connection, _BALANCES, {"holders": list(holders), "before": before})
     return Balances(
         {Account(holder, Fund(fund), task_id): balance for holder, fund, task_id, balance in rows}
@@ -77,5 +83,8 @@ def balances_of(connection: Connection, holders: Iterable[str], *, before: UUID 
 
 
 def transfers_for(connection: Connection, key: UUID | None) -> list[Transfer]:
-    """Return the stored transfers of an entry and its reversals, or of a task, by that id."""
+    """Return the stored transfers that belong to `key`.
+
+    `key` is the id of a task or of a ledger entry. An entry's reversals are included.
+    """
     return [] if key is None else Ledger.read(connection, _ABOUT, {"id": key})

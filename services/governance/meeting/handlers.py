@@ -59,7 +59,7 @@ def case_escalated(event: CaseEscalated, uow: UnitOfWork) -> None:
     """Queue an escalated case for the next meeting."""
     track_case(event, uow)
     items = uow.store(Items)
-    existing = items.get(_item_of_case(event))
+    existing = items.get(_agenda_item_id(event))
     item = escalate(event, existing)
     if item is not None:
         items.put(item.id, item)
@@ -73,7 +73,7 @@ def convene_meeting(message: ConveneMeeting, uow: UnitOfWork) -> MeetingReceipt:
 
     Raises: Forbidden, MeetingExists, TextTooShort, TextTooLong.
     """
-    by = _chair(Step.CONVENE, uow)
+    by = _authorize_chair(Step.CONVENE, uow)
     if uow.store(Meetings).get(message.meeting_id) is not None:
         raise MeetingExists
     meeting = convene(message, by=by, now=uow.now)
@@ -92,7 +92,7 @@ def take_attendance(message: TakeAttendance, uow: UnitOfWork) -> AttendanceRecei
 
     Raises: Forbidden, UnknownMeeting, AttendanceTaken, AttendanceUnfit, UnknownDepartment.
     """
-    by = _chair(Step.CONVENE, uow)
+    by = _authorize_chair(Step.CONVENE, uow)
     if uow.store(Attendances).get(message.meeting_id) is not None:
         raise AttendanceTaken
     meeting = uow.store(Meetings).get(message.meeting_id)
@@ -109,7 +109,7 @@ def adopt_resolution(message: AdoptResolution, uow: UnitOfWork) -> ResolutionRec
 
     Raises: Forbidden, UnknownItem, AlreadyResolved, ResolutionExists, UnknownDepartment, DueBeforeMeeting.
     """
-    by = _chair(Step.ADOPT, uow)
+    by = _authorize_chair(Step.ADOPT, uow)
     item, meeting = _load_agenda_item(message, uow)
     if uow.store(Departments).get(message.lead) is None:
         raise UnknownDepartment(lead=message.lead)
@@ -121,7 +121,7 @@ def decline_item(message: DeclineItem, uow: UnitOfWork) -> ResolutionReceipt:
 
     Raises: Forbidden, UnknownItem, AlreadyResolved, ResolutionExists.
     """
-    by = _chair(Step.DECLINE, uow)
+    by = _authorize_chair(Step.DECLINE, uow)
     item, meeting = _load_agenda_item(message, uow)
     return _save_resolution(decline(item, meeting, message, by=by, now=uow.now), uow, step=Step.DECLINE)
 
@@ -132,7 +132,7 @@ def certify_resolution(message: CertifyResolution, uow: UnitOfWork) -> Certified
     Raises: Forbidden, UnknownMeeting, ResolutionExists, UnknownGrid, UnknownCategory, TextTooShort,
     TextTooLong.
     """
-    by = _account(_chair(Step.CONVENE, uow).account)
+    by = _responsible_account(_authorize_chair(Step.CONVENE, uow).account)
     certifications = uow.store(Certifications)
     if any(store.get(message.resolution_id) for store in (certifications, uow.store(Resolutions))):
         raise ResolutionExists
@@ -167,7 +167,7 @@ def _add_work_item(certification: Certification, community: str, uow: UnitOfWork
     uow.store(WorkItems).put(item.case_id, item)
 
 
-def _account(subject: str) -> UUID:
+def _responsible_account(subject: str) -> UUID:
     """Return the account responsible for a resolution. Raises: Forbidden if the caller has none."""
     try:
         return UUID(subject)
@@ -175,7 +175,7 @@ def _account(subject: str) -> UUID:
         raise Forbidden("a resolution needs an account that is responsible for it") from error
 
 
-def _chair(step: Step, uow: UnitOfWork) -> Chair:
+def _authorize_chair(step: Step, uow: UnitOfWork) -> Chair:
     """Authorize the caller to take a step for the conference. Raises: Forbidden.
 
     The role that convenes a meeting also records its attendance and certifies its resolutions.
@@ -221,12 +221,12 @@ def _log_step(item: Item, uow: UnitOfWork, *, kind: Trigger, step: Step, by: str
     uow.after_commit(counted.labels(step.value).inc)
 
 
-def _item_of_case(event: CaseEscalated) -> UUID:
+def _agenda_item_id(event: CaseEscalated) -> UUID:
     return item_id_of(event.case_id, event.conference)
 
 
 EVENTS: tuple[EventRoute, ...] = (
-    on(CaseEscalated, case_escalated, loads=((Items, _item_of_case), (WorkItems, lambda e: e.case_id))),
+    on(CaseEscalated, case_escalated, loads=((Items, _agenda_item_id), (WorkItems, lambda e: e.case_id))),
 )
 
 COMMANDS: tuple[CommandRoute, ...] = (

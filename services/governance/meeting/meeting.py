@@ -30,9 +30,10 @@ class Meeting(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Item(msgspec.Struct, frozen=True, kw_only=True):
-    """An escalated case on the conference's agenda; `emitted` counts its events.
+    """An escalated case on the agenda of the joint conference.
 
-    `conference` is 1 the first time that the case comes before the conference, and so on.
+    `conference` is 1 the first time that the case comes before the conference, 2 the second time, and so on.
+    `emitted` is the number of events published about this item.
     """
 
     id: UUID
@@ -129,7 +130,7 @@ def adopt(
         id=command.resolution_id,
         item_id=item.id,
         meeting_id=meeting.id,
-        outcome=_outcome(item, Step.ADOPT, facts),
+        outcome=_target_state(item, Step.ADOPT, facts),
         lead=command.lead,
         due_on=command.due_on,
         text=fit_text(command.text, "text", SHORTEST_TEXT, LONGEST_TEXT),
@@ -159,7 +160,7 @@ def decline(
         id=command.resolution_id,
         item_id=item.id,
         meeting_id=meeting.id,
-        outcome=_outcome(item, Step.DECLINE, GuardInput(by=by.role)),
+        outcome=_target_state(item, Step.DECLINE, GuardInput(by=by.role)),
         lead=None,
         due_on=None,
         text=fit_text(command.reason, "reason", SHORTEST_TEXT, LONGEST_TEXT),
@@ -179,7 +180,8 @@ def require_on_agenda(item: Item | None, meeting: Meeting | None) -> tuple[Item,
     return item, meeting
 
 
-def _outcome(item: Item, step: Step, facts: GuardInput) -> State:
+def _target_state(item: Item, step: Step, facts: GuardInput) -> State:
+    """Return the state to which a step takes an unresolved item. Raises: AlreadyResolved."""
     if item.state in RESOLVED:
         raise AlreadyResolved
     return transition(item.state, step, facts).target

@@ -34,12 +34,15 @@ _OPEN = sa.text(
 
 
 def agenda(connection: Connection, *, items: int, meetings: int) -> Agenda:
-    """Return waiting items, oldest first, and meetings, newest first, up to these numbers."""
+    """Return the waiting items, oldest first, and the meetings, newest first.
+
+    `items` and `meetings` are the maximum numbers to return.
+    """
     waiting = direct.values(connection, AgendaItem, _WAITING, {"limit": items})
     found = connection.execute(_MEETINGS, {"limit": meetings}).all()
     ids = [row.id for row in found]
-    by_meeting = _by_meeting(connection, _ITEMS, AgendaItem, ids)
-    certified = _by_meeting(connection, _CERTIFIED, CertifiedView, ids)
+    by_meeting = _views_by_meeting(connection, _ITEMS, AgendaItem, ids)
+    certified = _views_by_meeting(connection, _CERTIFIED, CertifiedView, ids)
     attended = Attendances.find(connection, ids)
     return Agenda(
         waiting=tuple(waiting),
@@ -73,7 +76,10 @@ def count_open(connection: Connection) -> dict[str, int]:
     return {row.state: row.number for row in connection.execute(_OPEN)}
 
 
-def _by_meeting(connection: Connection, sql: str, view: type[V], meetings: list[UUID]) -> dict[UUID, list[V]]:
+def _views_by_meeting(
+    connection: Connection, sql: str, view: type[V], meetings: list[UUID]
+) -> dict[UUID, list[V]]:
+    """Run a query for these meetings, and return its rows as views, grouped by meeting id."""
     found: dict[UUID, list[V]] = defaultdict(list)
     for row in direct.records(connection, sql, {"meetings": meetings}):
         found[row["meeting_id"]].append(msgspec.convert(row, view))

@@ -1,4 +1,7 @@
-"""The status of reorganised communities, and the SQL that moves open decisions to an heir."""
+"""The status of reorganised communities, and the SQL that moves open decisions to their heirs.
+
+An heir 接收单位 is the community that takes over from a dissolved community.
+"""
 
 import json
 from uuid import UUID
@@ -84,7 +87,7 @@ def is_applied(connection: Connection, reorganisation_id: UUID) -> bool:
 
 
 def move_to_heirs(connection: Connection, event: ReorganisationInForce) -> None:
-    """Move tasks and open decisions to the heirs. Votes keep their rolls."""
+    """Move tasks and open decisions to the communities that take them over. Votes keep their rolls."""
     given = _sql_parameters(event)
     for statement in _FOLLOWING:
         direct.execute(connection, statement, given)
@@ -103,18 +106,20 @@ def record_representatives(connection: Connection, community: str) -> None:
 
 
 def has_representatives(connection: Connection, community: str) -> bool:
-    """Return whether a community has representatives; only a reorganised one can lack them."""
-    return all(has for _, has in _rows(connection, _REORGANISED, community))
+    """Return whether a community has representatives; only a reorganised community can lack them."""
+    return all(has for _, has in _query_by_code(connection, _REORGANISED, community))
 
 
 def is_known(connection: Connection, community: str) -> bool:
     """Return whether this community or street office exists or once existed."""
-    return bool(_rows(connection, _REORGANISED, community) or _rows(connection, _DEFINED, community))
+    return bool(
+        _query_by_code(connection, _REORGANISED, community) or _query_by_code(connection, _DEFINED, community)
+    )
 
 
 def is_active(connection: Connection, community: str) -> bool:
     """Return whether this community or street office exists and has not been dissolved."""
-    is_over = any(ended for ended, _ in _rows(connection, _REORGANISED, community))
+    is_over = any(ended for ended, _ in _query_by_code(connection, _REORGANISED, community))
     return not is_over and is_known(connection, community)
 
 
@@ -125,12 +130,16 @@ def has_ended(community: str, uow: UnitOfWork) -> bool:
 
 
 def refuse_if_ended(community: str, uow: UnitOfWork) -> None:
-    """Refuse new business in a dissolved community, since sessions lag by seconds. Raises: Forbidden."""
+    """Refuse new business in a dissolved community. Raises: Forbidden.
+
+    This is needed because a user's session learns of the dissolution a few seconds late.
+    """
     if has_ended(community, uow):
         raise Forbidden("this community has ended")
 
 
-def _rows(connection: Connection, query: str, code: str) -> list[tuple[bool, ...]]:
+def _query_by_code(connection: Connection, query: str, code: str) -> list[tuple[bool, ...]]:
+    """Run a query for a place code; a code that contains NUL matches nothing."""
     return [] if "\0" in code else direct.rows(connection, query, {"code": code})
 
 

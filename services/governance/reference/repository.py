@@ -59,7 +59,7 @@ class Grid(msgspec.Struct, frozen=True):
     community: str | None = None
 
     def exists(self, at: datetime) -> bool:
-        """Return whether it exists on the day of `at`."""
+        """Return whether the grid exists on the day of `at`."""
         day = local_day(at)
         return self.valid_from <= day and (self.valid_to is None or day < self.valid_to)
 
@@ -78,7 +78,7 @@ class Category(msgspec.Struct, frozen=True):
     valid_to: date | None = None
 
     def in_force(self, at: datetime) -> bool:
-        """Return whether it is in force on the day of `at`."""
+        """Return whether the category is in force on the day of `at`."""
         day = local_day(at)
         return self.valid_from <= day and (self.valid_to is None or day < self.valid_to)
 

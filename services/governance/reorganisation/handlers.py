@@ -73,7 +73,7 @@ def civic_effects(database: Database, principal: Principal, query: GetCivicEffec
 def _reversible_transfers(
     connection: Connection, event: ReorganisationInForce, undone: list[Transfer]
 ) -> list[Transfer]:
-    """Return the transfers whose givers still exist or are being re-established."""
+    """Return the transfers in `undone` whose paying community still exists or is being re-established."""
     return [
         each
         for each in undone
@@ -82,6 +82,7 @@ def _reversible_transfers(
 
 
 def _affected_holders(event: ReorganisationInForce, undone: list[Transfer]) -> list[str]:
+    """Return the account holders whose balances a reorganisation may change."""
     giving = {code for each in event.shares for code in (each.giver, each.taker)}
     giving |= {code for each in undone for code in (each.giver, each.taker)}
     return sorted(

@@ -13,7 +13,8 @@ def transfers_of(
 ) -> list[Transfer]:
     """Return the transfers of a reorganisation, which leave every dissolved unit without money.
 
-    The `undone` transfers of an earlier reorganisation are reversed first, as far as the money remains.
+    `undone` holds the transfers of an earlier reorganisation that this one undoes. They are reversed first,
+    as far as the money remains.
     """
     back = list(_reversals(event, balances, undone))
     left, ended = apply_transfers(balances, back), {each.community: each.heir for each in event.ended}
@@ -27,13 +28,14 @@ def transfers_of(
         heir = {ended[account.holder]: 1} if account.holder in ended else {}
         takers = heir if account.fund is Fund.TASK else parts[account.holder] or heir
         for taker, amount in split_amount(left[account], takers).items():
-            shared.append(_transfer(event, account, taker, amount))
+            shared.append(_build_transfer(event, account, taker, amount))
     return [each for each in (*back, *shared) if each.amount_fen and each.giver != each.taker]
 
 
 def _reversals(
     event: ReorganisationInForce, balances: Mapping[Account, int], undone: Sequence[Transfer]
 ) -> Iterator[Transfer]:
+    """Yield the transfers that pay back the budget moved by `undone`, as far as the money remains."""
     ended = {each.community for each in event.ended}
     for account in sorted({Account(each.taker, each.fund) for each in undone if each.fund in BUDGET}):
         given = defaultdict[str, int](int)
@@ -42,10 +44,10 @@ def _reversals(
                 given[each.giver] += each.amount_fen
         amount = min(sum(given.values()), balances.get(account, 0))
         for giver, part in split_amount(amount, given).items():
-            yield _transfer(event, account, giver, part)
+            yield _build_transfer(event, account, giver, part)
 
 
-def _transfer(event: ReorganisationInForce, account: Account, taker: str, amount_fen: int) -> Transfer:
+def _build_transfer(event: ReorganisationInForce, account: Account, taker: str, amount_fen: int) -> Transfer:
     return Transfer(
         entry_id=event.reorganisation_id,
         day=event.on,

@@ -15,9 +15,10 @@ from contracts.vocabulary import RollKind
 
 
 class Roll(msgspec.Struct, frozen=True, kw_only=True):
-    """The electorate of a vote as of a day. Areas in 0.01 m2, the root in hex.
+    """The electorate of a vote as of a given day. Areas are in 0.01 m2, and the Merkle root is in hex.
 
-    `received` counts its chunks; `fault` names the total that does not match its entries.
+    `received` is the number of chunks that have arrived. `fault` names the total that does not match the
+    entries, if any.
     """
 
     id: UUID
@@ -61,12 +62,12 @@ def describe_electorate(rule: DecisionRule) -> str:
 
 
 def is_expected(roll: Roll, answer: RollAnswered) -> bool:
-    """Return whether a chunk is the next one of this roll; any other is ignored as late."""
+    """Return whether a chunk is the next that this roll expects; other chunks are ignored as late."""
     return answer.chunk == roll.received + 1 and (roll.chunks is None or answer.chunk <= roll.chunks)
 
 
 def receive(roll: Roll, answer: RollAnswered, entries: Iterable[RollEntry], *, now: datetime) -> Roll:
-    """Return the roll with one more chunk; `entries` are all its entries so far.
+    """Return the roll updated with another chunk; `entries` holds all entries received so far.
 
     After the last chunk the totals are verified. A mismatch is stored, not raised, since no caller is
     waiting.

@@ -41,10 +41,10 @@ WHOLES = {
 
 
 def decide(rule: DecisionRule, counts: Counts) -> Outcome:
-    """Return whether a decision is valid and, if so, whether it has passed.
+    """Return the outcome of a decision: whether it is valid and, if so, whether it has passed.
 
-    An abstention counts in `p` but not in `y`, a tie fails, and without a quorum nothing is decided. Raises:
-    MissingCount, ImpossibleCounts.
+    An abstention counts as taking part (`p`) but not as a yes (`y`). A tie fails, and without a quorum
+    nothing is decided. Raises: MissingCount, ImpossibleCounts.
     """
     refuse_impossible(counts)
     valid_if, passes_if = _evaluate_all(rule.valid_if, counts), _evaluate_all(rule.passes_if, counts)
@@ -63,9 +63,9 @@ def decide(rule: DecisionRule, counts: Counts) -> Outcome:
 
 
 def is_valid(rule: DecisionRule, counts: Counts) -> Outcome:
-    """Return the outcome of the quorum check only; `passed` stays None.
+    """Check only the quorum, and return an `Outcome` whose `valid` field holds the result.
 
-    Raises: MissingCount, ImpossibleCounts.
+    The outcome's `passed` field is None. Raises: MissingCount, ImpossibleCounts.
     """
     refuse_impossible(counts)
     valid_if = _evaluate_all(rule.valid_if, counts)
@@ -79,7 +79,7 @@ def is_valid(rule: DecisionRule, counts: Counts) -> Outcome:
 
 
 def check_demand(rule: DecisionRule, counts: Counts) -> Demand | None:
-    """Return whether enough people demand a decision; None if the rule has no such threshold.
+    """Evaluate whether enough people demand a decision; None if the rule has no such threshold.
 
     Meeting one threshold is enough, and thresholds without a count are skipped. Raises: MissingCount,
     ImpossibleCounts.
@@ -119,7 +119,7 @@ def _evaluate_all(inequalities: Iterable[Inequality], counts: Counts) -> tuple[J
 
 
 def _evaluate(inequality: Inequality, counts: Counts) -> Judged:
-    left, right = _value(inequality.left, counts), _value(inequality.right, counts)
+    left, right = _term_value(inequality.left, counts), _term_value(inequality.right, counts)
     return Judged(
         inequality=f"{_format_term(inequality.left)} {inequality.op} {_format_term(inequality.right)}",
         left=left,
@@ -133,7 +133,7 @@ def _format_term(term: Term) -> str:
     return term.name if term.times == 1 else f"{term.times}{term.name}"
 
 
-def _value(term: Term, counts: Counts) -> int:
+def _term_value(term: Term, counts: Counts) -> int:
     value: int | None = getattr(counts, term.name)
     if value is None:
         raise MissingCount(f"the rule compares {term.name}", field=term.name)
@@ -147,14 +147,14 @@ def what_if(rule: DecisionRule, counts: Counts) -> Verdict:
     ImpossibleCounts.
     """
     named = msgspec.to_builtins(counts).keys()
-    demand, outcome = _names(rule.demand), _names((*rule.valid_if, *rule.passes_if))
+    demand, outcome = _count_names(rule.demand), _count_names((*rule.valid_if, *rule.passes_if))
     for name in sorted(named - demand - outcome):
         raise UnusedCount(f"the rule does not compare {name}", field=name)
     asking, deciding = named & (demand - outcome), named & (outcome - demand)
     if not asking and not deciding:
         missing = min((outcome | demand) - named)
         raise MissingCount(f"the rule compares {missing}", field=missing)
-    counted = named & (_names(rule.passes_if) - _names(rule.valid_if))
+    counted = named & (_count_names(rule.passes_if) - _count_names(rule.valid_if))
     judge = decide if counted else is_valid
     return Verdict(
         rule=rule.code,
@@ -163,5 +163,6 @@ def what_if(rule: DecisionRule, counts: Counts) -> Verdict:
     )
 
 
-def _names(inequalities: Iterable[Inequality]) -> set[str]:
+def _count_names(inequalities: Iterable[Inequality]) -> set[str]:
+    """Return the names of the counts that these inequalities use."""
     return {side.name for each in inequalities for side in (each.left, each.right)}

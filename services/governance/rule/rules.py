@@ -1,8 +1,10 @@
-"""THE table of decision rules, in sets with their first day. Pure.
+"""The table of all decision rules, grouped into sets by the law that they come from. Pure.
 
-CN-1990: 城市居民委员会组织法 of 1989, in force since 1990-01-01. CN-2026: the same law as rewritten on
-2025-10-28, in force since 2026-01-01. CN-OWNERS: 民法典 article 278, in force since 2021-01-01, with the
-notice and the demand of 物业管理条例.
+CN-1990: 城市居民委员会组织法 of 1989, in force since 1990-01-01.
+
+CN-2026: the same law as rewritten on 2025-10-28, in force since 2026-01-01.
+
+CN-OWNERS: 民法典 article 278, in force since 2021-01-01, with the notice and the demand of 物业管理条例.
 """
 
 import re
@@ -23,14 +25,14 @@ _WRITTEN = re.compile(rf"{_SIDE} (>=|<=|>) {_SIDE}")
 
 
 class RuleSet(NamedTuple):
-    """A set of rules, in force from a day up to, not including, another."""
+    """A set of decision rules, in force from a start day up to, but not including, an end day."""
 
     code: str
     effective_from: date
     effective_until: date | None = None
 
     def in_force(self, on: date) -> bool:
-        """Return whether it is in force on a day."""
+        """Return whether the rule set is in force on a day."""
         return self.effective_from <= on and (self.effective_until is None or on < self.effective_until)
 
 
@@ -52,7 +54,7 @@ def _parse_inequality(written: str) -> Inequality:
     return Inequality(left=left, op=Comparison(op), right=right)
 
 
-def _rule(
+def _build_rule(
     of: RuleSet,
     code: str,
     names: tuple[str, str],
@@ -67,6 +69,7 @@ def _rule(
     roll: tuple[int, int, int] = (0, 0, 0),
     proxies: int = 0,
 ) -> DecisionRule:
+    """Build a rule of the set `of`; `roll` holds the days for the roll, objections and rulings."""
     roll_days, objection_days, ruling_days = roll
     return DecisionRule(
         code=f"{of.code}.{code}",
@@ -89,19 +92,19 @@ def _rule(
     )
 
 
-def _law(law: str, *articles: str) -> tuple[str, ...]:
+def _cite_articles(law: str, *articles: str) -> tuple[str, ...]:
     return tuple(f"{law} {article}" for article in articles)
 
 
-_LAW_1990 = _law("城市居民委员会组织法 (1990)", "第九条", "第十条")
+_LAW_1990 = _cite_articles("城市居民委员会组织法 (1990)", "第九条", "第十条")
 _LAW_2026 = "城市居民委员会组织法 (2026)"
 _PUBLICATION = "第三十四条"
-_ELECTION = _law(_LAW_2026, "第十四条", "第十七条", "第十九条", _PUBLICATION)
-_RECALL = _law(_LAW_2026, "第二十条", _PUBLICATION)
+_ELECTION = _cite_articles(_LAW_2026, "第十四条", "第十七条", "第十九条", _PUBLICATION)
+_RECALL = _cite_articles(_LAW_2026, "第二十条", _PUBLICATION)
 _LAW_OWNERS = ("民法典 第二百七十八条", "物业管理条例 第十三条", "物业管理条例 第十四条")
 
 _BEFORE_2026 = (
-    _rule(
+    _build_rule(
         CN_1990,
         "residents",
         ("居民会议 (1990)", "residents' meeting (1990)"),
@@ -111,7 +114,7 @@ _BEFORE_2026 = (
         passes_if=_MAJORITY,
         sources=_LAW_1990,
     ),
-    _rule(
+    _build_rule(
         CN_1990,
         "delegates",
         ("居民会议, 每组代表二至三人 (1990)", "residents' meeting, 2 or 3 delegates of each group (1990)"),
@@ -125,7 +128,7 @@ _BEFORE_2026 = (
 )
 
 _SINCE_2026 = (
-    _rule(
+    _build_rule(
         CN_2026,
         "residents",
         ("居民会议", "residents' meeting"),
@@ -134,9 +137,9 @@ _SINCE_2026 = (
         demand=_TENTH_OR_THIRD,
         valid_if=_HALF_TAKE_PART,
         passes_if=_MAJORITY,
-        sources=_law(_LAW_2026, "第二十六条", "第二十七条", _PUBLICATION),
+        sources=_cite_articles(_LAW_2026, "第二十六条", "第二十七条", _PUBLICATION),
     ),
-    _rule(
+    _build_rule(
         CN_2026,
         "assembly",
         ("居民代表会议", "representative assembly"),
@@ -144,13 +147,13 @@ _SINCE_2026 = (
         demand=("5r >= reps",),
         valid_if=("5reps >= 4m", "3p >= 2m"),
         passes_if=_MAJORITY,
-        sources=_law(_LAW_2026, "第二十八条", "第二十九条", _PUBLICATION),
+        sources=_cite_articles(_LAW_2026, "第二十八条", "第二十九条", _PUBLICATION),
     ),
 )
 
 
 class _ElectionMethod(NamedTuple):
-    """A method of electing a committee; a recall uses the same one as the election (article 20)."""
+    """A method of electing a committee; a recall uses the same method as the election (article 20)."""
 
     suffix: str
     name_zh: str
@@ -184,8 +187,9 @@ def _electoral_rules(
     demand: tuple[str, ...] = (),
     roll: tuple[int, int, int] = (0, 0, 0),
 ) -> tuple[DecisionRule, ...]:
+    """Build one variant of a rule for each election method."""
     return tuple(
-        _rule(
+        _build_rule(
             CN_2026,
             code + method.suffix,
             (names[0] + method.name_zh, names[1] + method.name_en),
@@ -233,7 +237,7 @@ _COMMITTEE = (
 
 
 def _owners_rule(code: str, names: tuple[str, str], *passes_if: str) -> DecisionRule:
-    return _rule(
+    return _build_rule(
         CN_OWNERS,
         code,
         names,

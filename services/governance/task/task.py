@@ -30,7 +30,10 @@ class Entry(NamedTuple):
 
 
 class Task(msgspec.Struct, frozen=True, kw_only=True):
-    """An accepted task; the committee may set `paused` while its funding is overdue."""
+    """A task that a committee has accepted.
+
+    `paused` is true if the committee has paused the task, which it may do while the funding is overdue.
+    """
 
     id: UUID
     department: str

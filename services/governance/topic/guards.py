@@ -10,10 +10,10 @@ from services.governance.topic.subjects import subject_of
 
 
 class GuardInput(msgspec.Struct, frozen=True, kw_only=True):
-    """The values that guards inspect; each step fills in only the ones that it needs.
+    """The values that guards inspect; each step fills in only the fields that it needs.
 
-    `subject` is the topic's new subject. `signed`: the caller currently supports the topic. `unknown_case` is
-    a case that the caller named but may not raise a topic from.
+    `subject` is the topic's new subject. `signed` is true if the caller currently supports the topic.
+    `unknown_case` is the id of a case that the caller named but may not raise a topic from.
     """
 
     by: Role
@@ -26,16 +26,16 @@ class GuardInput(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def case_may_be_promoted(facts: GuardInput) -> None:
-    """A resident raises a topic from their own case, the committee from any in its community.
+    """The caller may raise a topic from the named case.
 
-    Raises: UnknownCase.
+    A resident may use their own cases, and the committee any case in its community. Raises: UnknownCase.
     """
     if facts.unknown_case is not None:
         raise UnknownCase(case_id=str(facts.unknown_case))
 
 
 def not_signed(facts: GuardInput) -> None:
-    """One person signs once. Raises: SupportedBefore."""
+    """The caller has not signed yet. Raises: SupportedBefore."""
     if facts.signed:
         raise SupportedBefore
 
@@ -47,7 +47,7 @@ def signed(facts: GuardInput) -> None:
 
 
 def hearing_stays_required(facts: GuardInput) -> None:
-    """A subject that needs a hearing is not exchanged for one that needs none.
+    """If the topic requires a hearing, its new subject requires a hearing too.
 
     Raises: UnknownSubject, HearingRequired.
     """
@@ -57,6 +57,6 @@ def hearing_stays_required(facts: GuardInput) -> None:
 
 
 def heard_where_required(facts: GuardInput) -> None:
-    """A hearing has been held where the subject needs one. Raises: HearingRequired."""
+    """A hearing has been held if the subject requires a hearing. Raises: HearingRequired."""
     if facts.hearing_required and facts.hearing_id is None:
         raise HearingRequired(topic_id=str(facts.topic_id))

@@ -38,7 +38,7 @@ def raise_topic(message: RaiseTopic, uow: UnitOfWork) -> TopicReceipt:
     refuse_if_ended(by.community, uow)
     if uow.store(Topics).get(message.topic_id) is not None:
         raise TopicExists
-    promotable = message.case_id is None or _may_promote(message.case_id, by, uow)
+    promotable = message.case_id is None or _may_raise_from_case(message.case_id, by, uow)
     topic = topic_steps.raise_topic(message, by=by, promotable=promotable, now=uow.now)
     return save(topic, uow, step=Step.RAISE, by=by)
 
@@ -95,16 +95,17 @@ def save(topic: Topic, uow: UnitOfWork, *, step: Step, by: Actor) -> TopicReceip
     uow.store(Record).append(line)
     notify_pages(topic.id, uow, community=topic.community, version=topic.version)
     uow.after_commit(metrics.CIVIC.labels("topic", step.value).inc)
-    return _store(topic, uow)
+    return _save_without_logging(topic, uow)
 
 
 def _save_signature(signed: topic_steps.SignatureOutcome, uow: UnitOfWork) -> TopicReceipt:
     """Save a signature and its topic, without logging the signer in the civic record."""
     uow.store(Supports).put((signed.topic.id, signed.support.account_id), signed.support)
-    return _store(signed.topic, uow)
+    return _save_without_logging(signed.topic, uow)
 
 
-def _store(topic: Topic, uow: UnitOfWork) -> TopicReceipt:
+def _save_without_logging(topic: Topic, uow: UnitOfWork) -> TopicReceipt:
+    """Save a topic without adding an entry to the civic record."""
     uow.store(Topics).put(topic.id, topic)
     return TopicReceipt(
         topic_id=topic.id,
@@ -123,8 +124,8 @@ def _load_for_step(topic_id: UUID, step: Step, uow: UnitOfWork) -> tuple[Topic, 
     return topic, actor(uow.principal, *roles_of(step, topic.state), community=topic.community)
 
 
-def _may_promote(case_id: UUID, by: Actor, uow: UnitOfWork) -> bool:
-    """Return whether a case is in the actor's community and, for a resident, their own."""
+def _may_raise_from_case(case_id: UUID, by: Actor, uow: UnitOfWork) -> bool:
+    """Return whether a case is in the actor's community; a resident must also be its reporter."""
     case = uow.store(ReportedCases).get(case_id)
     if case is None or case.community != by.community:
         return False

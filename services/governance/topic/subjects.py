@@ -8,9 +8,10 @@ from services.governance.topic.errors import UnknownSubject
 
 
 class Subject(NamedTuple):
-    """A subject of topics; `hearing` means that it requires one, under the legal source `basis`.
+    """A subject that a topic can have.
 
-    `major` means that the owners decide it, by a three-quarters majority.
+    `hearing` is true if topics on this subject require a hearing. `basis` cites the legal source. `major` is
+    true if the owners must decide such topics by a three-quarters majority.
     """
 
     code: str

@@ -43,7 +43,7 @@ class Topic(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Support(msgspec.Struct, frozen=True, kw_only=True):
-    """A signature in support of a topic; `stands` is false after it was retracted."""
+    """A signature in support of a topic; `stands` is false if the signature has been retracted."""
 
     topic_id: UUID
     account_id: UUID
@@ -59,9 +59,10 @@ class SignatureOutcome(NamedTuple):
 
 
 def raise_topic(command: RaiseTopic, *, by: Actor, promotable: bool = True, now: datetime) -> Topic:
-    """提出: raise a topic, optionally from a case; `promotable` says whether the caller may use it.
+    """提出: raise a topic, optionally from a case.
 
-    Raises: Forbidden, UnknownCase, TextTooShort, TextTooLong, UnknownSubject.
+    `promotable` is true if the caller may raise a topic from that case. Raises: Forbidden, UnknownCase,
+    TextTooShort, TextTooLong, UnknownSubject.
     """
     unknown_case = None if promotable else command.case_id
     row = transition(None, Step.RAISE, GuardInput(by=by.role, unknown_case=unknown_case))
@@ -82,14 +83,14 @@ def raise_topic(command: RaiseTopic, *, by: Actor, promotable: bool = True, now:
 
 def support(topic: Topic, existing: Support | None, *, by: Actor, now: datetime) -> SignatureOutcome:
     """附议签名: sign in support of a topic. Raises: Forbidden, IllegalTransition, SupportedBefore."""
-    row = _row(topic, Step.SUPPORT, by.role, signed=existing is not None and existing.stands)
+    row = _check_step(topic, Step.SUPPORT, by.role, signed=existing is not None and existing.stands)
     signature = Support(topic_id=topic.id, account_id=by.account_id, at=now)
     return SignatureOutcome(_apply_row(topic, row, supporters=topic.supporters + 1), signature)
 
 
 def retract(topic: Topic, existing: Support | None, *, by: Actor) -> SignatureOutcome:
     """撤回签名: retract a signature. Raises: Forbidden, IllegalTransition, NotSupported."""
-    row = _row(topic, Step.RETRACT, by.role, signed=existing is not None and existing.stands)
+    row = _check_step(topic, Step.RETRACT, by.role, signed=existing is not None and existing.stands)
     assert existing is not None, "only a signature that stands is retracted"
     retracted = msgspec.structs.replace(existing, stands=False)
     return SignatureOutcome(_apply_row(topic, row, supporters=topic.supporters - 1), retracted)
@@ -97,7 +98,7 @@ def retract(topic: Topic, existing: Support | None, *, by: Actor) -> SignatureOu
 
 def withdraw(topic: Topic, *, by: Actor) -> Topic:
     """撤回议题: withdraw a topic. Raises: Forbidden, IllegalTransition."""
-    return _apply_row(topic, _row(topic, Step.WITHDRAW, by.role))
+    return _apply_row(topic, _check_step(topic, Step.WITHDRAW, by.role))
 
 
 def admit(topic: Topic, command: AdmitTopic, *, by: Actor) -> Topic:
@@ -106,7 +107,7 @@ def admit(topic: Topic, command: AdmitTopic, *, by: Actor) -> Topic:
     Raises: Forbidden, IllegalTransition, UnknownSubject, HearingRequired, TextTooShort, TextTooLong.
     """
     subject = command.subject or topic.subject
-    row = _row(topic, Step.ADMIT, by.role, subject=subject)
+    row = _check_step(topic, Step.ADMIT, by.role, subject=subject)
     return _apply_row(
         topic,
         row,
@@ -118,14 +119,14 @@ def admit(topic: Topic, command: AdmitTopic, *, by: Actor) -> Topic:
 
 def decline(topic: Topic, command: DeclineTopic, *, by: Actor) -> Topic:
     """不予受理: decline a topic. Raises: Forbidden, IllegalTransition, TextTooShort, TextTooLong."""
-    row = _row(topic, Step.DECLINE, by.role)
+    row = _check_step(topic, Step.DECLINE, by.role)
     reason = fit_text(command.reason, "reason", SHORTEST_REASON, LONGEST_REASON)
     return _apply_row(topic, row, reason=reason)
 
 
 def record_hearing(topic: Topic, *, hearing_id: UUID, by: Role) -> Topic:
     """听证完成: record that the hearing's report is published. Raises: Forbidden, IllegalTransition."""
-    return _apply_row(topic, _row(topic, Step.HEAR, by), hearing_id=hearing_id)
+    return _apply_row(topic, _check_step(topic, Step.HEAR, by), hearing_id=hearing_id)
 
 
 def decide(topic: Topic, *, by: Role) -> Topic:
@@ -133,7 +134,7 @@ def decide(topic: Topic, *, by: Role) -> Topic:
 
     Raises: Forbidden, HearingRequired, IllegalTransition.
     """
-    return _apply_row(topic, _row(topic, Step.DECIDE, by))
+    return _apply_row(topic, _check_step(topic, Step.DECIDE, by))
 
 
 def require_in_community(topic: Topic | None, community: str) -> Topic:
@@ -162,7 +163,8 @@ def may_be_decided(topic: Topic) -> bool:
         return False
 
 
-def _row(topic: Topic, step: Step, by: Role, **more: Any) -> Row:
+def _check_step(topic: Topic, step: Step, by: Role, **more: Any) -> Row:
+    """Run the guards of a step, and return its row of the life-cycle table."""
     facts = GuardInput(
         by=by,
         topic_id=topic.id,

@@ -11,7 +11,11 @@ _SENTENCES = re.compile(r"[。?？!！;；\n]")
 
 
 class SubjectMatch(NamedTuple):
-    """The subjects of a question; `perhaps` holds possible listed subjects if none is certain."""
+    """The subjects that a question concerns.
+
+    `subjects` holds the certain matches. If there are none, `perhaps` holds the possible matches among the
+    subjects that require a hearing or a special majority.
+    """
 
     subjects: tuple[Subject, ...] = ()
     perhaps: tuple[Subject, ...] = ()
@@ -51,22 +55,26 @@ def from_code(code: str) -> SubjectMatch:
 
 
 def from_text(text: str) -> SubjectMatch:
-    """Infer subjects from a text: certain listed ones, else certain ordinary ones, else possible ones."""
+    """Infer the subjects of a question from its text.
+
+    Certain matches of listed subjects, which require a hearing or a special majority, take precedence. Next
+    come certain matches of ordinary subjects, and last the merely possible matches.
+    """
     sentences = _SENTENCES.split(text)
     found = [each for each in _PHRASES if any(map(each.is_in, sentences))]
     certain = {each.subject.code for each in found if each.certain}
     if listed := {code for code in certain if SUBJECTS[code].listed}:
-        return SubjectMatch(_in_order(listed))
+        return SubjectMatch(_subjects_in_table_order(listed))
     if certain:
-        return SubjectMatch(_in_order(certain))
-    return SubjectMatch(perhaps=_in_order({each.subject.code for each in found}))
+        return SubjectMatch(_subjects_in_table_order(certain))
+    return SubjectMatch(perhaps=_subjects_in_table_order({each.subject.code for each in found}))
 
 
 def doubted_subjects(text: str, code: str | None) -> tuple[Subject, ...]:
-    """Return the listed subjects that a text suggests, but whose rules are not applied to it.
+    """Return the subjects with special rules that a text suggests but is not being treated under.
 
-    `code` is the named subject. Without one, the rules of any subject that the text clearly indicates do
-    apply.
+    Special rules are a required hearing or a special majority. `code` is the subject that the author named.
+    If it is None, subjects that the text clearly indicates are not returned, because their rules do apply.
     """
     if code is not None and subject_of(code).listed:
         return ()
@@ -75,5 +83,5 @@ def doubted_subjects(text: str, code: str | None) -> tuple[Subject, ...]:
     return tuple(each for each in suggested if each.listed)
 
 
-def _in_order(codes: set[str]) -> tuple[Subject, ...]:
+def _subjects_in_table_order(codes: set[str]) -> tuple[Subject, ...]:
     return tuple(each for each in SUBJECTS.values() if each.code in codes)

@@ -62,13 +62,14 @@ def actions_of(
     vote: Vote, context: VoteContext, principal: Principal, *, now: datetime
 ) -> tuple[DecisionAction, ...]:
     """Return the steps available to the caller, in table order."""
-    found = (_action(vote, step, context, principal, now) for step in VOTE.commands_in(vote.state))
+    found = (_action_if_allowed(vote, step, context, principal, now) for step in VOTE.commands_in(vote.state))
     return tuple(each for each in found if each is not None)
 
 
-def _action(
+def _action_if_allowed(
     vote: Vote, step: Step, context: VoteContext, principal: Principal, now: datetime
 ) -> DecisionAction | None:
+    """Return a step with its unmet requirements, or None if it is not available to the caller."""
     try:
         by = role_in(principal, vote.community, step, vote.state)
     except Forbidden:
@@ -81,7 +82,7 @@ def _action(
         return None
     if step is Step.FINISH_COUNT and context.settled != context.handed_in:
         refusals.append(SlipsMissing(handed_in=context.handed_in, settled=context.settled))
-    return _build_action(step, refusals, _objections(step, context), facts)
+    return _build_action(step, refusals, _blocking_objections(step, context), facts)
 
 
 def _guard_fields(vote: Vote, step: Step, context: VoteContext, now: datetime) -> dict[str, Any]:
@@ -107,7 +108,7 @@ def _guard_fields(vote: Vote, step: Step, context: VoteContext, now: datetime) -
 
 def _bind_rule_action(vote: Vote, facts: GuardInput) -> DecisionAction:
     """Return the action of binding a rule, with the suitable rules and their common requirements."""
-    refusals = {rule.code: _refusals(vote, facts, rule) for rule in rules_in_force(facts.today)}
+    refusals = {rule.code: _refusals_for_rule(vote, facts, rule) for rule in rules_in_force(facts.today)}
     fitting = {
         code: found
         for code, found in refusals.items()
@@ -117,7 +118,8 @@ def _bind_rule_action(vote: Vote, facts: GuardInput) -> DecisionAction:
     return _build_action(Step.BIND_RULE, lacking, ObjectionCounts(), facts, rules=tuple(fitting))
 
 
-def _refusals(vote: Vote, facts: GuardInput, rule: DecisionRule) -> list[Refusal]:
+def _refusals_for_rule(vote: Vote, facts: GuardInput, rule: DecisionRule) -> list[Refusal]:
+    """Return the refusals that binding the vote to this rule would cause."""
     tried = msgspec.structs.replace(facts, rule=rule, rule_in_force=True)
     return VOTE.refusals(vote.state, Step.BIND_RULE, tried) or []
 
@@ -142,6 +144,7 @@ def _build_action(
 
 
 def _unmet_requirement(refusal: Refusal, objections: ObjectionCounts, facts: GuardInput) -> DecisionLack:
+    """Describe a guard's refusal as a requirement, with the actual and required numbers if known."""
     there, needed = None, None
     if isinstance(refusal, ObjectionsOpen):
         there, needed = objections.all - objections.open, objections.all
@@ -152,7 +155,7 @@ def _unmet_requirement(refusal: Refusal, objections: ObjectionCounts, facts: Gua
     return DecisionLack(code=refusal.code, there=there, needed=needed)
 
 
-def _objections(step: Step, context: VoteContext) -> ObjectionCounts:
+def _blocking_objections(step: Step, context: VoteContext) -> ObjectionCounts:
     """Return the counts of the objections that block a step."""
     of_roll, of_result = context.to_roll, context.to_result
     if step is not Step.CERTIFY:

@@ -70,7 +70,10 @@ class Participations(TableStore[Key, Participation], table=participation, lock="
     """The entitlements that were used, by vote and entitlement."""
 
     def save_many(self, changes: list[Change[Key, Participation]]) -> None:
-        """Insert them ordered by id. A second use fails the transaction, which is then retried."""
+        """Insert participations in id order.
+
+        A second use of an entitlement fails the transaction, which is then retried.
+        """
         super().save_many(sorted(changes, key=lambda change: str(change.new.entitlement_id)))
 
 
@@ -98,12 +101,15 @@ class BallotBox(Store[UUID, BoxedBallot]):
 
 
 class OpenBallots(Store[Key, tuple[OpenBallot, ...]]):
-    """Open ballots by vote and entitlement: none, one, or two that contradict each other."""
+    """Open (non-secret) ballots by vote and entitlement.
+
+    An entitlement has at most one ballot, or two if its co-owners contradict each other.
+    """
 
     def load_many(self, keys: list[Key]) -> dict[Key, tuple[OpenBallot, ...]]:
         """Read the ballots of these entitlements."""
         found: dict[Key, tuple[OpenBallot, ...]] = {}
-        for row in self.connection.execute(_NAMED, _pairs(keys)).mappings():
+        for row in self.connection.execute(_NAMED, _key_parameters(keys)).mappings():
             key = (row["vote_id"], row["entitlement_id"])
             cast = msgspec.convert({**row, "ballot": msgspec.convert(row, Ballot)}, OpenBallot)
             found[key] = (*found.get(key, ()), cast)
@@ -143,7 +149,7 @@ class BallotShuffles(Journal[UUID]):
     flush_order: ClassVar[int] = 20
 
     def write_many(self, rows: list[UUID]) -> None:
-        """Write all ballots of these votes again. The votes are locked, so nobody can cast a ballot."""
+        """Rewrite these votes' ballots in random order; the votes are locked against new ballots."""
         for vote_id in rows:
             box_rows = [_box_row(each) for each in _secret_ballots(self.connection, vote_id)]
             _rng.shuffle(box_rows)
@@ -177,19 +183,23 @@ def ballots_of(connection: sa.Connection, vote: Vote) -> tuple[Ballot, ...]:
         return tuple(each.ballot for each in _secret_ballots(connection, vote.id))
     names = ("id", "choice", "nonce", "entitlement_id", "area_hundredths_m2")
     rows = direct.rows(connection, _COUNTED, {"vote_id": vote.id})
-    return tuple(_ballot(**dict(zip(names, row, strict=True))) for row in rows)
+    return tuple(_ballot_from_columns(**dict(zip(names, row, strict=True))) for row in rows)
 
 
 def _secret_ballots(connection: sa.Connection, vote_id: UUID) -> list[BoxedBallot]:
     rows = direct.rows(connection, _BOTH, {"vote_id": vote_id})
-    return [BoxedBallot(vote_id, _ballot(id=row[0], choice=row[1], nonce=row[2]), row[3]) for row in rows]
+    return [
+        BoxedBallot(vote_id, _ballot_from_columns(id=row[0], choice=row[1], nonce=row[2]), row[3])
+        for row in rows
+    ]
 
 
-def _ballot(*, choice: list[str], **fields: Any) -> Ballot:
+def _ballot_from_columns(*, choice: list[str], **fields: Any) -> Ballot:
     return Ballot(choice=tuple(choice), **fields)
 
 
-def _pairs(keys: list[Key]) -> dict[str, list[UUID]]:
+def _key_parameters(keys: list[Key]) -> dict[str, list[UUID]]:
+    """Return (vote, entitlement) keys as two parallel arrays, for use as SQL parameters."""
     return {"votes": [key[0] for key in keys], "entitlements": [key[1] for key in keys]}
 
 

@@ -39,7 +39,7 @@ class Channel(StrEnum):
 
 
 class Participation(msgspec.Struct, frozen=True):
-    """A used entitlement. Neither the time nor the elector is stored."""
+    """The record that an entitlement has been used. Neither the time nor the elector is stored."""
 
     vote_id: UUID
     entitlement_id: UUID
@@ -47,7 +47,10 @@ class Participation(msgspec.Struct, frozen=True):
 
 
 class OpenBallot(msgspec.Struct, frozen=True, kw_only=True):
-    """An open ballot 记名票; `conflicting` marks the second one, by which co-owners contradict each other."""
+    """An open ballot 记名票.
+
+    `conflicting` is true for a co-owner's ballot that contradicts the first ballot for the same entitlement.
+    """
 
     ballot: Ballot
     vote_id: UUID
@@ -78,9 +81,11 @@ def cast(
 ) -> CastOutcome:
     """投票: accept a ballot from an elector of the entitlement or the holder of their mandate.
 
-    The vote must be open by the database's clock. `givers` have given the caller a mandate. `used` is the
-    entitlement's existing participation, and `before` its open ballots. Raises: Forbidden, NotOpen,
-    ProofNeeded, NotOnRoll, BallotUnfit, UnknownOption, Participated.
+    The vote must be open by the database's clock. `givers` holds the electors who have given the caller a
+    mandate. `used` is the entitlement's existing participation, if any. `before` holds the open ballots
+    already cast for the entitlement.
+
+    Raises: Forbidden, NotOpen, ProofNeeded, NotOnRoll, BallotUnfit, UnknownOption, Participated.
     """
     account = account_of(principal)
     refuse_unless_open(vote, now)
@@ -98,7 +103,8 @@ def cast(
     return _cast_open(vote, entry, command, account, used=used, before=before, now=now)
 
 
-def _agrees(command: CastBallot, account: UUID, before: Sequence[OpenBallot]) -> bool:
+def _resolves_disagreement(command: CastBallot, account: UUID, before: Sequence[OpenBallot]) -> bool:
+    """Return whether a co-owner in a disagreement is switching to the other co-owner's choice."""
     others = [each for each in before if each.cast_by != account]
     # Two ballots contradict each other, and one of them is the caller's.
     return len(before) == 2 and len(others) == 1 and {*others[0].ballot.choice} == {*command.choice}  # noqa: PLR2004
@@ -140,14 +146,14 @@ def _cast_open(
     before: Sequence[OpenBallot],
     now: datetime,
 ) -> CastOutcome:
-    """Accept an open ballot; a second one is allowed only if a co-owner contradicts the first.
+    """Accept an open ballot; a second ballot is allowed only from a co-owner who contradicts the first.
 
     If either co-owner then switches to the other's choice, the other's ballot counts.
     """
     # A co-owner's ballot may have arrived after the participation was read. Inserting that again fails, and
     # the transaction is retried with both.
     participation = Participation(vote.id, entry.entitlement_id, Channel.ONLINE) if used is None else None
-    if _agrees(command, account, before):
+    if _resolves_disagreement(command, account, before):
         return CastOutcome(Standing.AGREED, participation)
     conflicting = bool(before)
     if (used is not None or conflicting) and not (

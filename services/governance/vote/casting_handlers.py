@@ -29,7 +29,7 @@ def cast_ballot(command: CastBallot, uow: UnitOfWork) -> BallotReceipt:
     vote = uow.store(RunningVotes).get(command.vote_id)
     if vote is None:
         raise UnknownVote
-    key = _key(command)
+    key = _entitlement_key(command)
     before = uow.store(OpenBallots).get(key) or () if vote.mode is BallotMode.OPEN else ()
     entry = uow.store(Electorate).get(key)
     outcome = cast(
@@ -39,7 +39,7 @@ def cast_ballot(command: CastBallot, uow: UnitOfWork) -> BallotReceipt:
         uow.principal,
         used=uow.store(Participations).get(key),
         before=before,
-        givers=_givers(vote.id, entry, uow),
+        givers=_mandate_givers(vote.id, entry, uow),
         now=uow.now,
     )
     if outcome.standing is Standing.AGREED:
@@ -62,7 +62,7 @@ def _save_ballot(outcome: CastOutcome, vote_id: UUID, uow: UnitOfWork) -> None:
         uow.store(Participations).put((used.vote_id, used.entitlement_id), used)
 
 
-def _givers(vote_id: UUID, entry: RollEntry | None, uow: UnitOfWork) -> frozenset[UUID]:
+def _mandate_givers(vote_id: UUID, entry: RollEntry | None, uow: UnitOfWork) -> frozenset[UUID]:
     """Return the electors whose mandates the caller holds; empty for the caller's own entitlement."""
     account = account_of(uow.principal)
     if entry is None or account in entry.electors:
@@ -71,7 +71,7 @@ def _givers(vote_id: UUID, entry: RollEntry | None, uow: UnitOfWork) -> frozense
     return frozenset(each.giver for each in mandates if each.holder == account)
 
 
-def _key(command: CastBallot) -> tuple[UUID, UUID]:
+def _entitlement_key(command: CastBallot) -> tuple[UUID, UUID]:
     return (command.vote_id, command.entitlement_id)
 
 
@@ -82,8 +82,8 @@ COMMANDS: tuple[CommandRoute, ...] = (
         kept=False,
         loads=(
             (RunningVotes, lambda command: command.vote_id),
-            (Electorate, _key),
-            (Participations, _key),
+            (Electorate, _entitlement_key),
+            (Participations, _entitlement_key),
             (BallotBox, lambda command: command.ballot_id),
         ),
     ),

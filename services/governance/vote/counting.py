@@ -22,10 +22,12 @@ from services.governance.vote.vote import YES, StepOutcome, Vote, apply_row, che
 
 
 def elect(rule: DecisionRule, counts: Counts, votes: Mapping[str, Total], *, seats: int) -> Elected:
-    """Return who is elected; `counts` has everything but `y`.
+    """Return the elected candidates; `counts` holds all of the rule's counts except the yes votes `y`.
 
-    居委会组织法 (2026) article 19: candidates with enough votes are elected, most votes first; a tie for
-    the last seat goes to a new vote among the tied. Raises: MissingCount, ImpossibleCounts.
+    Candidates with enough votes are elected, most votes first. A tie for the last seat goes to a new vote
+    among the tied candidates. Source: 居委会组织法 (2026), article 19.
+
+    Raises: MissingCount, ImpossibleCounts.
     """
     outcomes = {
         code: decide(rule, msgspec.structs.replace(counts, y=total.heads)) for code, total in votes.items()
@@ -50,6 +52,7 @@ def outcome_of(rule: DecisionRule, counts: Counts, result: Elected) -> Outcome:
 
 
 def _fill_seats(ranked: Sequence[tuple[int, str]], seats: int) -> tuple[tuple[str, ...], tuple[str, ...]]:
+    """Return the elected candidates, and the candidates who are tied for the remaining seats."""
     elected: list[str] = []
     for _, group in groupby(ranked, key=itemgetter(0)):
         equal = [code for _, code in group]
@@ -71,7 +74,7 @@ def run_off(rule: DecisionRule, result: Elected, votes: Mapping[str, Total]) -> 
     """
     if not result.valid or not result.vacant:
         return None
-    standing = _next_best(votes, result.elected, at_least=result.vacant + 1)
+    standing = _top_unelected(votes, result.elected, at_least=result.vacant + 1)
     if not standing:
         return None
     return RunOff(rule=run_off_rule(rule.code), candidates=standing, seats=result.vacant)
@@ -82,7 +85,8 @@ def run_off_rule(code: str) -> str:
     return code.replace(".election", ".run_off")
 
 
-def _next_best(votes: Mapping[str, Total], elected: Sequence[str], *, at_least: int) -> tuple[str, ...]:
+def _top_unelected(votes: Mapping[str, Total], elected: Sequence[str], *, at_least: int) -> tuple[str, ...]:
+    """Return the `at_least` unelected candidates with the most votes, plus any tied with the last."""
     left = [(total.heads, code) for code, total in votes.items() if code not in elected and total.heads]
     ranked = sorted(left, key=lambda each: (-each[0], each[1]))
     fewest = ranked[min(at_least, len(ranked)) - 1][0] if ranked else 0
@@ -103,9 +107,10 @@ class CountResult(NamedTuple):
 
 
 def counts_of(roll: Roll, counted: Tally) -> Counts:
-    """Return the counts that rules compare: heads, and for owners also areas.
+    """Return the counts that a rule compares: numbers of people and, for owners, also areas.
 
-    Abstentions count in `p` but not in `y`. An election has no `y`, as the rule applies to each candidate.
+    Abstentions count as taking part (`p`) but not as yes votes (`y`). An election has no overall `y`, because
+    the rule applies to each candidate.
     """
     if YES not in counted.options:
         return Counts(n=roll.count, p=counted.all.heads)
@@ -139,7 +144,10 @@ def totals_of(roll: Roll, counted: Tally, *, quarantined: int) -> Totals:
 
 
 def quorum_met(vote: Vote, roll: Roll, ballots: Sequence[Ballot], *, waiting: Total) -> bool:
-    """Return whether the turnout so far meets the quorum; `waiting` are papers not yet entered."""
+    """Return whether the turnout so far meets the quorum.
+
+    `waiting` is the total of paper ballots that have been handed in but not yet entered.
+    """
     assert vote.rule is not None, "a vote that was noticed has its rule"
     counted = tally(ballots, vote.options)
     taking_part = msgspec.structs.replace(counted, all=counted.all.and_all(waiting))
@@ -164,7 +172,7 @@ def finish_count(
     by = role_in(principal, vote.community, Step.FINISH_COUNT, vote.state)
     counted = None
     if vote.state is State.COUNTING:
-        counted = _count(vote, roll, ballots, quarantined=quarantined)
+        counted = _count_ballots(vote, roll, ballots, quarantined=quarantined)
     outcome = None if counted is None else counted.outcome
     row = transition(vote.state, Step.FINISH_COUNT, guard_input(vote, by=by, now=now, outcome=outcome))
     assert counted is not None, "no other state has a row"
@@ -184,18 +192,21 @@ def recount(
 ) -> StepOutcome:
     """重新计票: recount the ballots; the result must then be published again.
 
-    If there are `papers`, they must be `marked` as such and are entered again before the count finishes.
-    Raises: Forbidden, IllegalTransition, PapersNotMarked.
+    `papers` is the number of paper ballots, which must be entered again before the count finishes. That is
+    possible only if `marked` is true, meaning that they can be told from online ballots. Raises: Forbidden,
+    IllegalTransition, PapersNotMarked.
     """
     row = check_step(vote, Step.RECOUNT, principal, now=now, papers=papers, marked=marked)
     if row.target is State.COUNTING:
         return apply_row(vote, row, readings=vote.readings + 1, published_at=None)
     quarantined = 0 if vote.totals is None else vote.totals.quarantined
-    counted = _count(vote, roll, ballots, quarantined=quarantined)
+    counted = _count_ballots(vote, roll, ballots, quarantined=quarantined)
     return apply_row(vote, row, **counted._asdict(), counted_at=now, published_at=None)
 
 
-def _count(vote: Vote, roll: Roll | None, ballots: Sequence[Ballot], *, quarantined: int) -> CountResult:
+def _count_ballots(
+    vote: Vote, roll: Roll | None, ballots: Sequence[Ballot], *, quarantined: int
+) -> CountResult:
     assert vote.rule is not None, "a vote that was noticed has its rule"
     assert roll is not None, "and its roll"
     counted = tally(ballots, vote.options)

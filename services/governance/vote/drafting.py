@@ -42,7 +42,11 @@ _FIELDS_TO_RESET: dict[State, dict[str, object]] = {
 
 
 class RelatedVotes(NamedTuple):
-    """The vote that a draft repeats or the election that it follows, and whether a run-off exists."""
+    """The earlier votes that a draft refers to.
+
+    A draft may repeat an earlier vote, or be the run-off of an election. This also records whether that
+    election already has a run-off.
+    """
 
     repeats: Vote | None = None
     election: Vote | None = None
@@ -146,6 +150,7 @@ def required_run_off(election: Vote | None) -> RunOff | None:
 
 
 def _run_off_mismatch(command: commands.VoteContent, election: Vote | None) -> str | None:
+    """Return the name of the first field in which a run-off does not fit its election, or None."""
     if election is None:
         return None
     same = {
@@ -157,9 +162,10 @@ def _run_off_mismatch(command: commands.VoteContent, election: Vote | None) -> s
 
 
 def subjects_of(vote: Vote, topic: Topic | None) -> wording.SubjectMatch:
-    """Return a question's subject: as named, else its topic's, else inferred from its wording.
+    """Return the subjects of a vote's question.
 
-    Leaving the subject out therefore avoids neither a hearing nor a statutory majority.
+    The subject named in the vote applies first, then the subject of its topic, then any inferred from the
+    wording. Leaving the subject out therefore avoids neither a hearing nor a statutory majority.
     """
     if vote.subject is not Subject.QUESTION:
         return wording.SubjectMatch()

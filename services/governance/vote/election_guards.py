@@ -17,7 +17,7 @@ MOST_SEATS = 9
 
 
 def seats_valid(facts: GuardInput) -> None:
-    """An election has one to nine seats, any other vote none. Raises: TooManySeats, NoElection."""
+    """An election has one to nine seats, and other votes have none. Raises: TooManySeats, NoElection."""
     if facts.subject is Subject.ELECTION:
         if facts.seats is None or not 1 <= facts.seats <= MOST_SEATS:
             raise TooManySeats(field="seats", at_most=MOST_SEATS)

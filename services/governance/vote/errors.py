@@ -16,7 +16,7 @@ class UnknownObjection(NotFound):
 
 
 class NotYetStudied(Refusal):
-    """An important matter must first be studied by the Party organisation (CN-2026, article 30)."""
+    """The Party organisation has not yet studied this important matter (CN-2026, article 30)."""
 
     code = "not_studied"
 
@@ -38,7 +38,7 @@ class RollUnderWay(Refusal):
 
 
 class RollDiffers(Refusal):
-    """Count, area or root of the roll do not match its entries; `field` says which."""
+    """The roll's count, area or Merkle root does not match its entries; `field` says which."""
 
     code = "roll_differs"
 
@@ -50,13 +50,13 @@ class TooFewElectors(Refusal):
 
 
 class TooLate(Refusal):
-    """The period for this has ended; `until` says when."""
+    """The period for this step has ended; `until` is the time at which it ended."""
 
     code = "too_late"
 
 
 class TimesNotInOrder(Invalid):
-    """Opening, closing and extension are not in this order, or not in the future."""
+    """The opening, closing and extension times are out of order, or not in the future."""
 
 
 class ObjectionUpheld(Refusal):
@@ -82,7 +82,7 @@ class NotRepeatable(Refusal):
 
 
 class NotOpen(Refusal):
-    """Ballots are not accepted now; `opens_at` and `closes_at` say when they are."""
+    """Ballots are not accepted now; `opens_at` and `closes_at` give the voting period."""
 
     code = "vote_not_open"
 
@@ -100,7 +100,7 @@ class NotOnRoll(Refusal):
 
 
 class Participated(Refusal):
-    """This entitlement has been used."""
+    """A ballot has already been cast for this entitlement."""
 
     code = "participated"
 
@@ -126,13 +126,16 @@ class SlipUnfit(Invalid):
 
 
 class SlipsNotTaken(Refusal):
-    """Slips cannot be entered in this `state` of the vote; `possible` are the steps that can be taken."""
+    """Slips cannot be entered in the vote's current state.
+
+    `state` names that state, and `possible` lists the steps that can be taken in it.
+    """
 
     code = "slips_not_taken"
 
 
 class TooManySlips(Refusal):
-    """There are fewer envelopes than this slip's number; `at_most` says how many."""
+    """The slip's number exceeds the number of envelopes handed in; `at_most` is the highest allowed."""
 
     code = "too_many_slips"
 
@@ -150,7 +153,7 @@ class EnvelopesOpened(Refusal):
 
 
 class AnotherClerk(Refusal):
-    """The clerk has entered this slip already; somebody else has to enter or resolve it."""
+    """This clerk has already entered the slip; a different clerk must enter or resolve it."""
 
     code = "another_clerk"
 
@@ -208,7 +211,7 @@ class NoRunOff(Refusal):
 
 
 class RunOffDiffers(Invalid):
-    """A run-off has the place and the electors of its election; `field` says what differs."""
+    """A run-off must have the same place and electors as its election; `field` names the difference."""
 
     says = "a run-off has the place and the electors of its election"
 
@@ -218,7 +221,10 @@ class RunOffExists(Conflict):
 
 
 class CodeUnfit(Invalid):
-    """A candidate's code has at most twenty lower-case letters, digits and hyphens, and is not an answer."""
+    """A candidate's code is not valid.
+
+    A code has at most twenty lower-case letters, digits and hyphens, and cannot be "yes", "no" or "abstain".
+    """
 
     says = "a candidate's code has lower-case letters, digits and hyphens"
 

@@ -36,13 +36,17 @@ _REPEATABLE = frozenset({"failed_quorum", "rejected", "voided"})
 
 
 class GuardInput(msgspec.Struct, frozen=True, kw_only=True):
-    """The values that guards inspect; each step fills in only the ones that it needs.
+    """The values that guards inspect; each step fills in only the fields that it needs.
 
-    `by` is the acting role, `on` the date that the step refers to, and `today` the date in Shanghai.
+    `by` is the acting role. `on` is the date that the step refers to, and `today` is the date in Shanghai.
     `difference` names the roll's total that does not match its entries. `upheld_at` is when an objection was
-    last upheld. `left` is the run-off that the earlier election requires, and `differs` names the field in
-    which the draft departs from that election. `papers` counts paper ballots, which can be entered again if
-    they are `marked`. `items` counts the command's work items.
+    last upheld. `items` is the number of work items in the command.
+
+    `left` is the run-off that the earlier election requires. `differs` names the field in which the draft
+    departs from that election.
+
+    `papers` is the number of paper ballots. `marked` is true if they can be told from online ballots, and so
+    can be entered again.
     """
 
     by: str
@@ -91,18 +95,18 @@ def opening_due(facts: GuardInput) -> bool:
     return facts.opens_at is not None and facts.opens_at <= facts.now
 
 
-def _end_passed(facts: GuardInput) -> bool:
+def _closing_time_passed(facts: GuardInput) -> bool:
     return facts.closes_at is not None and facts.closes_at <= facts.now
 
 
 def extension_due(facts: GuardInput) -> bool:
     """The announced closing time has come, too few have taken part, and an extension was announced."""
-    return _end_passed(facts) and not facts.quorum_met and facts.extended_until is not None
+    return _closing_time_passed(facts) and not facts.quorum_met and facts.extended_until is not None
 
 
 def closing_due(facts: GuardInput) -> bool:
     """The announced closing time has come."""
-    return _end_passed(facts)
+    return _closing_time_passed(facts)
 
 
 def quorum_reached(facts: GuardInput) -> bool:
@@ -146,7 +150,10 @@ def not_on_paper(facts: GuardInput) -> bool:
 
 
 def papers_marked(facts: GuardInput) -> None:
-    """Paper ballots can be told from online ones, and so be entered again. Raises: PapersNotMarked."""
+    """Paper ballots are distinguishable from online ballots, so they can be entered again.
+
+    Raises: PapersNotMarked.
+    """
     if not facts.marked:
         raise PapersNotMarked
 
@@ -158,7 +165,7 @@ def repeatable(facts: GuardInput) -> None:
 
 
 def open_if_weighted(facts: GuardInput) -> None:
-    """Ballots weighted by area must be open, since a secret one carries no weight. Raises: RuleUnfit."""
+    """A vote weighted by area is open, since secret ballots carry no weight. Raises: RuleUnfit."""
     if facts.roll_kind is RollKind.OWNERS and facts.mode is BallotMode.SECRET:
         raise RuleUnfit("owners vote openly, weighted by area", field="mode")
 
@@ -196,7 +203,10 @@ def rule_fits(facts: GuardInput) -> None:
 
 
 def rule_strict_enough(facts: GuardInput) -> None:
-    """Owners decide major matters, with three quarters (民法典 278, items 6 to 8). Raises: RuleUnfit."""
+    """A major matter is put to the owners under the three-quarters rule (民法典 278, items 6 to 8).
+
+    Raises: RuleUnfit.
+    """
     major = next((each.code for each in facts.about.subjects if each.major), None)
     if major is not None and rule_of(facts).code != _MAJOR:
         raise RuleUnfit(
@@ -205,7 +215,7 @@ def rule_strict_enough(facts: GuardInput) -> None:
 
 
 def heard_where_listed(facts: GuardInput) -> None:
-    """A listed subject has had its hearing. Raises: HearingRequired."""
+    """A hearing has been held if the subject requires a hearing. Raises: HearingRequired."""
     listed = next((each.code for each in facts.about.subjects if each.hearing), None)
     if listed is not None and not facts.heard:
         raise HearingRequired(
@@ -214,18 +224,18 @@ def heard_where_listed(facts: GuardInput) -> None:
 
 
 def upheld(facts: GuardInput) -> bool:
-    """The objection is justified."""
+    """The objection is upheld."""
     return facts.upheld
 
 
 def dismissed(facts: GuardInput) -> bool:
-    """The objection is not justified."""
+    """The objection is dismissed."""
     return not upheld(facts)
 
 
 def result_may_be_objected_to(facts: GuardInput) -> None:
     """The publication period of the result has not ended. Raises: TooLate."""
-    until = _published_at(facts) + timedelta(days=rule_of(facts).publication_days)
+    until = _published_at_or_now(facts) + timedelta(days=rule_of(facts).publication_days)
     if until <= facts.now:
         raise TooLate(until=until.isoformat())
 
@@ -249,7 +259,10 @@ def recounted(facts: GuardInput) -> None:
 
 
 def times_in_order(facts: GuardInput) -> None:
-    """The vote opens after now, closes after that, and is extended beyond that. Raises: TimesNotInOrder."""
+    """The opening time is in the future, the closing time is later, and any extension is later still.
+
+    Raises: TimesNotInOrder.
+    """
     times = [facts.now, facts.opens_at, facts.closes_at]
     if facts.extended_until is not None:
         times.append(facts.extended_until)
@@ -283,7 +296,7 @@ def noticed_early_enough(facts: GuardInput) -> None:
 
 def published_long_enough(facts: GuardInput) -> None:
     """The result has been published for as many days as the rule says. Raises: TooEarly."""
-    not_before(_published_at(facts) + timedelta(days=rule_of(facts).publication_days), facts.now)
+    not_before(_published_at_or_now(facts) + timedelta(days=rule_of(facts).publication_days), facts.now)
 
 
 def no_work_items(facts: GuardInput) -> None:
@@ -304,5 +317,5 @@ def rule_of(facts: GuardInput) -> DecisionRule:
     return facts.rule
 
 
-def _published_at(facts: GuardInput) -> datetime:
+def _published_at_or_now(facts: GuardInput) -> datetime:
     return facts.now if facts.published_at is None else facts.published_at

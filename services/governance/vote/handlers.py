@@ -80,14 +80,14 @@ def _related_votes(
 
 
 def take_back(command: commands.TakeBack, uow: UnitOfWork) -> VoteReceipt:
-    """退回上一步: undo the last step, and unfreeze the roll, since the next one may differ."""
+    """退回上一步: undo the last step, and unfreeze the roll, since the vote may now need another roll."""
     vote = load_for_command(command, uow)
     step = drafting.take_back(vote, uow.principal, now=uow.now)
-    _unfreeze(vote, uow)
+    _unfreeze_roll(vote, uow)
     return save(step, uow)
 
 
-def _unfreeze(vote: Vote, uow: UnitOfWork) -> None:
+def _unfreeze_roll(vote: Vote, uow: UnitOfWork) -> None:
     roll = roll_if_any(vote, uow)
     if roll is not None and roll.frozen_at is not None:
         uow.store(Rolls).put(roll.id, msgspec.structs.replace(roll, frozen_at=None))
@@ -222,7 +222,7 @@ def answer_objection(command: commands.AnswerObjection, uow: UnitOfWork) -> Obje
         raise UnknownObjection
     step, answered = results.answer_objection(vote, objection, command, uow.principal, now=uow.now)
     if step.vote.state is State.ROLL_PUBLISHED:
-        _unfreeze(vote, uow)
+        _unfreeze_roll(vote, uow)
         if vote.state is State.NOTICED:
             notify_voters(VoteNoticeVoided, step.vote, uow)
     event = results.answered_event(answered)

@@ -77,16 +77,18 @@ class Reading(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def counted(self) -> Entry | None:
-        """The entry that counts: the first if both clerks agree, otherwise the third."""
+        """The valid entry: the first if the first two clerks agree, otherwise the third clerk's."""
         if self.second is not None and self.first.agrees_with(self.second):
             return self.first
         return self.third
 
 
 class Slip(Reading, frozen=True, kw_only=True):
-    """A paper ballot, identified by the number stamped after mixing or, if open, by its entitlement.
+    """A paper ballot.
 
-    `reading` is 1 until a recount; `earlier` holds the entries of previous counts.
+    A secret slip is identified by the number stamped on it after mixing, and an open slip by its entitlement.
+    `reading` is the number of the count, which is 1 until a recount. `earlier` holds the clerks' entries from
+    previous counts.
     """
 
     id: UUID
@@ -98,14 +100,14 @@ class Slip(Reading, frozen=True, kw_only=True):
 
     @property
     def stage(self) -> SlipStage:
-        """The stage of its double entry."""
+        """The slip's progress through double entry: entered once, disputed or settled."""
         if self.second is None:
             return SlipStage.ENTERED_ONCE
         return SlipStage.DISPUTED if self.counted is None else SlipStage.SETTLED
 
     @property
     def settled(self) -> bool:
-        """Whether its content is final for this count."""
+        """Whether the slip's choice is final for this count."""
         return self.stage is SlipStage.SETTLED
 
     @property
@@ -116,7 +118,7 @@ class Slip(Reading, frozen=True, kw_only=True):
 
     @property
     def clerks(self) -> frozenset[UUID]:
-        """The clerks who have entered it."""
+        """The accounts of the clerks who have entered this slip."""
         return frozenset(each.by for each in (self.first, self.second, self.third) if each is not None)
 
 
@@ -126,9 +128,9 @@ def slip_id_of(command: SlipEntry) -> UUID:
 
 
 def hand_out(vote: Vote, command: RecordHandOut, principal: Principal, *, handed_in: int) -> None:
-    """发出选票: check the number of ballots handed out.
+    """发出选票: validate the number of ballots handed out.
 
-    Raises: Forbidden, IllegalTransition, Invalid if more have already been handed in.
+    Raises: Forbidden, IllegalTransition; Invalid if more ballots than that have already been handed in.
     """
     authorize(principal, vote.community, Role.CLERK)
     if vote.state not in _HANDED_OUT:
@@ -203,12 +205,13 @@ def enter(
     handed_in: int,
     used: Participation | None,
 ) -> Slip:
-    """录票: record the first entry of a slip, or the second by another clerk.
+    """录票: record the first entry of a slip, or a second entry by another clerk.
 
-    `handed_in` counts the envelopes, and `used` is the participation of an open slip's entitlement. Raises:
-    Forbidden, SlipsNotTaken, SlipUnfit, UnknownOption, TooManySlips, NotHandedIn, AnotherClerk, NotDisputed.
+    `handed_in` is the number of envelopes. For an open slip, `used` is the participation of its entitlement.
+    Raises: Forbidden, SlipsNotTaken, SlipUnfit, UnknownOption, TooManySlips, NotHandedIn, AnotherClerk,
+    NotDisputed.
     """
-    entry = _entry(vote, command, principal)
+    entry = _validated_entry(vote, command, principal)
     _check_handed_in(command, handed_in=handed_in, used=used)
     if slip is None or slip.reading < vote.readings:
         return Slip(
@@ -218,7 +221,7 @@ def enter(
             entitlement_id=command.entitlement_id,
             first=entry,
             reading=vote.readings,
-            earlier=() if slip is None else (*slip.earlier, _reading(slip)),
+            earlier=() if slip is None else (*slip.earlier, _current_reading(slip)),
         )
     if slip.second is not None:
         raise NotDisputed(_NEXT[slip.stage], stage=slip.stage.value)
@@ -232,7 +235,7 @@ def resolve(vote: Vote, slip: Slip | None, command: ResolveSlip, principal: Prin
 
     Raises: Forbidden, SlipsNotTaken, SlipUnfit, UnknownOption, NotDisputed, AnotherClerk.
     """
-    entry = _entry(vote, command, principal)
+    entry = _validated_entry(vote, command, principal)
     if slip is None or slip.reading < vote.readings:
         raise NotDisputed(_NEXT[SlipStage.ENTERED_ONCE], stage="-" if slip is None else slip.stage.value)
     if slip.stage is not SlipStage.DISPUTED:
@@ -248,11 +251,12 @@ def refuse_unfinished(*, handed_in: int, settled: int) -> None:
         raise SlipsMissing(handed_in=handed_in, settled=settled)
 
 
-def _reading(slip: Slip) -> Reading:
+def _current_reading(slip: Slip) -> Reading:
     return Reading(first=slip.first, second=slip.second, third=slip.third)
 
 
-def _entry(vote: Vote, command: SlipEntry, principal: Principal) -> Entry:
+def _validated_entry(vote: Vote, command: SlipEntry, principal: Principal) -> Entry:
+    """Authorize the clerk, validate the command, and return the clerk's entry for a slip."""
     authorize(principal, vote.community, Role.CLERK)
     if vote.state not in _TAKEN_IN[vote.mode]:
         possible = ", ".join(VOTE.ways_on(vote.state))
@@ -268,6 +272,7 @@ def _entry(vote: Vote, command: SlipEntry, principal: Principal) -> Entry:
 
 
 def _check_handed_in(command: EnterSlip, *, handed_in: int, used: Participation | None) -> None:
+    """Check that a slip belongs to an envelope that was handed in. Raises: TooManySlips, NotHandedIn."""
     if command.number is not None and not 1 <= command.number <= handed_in:
         raise TooManySlips(field="number", at_most=handed_in)
     if command.entitlement_id is not None and (used is None or used.channel is Channel.ONLINE):

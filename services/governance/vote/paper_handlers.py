@@ -133,14 +133,16 @@ def _add_ballot(slip: Slip, counted: Entry, vote: Vote, uow: UnitOfWork) -> None
         uow.store(BallotBox).put(ballot.id, BoxedBallot(vote.id, ballot, on_paper=True))
     else:
         uow.store(OpenBallots).put(
-            (vote.id, slip.entitlement_id), (_open_ballot(ballot, slip.entitlement_id, counted, vote, uow),)
+            (vote.id, slip.entitlement_id),
+            (_to_open_ballot(ballot, slip.entitlement_id, counted, vote, uow),),
         )
     uow.after_commit(metrics.BALLOTS.labels(vote.mode.value).inc)
 
 
-def _open_ballot(
+def _to_open_ballot(
     ballot: Ballot, entitlement_id: UUID, counted: Entry, vote: Vote, uow: UnitOfWork
 ) -> OpenBallot:
+    """Return a paper ballot as an open ballot, with its entitlement and area from the roll."""
     entry = uow.store(Electorate).get((vote.id, entitlement_id))
     assert entry is not None, "what was handed in is on the roll"
     weighed = Ballot(

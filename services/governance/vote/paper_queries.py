@@ -38,14 +38,14 @@ def slips_of(database: Database, principal: Principal, query: ListSlips) -> Slip
         vote_id=vote_id,
         handed_in=progress.handed_in,
         settled=progress.settled,
-        items=tuple(_view(each, account) for each in found),
+        items=tuple(_slip_view(each, account) for each in found),
         corrected=corrected,
         invalid=sum(each.counted is not None and not each.counted.choice for each in found),
         handed_out=handed_out,
     )
 
 
-def _view(slip: Slip, account: UUID) -> SlipView:
+def _slip_view(slip: Slip, account: UUID) -> SlipView:
     disputed = slip.stage is SlipStage.DISPUTED
     entries = (slip.first, slip.second) if disputed else ()
     return SlipView(

@@ -57,7 +57,7 @@ class Progress(NamedTuple):
 
 
 class Papers(NamedTuple):
-    """The number of paper ballots that were counted, and whether they can be told from the others."""
+    """The number of paper ballots counted, and whether they are distinguishable from online ballots."""
 
     papers: int
     marked: bool
@@ -90,9 +90,10 @@ def any_entered(connection: Connection, vote_id: UUID) -> bool:
 
 
 def counted_papers(connection: Connection, vote: Vote) -> Papers:
-    """Return the number of paper ballots counted, and whether they are marked as such.
+    """Return the number of paper ballots counted, and whether they are marked as paper ballots.
 
-    Version 0.1.0 did not mark those of a secret vote, so they cannot be removed and entered again.
+    Version 0.1.0 did not mark the paper ballots of a secret vote, so those cannot be removed and entered
+    again.
     """
     settled = progress(connection, vote.id).settled
     marked = vote.mode is BallotMode.OPEN or connection.scalar(_MARKED, {"vote_id": vote.id}) == settled

@@ -68,7 +68,7 @@ def roll_if_any(vote: Vote, uow: UnitOfWork) -> Roll | None:
 
 
 def notify_voters(kind: type[VoterEvent], vote: Vote, uow: UnitOfWork) -> None:
-    """Publish one event for the whole roll; notify resolves the recipients."""
+    """Publish one event for all voters on the roll; the notify service looks up the recipients."""
     assert vote.roll_id is not None, "a vote is announced with its roll"
     event = kind(vote_id=vote.id, roll_id=vote.roll_id, at=uow.now)
     uow.outbox.event(event, subject=f"vote:{vote.id}:{vote.version}", sequence=1, ordering_key=str(vote.id))

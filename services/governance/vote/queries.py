@@ -110,7 +110,7 @@ def votes_for_caller(database: Database, principal: Principal, query: ListVotesF
 def get_vote(database: Database, query: GetVote) -> VoteView:
     """Return the public view of a vote. Raises: UnknownVote."""
     with database.reading() as connection:
-        return _view(connection, _require_vote(connection, query.vote_id))
+        return _vote_view(connection, _require_vote(connection, query.vote_id))
 
 
 def vote_actions(database: Database, principal: Principal, query: ListVoteActions) -> VoteActions:
@@ -167,7 +167,7 @@ def _require_vote(connection: sa.Connection, vote_id: UUID) -> Vote:
     return vote
 
 
-def _view(connection: sa.Connection, vote: Vote) -> VoteView:
+def _vote_view(connection: sa.Connection, vote: Vote) -> VoteView:
     # What was counted is told once it is published, and never of a vote that is void before that.
     shown = vote.published_at is not None or vote.state is State.FAILED_QUORUM
     items = work_reads.for_decisions(connection, [vote.id])
@@ -178,12 +178,12 @@ def _view(connection: sa.Connection, vote: Vote) -> VoteView:
         rule=None if vote.rule is None else vote.rule.code,
         rule_data=vote.rule,
         roll=roll,
-        roll_objections_until=_objections_until(vote, roll),
+        roll_objections_until=_roll_objection_deadline(vote, roll),
         doubted_subjects=doubted_subjects(vote),
         participated=reads.count_participations(connection, vote.id),
         totals=vote.totals if shown else None,
         outcome=vote.outcome if shown else None,
-        candidates=tuple(_candidate(each, vote) for each in vote.candidates),
+        candidates=tuple(_candidate_view(each, vote) for each in vote.candidates),
         elected=vote.elected if shown else None,
         run_off=vote.run_off if shown else None,
         items=tuple(
@@ -197,13 +197,13 @@ def _view(connection: sa.Connection, vote: Vote) -> VoteView:
     )
 
 
-def _objections_until(vote: Vote, roll: RollView | None) -> datetime | None:
+def _roll_objection_deadline(vote: Vote, roll: RollView | None) -> datetime | None:
     if vote.rule is None or roll is None or roll.answered_at is None:
         return None
     return roll_objections_until(vote.rule, roll.answered_at)
 
 
-def _candidate(candidate: Candidate, vote: Vote) -> CandidateView:
+def _candidate_view(candidate: Candidate, vote: Vote) -> CandidateView:
     return CandidateView(
         code=candidate.code,
         name=candidate.name,

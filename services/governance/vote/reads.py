@@ -86,7 +86,7 @@ def page(
 def page_for(
     connection: Connection, account: UUID, *, home: str | None, behind: Cursor | None, limit: int
 ) -> VotePage:
-    """Return a page of the votes in the community `home` or with `account` on their roll."""
+    """Return a page of the votes that are held in the community `home` or have `account` on the roll."""
     given = {**parameters(None, behind, limit), "home": home, "account": account}
     return _to_page(direct.values(connection, VoteSummary, _PAGE_FOR, given), limit)
 
@@ -125,7 +125,11 @@ def objection_counts(connection: Connection, vote_id: UUID) -> dict[About, Objec
 def objections(
     connection: Connection, vote_id: UUID, *, of: UUID, all_of_them: bool, answers: bool
 ) -> list[ObjectionView]:
-    """Return the caller's objections or all of them, oldest first; `answers` reveals the objectors."""
+    """Return the objections to a vote, oldest first.
+
+    Only those raised by the account `of` are returned, unless `all_of_them` is true. The objectors' ids are
+    included only if `answers` is true.
+    """
     rows = direct.records(connection, _OBJECTIONS, {"vote_id": vote_id})
     return [
         msgspec.convert(

@@ -51,7 +51,7 @@ class Votes(TableStore[UUID, Vote], table=vote, lock="UPDATE"):
 
 
 class RunningVotes(TableStore[UUID, Vote], table=vote, lock="SHARE"):
-    """Votes while ballots are cast: the shared lock keeps them from being closed."""
+    """Votes loaded for casting ballots, under a shared lock that keeps them from being closed."""
 
 
 class UpheldObjection(NamedTuple):

@@ -40,7 +40,7 @@ def begin_count(command: commands.BeginCount, uow: UnitOfWork) -> VoteReceipt:
 def finish_count(command: commands.FinishCount, uow: UnitOfWork) -> VoteReceipt:
     """完成计票: finish the count.
 
-    Paper ballots entered since the end are shuffled among the others. Raises: SlipsMissing.
+    Paper ballots entered after the vote closed are shuffled in with the other ballots. Raises: SlipsMissing.
     """
     vote = load_for_command(command, uow)
     roll = roll_if_any(vote, uow)
@@ -105,7 +105,7 @@ def certify_vote(command: commands.CertifyVote, uow: UnitOfWork) -> CertifiedVot
     step = results.certify(vote, command, uow.principal, objections=objections, to_roll=to_roll, now=uow.now)
     if vote.topic_id is not None:
         _decide_topic(vote.topic_id, vote.community, uow)
-    return _commission(step, command.items, uow)
+    return _save_and_create_cases(step, command.items, uow)
 
 
 def add_work(command: commands.AddWork, uow: UnitOfWork) -> CertifiedVote:
@@ -114,10 +114,10 @@ def add_work(command: commands.AddWork, uow: UnitOfWork) -> CertifiedVote:
     Raises: the refusals of `results.add_work`, UnknownGrid, UnknownCategory, TextTooShort, TextTooLong.
     """
     step = results.add_work(load_for_command(command, uow), uow.principal, now=uow.now)
-    return _commission(step, command.items, uow, added_by=command.command_id)
+    return _save_and_create_cases(step, command.items, uow, added_by=command.command_id)
 
 
-def _commission(
+def _save_and_create_cases(
     step: StepOutcome, work: Sequence[commands.WorkItem], uow: UnitOfWork, *, added_by: UUID | None = None
 ) -> CertifiedVote:
     """Save a certified vote, and create a case for each work item."""
@@ -137,8 +137,8 @@ def _commission(
 def _decide_topic(topic_id: UUID, community: str, uow: UnitOfWork) -> None:
     """Mark a topic as decided, adopted or not, on behalf of the committee that holds the vote.
 
-    That may be another community's, if the vote moved there with its grid. Raises: UnknownTopic, Forbidden,
-    IllegalTransition.
+    If the vote has moved with its grid, that committee belongs to another community than the topic. Raises:
+    UnknownTopic, Forbidden, IllegalTransition.
     """
     topic = uow.store(Topics).get(topic_id)
     if topic is None:

@@ -51,7 +51,7 @@ class Objection(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class ObjectionCounts(NamedTuple):
-    """The objections to a roll or result: unanswered, total, and when one was last upheld."""
+    """The numbers of unanswered and of all objections, and the time at which the last was upheld."""
 
     open: int = 0
     all: int = 0
@@ -143,9 +143,10 @@ def answer_objection(
     *,
     now: datetime,
 ) -> tuple[StepOutcome, Objection]:
-    """答复异议: answer an objection. Upholding one against a frozen roll reopens it and voids the notice.
+    """答复异议: answer an objection.
 
-    Raises: Forbidden, IllegalTransition, AlreadyResolved, TextTooShort, TextTooLong.
+    Upholding an objection to a frozen roll reopens the roll and voids the vote's notice. Raises: Forbidden,
+    IllegalTransition, AlreadyResolved, TextTooShort, TextTooLong.
     """
     row = check_step(
         vote,

@@ -1,4 +1,7 @@
-"""Guards on the roll of a vote. Pure."""
+"""Guards on the roll of a vote. Pure.
+
+A guard is named after the condition that it requires, and raises a refusal if the condition does not hold.
+"""
 
 from datetime import datetime, timedelta
 
@@ -25,13 +28,13 @@ OBJECTION_DAYS = 5
 
 
 def roll_complete(facts: GuardInput) -> bool:
-    """All chunks of the roll have arrived, and they match its count, area and root."""
+    """All chunks of the roll have arrived, and they match the roll's count, area and Merkle root."""
     return facts.roll is not None and facts.roll.complete
 
 
 def roll_still_open(facts: GuardInput) -> None:
     """The roll's objection period has not ended, even if the roll is frozen. Raises: TooLate."""
-    until = roll_objections_until(rule_of(facts), _published_at(facts))
+    until = roll_objections_until(rule_of(facts), _roll_published_at(facts))
     if until <= facts.now:
         raise TooLate(until=until.isoformat())
 
@@ -42,7 +45,10 @@ def roll_objections_until(rule: DecisionRule, shown_at: datetime) -> datetime:
 
 
 def roll_stands(facts: GuardInput) -> None:
-    """No objection to the roll was upheld after it had been frozen. Raises: ObjectionUpheld."""
+    """No objection was upheld against the roll after the roll was frozen.
+
+    This is a guard and returns nothing. Raises: ObjectionUpheld if such an objection was upheld.
+    """
     if facts.roll_upheld:
         raise ObjectionUpheld("the roll was wrong: the guidance centre voids the vote, and it is repeated")
 
@@ -60,7 +66,10 @@ def day_plausible(facts: GuardInput) -> None:
 
 
 def roll_faulty(facts: GuardInput) -> None:
-    """The roll that registry has sent is faulty. Raises: RollUnderWay."""
+    """The previous roll, if any, was faulty, so a new roll may be requested.
+
+    Raises: RollUnderWay if the previous roll is still being compiled.
+    """
     if facts.roll is not None and facts.roll.fault is None:
         raise RollUnderWay("the roll is still being compiled")
 
@@ -68,23 +77,23 @@ def roll_faulty(facts: GuardInput) -> None:
 def roll_may_be_objected_to(facts: GuardInput) -> None:
     """The objection period of the roll has not ended. Raises: TooLate."""
     days = rule_of(facts).objection_days
-    if days and _published_at(facts) + timedelta(days=days) <= facts.now:
-        raise TooLate(until=(_published_at(facts) + timedelta(days=days)).isoformat())
+    if days and _roll_published_at(facts) + timedelta(days=days) <= facts.now:
+        raise TooLate(until=(_roll_published_at(facts) + timedelta(days=days)).isoformat())
 
 
 def objections_to_roll_over(facts: GuardInput) -> None:
     """The objection period of the roll has ended. Raises: TooEarly."""
-    not_before(_published_at(facts) + timedelta(days=rule_of(facts).objection_days), facts.now)
+    not_before(_roll_published_at(facts) + timedelta(days=rule_of(facts).objection_days), facts.now)
 
 
 def roll_corrected(facts: GuardInput) -> None:
-    """The roll has been made again since an objection to it was upheld. Raises: ObjectionUpheld."""
+    """The roll has been compiled again since an objection to it was upheld. Raises: ObjectionUpheld."""
     if facts.upheld_at is not None and (facts.roll is None or facts.roll.requested_at <= facts.upheld_at):
         raise ObjectionUpheld("the roll has to be compiled again first")
 
 
 def roll_matches_entries(facts: GuardInput) -> None:
-    """Count, area and root of the roll match its entries. Raises: RollDiffers."""
+    """The roll's count, area and Merkle root match its entries. Raises: RollDiffers."""
     if facts.difference is not None:
         raise RollDiffers(field=facts.difference)
 
@@ -96,11 +105,14 @@ def enough_for_secrecy(facts: GuardInput) -> None:
 
 
 def roll_shown_long_enough(facts: GuardInput) -> None:
-    """The vote opens as many days after the roll was published as its rule says. Raises: TooEarly."""
+    """By the opening time, the roll has been public for as many days as the rule requires.
+
+    Raises: TooEarly.
+    """
     opens_at = facts.now if facts.opens_at is None else facts.opens_at
-    not_before(_published_at(facts) + timedelta(days=rule_of(facts).roll_days), opens_at)
+    not_before(_roll_published_at(facts) + timedelta(days=rule_of(facts).roll_days), opens_at)
 
 
-def _published_at(facts: GuardInput) -> datetime:
+def _roll_published_at(facts: GuardInput) -> datetime:
     assert facts.roll is not None, "a published roll exists"
     return facts.roll.requested_at if facts.roll.answered_at is None else facts.roll.answered_at

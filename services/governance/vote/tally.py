@@ -20,7 +20,7 @@ class Total(msgspec.Struct, frozen=True, kw_only=True):
         )
 
     def and_all(self, other: "Total") -> "Total":
-        """Return the sum of both."""
+        """Return the sum of this total and another."""
         return Total(
             heads=self.heads + other.heads,
             area_hundredths_m2=self.area_hundredths_m2 + other.area_hundredths_m2,

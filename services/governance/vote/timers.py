@@ -48,14 +48,15 @@ def run_all(database: Database) -> None:
     failed: list[Exception] = []
     for vote_id in due:
         try:
-            _run(database, vote_id)
+            _apply_timed_steps(database, vote_id)
         except Exception as error:  # noqa: BLE001 - raised below, after the other votes
             failed.append(error)
     if failed:
         raise failed[0]
 
 
-def _run(database: Database, vote_id: UUID) -> None:
+def _apply_timed_steps(database: Database, vote_id: UUID) -> None:
+    """Load a vote in its own transaction; loading applies the timed steps that are due."""
     with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
         load(vote_id, uow)
 

@@ -81,12 +81,12 @@ class Vote(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def elects(self) -> bool:
-        """Whether its options are candidates."""
+        """Whether the vote is an election, so that its options are candidates."""
         return self.subject in ELECTING
 
 
 class ObjectionStatus(NamedTuple):
-    """The objections to a roll or result: how many are unanswered, and when one was last upheld."""
+    """The number of unanswered objections to a roll or result, and when the last was upheld."""
 
     open: int = 0
     upheld_at: datetime | None = None
@@ -165,9 +165,10 @@ def bind_rule(
     heard: bool,
     now: datetime,
 ) -> StepOutcome:
-    """确定规则: bind a vote to a rule that suits its subject; `heard` means its topic had a hearing.
+    """确定规则: bind a vote to a decision rule that suits its subject.
 
-    Raises: Forbidden, IllegalTransition, NotYetStudied, RuleUnfit, HearingRequired.
+    `heard` is true if the vote's topic has had a hearing. Raises: Forbidden, IllegalTransition,
+    NotYetStudied, RuleUnfit, HearingRequired.
     """
     row = check_step(
         vote,
@@ -240,7 +241,7 @@ def give_notice(
 
     Raises: Forbidden, IllegalTransition, TimesNotInOrder, PleaseConfirm, TooEarly.
     """
-    return _announce(vote, Step.GIVE_NOTICE, roll, command, principal, now=now)
+    return _apply_notice(vote, Step.GIVE_NOTICE, roll, command, principal, now=now)
 
 
 def correct_notice(
@@ -257,7 +258,9 @@ def correct_notice(
 
     Raises: TextTooShort, TextTooLong, and the refusals of `give_notice` and `bind_rule`.
     """
-    step = _announce(vote, Step.CORRECT_NOTICE, roll, command, principal, now=now, about=about, heard=heard)
+    step = _apply_notice(
+        vote, Step.CORRECT_NOTICE, roll, command, principal, now=now, about=about, heard=heard
+    )
     texts = {
         "title": fit_text(command.title or vote.title, "title", SHORTEST, LONGEST_TITLE),
         "text": fit_text(command.text or vote.text, "text", SHORTEST, LONGEST_TEXT),
@@ -265,7 +268,7 @@ def correct_notice(
     return StepOutcome(msgspec.structs.replace(step.vote, **texts), step.row)
 
 
-def _announce(
+def _apply_notice(
     vote: Vote,
     step: Step,
     roll: Roll | None,
@@ -275,6 +278,7 @@ def _announce(
     now: datetime,
     **more: Any,
 ) -> StepOutcome:
+    """Run the guards for giving or correcting a notice, and set the announced times."""
     announced = {
         "opens_at": command.opens_at,
         "closes_at": command.closes_at,
@@ -287,7 +291,7 @@ def _announce(
 
 
 def extension_undecided(vote: Vote, now: datetime) -> bool:
-    """Return whether closing time has come and the turnout must decide on an announced extension."""
+    """Return whether closing time has come and the turnout now determines if the vote is extended."""
     over = vote.closes_at is not None and vote.closes_at <= now
     return vote.state is State.OPEN and over and vote.extended_until is not None
 
@@ -303,6 +307,7 @@ def take_timed_step(vote: Vote, *, quorum_met: bool, now: datetime) -> StepOutco
 
 
 def _timed_changes(vote: Vote, target: State) -> dict[str, object]:
+    """Return the field changes for a timed step into the state `target`."""
     if target is State.EXTENDED:
         return {"closes_at": vote.extended_until}
     return {"swept": False} if target is State.CLOSED else {}

@@ -50,7 +50,7 @@ def pending_seals(connection: Connection, *, limit: int) -> list[tuple[UUID, str
 
 
 def add(connection: Connection, leaves: tuple[Leaf, ...], head: Head, grown: Frontier) -> None:
-    """Write the positions of the leaves and the new head."""
+    """Save the log positions of new leaves, and the new head with its Merkle frontier `grown`."""
     placed = [{"case_id": leaf.case_id, "log_index": leaf.index} for leaf in leaves]
     bulk.update(connection, seals, placed, key=("case_id",))
     row = {name: getattr(head, name) for name in head.__struct_fields__}

@@ -24,13 +24,17 @@ _NEEDS: dict[type[Refusal], str] = {
 
 
 def actions_of(case: Case, principal: Principal, *, follows: bool, now: datetime) -> tuple[CaseAction, ...]:
-    """Return the available steps in table order; a caller who `follows` the case is not offered 附议."""
+    """Return the steps that the caller may take on a case, in the order of the life-cycle table.
+
+    `follows` is true if the caller reported or already supports the case; 附议 (support) is then left out.
+    """
     steps = (step for step in CASE.commands_in(case.state) if not (follows and step is Step.SUPPORT))
-    found = (_action(case, step, principal, now) for step in steps)
+    found = (_action_if_allowed(case, step, principal, now) for step in steps)
     return (*(each for each in found if each is not None), *confidentiality.actions_of(case, principal))
 
 
-def _action(case: Case, step: Step, principal: Principal, now: datetime) -> CaseAction | None:
+def _action_if_allowed(case: Case, step: Step, principal: Principal, now: datetime) -> CaseAction | None:
+    """Return a step with the inputs that it needs, or None if the caller cannot take it now."""
     try:
         by = authorize(principal, case.roles_for(step), case.access_scope)
     except Refusal:

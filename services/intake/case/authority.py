@@ -44,7 +44,7 @@ def authorize(principal: Principal, roles: frozenset[By], at: AccessScope) -> By
     """
     held = [role for role in sorted(roles) if _has_role(principal, role, at)]
     for role in held:
-        if _in_scope(principal, role, at):
+        if _role_covers_place(principal, role, at):
             return role
     if held:
         raise ForeignGrid(grid=at.grid)
@@ -59,7 +59,8 @@ def _has_role(principal: Principal, role: By, at: AccessScope) -> bool:
     return principal.has(role)
 
 
-def _in_scope(principal: Principal, role: By, at: AccessScope) -> bool:
+def _role_covers_place(principal: Principal, role: By, at: AccessScope) -> bool:
+    """Return whether a case is in the grid or community to which the caller's role is limited."""
     if at.grid is None:
         return True
     if role is By.GRID_WORKER:
@@ -70,11 +71,14 @@ def _in_scope(principal: Principal, role: By, at: AccessScope) -> bool:
 
 
 class Visibility(msgspec.Struct, frozen=True, kw_only=True):
-    """The cases that a caller may see: all in the district, or those that match any other field.
+    """The set of cases that a caller may see; a case is visible if any field grants access to it.
 
-    A `department` sees the cases that it leads, without their reporter. `reporter_id` also sees the cases
-    that it supports. `inherited` lists dissolved communities whose closed cases passed to `community`.
-    `confidential` grants access to confidential reports.
+    `district` grants all cases. `community` and `grids` grant the cases in those places. `reporter_id` grants
+    the cases that this account has reported or supports. `department` grants the cases that this department
+    leads, without their reporters. `inherited` lists the dissolved communities whose closed cases have passed
+    to `community`.
+
+    `confidential` is true if the caller may also read confidential reports.
     """
 
     district: bool

@@ -127,12 +127,12 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def anonymous(self) -> bool:
-        """Whether the reporter is unknown."""
+        """Whether the report is anonymous."""
         return self.reporter_id is None
 
     @property
     def confidential(self) -> bool:
-        """保密: whether only its reporter, dispatchers and inspectors read the report."""
+        """保密: whether the report may be read only by its reporter, dispatchers and inspectors."""
         return self.confidential_by is not None or self.category == WRONGDOING
 
     @property
@@ -189,7 +189,7 @@ class Entry(msgspec.Struct, frozen=True, kw_only=True):
     detail: dict[str, str]
 
     def shown(self) -> TimelineEntry:
-        """Return the entry as readers see it and as it is sealed: without the account."""
+        """Return the entry without the acting account, which is the form that is displayed and sealed."""
         return TimelineEntry(
             position=self.position,
             at=self.at,
@@ -229,14 +229,15 @@ class Actor(NamedTuple):
     received_at: datetime | None = None
 
     def after(self, case: "Case") -> "Actor":
-        """Return a copy whose time is not before the case's last entry.
+        """Return a copy of the actor whose time is no earlier than the case's last timeline entry.
 
-        A transaction that waited for the case's lock began before that entry was written.
+        This is needed because a transaction that waited for the case's lock began before that entry was
+        written.
         """
         return self._replace(now=max(self.now, case.updated_at))
 
     def since(self, done_at: datetime | UnsetType | None, case: "Case") -> "Actor":
-        """Return a copy backdated to `done_at`, provided that the case was already in this state then.
+        """Return a copy of the actor backdated to `done_at`, if the case was already in its state then.
 
         The time never precedes the last timeline entry, which may be a reminder sent in the meantime.
         """
@@ -283,7 +284,7 @@ def advance(
         version=case.version + 1,
         emitted=case.emitted + (row.emits is not None),
     )
-    entry = _entry(updated, actor, kind=row.kind, step=row.step, detail=detail)
+    entry = _timeline_entry(updated, actor, kind=row.kind, step=row.step, detail=detail)
     # Other services learn of a step taken offline when it arrives, and their time limits start then.
     event_time = actor.received_at or actor.now
     events = () if row.emits is None else (event_of(row.emits, updated, event_time, event_fields),)
@@ -296,7 +297,9 @@ def record_late_fact(
     """Record a fact that arrived too late to count: it only adds a timeline entry."""
     actor = actor.after(case)
     updated = msgspec.structs.replace(case, updated_at=actor.now, version=case.version + 1)
-    return Outcome(updated, (), (_entry(updated, actor, kind=kind, step=step, detail=detail, late=True),))
+    return Outcome(
+        updated, (), (_timeline_entry(updated, actor, kind=kind, step=step, detail=detail, late=True),)
+    )
 
 
 def record_event(
@@ -314,7 +317,7 @@ def record_event(
     updated = msgspec.structs.replace(
         case, updated_at=actor.now, version=case.version + 1, emitted=case.emitted + 1
     )
-    entry = _entry(updated, actor, kind=kind, step=step, detail=detail)
+    entry = _timeline_entry(updated, actor, kind=kind, step=step, detail=detail)
     return Outcome(updated, (event_of(emits, updated, actor.now, event_fields),), (entry,))
 
 
@@ -355,9 +358,10 @@ def new_evidence(case: Case, evidence: Iterable[Evidence]) -> tuple[Evidence, ..
     return tuple(each for each in evidence if each.media_id not in existing)
 
 
-def _entry(
+def _timeline_entry(
     case: Case, actor: Actor, *, kind: Trigger, step: Step, detail: dict[str, str], late: bool = False
 ) -> Entry:
+    """Build the timeline entry for a step; an offline step also records both of its times."""
     if actor.done_at is not None and actor.received_at is not None:
         times = {"done_at": actor.done_at, "received_at": actor.received_at}
         detail = detail | {name: at.isoformat() for name, at in times.items()}

@@ -42,7 +42,7 @@ ORDER BY danger_due_at NULLS LAST, reported_at DESC, case_id LIMIT %(limit)s
 def confirm(confirmation: ConfirmDanger, uow: UnitOfWork) -> CaseReceipt:
     """确认危险: confirm a danger and dispatch the case."""
     case = load_for_command(uow, confirmation.case_id)
-    to = _destinations_in(uow, case)
+    to = _load_candidate_categories(uow, case)
     return save(danger.confirm(case, confirmation, uow.principal, to, now=uow.now), uow)
 
 
@@ -55,7 +55,7 @@ def dismiss(dismissal: DismissDanger, uow: UnitOfWork) -> CaseReceipt:
 
 def confirm_all_overdue(database: Database) -> None:
     """Confirm the dangers that no dispatcher has answered in time, in batches."""
-    while _confirm_overdue(database) == _BATCH:
+    while _confirm_overdue_batch(database) == _BATCH:
         pass
 
 
@@ -75,17 +75,19 @@ def list_dangers(database: Database, principal: Principal, _query: ListDangers) 
     return OpenDangers(items=tuple(_danger_view(case, recogniser, in_force) for case in cases))
 
 
-def _confirm_overdue(database: Database) -> int:
+def _confirm_overdue_batch(database: Database) -> int:
+    """Confirm one batch of dangers that no dispatcher answered in time; return how many."""
     with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
         overdue = uow.store(CaseStore).lock_where(_OVERDUE, {"now": uow.now, "limit": _BATCH})
         for case in overdue:
-            save(danger.time_out(case, _destinations_in(uow, case), now=uow.now), uow)
+            save(danger.time_out(case, _load_candidate_categories(uow, case), now=uow.now), uow)
         return len(overdue)
 
 
-def _destinations_in(uow: UnitOfWork, case: Case) -> DangerCategories:
+def _load_candidate_categories(uow: UnitOfWork, case: Case) -> DangerCategories:
+    """Load the categories under which a confirmed danger could be dispatched."""
     recogniser = recogniser_of(uow)
-    return _destinations(
+    return _candidate_categories(
         case, _recognise_danger(case, recogniser), recogniser, lambda code: category_of(uow, code)
     )
 
@@ -94,9 +96,10 @@ def _recognise_danger(case: Case, recogniser: Recogniser) -> Recognition | None:
     return recogniser.recognise(case.text, case.address, case.answer or "")
 
 
-def _destinations(
+def _candidate_categories(
     case: Case, found: Recognition | None, recogniser: Recogniser, category: Callable[[str], Category | None]
 ) -> DangerCategories:
+    """Look up the matching rule's category, the case's own category and the fallback."""
     codes = (found and found.category, case.category, recogniser.other_category)
     return DangerCategories(*(category(code) if code else None for code in codes))
 
@@ -104,7 +107,7 @@ def _destinations(
 def _danger_view(case: Case, recogniser: Recogniser, categories: dict[str, Category]) -> OpenDanger:
     assert case.danger_status is not None, "only cases with a danger are listed"
     found = _recognise_danger(case, recogniser)
-    destination = _destinations(case, found, recogniser, categories.get).first
+    destination = _candidate_categories(case, found, recogniser, categories.get).first
     return OpenDanger(
         case_id=case.case_id,
         number=case.number,

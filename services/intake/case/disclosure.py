@@ -28,7 +28,10 @@ class Access(Enum):
 
 
 class Disclosure(NamedTuple):
-    """How much of a case a caller may see; `exactly` includes the address and coordinates."""
+    """How much of a case a caller may see.
+
+    `exactly` is true if the caller may see the address and coordinates.
+    """
 
     exactly: bool = False
     access: Access = Access.ORIGINAL
@@ -80,12 +83,13 @@ def visible_copy(case: Case, disclosure: Disclosure) -> Case:
                 answer=case.answer and masked(case.answer),
             )
         case Access.REDACTED:
-            return _redacted(case)
+            return _redacted_copy(case)
         case Access.PROGRESS:
             return msgspec.structs.replace(_without_text(case), documents=(), score=None, resolved=None)
 
 
-def _redacted(case: Case) -> Case:
+def _redacted_copy(case: Case) -> Case:
+    """Return a copy of a case whose report text and files are those of the dispatcher's redaction."""
     redaction = case.redaction
     files = () if redaction is None else redaction.files
     return msgspec.structs.replace(
@@ -103,9 +107,10 @@ def _without_text(case: Case) -> Case:
 
 
 def _is_location_shared(case: Case) -> bool:
-    """Return whether the location of a confidential report is shared with those who handle it.
+    """Return whether the location of a confidential report is shared with the case's handlers.
 
-    It is often the reporter's home, so this takes an emergency or the dispatcher's decision.
+    The location is often the reporter's home, so it is shared only in an emergency or by a dispatcher's
+    decision.
     """
     is_doubtful = case.danger_status in {DangerStatus.SUSPECTED, DangerStatus.DISMISSED}
     is_emergency = (case.danger or case.urgency is Urgency.URGENT) and not is_doubtful

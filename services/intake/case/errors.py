@@ -4,7 +4,7 @@ from chassis.refusal import Refusal
 
 
 class ForeignGrid(Refusal):
-    """The caller has the right role, but at another place."""
+    """The caller has the required role, but for another grid or community."""
 
     code = "foreign_grid"
 
@@ -34,13 +34,13 @@ class NotSmall(Refusal):
 
 
 class NotConfirmed(Refusal):
-    """The resident has not confirmed that it is settled."""
+    """The resident has not confirmed that the matter is settled."""
 
     code = "not_confirmed"
 
 
 class ReporterUnknown(Refusal):
-    """The report is anonymous, so nobody can be asked."""
+    """The report is anonymous, so the reporter cannot be contacted."""
 
     code = "reporter_unknown"
 

@@ -49,13 +49,15 @@ REACH_M = 200.0
 
 
 class GuardInput(msgspec.Struct, frozen=True, kw_only=True):
-    """The values that guards inspect; each step fills in only the ones that it needs.
+    """The values that guards inspect; each step fills in only the fields that it needs.
 
-    `by` is the acting role and `account` the caller. `grid` and `category` come from the mirror of registry's
-    data. `place_named` says whether the report names a grid or a building. `place` is the case's position and
-    `own_point` the grid worker's. `before` and `evidence` show the place before and after the work. `files`
-    is the file count after the step, and `corrected` names the location fields that would change.
-    `waits_since` and `due_at` belong to the current state.
+    `by` is the acting role, and `account` is the caller's account. `grid` and `category` come from the mirror
+    of registry's data. `place_named` is true if the report names a grid or a building. `place` is the
+    position of the case, and `own_point` is the position of the grid worker.
+
+    `before` holds the files taken before the work, and `evidence` holds the files taken after it. `files` is
+    the number of files that the case would have after the step. `corrected` names the location fields that
+    would change. `waits_since` and `due_at` are the start and the deadline of the current state.
     """
 
     by: str
@@ -107,12 +109,12 @@ def anonymous(facts: GuardInput) -> bool:
 
 
 def below_the_conference(facts: GuardInput) -> bool:
-    """The case has been reopened once at most."""
+    """The case has been reopened at most once, so it does not go to the joint conference yet."""
     return facts.escalation < DISSATISFACTIONS_BEFORE_CONFERENCE
 
 
 def due_for_the_conference(facts: GuardInput) -> bool:
-    """The case has been reopened twice."""
+    """The case has been reopened twice, so it goes to the joint conference next."""
     return facts.escalation >= DISSATISFACTIONS_BEFORE_CONFERENCE
 
 
@@ -180,22 +182,22 @@ def check_length(text: str, *, if_empty: str = "write a few words") -> None:
 
 
 def text_length(facts: GuardInput) -> None:
-    """A text of 1 to 5,000 characters. Raises: TextTooShort, TextTooLong."""
+    """The text has 1 to 5,000 characters. Raises: TextTooShort, TextTooLong."""
     check_length(facts.text)
 
 
 def text_or_evidence(facts: GuardInput) -> None:
-    """A text of 1 to 5,000 characters, or an attachment. Raises: TextTooShort, TextTooLong."""
+    """There is a text of 1 to 5,000 characters or an attachment. Raises: TextTooShort, TextTooLong."""
     if facts.text or not facts.evidence:
         check_length(facts.text, if_empty="write a few words, or add a photo")
 
 
 def matter_described(facts: GuardInput) -> None:
-    """A text of 1 to 5,000 characters, a photo or video with a category, or a danger.
+    """The report has a text of 1 to 5,000 characters, a photo or video with a category, or a danger.
 
     Raises: TextTooShort, TextTooLong.
     """
-    is_shown = facts.kind is not None and _has_picture(facts.evidence)
+    is_shown = facts.kind is not None and _has_photo_or_video(facts.evidence)
     if facts.text or not (is_shown or facts.danger):
         check_length(facts.text, if_empty="write a few words, or add a photo and choose a category")
 
@@ -205,7 +207,7 @@ def picture_if_visible(facts: GuardInput) -> None:
     is_urgent = facts.danger or facts.urgency is Urgency.URGENT
     if facts.by != Role.GRID_WORKER or facts.kind not in VISIBLE_KINDS or is_urgent:
         return
-    if not _has_picture(facts.evidence):
+    if not _has_photo_or_video(facts.evidence):
         raise EvidenceMissing(missing="photo_or_video")
 
 
@@ -220,7 +222,7 @@ def photos_before_and_after(facts: GuardInput) -> None:
 
 
 def resident_confirmed(facts: GuardInput) -> None:
-    """The resident confirms that it is settled. Raises: NotConfirmed."""
+    """The resident confirms that the matter is settled. Raises: NotConfirmed."""
     if not facts.confirmed:
         raise NotConfirmed
 
@@ -232,25 +234,25 @@ def category_known(facts: GuardInput) -> None:
 
 
 def small_matter(facts: GuardInput) -> None:
-    """The category may be settled on the spot. Raises: NotSmall."""
+    """Cases of this category may be settled on the spot. Raises: NotSmall."""
     if facts.category is not None and not facts.category.small:
         raise NotSmall(category=facts.category.code)
 
 
 def reporter_to_ask(facts: GuardInput) -> None:
-    """The reporter is known. Raises: ReporterUnknown."""
+    """The report is not anonymous, so the reporter can be asked. Raises: ReporterUnknown."""
     if facts.anonymous:
         raise ReporterUnknown
 
 
 def another_case(facts: GuardInput) -> None:
-    """The main case is another one. Raises: SameCase."""
+    """The case is not being merged into itself. Raises: SameCase."""
     if facts.same_case:
         raise SameCase
 
 
 def master_open(facts: GuardInput) -> None:
-    """The main case is open. Raises: MasterNotOpen."""
+    """The main case, into which this case is merged, is open. Raises: MasterNotOpen."""
     if not facts.master_open:
         raise MasterNotOpen
 
@@ -274,7 +276,7 @@ def photo_if_visible(facts: GuardInput) -> None:
 
 
 def photo(facts: GuardInput) -> None:
-    """A photo shows the place. Raises: EvidenceMissing."""
+    """The evidence includes a photo of the place. Raises: EvidenceMissing."""
     if not _has_photo(facts.evidence):
         raise EvidenceMissing(missing="photo")
 
@@ -292,14 +294,17 @@ def new_file(facts: GuardInput) -> None:
 
 
 def since_the_check(facts: GuardInput) -> None:
-    """The attempt was made after the check. Raises: Invalid."""
+    """The attempt to reach the reporter was made after the on-site check. Raises: Invalid."""
     begun, at = facts.waits_since, facts.occurred_at
     if begun is None or at is None or at < begun:
         raise Invalid(field="at")
 
 
 def enough_attempts(facts: GuardInput) -> None:
-    """Three attempts at different times, on two days of Asia/Shanghai. Raises: TooFewAttempts."""
+    """Three attempts to reach the reporter were made, at different times and on two days.
+
+    Days are those of Asia/Shanghai. Raises: TooFewAttempts.
+    """
     times = set(facts.attempts)
     if len(times) < ATTEMPTS or len(set(map(local_day, times))) < ATTEMPT_DAYS:
         raise TooFewAttempts(attempts=ATTEMPTS, days=ATTEMPT_DAYS)
@@ -327,7 +332,7 @@ def _has_photo(evidence: tuple[Evidence, ...]) -> bool:
     return any(each.kind is MediaKind.PHOTO for each in evidence)
 
 
-def _has_picture(evidence: tuple[Evidence, ...]) -> bool:
+def _has_photo_or_video(evidence: tuple[Evidence, ...]) -> bool:
     return any(each.kind in {MediaKind.PHOTO, MediaKind.VIDEO} for each in evidence)
 
 

@@ -112,7 +112,7 @@ def support(command: commands.SupportCase, uow: UnitOfWork) -> CaseReceipt:
 
 
 def merge(command: commands.MergeCase, uow: UnitOfWork) -> CaseReceipt:
-    """并案: merge a case into a main case, which is locked too so that it cannot close meanwhile."""
+    """并案: merge a case into a main case. The main case is locked too, so it cannot close meanwhile."""
     supporters = uow.store(SupporterStore)
     case, master = load_for_command(uow, command.case_id), uow.store(CaseStore).get(command.master_id)
     outcome = merging.merge(
@@ -127,13 +127,13 @@ def merge(command: commands.MergeCase, uow: UnitOfWork) -> CaseReceipt:
 
 
 def split(command: commands.SplitCase, uow: UnitOfWork) -> CaseReceipt:
-    """分件: split off a second case, which inherits the time limit if the first is still unclassified."""
+    """分件: split off a second case; it inherits the time limit if the original is still unclassified."""
     _check_id_unused(uow, command.second_id)
     case, waits = load_for_command(uow, command.case_id), uow.store(WaitStore)
     district, _, _ = case.number.partition("-")
     grid = Grid(code=case.grid, community=case.community, district=district)
     recognised = bool(recogniser_of(uow).recognise(command.text[:LONGEST_TEXT]))
-    number = _next_number(uow, district)
+    number = _next_case_number(uow, district)
     outcome = splitting.split(case, command, uow.principal, grid, number, recognised=recognised, now=uow.now)
     save(outcome.first, uow)
     receipt = save(outcome.second, uow)
@@ -151,7 +151,7 @@ def classify(command: commands.ClassifyCase, uow: UnitOfWork) -> CaseReceipt:
         command,
         uow.principal,
         category_of(uow, command.category),
-        unknown_departments=unknown_departments(uow, _departments(command)),
+        unknown_departments=unknown_departments(uow, _department_codes(command)),
         now=uow.now,
     )
     if outcome.case.confidential and not case.confidential:
@@ -219,16 +219,17 @@ def _check_id_unused(uow: UnitOfWork, case_id: UUID) -> None:
 
 def _report_context(uow: UnitOfWork, grid_code: str | None, category_code: str | None) -> ReportContext:
     grid = None if grid_code is None else grid_of(uow, grid_code)
-    number = "" if grid is None else _next_number(uow, grid.district)
+    number = "" if grid is None else _next_case_number(uow, grid.district)
     return ReportContext(number=number, grid=grid, category=category_of(uow, category_code))
 
 
-def _next_number(uow: UnitOfWork, district: str) -> str:
+def _next_case_number(uow: UnitOfWork, district: str) -> str:
     day = local_day(uow.now)
     return f"{district}-{day:%Y%m%d}-{uow.store(NumberStore).next_on(day):06d}"
 
 
-def _departments(command: commands.ClassifyCase) -> list[str]:
+def _department_codes(command: commands.ClassifyCase) -> list[str]:
+    """Return the codes of the lead and the co-handlers that a command names."""
     return [*([] if command.lead is None else [command.lead]), *command.co_handlers]
 
 
@@ -279,7 +280,7 @@ COMMANDS = (
         loads=(
             _OF_CASE,
             _CATEGORY,
-            (DepartmentStore, lambda command: well_formed_codes(*_departments(command))),
+            (DepartmentStore, lambda command: well_formed_codes(*_department_codes(command))),
         ),
     ),
     *confidentiality_handlers.COMMANDS,

@@ -43,6 +43,7 @@ def masked(text: str) -> str:
 
 
 def _mask_numbers(text: str, spelling: dict[int, str]) -> str:
+    """Mask the numbers that are found after mapping the text's characters through `spelling`."""
     found = [each for each in _NUMBER.finditer(text.translate(spelling)) if each["kept"] is None]
     for each in reversed(found):
         text = text[: each.start()] + MASK + text[each.end() :]

@@ -82,7 +82,7 @@ def get_case(database: Database, principal: Principal, query: GetCase) -> CaseVi
     _wait_for_version(database, query.case_id, query.min_version)
     with database.reading() as connection:
         found = _load_visible(connection, principal, query.case_id, to_departments=True)
-        return _view(connection, found, principal)
+        return _case_view(connection, found, principal)
 
 
 def reporter_to_call(database: Database, principal: Principal, query: GetReporterToCall) -> ReporterToCall:
@@ -106,7 +106,7 @@ def case_for_department(database: Database, principal: Principal, query: GetCase
         case = reads.case_of(connection, query.case_id)
         if case is None or (disclosure := department_disclosure(principal, case)) is None:
             raise NotFound
-        return _view(connection, VisibleCase(case, disclosure), principal)
+        return _case_view(connection, VisibleCase(case, disclosure), principal)
 
 
 def evidence_of(database: Database, principal: Principal, query: GetEvidence) -> Evidence:
@@ -221,9 +221,9 @@ def _wait_for_version(database: Database, case_id: UUID, min_version: int | None
 def _load_visible(
     connection: Connection, principal: Principal, case_id: UUID, *, to_departments: bool = False
 ) -> VisibleCase:
-    """Load a case that the caller may see; departments count only with `to_departments`.
+    """Load a case that the caller may see.
 
-    Raises: NotFound.
+    A department role grants access only if `to_departments` is true. Raises: NotFound.
     """
     case = reads.case_of(connection, case_id)
     if case is None:
@@ -258,7 +258,7 @@ def _load_for_evidence(database: Database, principal: Principal, case_id: UUID) 
     return VisibleCase(case, disclosure_for(principal, case) or disclosure._replace(exactly=False))
 
 
-def _view(connection: Connection, found: VisibleCase, principal: Principal) -> CaseView:
+def _case_view(connection: Connection, found: VisibleCase, principal: Principal) -> CaseView:
     extras = reads.extras_of(connection, found.case.case_id, principal.account)
     view = view_of(found.case, principal, found.depth, extras)
     follows, now = view.mine or extras.supported, cell_now(connection)
@@ -266,7 +266,7 @@ def _view(connection: Connection, found: VisibleCase, principal: Principal) -> C
 
 
 def _page_order(requested: PageOrder | None, cursor: Cursor | None) -> PageOrder:
-    """Return the order of a page, which must match that of its cursor. Raises: Invalid."""
+    """Return the sort order of a page, which must match the cursor's sort order. Raises: Invalid."""
     if cursor is None:
         return requested or PageOrder.NEWEST
     if requested is not None and requested is not cursor.order:

@@ -45,7 +45,7 @@ _SUPPORTED = sa.text(
 
 
 class Support(NamedTuple):
-    """A case's supporters: how many, since when, and whether the caller is one."""
+    """A summary of a case's supporters: their number, since when, and whether they include the caller."""
 
     number: int
     since: datetime | None
@@ -84,14 +84,14 @@ def supported_by(connection: Connection, account_id: UUID | None, case_ids: Iter
 
 
 def support_of(connection: Connection, case_id: UUID, account_id: UUID | None) -> Support:
-    """Return the supporter count of a case."""
+    """Return the summary of a case's supporters, including whether the account is among them."""
     return Support(*connection.execute(_SUPPORTERS, {"case_id": case_id, "account_id": account_id}).one())
 
 
 def support_of_each(
     connection: Connection, case_ids: Sequence[UUID], account_id: UUID | None
 ) -> dict[UUID, Support]:
-    """Return the supporter count of each of the cases."""
+    """Return the summary of each case's supporters, by case id."""
     params = {"ids": list(case_ids), "account_id": account_id}
     found = {row[0]: Support(*row[1:]) for row in connection.execute(_SUPPORTERS_OF_EACH, params)}
     return dict.fromkeys(case_ids, Support(0, None, own=False)) | found

@@ -82,7 +82,7 @@ class CaseStore(TableStore[UUID, Case], table=cases, lock="UPDATE"):
         return self.lock_where(_OPEN_AT, {**params, "limit": limit})
 
     def lock_unlocked(self, ids: list[UUID]) -> list[Case]:
-        """Lock and read cases by id; skip those locked elsewhere."""
+        """Lock and read cases by id, skipping any case that another transaction has locked."""
         return self.lock_where(_NOT_LOCKED, {"ids": ids})
 
 
@@ -146,7 +146,7 @@ class Seals(TableJournal[Seal], table=seals):
     """The seals that this unit of work adds."""
 
     def write_many(self, rows: list[Seal]) -> None:
-        """Write seals, and their salts to a separate table."""
+        """Insert the seals; their salts go into a separate table."""
         super().write_many(rows)
         salt_rows = [{"case_id": seal.case_id, "salt": seal.salt} for seal in rows]
         bulk.insert(self.connection, salts, salt_rows)
@@ -178,7 +178,7 @@ class WaitStore(TableStore[UUID, Wait | None], table=waits, upsert=True):
     """The time limit of each case's current state, or None; protected by the lock on the case."""
 
     def save_many(self, changes: list[Change[UUID, Wait | None]]) -> None:
-        """Write the limits of states that were entered, and delete those of states that were left."""
+        """Save the time limits of newly entered states, and delete the limits that no longer apply."""
         super().save_many([change for change in changes if change.new is not None])
         ended = [change.key for change in changes if change.new is None]
         if ended:

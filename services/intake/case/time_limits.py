@@ -34,7 +34,10 @@ class CurrentDeadline(NamedTuple):
 
 
 class Wait(msgspec.Struct, frozen=True, kw_only=True):
-    """The time limit of a case's current state; `card` is the last card issued."""
+    """The time limit of a case's current state.
+
+    `card` is the last reminder card (yellow or red) that was issued, if any.
+    """
 
     case_id: UUID
     state: State
@@ -48,7 +51,7 @@ class Wait(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def _limits_by_state() -> dict[State, tuple[Limit, Limit]]:
-    """Return the (usual, urgent) limit of each state that has one in the table."""
+    """Return the (usual, urgent) time limits by state, as given in the life-cycle table."""
     found = {}
     for row in TABLE:
         if row.source is not None and row.limit:
@@ -61,7 +64,7 @@ LIMITS = _limits_by_state()
 
 
 def limit_of(state: State, urgency: Urgency | None) -> Limit | None:
-    """Return the time limit of a state; None if it has none or dispatch owns the deadline."""
+    """Return the time limit of a state; None if the state has no limit or dispatch sets the deadline."""
     usual, urgent = LIMITS.get(state, (None, None))
     return urgent if urgency is Urgency.URGENT else usual
 
@@ -102,9 +105,9 @@ def wait_of(case: Case, calendar: Calendar, *, known_at: datetime | None = None)
 def current_deadline(
     state: State, wait: Wait | None, *, due_at: datetime | None, provisional: bool
 ) -> CurrentDeadline:
-    """Return the deadline that applies now: the state's time limit, or the department's.
+    """Return the deadline that applies now: the state's time limit, or the department's deadline.
 
-    `due_at` is the department's deadline, which no longer applies once it has answered.
+    `due_at` is the department's deadline, which no longer applies once the department has answered.
     """
     if state in LIMITS:
         # The state may have changed between the two queries.

@@ -27,7 +27,10 @@ _MOVED = sa.text(f"SELECT DISTINCT case_id FROM case_timeline WHERE {WITHIN}")  
 
 
 class Window(NamedTuple):
-    """A range of transaction ids in the timeline; `cut` means that more entries may follow."""
+    """A range of transaction ids in the timeline.
+
+    `cut` is true if the range was shortened to limit its size, so that more entries may follow.
+    """
 
     since: int
     below: int
@@ -54,6 +57,7 @@ class TimelineReader:
             pass
 
     def _read_window(self, database: Database, take: Callable[[UnitOfWork, Window], bool], most: int) -> bool:
+        """Pass the next window to `take` in one transaction; return whether more entries may follow."""
         context = Context(principal=the_system(), correlation_id=str(uuid7()))
         with database.writing(context) as uow:
             window = self._next_window(uow.connection, most)

@@ -24,7 +24,7 @@ _SHARED_FIELDS = tuple(name for name in CaseView.__struct_fields__ if hasattr(Ca
 
 
 class CaseExtras(NamedTuple):
-    """Data shown with a case: its time limit, its supporter count, and whether the caller is one."""
+    """Data shown with a case: its time limit, its supporter count, and whether the caller supports it."""
 
     wait: Wait | None = None
     supporters: int = 0
@@ -41,7 +41,7 @@ def view_of(case: Case, principal: Principal, disclosure: Disclosure, extras: Ca
         "address": case.address if disclosure.exactly else None,
         "mine": case.is_reported_by(principal.account),
         "withheld": disclosure.access in {Access.REDACTED, Access.PROGRESS},
-        "evidence": _references(case.documents),
+        "evidence": _evidence_references(case.documents),
         "supporters": extras.supporters,
         "attempts": len(case.attempts),
         "tried": case.attempts,
@@ -66,7 +66,7 @@ def excerpt_of(case: Case, disclosure: Disclosure) -> CaseExcerpt:
 
 def visible_evidence(case: Case, disclosure: Disclosure) -> tuple[Evidence, ...]:
     """Return the evidence that the caller may see, in the order it was added."""
-    return _references(visible_copy(case, disclosure).documents)
+    return _evidence_references(visible_copy(case, disclosure).documents)
 
 
 def visible_evidence_with_stages(case: Case, disclosure: Disclosure) -> tuple[HeldEvidence, ...]:
@@ -87,5 +87,5 @@ def entry_view(entry: Entry, disclosure: Disclosure) -> TimelineEntry:
     )
 
 
-def _references(documents: tuple[Document, ...]) -> tuple[Evidence, ...]:
+def _evidence_references(documents: tuple[Document, ...]) -> tuple[Evidence, ...]:
     return tuple(Evidence(media_id=each.media_id, sha256=each.sha256, kind=each.kind) for each in documents)

@@ -42,7 +42,7 @@ class Line(NamedTuple):
 
     @property
     def size(self) -> int:
-        """The total length of its patterns; search time is proportional to it."""
+        """The total length of the line's patterns, to which the search time is proportional."""
         return sum(len(each.pattern) for each in (self.event, *self.required, *self.excluded))
 
 
@@ -59,7 +59,7 @@ def words_of(text: str) -> tuple[str, ...]:
 
 def any_of(words: Iterable[str]) -> re.Pattern[str]:
     """Return a pattern that matches any of the literal words, preferring the longest."""
-    return re.compile(_alternatives(words))
+    return re.compile(_alternatives_regex(words))
 
 
 def parse_line(text: str, lists: Lists) -> Line:
@@ -67,15 +67,18 @@ def parse_line(text: str, lists: Lists) -> Line:
     event, *rest = _OPERATOR.split(normalised(text))
     if len(rest) > 2 * MOST_CONDITIONS:
         raise NotationError("rules_too_large")
-    parts = [(sign, _pattern(words, lists)) for sign, words in zip(rest[::2], rest[1::2], strict=True)]
+    parts = [
+        (sign, _compile_alternatives(words, lists)) for sign, words in zip(rest[::2], rest[1::2], strict=True)
+    ]
     return Line(
-        event=_pattern(event, lists),
+        event=_compile_alternatives(event, lists),
         required=tuple(pattern for sign, pattern in parts if sign == "+"),
         excluded=tuple(pattern for sign, pattern in parts if sign == "-"),
     )
 
 
-def _pattern(text: str, lists: Lists) -> re.Pattern[str]:
+def _compile_alternatives(text: str, lists: Lists) -> re.Pattern[str]:
+    """Compile a list of alternatives into one pattern. Raises: NotationError."""
     words = words_of(text)
     if not words:
         raise NotationError("words_missing")
@@ -100,20 +103,23 @@ def _word_regex(word: str, lists: Lists) -> str:
 
 
 def _piece_regex(piece: str, lists: Lists) -> str:
+    """Return the regex for literal text or for a `{list}` reference. Raises: NotationError."""
     if piece.startswith("{") and piece.endswith("}"):
         if piece[1:-1] not in lists:
             raise NotationError("list_unknown")
-        return f"(?:{_alternatives(lists[piece[1:-1]])})"
+        return f"(?:{_alternatives_regex(lists[piece[1:-1]])})"
     if "{" in piece or "}" in piece:
         raise NotationError("brace_alone")
-    return _literal(piece)
+    return _literal_regex(piece)
 
 
-def _alternatives(words: Iterable[str]) -> str:
-    return "|".join(_literal(each) for each in sorted(set(words), key=lambda w: (-len(w), w))) or _NOTHING
+def _alternatives_regex(words: Iterable[str]) -> str:
+    return (
+        "|".join(_literal_regex(each) for each in sorted(set(words), key=lambda w: (-len(w), w))) or _NOTHING
+    )
 
 
-def _literal(word: str) -> str:
+def _literal_regex(word: str) -> str:
     """Return the regex for literal text. A Latin word or a number matches only as a whole."""
     first, rest = re.escape(word[0]), re.escape(word[1:])
     # The look-behind follows the first character, so that the search can still skip to that character.

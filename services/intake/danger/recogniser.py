@@ -55,14 +55,17 @@ class _MatchSite(NamedTuple):
     scale: int
 
     def around(self, distance: int) -> str:
+        """Return the match with `distance` characters (scaled) on either side."""
         reach = distance * self.scale
         return self.match.string[max(0, self.match.start() - reach) : self.match.end() + reach]
 
     def before(self, distance: int) -> str:
+        """Return the `distance` characters (scaled) before the match."""
         start = self.match.start()
         return self.match.string[max(0, start - distance * self.scale) : start]
 
     def after(self, distance: int) -> str:
+        """Return the `distance` characters (scaled) after the match."""
         end = self.match.end()
         return self.match.string[end : end + distance * self.scale]
 
@@ -92,6 +95,7 @@ class Recogniser:
         return found
 
     def _fix_spelling(self, text: str) -> str:
+        """Correct known misspellings, and blank out phrases that are known to be harmless."""
         spelt = self._misspelt.sub(lambda found: self._spellings[found[0]], text)
         return self._harmless.sub(lambda found: _BLANK * len(found[0]), spelt)
 
@@ -119,6 +123,7 @@ def _parse_rules(rules: DangerRules) -> Iterator[tuple[DangerRule, Line]]:
 
 
 def _meets_conditions(line: Line, site: _MatchSite) -> bool:
+    """Return whether all required words, and no excluded words, occur near a match."""
     nearby, close = site.around(NEARBY), site.around(BEFORE)
     return all(each.search(nearby) for each in line.required) and not any(
         each.search(close) for each in line.excluded
@@ -129,9 +134,11 @@ class _Context:
     """Patterns for the context words that show whether an event is real and happening now."""
 
     def __init__(self, words: ContextWords) -> None:
-        self._denial, self._possibility, self._topic = _patterns(words.denial, words.possibility, words.topic)
-        self._past, self._recent, self._over = _patterns(words.past, words.recent, words.over)
-        self._present, self._urgency = _patterns(words.present, words.urgency)
+        self._denial, self._possibility, self._topic = _compile_word_lists(
+            words.denial, words.possibility, words.topic
+        )
+        self._past, self._recent, self._over = _compile_word_lists(words.past, words.recent, words.over)
+        self._present, self._urgency = _compile_word_lists(words.present, words.urgency)
 
     def is_present(self, site: _MatchSite) -> bool:
         """Return whether the matched event is happening now; a call for help overrides any doubt."""
@@ -142,19 +149,23 @@ class _Context:
         return not (self._is_possibility(site) or self._is_past(site) or self._is_over(site))
 
     def _is_denied(self, site: _MatchSite) -> bool:
+        """Return whether a negation occurs inside the match or just before it."""
         if any(self._denial.search(gap) for gap in site.match.groups("")):
             return True
         clause = _last_clause(site.before(BEFORE))
         return any(len(clause) - each.end() < NEXT_TO * site.scale for each in self._denial.finditer(clause))
 
     def _is_topic(self, site: _MatchSite) -> bool:
+        """Return whether the next word makes the match a mere topic rather than an event."""
         following = self._topic.search(_CLAUSE_END.split(site.after(BEFORE))[0])
         return following is not None and following.start() <= NEXT_TO * site.scale
 
     def _is_possibility(self, site: _MatchSite) -> bool:
+        """Return whether the matched event is described as only possible."""
         return self._marker_applies(self._possibility, _last_clause(site.before(BEFORE)), site)
 
     def _is_past(self, site: _MatchSite) -> bool:
+        """Return whether the matched event is described as having happened in the past."""
         earlier, clause = ["", *_CLAUSE_END.split(site.before(NEARBY))][-2:]
         # A date often stands apart: "去年冬天，楼里起火".
         is_date = _DATE.fullmatch(self._recent.sub("", self._past.sub("", earlier)))
@@ -164,6 +175,7 @@ class _Context:
         return bool(self._recent.search(lead)) and not self._present.search(site.around(NEARBY))
 
     def _is_over(self, site: _MatchSite) -> bool:
+        """Return whether the text after the match says that the event has ended."""
         following = site.after(AFTER)
         ended = self._over.search(following)
         return ended is not None and not self._present.search(following, ended.end())
@@ -175,7 +187,7 @@ class _Context:
         return bool(ends) and not self._present.search(text[ends[-1] :] + site.match[0])
 
 
-def _patterns(*lists: str) -> list[re.Pattern[str]]:
+def _compile_word_lists(*lists: str) -> list[re.Pattern[str]]:
     return [any_of(words_of(each)) for each in lists]
 
 

@@ -53,7 +53,7 @@ class CurrentRecogniser(Store[str, Recogniser]):
     """The rules in force, looked up once for a batch of messages."""
 
     def load_many(self, keys: list[str]) -> dict[str, Recogniser]:
-        """Return the recogniser of the latest version under every key."""
+        """Return the recogniser for the latest rules; every key maps to that same recogniser."""
         return dict.fromkeys(keys, current_recogniser(self.connection))
 
 
@@ -101,4 +101,5 @@ def lock_versions(connection: Connection) -> None:
 
 
 def _latest_stamp(connection: Connection) -> Stamp | None:
+    """Return the version number and save time of the newest rules, or None."""
     return next(((version, at) for version, at in direct.rows(connection, _LATEST, {})), None)

@@ -34,7 +34,7 @@ def examples() -> Iterator[Example]:
 
 def learn(samples: Sequence[Example]) -> dict[str, float]:
     """Train the model and return each feature's weight. The result is deterministic."""
-    scales, order = _scales(samples), list(samples)
+    scales, order = _feature_scales(samples), list(samples)
     weights: dict[str, float] = defaultdict(float)
     rng = random.Random(0)  # noqa: S311 - it only orders the examples
     for _ in range(_ROUNDS):
@@ -55,7 +55,8 @@ def table() -> str:
     )
 
 
-def _scales(samples: Sequence[Example]) -> dict[str, float]:
+def _feature_scales(samples: Sequence[Example]) -> dict[str, float]:
+    """Return each feature's scale: the absolute log-count ratio between dangers and other texts."""
     dangers, others = Counter[str](), Counter[str]()
     for example in samples:
         (dangers if example.is_danger else others).update(frozenset[str]().union(*example.passages))

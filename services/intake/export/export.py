@@ -29,9 +29,10 @@ class TooManyExports(Refusal):
 
 
 class Export(msgspec.Struct, frozen=True, kw_only=True):
-    """An export job. `behind` is the last case written; `filters` are erased when it finishes.
+    """An export job.
 
-    `size_bytes` and `chunks` describe the part written so far; `sha256` (hex) covers the complete file.
+    `behind` is the cursor of the last case written. `filters` is erased when the job finishes. `size_bytes`
+    and `chunks` measure the part of the file written so far. `sha256` is the hash (hex) of the complete file.
     """
 
     export_id: UUID
@@ -62,7 +63,7 @@ class Export(msgspec.Struct, frozen=True, kw_only=True):
         return Listing(
             visibility=_export_visibility(self.principal),
             places=location_visibility(self.principal),
-            filters=_filters(self.filters, self.principal),
+            filters=_parse_export_filters(self.filters, self.principal),
             order=PageOrder.NEWEST,
         )
 
@@ -86,13 +87,13 @@ class Export(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def create(command: MakeExport, principal: Principal, under_way: int, *, now: datetime) -> Export:
-    """Return a new, queued export.
+    """Return a new, queued export; `under_way` is the number of the account's unfinished exports.
 
     Raises: Forbidden unless the caller is a dispatcher, inspector or clerk; Invalid for malformed filters;
-    TooManyExports if the account already has three `under_way`.
+    TooManyExports if the account already has three unfinished exports.
     """
     _export_visibility(principal)
-    _filters(command.filters, principal)
+    _parse_export_filters(command.filters, principal)
     if under_way >= AT_A_TIME:
         raise TooManyExports(at_a_time=AT_A_TIME)
     return Export(
@@ -152,5 +153,5 @@ def _export_visibility(principal: Principal) -> Visibility:
     return visibility
 
 
-def _filters(command: ExportFilters, principal: Principal) -> Filters:
+def _parse_export_filters(command: ExportFilters, principal: Principal) -> Filters:
     return parse_filters(principal, command)

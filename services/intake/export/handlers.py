@@ -47,12 +47,13 @@ def write_all(database: Database) -> None:
 
 
 def write_part(database: Database) -> bool:
-    """Write one chunk of the export that has waited longest; return whether there was one.
+    """Write one chunk of the export that has waited longest; return False if no export is waiting.
 
-    Each chunk is read from one snapshot. If the process is killed, another resumes after the last chunk.
+    Each chunk is read from one snapshot. If the process is killed, another process resumes after the last
+    chunk.
     """
     try:
-        written = _write_part(database)
+        written = _write_next_chunk(database)
     except Exception as error:
         if not is_contention(error):
             raise
@@ -63,7 +64,8 @@ def write_part(database: Database) -> bool:
     return written is not None
 
 
-def _write_part(database: Database) -> Export | None:
+def _write_next_chunk(database: Database) -> Export | None:
+    """Write the next chunk in one transaction; return the updated export, or None if none waits."""
     with database.snapshot() as connection:
         export = repository.lock_next(connection)
         if export is None:
@@ -82,7 +84,7 @@ def _write_part(database: Database) -> Export | None:
         )
         repository.save(connection, more, content)
         whole = len(lines) < ROWS_OF_A_PART
-        return _finish(connection, more) if whole or more.rows > MOST_ROWS else more
+        return _finish_export(connection, more) if whole or more.rows > MOST_ROWS else more
 
 
 def _last_cursor(lines: list[ListRow]) -> Cursor | None:
@@ -99,7 +101,8 @@ def drop_expired(database: Database) -> None:
             left = repository.drop_expired(connection, limit=_EXPIRED_TOGETHER)
 
 
-def _finish(connection: Connection, export: Export) -> Export:
+def _finish_export(connection: Connection, export: Export) -> Export:
+    """Mark an export as ready with its file's hash, or as too large, and save it."""
     if export.rows > MOST_ROWS:
         ended = exports.too_large(export)
         repository.drop_parts(connection, [export.export_id])

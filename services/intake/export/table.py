@@ -42,11 +42,11 @@ def body(
     lines: Iterable[tuple[CaseSummary, Sequence[Any]]], encoding: Encoding, *, plain_codes: bool = False
 ) -> bytes:
     """Return the CSV rows of cases, each including the `FURTHER` columns."""
-    rows = ([cell(value, plain_codes=plain_codes) for value in _row(*line)] for line in lines)
+    rows = ([cell(value, plain_codes=plain_codes) for value in _csv_row(*line)] for line in lines)
     return _encode_csv(rows, encoding)
 
 
-def _row(summary: CaseSummary, further: Sequence[Any]) -> list[object]:
+def _csv_row(summary: CaseSummary, further: Sequence[Any]) -> list[object]:
     values = dict(zip(FURTHER, further, strict=True))
     return [values[name] if name in values else getattr(summary, name) for name in _COLUMNS]
 

@@ -80,7 +80,10 @@ class Ratio(NamedTuple):
 
 
 class RankingEntry(NamedTuple):
-    """A community's rank; if its denominator is below the minimum, `few` is set and `rank` is None."""
+    """A community's place in a ranking.
+
+    If the community's denominator is below the minimum, `few` is true and `rank` is None.
+    """
 
     community: str
     ratio: Ratio
@@ -91,10 +94,10 @@ class RankingEntry(NamedTuple):
 def ratio(figure: Figure, counters: Mapping[str, int]) -> Ratio:
     """Compute one group's figure from its counters."""
     formula = FORMULAS[figure]
-    return Ratio(_sum(formula.numerator, counters), _sum(formula.denominator, counters))
+    return Ratio(_sum_counters(formula.numerator, counters), _sum_counters(formula.denominator, counters))
 
 
-def _sum(names: tuple[str, ...], counters: Mapping[str, int]) -> int:
+def _sum_counters(names: tuple[str, ...], counters: Mapping[str, int]) -> int:
     # Mostly one name; the figures of 248 grids come here 6,448 times.
     return counters.get(names[0], 0) if len(names) == 1 else sum([counters.get(name, 0) for name in names])
 

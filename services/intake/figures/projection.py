@@ -25,10 +25,11 @@ Deltas = dict[Cell, dict[str, int]]
 
 def project_all(database: Database) -> None:
     """Add all committed timeline entries to the figures."""
-    repository.FOLLOWER.read_on(database, _project, most=_BATCH)
+    repository.FOLLOWER.read_on(database, _project_window, most=_BATCH)
 
 
-def _project(uow: UnitOfWork, window: Window) -> bool:
+def _project_window(uow: UnitOfWork, window: Window) -> bool:
+    """Add a window's timeline entries to the figures; return whether any case changed."""
     ids = changed_case_ids(uow.connection, window)
     if ids:
         before = repository.tallies(uow.connection, ids)

@@ -45,6 +45,8 @@ _MAY_SEE_GRIDS = (*_MAY_LOOK_BEHIND, Role.CLERK, Role.COMMITTEE)
 
 
 class _Cursor(NamedTuple):
+    """The sort key of the last case on a page."""
+
     day: date
     case_id: UUID
 
@@ -61,14 +63,16 @@ def figures(database: Database, context: Context, query: GetFigures) -> views.Fi
     scope, principal = _parse_scope(query.scope), context.principal
     if scope is Scope.GRID and (principal is None or not principal.has(*_MAY_SEE_GRIDS)):
         raise Forbidden
-    return _figures(database, scope, query)
+    return _load_figures(database, scope, query)
 
 
-def _figures(database: Database, scope: Scope, query: GetFigures | RankCommunities) -> views.Figures:
+def _load_figures(database: Database, scope: Scope, query: GetFigures | RankCommunities) -> views.Figures:
     with database.reading() as connection:
         now = cell_now(connection)
         cut_on = query.cut_on if isinstance(query, GetFigures) and scope is Scope.COMMUNITY else None
-        return figures_in(connection, scope, _period(query, today=local_day(now)), now=now, cut_on=cut_on)
+        return figures_in(
+            connection, scope, _requested_period(query, today=local_day(now)), now=now, cut_on=cut_on
+        )
 
 
 def figures_in(
@@ -123,13 +127,13 @@ def ranking(database: Database, query: RankCommunities) -> views.Ranking:
         raise Invalid(field="figure")
     if query.minimum_volume < 0:
         raise Invalid(field="minimum_volume")
-    found = _figures(database, Scope.COMMUNITY, query)
+    found = _load_figures(database, Scope.COMMUNITY, query)
     return ranking_of(found, figure, minimum_volume=query.minimum_volume)
 
 
 def ranking_of(found: views.Figures, figure: Figure, *, minimum_volume: int) -> views.Ranking:
     """Rank the communities by one rate, given their figures."""
-    rates = {each.group: _ratio_in(each.figures, figure) for each in found.groups}
+    rates = {each.group: _find_ratio(each.figures, figure) for each in found.groups}
     return views.Ranking(
         figure=figure,
         since=found.since,
@@ -161,7 +165,7 @@ def figure_cases(database: Database, principal: Principal, query: ListFigureCase
     after = _CURSORS.decode(query.cursor)
     with database.reading() as connection:
         now = cell_now(connection)
-        period = _period(query, today=local_day(now))
+        period = _requested_period(query, today=local_day(now))
         found = reads.counted_cases(
             connection, (scope, group), formula, period, now=now, after=after, limit=limit + 1
         )
@@ -193,7 +197,7 @@ def _figure_view(figure: Figure, found: Ratio) -> views.FigureView:
     return views.FigureView(figure=figure, numerator=numerator, denominator=denominator, value=found.value)
 
 
-def _ratio_in(shown: tuple[views.FigureView, ...], figure: Figure) -> Ratio:
+def _find_ratio(shown: tuple[views.FigureView, ...], figure: Figure) -> Ratio:
     found = next(each for each in shown if each.figure == figure)
     return Ratio(found.numerator, found.denominator)
 
@@ -219,7 +223,8 @@ def _parse_figure(name: str) -> Figure:
         raise Invalid(field="figure") from error
 
 
-def _period(query: GetFigures | RankCommunities | ListFigureCases, *, today: date) -> Period:
+def _requested_period(query: GetFigures | RankCommunities | ListFigureCases, *, today: date) -> Period:
+    """Return the query's period; the default is the past half year. Raises: Invalid."""
     end = query.until or today + timedelta(days=1)
     begin = query.since or end - HALF_A_YEAR
     if not timedelta() < end - begin <= LONGEST:

@@ -54,16 +54,16 @@ def places(connection: Connection, case_ids: Sequence[UUID]) -> dict[UUID, tuple
 
 def save(connection: Connection, counted: Iterable[Tally]) -> None:
     """Insert or update the tallies of cases."""
-    bulk.insert(connection, cases, [_row(tally) for tally in counted], on_conflict=_KEEP_CASE)
+    bulk.insert(connection, cases, [_tally_row(tally) for tally in counted], on_conflict=_KEEP_CASE)
 
 
 def add(connection: Connection, deltas: Mapping[Cell, Mapping[str, int]]) -> None:
     """Add deltas to the daily and monthly sums of each group."""
-    _add(connection, sums, "day", deltas)
+    _add_to_sums(connection, sums, "day", deltas)
     by_month: dict[Cell, Counter[str]] = defaultdict(Counter)
     for (scope, group, day), changes in deltas.items():
         by_month[scope, group, day.replace(day=1)].update(changes)
-    _add(connection, months, "month", by_month)
+    _add_to_sums(connection, months, "month", by_month)
 
 
 def reset(connection: Connection) -> None:
@@ -72,9 +72,10 @@ def reset(connection: Connection) -> None:
         connection.execute(sa.text(statement))
 
 
-def _add(
+def _add_to_sums(
     connection: Connection, table: sa.Table, time: str, deltas: Mapping[Cell, Mapping[str, int]]
 ) -> None:
+    """Add deltas to the rows of one table of sums; `time` names the table's date column."""
     added = [
         {"scope": scope, "grp": group, time: when} | {name: changes.get(name, 0) for name in COUNTERS}
         for (scope, group, when), changes in sorted(deltas.items())
@@ -85,7 +86,7 @@ def _add(
     bulk.insert(connection, table, added, on_conflict=on_conflict)
 
 
-def _row(tally: Tally) -> dict[str, object]:
+def _tally_row(tally: Tally) -> dict[str, object]:
     counters = counters_of(tally)
     return {
         "case_id": tally.case_id,

@@ -77,6 +77,7 @@ class Tally(msgspec.Struct, frozen=True, kw_only=True):
         return msgspec.structs.replace(self, position=entry.position, state=entry.state, **changes)
 
     def _changes_for(self, entry: Entry) -> dict[str, object]:
+        """Return the changes that a timeline entry makes to the tally's fields."""
         due_at = self.due_at if entry.cycle == self.cycle else None
         new_due = entry.detail.get("due_at") if entry.step in _TELL_DUE else None
         due_at = due_at if new_due is None else datetime.fromisoformat(new_due)
@@ -100,6 +101,7 @@ class Tally(msgspec.Struct, frozen=True, kw_only=True):
         return changes
 
     def _visit_changes(self, entry: Entry) -> dict[str, object]:
+        """Return the changes that a return visit makes to the tally's fields."""
         good = entry.step is Step.RECORD_SATISFIED
         return {
             "visits": self.visits + 1,
@@ -109,17 +111,17 @@ class Tally(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def valid(self) -> bool:
-        """Whether the case is counted at all: it is neither merged nor cancelled."""
+        """Whether the case counts towards the figures; merged and cancelled cases do not."""
         return self.state not in _INVALID
 
     @property
     def closed(self) -> bool:
-        """Whether it has been closed."""
+        """Whether the case has been closed."""
         return self.state in _CLOSED
 
     @property
     def count(self) -> Cohort:
-        """The cohort of the case."""
+        """The cohort in which the case is counted."""
         if self.begun_by is Step.SETTLE_ON_SPOT:
             return Cohort.SPOT
         apart = _GROUPS_APART.get((self.category or "")[:2])
@@ -138,6 +140,7 @@ _TELL_DUE = frozenset({Step.ORDER_OFFERED, Step.ORDER_EXTENDED, Step.ORDER_RESUM
 
 
 def _answer_changes(entry: Entry, due_at: datetime | None) -> dict[str, object]:
+    """Return the changes that a department's result makes to the tally's fields."""
     contacted = entry.detail.get("contacted_at")
     return {
         "answered": True,

@@ -16,7 +16,10 @@ from services.intake.case.validation import cleaned
 
 
 class Note(msgspec.Struct, frozen=True, kw_only=True):
-    """An internal note by the account `by`; `to` is the colleague if it hands the case over."""
+    """An internal note on a case.
+
+    `by` is the author's account. `to` is the receiving colleague's account if the note hands the case over.
+    """
 
     note_id: UUID
     case_id: UUID

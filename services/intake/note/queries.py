@@ -39,9 +39,9 @@ _LOOKED_AT = 50
 
 
 def notes_on_case(database: Database, principal: Principal, query: ListNotes) -> views.Notes:
-    """Return a case's notes; without access to its report, only those by or to the caller.
+    """Return the notes on a case.
 
-    Raises: NotFound.
+    A caller who may not read the report gets only the notes written by or to them. Raises: NotFound.
     """
     with database.reading() as connection:
         case = _load_for_staff(connection, principal, query.case_id)
@@ -55,14 +55,14 @@ def notes_on_case(database: Database, principal: Principal, query: ListNotes) ->
 
 
 def earlier_cases(database: Database, principal: Principal, query: ListEarlierCases) -> views.EarlierCases:
-    """Return earlier cases at the same place and, if the caller may know, by the same reporter.
+    """Return earlier cases at the same place, and earlier cases by the same reporter.
 
-    Raises: NotFound.
+    The latter are included only if the caller may know who the reporter is. Raises: NotFound.
     """
     with database.reading() as connection:
         case = _load_for_staff(connection, principal, query.case_id)
         place = _earlier_at_place(connection, case) if may_read(principal, case) else []
-        reporter = _earlier_by_reporter(connection, case) if _may_call(principal, case) else None
+        reporter = _earlier_by_reporter(connection, case) if _may_call_reporter(principal, case) else None
     return views.EarlierCases(
         place=_earlier_case_views(place, principal),
         reporter=None if reporter is None else _earlier_case_views(reporter, principal),
@@ -76,7 +76,7 @@ def _load_for_staff(connection: Connection, principal: Principal, case_id: UUID)
     return case
 
 
-def _may_call(principal: Principal, case: Case) -> bool:
+def _may_call_reporter(principal: Principal, case: Case) -> bool:
     """Return whether the caller makes the return visit, and so may know the reporter."""
     try:
         authorize(principal, case.roles_for(Step.RECORD_ATTEMPT), case.access_scope)

@@ -31,10 +31,11 @@ ON CONFLICT (case_id) DO UPDATE SET
 
 def refresh_current_cases(database: Database) -> None:
     """Copy every case that has changed since the last run."""
-    FOLLOWER.read_on(database, _copy_changed, most=_BATCH)
+    FOLLOWER.read_on(database, _copy_changed_cases, most=_BATCH)
 
 
-def _copy_changed(uow: UnitOfWork, window: Window) -> bool:
+def _copy_changed_cases(uow: UnitOfWork, window: Window) -> bool:
+    """Copy the cases that changed within a window; return whether there were any."""
     ids = changed_case_ids(uow.connection, window)
     if ids:
         params = {"ids": ids, "running": list(DUE_BY_DEPARTMENT), "with_department": list(_WITH_A_DEPARTMENT)}

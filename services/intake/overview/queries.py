@@ -43,6 +43,8 @@ LIMIT_MAX = 100
 
 
 class _Cursor(NamedTuple):
+    """The sort key of the last case on a page."""
+
     reported_at: datetime
     case_id: UUID
 
@@ -147,7 +149,7 @@ def last_months(tomorrow: date, number: int) -> list[Period]:
 
 
 def current_cases(database: Database, principal: Principal, query: ListCurrentCases) -> CurrentCases:
-    """Return a page of the cases in one count of the overview.
+    """Return a page of the cases behind one of the overview's numbers.
 
     Raises: Forbidden, Invalid, MalformedCursor.
     """

@@ -113,7 +113,7 @@ def current_cases(
     after: tuple[datetime, UUID] | None,
     limit: int,
 ) -> list[CurrentCase]:
-    """Return the cases in one count of the overview, ordered by report time."""
+    """Return the cases behind one of the overview's numbers, ordered by report time."""
     states = _AT_STEP.get(query.step, ()) if query.step is not None else STILL_OPEN
     params: dict[str, object] = {"states": list(states), "limit": limit, "excerpt": EXCERPT_CHARACTERS}
     places = {name: getattr(query, name) for name in ("community", "grid", "department")}
@@ -134,7 +134,7 @@ def count_archived(connection: Connection) -> int:
 
 
 class ReportCounts(NamedTuple):
-    """The cases reported in a period: all, the headline cohort, and its closed cases."""
+    """The numbers of cases reported in a period: in total, in the headline cohort, and closed in it."""
 
     reported: int = 0
     headline: int = 0

@@ -50,10 +50,10 @@ def publish(
         snapshot = connection.execution_options(isolation_level="REPEATABLE READ", postgresql_readonly=True)
         with snapshot.begin():
             snapshot.execute(sa.text(f"SET LOCAL statement_timeout = {PATIENCE_S * 1000:.0f}"))
-            return _write(snapshot, key, period, folder, minimum_volume=minimum_volume)
+            return _write_publication(snapshot, key, period, folder, minimum_volume=minimum_volume)
 
 
-def _write(
+def _write_publication(
     connection: Connection,
     key: SigningKey,
     period: Period,

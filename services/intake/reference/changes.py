@@ -9,7 +9,10 @@ from services.intake.reference.values import Grid, Place
 
 
 class GridChange(msgspec.Struct, frozen=True, kw_only=True):
-    """A grid that was created, dissolved or moved on a day; `successor` differs only if dissolved."""
+    """The creation, dissolution or move of a grid on a given day.
+
+    `successor` is the grid that takes over from a dissolved grid; otherwise it is the grid's own code.
+    """
 
     day: date
     grid: str
@@ -36,7 +39,11 @@ def destinations(
 
 
 def community_on(grid: str, day: date, changes: Sequence[GridChange]) -> tuple[str, str | None]:
-    """Return a grid or its successor on a day, and its community then; None if that never changed."""
+    """Return the (grid, community) codes that applied to a grid on a day.
+
+    A grid that had been dissolved by then is replaced by its successor. The community is None if no
+    reorganisation has changed that grid.
+    """
     code = _successor_on(grid, changes, day)
     own = sorted((each for each in changes if each.grid == code), key=lambda each: each.day)
     later = next((each.community_before for each in own if each.day > day), None)

@@ -74,7 +74,7 @@ class PlaceStore(TableStore[str, Place], table=places, upsert=True):
     """Places by code."""
 
     def load_many(self, keys: list[str]) -> dict[str, Place]:
-        """Read places, each with the parent of its parent."""
+        """Read places, each with the code of its grandparent."""
         rows = direct.rows(self.connection, _PLACES, {"codes": keys})
         fields = Place.__struct_fields__
         return {row[0]: msgspec.convert(dict(zip(fields, row, strict=True)), Place) for row in rows}

@@ -43,9 +43,10 @@ class Place(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Category(msgspec.Struct, frozen=True, kw_only=True):
-    """A second-level category; `department` is its default lead.
+    """A second-level category.
 
-    `small` cases may be settled on the spot; `photos` then requires pictures from before and after.
+    `department` is the default lead. `small` is true if the category's cases may be settled on the spot.
+    `photos` is true if settling on the spot requires pictures from before and after the work.
     """
 
     code: str
@@ -64,6 +65,6 @@ class Category(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Department(msgspec.Struct, frozen=True, kw_only=True):
-    """A department that can be given the lead."""
+    """A department to which cases can be assigned."""
 
     code: str

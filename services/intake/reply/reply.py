@@ -14,7 +14,7 @@ from services.intake.case.validation import cleaned
 
 
 class Reply(msgspec.Struct, frozen=True, kw_only=True):
-    """A ready-made reply; one without an `owner` is shared across the district."""
+    """A ready-made reply; `owner` is None if the reply is shared across the district."""
 
     reply_id: UUID
     owner: UUID | None
@@ -47,7 +47,7 @@ def drop(existing: Reply | None, principal: Principal) -> Reply:
 
 
 def is_editable(owner: UUID | None, principal: Principal) -> bool:
-    """Return whether the caller may edit a reply: their own, or a shared one if they are an operator."""
+    """Return whether the caller may edit a reply: its owner may, and operators may edit shared replies."""
     return principal.has(Role.OPERATOR) if owner is None else owner == principal.account
 
 

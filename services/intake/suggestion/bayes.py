@@ -21,7 +21,7 @@ _EVERYWHERE = 0.97
 
 
 class CategoryCounts(msgspec.Struct, frozen=True, kw_only=True):
-    """The training counts of one category: its cases, and how many of them contain each n-gram."""
+    """The training counts of one category: its number of cases, and how many contain each n-gram."""
 
     category: str
     cases: int = 0
@@ -64,6 +64,7 @@ class BayesModel:
         self._weights: dict[str, list[tuple[int, float]]] = {}
 
     def _add(self, learned: CategoryCounts) -> None:
+        """Add one category's training counts to the model."""
         number = len(self._categories)
         self._categories.append(learned.category)
         self._cases.append(learned.cases)
@@ -92,10 +93,12 @@ class BayesModel:
         return weights or []
 
     def _weight(self, number: int, times: float, everywhere: float) -> float:
+        """Return an n-gram's log weight for the category with index `number`."""
         more_often = times / self._sums[number] / everywhere
         return math.log1p(more_often * (1 - _EVERYWHERE) / _EVERYWHERE)
 
     def _best(self, scores: list[float], most: int) -> tuple[Guess, ...]:
+        """Convert the categories' scores to probabilities, and return the `most` likeliest."""
         if not scores:
             return ()
         highest = max(scores)

@@ -58,7 +58,10 @@ class Suggester:
         return list(self._samples.guesses(text, most=MOST))
 
     def suggestions(self, text: str, *, named: str | None = None) -> tuple[Suggestion, ...]:
-        """Return the likeliest categories of a report, best first, after the one that it names."""
+        """Return the likeliest categories for a report's text, best first.
+
+        If the report already names a category (`named`), that category comes first.
+        """
         chosen = [(named, 1.0)] if named is not None and named in self._categories else []
         guessed = [(code, share) for code, share in self._model.guesses(text, most=MOST) if code != named]
         return tuple(

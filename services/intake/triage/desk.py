@@ -92,7 +92,7 @@ def list_triage(database: Database, principal: Principal, query: ListTriage) -> 
 
 
 def _page_order(requested: str | None, behind: TriageCursor | None) -> PageOrder:
-    """Return the order of a page, which must match that of its cursor. Raises: Invalid."""
+    """Return the sort order of a page, which must match the cursor's sort order. Raises: Invalid."""
     if requested not in (None, PageOrder.OLDEST, PageOrder.DUE):
         raise Invalid(field="order")
     if behind is None:

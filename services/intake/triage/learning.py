@@ -28,10 +28,11 @@ WHERE {WITHIN} AND entry.step = ANY(:steps) AND (entry.role <> :rule OR cases.re
 
 def learn_all(database: Database) -> None:
     """Train on all classifications committed since the last run."""
-    FOLLOWER.read_on(database, _learn, most=_BATCH)
+    FOLLOWER.read_on(database, _train_on_window, most=_BATCH)
 
 
-def _learn(uow: UnitOfWork, window: Window) -> bool:
+def _train_on_window(uow: UnitOfWork, window: Window) -> bool:
+    """Add a window's classified texts to the training counts; return whether there were any."""
     texts = _classified_texts(uow.connection, window)
     store = uow.store(CategoryCountsStore)
     for category, new_texts in texts.items():

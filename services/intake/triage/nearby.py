@@ -34,7 +34,7 @@ def nearby_cases(database: Database, principal: Principal, query: ListNearbyCase
     """
     if not principal.has(*roles_of(Step.REPORT, None)):
         raise Forbidden
-    draft = DraftReport(query.category, _point(query), query.grid, pairs_of(query.text or ""))
+    draft = DraftReport(query.category, _query_point(query), query.grid, pairs_of(query.text or ""))
     suggester = suggester_of(database)
     with database.reading() as connection:
         now = cell_now(connection)
@@ -70,7 +70,7 @@ def _as_visible(case: Case, principal: Principal) -> Case:
     return msgspec.structs.replace(seen, point=rough)
 
 
-def _point(query: ListNearbyCases) -> Point | None:
+def _query_point(query: ListNearbyCases) -> Point | None:
     if query.longitude_deg is None or query.latitude_deg is None:
         return None
     return validation.checked_point(Point(longitude_deg=query.longitude_deg, latitude_deg=query.latitude_deg))

@@ -30,7 +30,7 @@ DAILY = "daily"
 
 
 def reach_changed(event: ReachChanged, uow: UnitOfWork) -> None:
-    """Store by which channels persons can be reached."""
+    """Save the delivery channels that are available for each person in the event."""
     for each in event.persons:
         uow.store(Reaches).append(each)
 
@@ -60,34 +60,34 @@ def _process_due(due: list[DueDelivery], uow: UnitOfWork) -> list[Notice]:
     """Postpone the deliveries that must wait, and return the notices for the rest."""
     later, done = [], []
     for each in due:
-        at = sent_at(_kind(each), each.preference, each.due_at, now=uow.now)
-        if at > uow.now and _channels(each):
+        at = sent_at(_message_kind(each), each.preference, each.due_at, now=uow.now)
+        if at > uow.now and _channels_to_try(each):
             later.append((each, at))
         else:
             done.append(each)
     repository.postpone(uow.connection, later)
     repository.finish(uow.connection, done)
     categories = names(uow.connection, sorted({each.category for each in done if each.category}))
-    return list(_notices([each for each in done if _channels(each)], categories))
+    return list(_build_notices([each for each in done if _channels_to_try(each)], categories))
 
 
-def _kind(due: DueDelivery) -> Kind:
+def _message_kind(due: DueDelivery) -> Kind:
     return Kind.OPTIONAL if due.template is None else KINDS.get(template_of(due.template), Kind.OPTIONAL)
 
 
-def _channels(due: DueDelivery) -> tuple[DeliveryChannel, ...]:
+def _channels_to_try(due: DueDelivery) -> tuple[DeliveryChannel, ...]:
     """Return the channels to try; none if the message has been read or deleted meanwhile."""
     if due.template is None or due.is_read:
         return ()
-    return channels_for(_kind(due), due.preference, due.reached_by)
+    return channels_for(_message_kind(due), due.preference, due.reached_by)
 
 
-def _notices(due: list[DueDelivery], categories: Mapping[str, Category]) -> Iterator[Notice]:
+def _build_notices(due: list[DueDelivery], categories: Mapping[str, Category]) -> Iterator[Notice]:
     """Yield a notice for each delivery, combining those that belong in a daily digest."""
     daily: dict[UUID, list[Notice]] = defaultdict(list)
     for each in due:
-        kind = _kind(each)
-        notice = _notice(each, kind, categories)
+        kind = _message_kind(each)
+        notice = _build_notice(each, kind, categories)
         if kind is Kind.OPTIONAL and each.preference.daily:
             daily[each.person].append(notice)
         else:
@@ -96,7 +96,7 @@ def _notices(due: list[DueDelivery], categories: Mapping[str, Category]) -> Iter
         yield notices[0] if len(notices) == 1 else _daily_digest(notices)
 
 
-def _notice(due: DueDelivery, kind: Kind, categories: Mapping[str, Category]) -> Notice:
+def _build_notice(due: DueDelivery, kind: Kind, categories: Mapping[str, Category]) -> Notice:
     template = template_of(due.template or "")
     text = text_of(
         template,
@@ -109,18 +109,18 @@ def _notice(due: DueDelivery, kind: Kind, categories: Mapping[str, Category]) ->
         notice_id=uuid5(_IDS, f"{due.event_id} {due.person}"),
         person_id=due.person,
         template=template.value,
-        channels=_channels(due),
+        channels=_channels_to_try(due),
         number=due.number,
         text_zh=text.zh,
         text_en=text.en,
-        path=_path(due, template),
+        path=_link_path(due, template),
         mandatory=kind is not Kind.OPTIONAL,
         urgent=kind is Kind.URGENT,
         announcement_id=due.case_id if template.startswith("announcement.") else None,
     )
 
 
-def _path(due: DueDelivery, template: AnyTemplate) -> str:
+def _link_path(due: DueDelivery, template: AnyTemplate) -> str:
     """Return the client page that a message links to."""
     if isinstance(template, CommunityTemplate):
         return PATHS[template.partition(".")[0]]
@@ -130,7 +130,7 @@ def _path(due: DueDelivery, template: AnyTemplate) -> str:
 
 
 def _daily_digest(notices: list[Notice]) -> Notice:
-    """Combine several notices into one, whose `number` is their count."""
+    """Combine several notices into a digest, whose `number` field holds the count of notices."""
     return replace(
         notices[0],
         template=DAILY,

@@ -28,7 +28,7 @@ def change(command: ChangeNotifications, uow: UnitOfWork) -> NotificationSetting
     uow.store(PreferenceStore).put(person, preference)
     event = NoticesChosen(person_id=person, channels=preference.channels if preference.optional else ())
     uow.outbox.event(event, subject=f"choice:{command.command_id}", sequence=1, ordering_key=str(person))
-    return _settings(preference, repository.reached_by(uow.connection, person))
+    return _settings_view(preference, repository.reached_by(uow.connection, person))
 
 
 def settings(database: Database, principal: Principal, _query: GetNotifications) -> NotificationSettings:
@@ -36,10 +36,10 @@ def settings(database: Database, principal: Principal, _query: GetNotifications)
     person = reader_of(principal)
     with database.reading() as connection:
         preference = PreferenceStore.find(connection, [person]).get(person) or Preference(person=person)
-        return _settings(preference, repository.reached_by(connection, person))
+        return _settings_view(preference, repository.reached_by(connection, person))
 
 
-def _settings(preference: Preference, reached_by: tuple[DeliveryChannel, ...]) -> NotificationSettings:
+def _settings_view(preference: Preference, reached_by: tuple[DeliveryChannel, ...]) -> NotificationSettings:
     return NotificationSettings(
         channels=preference.channels,
         reached_by=reached_by,

@@ -84,7 +84,7 @@ class Reaches(Journal[Reach]):
         """Insert or update each person's channels."""
         # One statement can change a row only once.
         latest = {row.person_id: row for row in sorted(rows, key=lambda row: row.version)}
-        direct.execute(self.connection, _REACHES, {"rows": _json(latest.values())})
+        direct.execute(self.connection, _REACHES, {"rows": _to_json_array(latest.values())})
 
 
 class PreferenceStore(TableStore[UUID, Preference], table=preferences, upsert=True):
@@ -116,14 +116,16 @@ def lock_due(connection: Connection, *, now: datetime, limit: int) -> list[DueDe
 
 def finish(connection: Connection, done: Iterable[DueDelivery]) -> None:
     """Delete deliveries that have been handled."""
-    rows = _json({"event_id": each.event_id, "person": each.person} for each in done)
+    rows = _to_json_array({"event_id": each.event_id, "person": each.person} for each in done)
     direct.execute(connection, _DONE, {"rows": rows})
 
 
 def postpone(connection: Connection, later: Sequence[tuple[DueDelivery, datetime]]) -> None:
     """Set a later sending time for deliveries."""
     if later:
-        rows = _json({"event_id": each.event_id, "person": each.person, "send_at": at} for each, at in later)
+        rows = _to_json_array(
+            {"event_id": each.event_id, "person": each.person, "send_at": at} for each, at in later
+        )
         direct.execute(connection, _LATER, {"rows": rows})
 
 
@@ -142,5 +144,5 @@ def _to_delivery(row: Sequence[Any]) -> DueDelivery:
     )
 
 
-def _json(rows: Iterable[object]) -> str:
+def _to_json_array(rows: Iterable[object]) -> str:
     return msgspec.json.encode(list(rows)).decode()

@@ -56,19 +56,25 @@ def week_summed(event: WeekSummed, uow: UnitOfWork) -> None:
 
 
 def watch_missed(event: WatchMissed, uow: UnitOfWork) -> None:
-    """Notify the neighbours of a missed sign, or the grid worker if there are none."""
+    """Notify the neighbours that a watched person has not signalled that all is well.
+
+    If the watch has no neighbours, the grid worker is notified instead.
+    """
     if not event.neighbours:
         call_worker(event, uow)
     _notify(event.neighbours, CommunityTemplate.WATCH_MISSED, event, uow)
 
 
 def call_worker(event: WatchEvent, uow: UnitOfWork) -> None:
-    """Ask the grid worker to visit the person in a watch."""
+    """Ask the grid worker to visit the person whom a neighbour watch looks after."""
     _notify(_responsible_staff(event, uow), CommunityTemplate.WATCH_WORKER, event, uow)
 
 
 def watch_changed(event: WatchChanged, uow: UnitOfWork) -> None:
-    """Notify the grid workers of another person's change to a watch, and the helpers of its end."""
+    """Notify the grid workers of a change to a neighbour watch, and the helpers if the watch has ended.
+
+    The person who made the change is not notified as a grid worker.
+    """
     others = [each for each in _responsible_staff(event, uow) if each != event.by]
     _notify(others, _WATCH_CHANGES[event.change], event, uow)
     _notify(event.helpers, CommunityTemplate.WATCH_OVER, event, uow)

@@ -63,6 +63,7 @@ def _update_followers(event: NotifiedEvent, uow: UnitOfWork) -> CaseFollowers:
 
 
 def _follower_keys(event: NotifiedEvent) -> list[UUID]:
+    """Return the ids of the cases whose followers must be loaded to handle an event."""
     if isinstance(event, CaseMerged):
         return [event.case_id, event.master_id]
     return [event.case_id] if needs_followers(event) or isinstance(event, BEGINNINGS) else []

@@ -28,13 +28,13 @@ class NotAPerson(Forbidden):
 
 
 class UnfitNumber(Invalid):
-    """Too few or too many items at once."""
+    """The request has too few or too many items."""
 
 
 class Note(NamedTuple):
-    """A message to one user; its text is rendered when it is read.
+    """A message to one user; the text is rendered when the message is read.
 
-    If it is not about a case, `case_id` holds the id of its subject, because older clients require one.
+    Older clients require `case_id`, so a message that is not about a case stores the id of its subject there.
     """
 
     person: UUID
@@ -56,7 +56,7 @@ class Received(msgspec.Struct, frozen=True):
 
 def notes(event: NotifiedEvent, people: People, followers: CaseFollowers = NOBODY) -> Iterator[Note]:
     """Yield the messages that an event causes: one per user, from the first rule that applies to them."""
-    category = event.category if isinstance(event, WorkOrderEvent) else _category(event)
+    category = event.category if isinstance(event, WorkOrderEvent) else _category_of(event)
     notified: set[UUID] = set()
     for rule in rules_of(event):
         concerned = _recipients(rule, event, people, followers) - notified
@@ -80,7 +80,7 @@ def reader_of(principal: Principal) -> UUID:
         raise NotAPerson from error
 
 
-def _category(event: CaseEvent) -> str | None:
+def _category_of(event: CaseEvent) -> str | None:
     found: str | None = getattr(event, "category", None)
     return found
 

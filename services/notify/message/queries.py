@@ -35,13 +35,13 @@ def list_messages(database: Database, principal: Principal, query: ListMessages)
             connection,
             person,
             unread_only=query.unread_only,
-            about=_about(query),
+            about=_requested_kinds(query),
             below=below,
             limit=limit + 1,
         )
         lines, further = CURSORS.page(found, limit, lambda last: Cursor(last.at, last.position))
         categories = names(connection, sorted({line.category for line in lines if line.category}))
-        unread = repository.count_unread(connection, person, about=_about(query))
+        unread = repository.count_unread(connection, person, about=_requested_kinds(query))
     return MessagePage(
         items=tuple(view(line, categories.get(line.category or "")) for line in lines),
         next_cursor=further,
@@ -49,7 +49,8 @@ def list_messages(database: Database, principal: Principal, query: ListMessages)
     )
 
 
-def _about(query: ListMessages) -> About:
+def _requested_kinds(query: ListMessages) -> About:
+    """Return the kinds of message that a query asks for."""
     if query.everything:
         return About.EVERYTHING
     return About.CASES_AND_VOTES if query.votes else About.CASES

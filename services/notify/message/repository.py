@@ -94,7 +94,7 @@ _LATEST = sa.text(
 
 
 class About(StrEnum):
-    """The kinds of message that a client understands, as an SQL condition."""
+    """The kinds of message to list for a client; each value is the SQL condition that selects them."""
 
     CASES = " AND number <> ''"
     CASES_AND_VOTES = " AND (number <> '' OR vote_id IS NOT NULL)"
@@ -140,7 +140,7 @@ class DeletedPeople(Journal[UUID]):
     flush_order: ClassVar[int] = 30
 
     def write_many(self, rows: list[UUID]) -> None:
-        """Delete their messages, including unsaved ones, with their deliveries and preferences."""
+        """Delete these people's messages (even unsaved ones), deliveries and preferences."""
         self.connection.execute(_FORGET, {"people": rows})
 
 

@@ -19,7 +19,7 @@ PARTIES = (dispatch.WorkOrderCardShown, dispatch.WorkOrderPartExcused)
 
 
 class To(StrEnum):
-    """A recipient, identified by their relation to the case."""
+    """The recipient of a rule, identified by their relation to the case."""
 
     REPORTER = "reporter"
     GRID_WORKER = "grid_worker"  # of the case's grid
@@ -35,7 +35,7 @@ class To(StrEnum):
 
 
 class Rule(NamedTuple):
-    """A recipient and a template, with an optional condition `only_if`."""
+    """A notification rule: a recipient, a template, and an optional condition on the event."""
 
     to: To
     template: Template
@@ -46,21 +46,21 @@ def _came_without_category(event: NotifiedEvent) -> bool:
     return isinstance(event, intake.CaseReported) and event.category is None
 
 
-def _danger(event: NotifiedEvent) -> bool:
+def _is_danger(event: NotifiedEvent) -> bool:
     return isinstance(event, CaseEvent) and event.danger
 
 
-def _confidential(event: NotifiedEvent) -> bool:
+def _is_confidential(event: NotifiedEvent) -> bool:
     return getattr(event, "confidential", False)
 
 
-def _not_confidential(event: NotifiedEvent) -> bool:
-    return not _confidential(event)
+def _is_not_confidential(event: NotifiedEvent) -> bool:
+    return not _is_confidential(event)
 
 
-def _to_redact(event: NotifiedEvent) -> bool:
+def _needs_redaction(event: NotifiedEvent) -> bool:
     """Return whether a confidential case needs a redaction and is not awaiting triage anyway."""
-    return _confidential(event) and getattr(event, "category", None) is not None
+    return _is_confidential(event) and getattr(event, "category", None) is not None
 
 
 def _danger_in_force(event: NotifiedEvent) -> bool:
@@ -68,64 +68,65 @@ def _danger_in_force(event: NotifiedEvent) -> bool:
     return isinstance(event, intake.CaseReported) and event.danger and not event.suspected
 
 
-def _alerted(event: NotifiedEvent) -> bool:
+def _was_alerted(event: NotifiedEvent) -> bool:
+    """Return whether the grid worker and the lead had already been warned of the danger."""
     return isinstance(event, DANGER_ANSWERS) and event.alerted
 
 
-def _not_alerted(event: NotifiedEvent) -> bool:
-    return not _alerted(event)
+def _was_not_alerted(event: NotifiedEvent) -> bool:
+    return not _was_alerted(event)
 
 
-def _withdrawn(event: NotifiedEvent) -> bool:
+def _is_withdrawal(event: NotifiedEvent) -> bool:
     return isinstance(event, intake.CaseCancelled) and event.cause is intake.CancelCause.WITHDRAWN
 
 
-def _not_answered(event: NotifiedEvent) -> bool:
+def _is_cancelled_for_no_answer(event: NotifiedEvent) -> bool:
     return isinstance(event, intake.CaseCancelled) and event.cause is intake.CancelCause.NO_ANSWER
 
 
-def _to_another_grid(event: NotifiedEvent) -> bool:
+def _moves_to_another_grid(event: NotifiedEvent) -> bool:
     return isinstance(event, intake.CasePlaceCorrected) and event.from_grid is not None
 
 
-def _yellow(event: NotifiedEvent) -> bool:
+def _is_yellow_card(event: NotifiedEvent) -> bool:
     return isinstance(event, CARDS) and event.card is Card.YELLOW
 
 
-def _red(event: NotifiedEvent) -> bool:
+def _is_red_card(event: NotifiedEvent) -> bool:
     return isinstance(event, CARDS) and event.card is Card.RED
 
 
-def _red_for_another(event: NotifiedEvent) -> bool:
+def _is_red_card_for_other_role(event: NotifiedEvent) -> bool:
     """Return whether a red card is for someone other than the dispatcher, who is notified anyway."""
-    return _red(event) and getattr(event, "waits_for", "") != Role.DISPATCHER
+    return _is_red_card(event) and getattr(event, "waits_for", "") != Role.DISPATCHER
 
 
 RULES: dict[type[NotifiedEvent], tuple[Rule, ...]] = {
     intake.CaseReported: (
-        Rule(To.REPORTER, Template.REPORTED_DANGER, _danger),
+        Rule(To.REPORTER, Template.REPORTED_DANGER, _is_danger),
         Rule(To.REPORTER, Template.REPORTED),
-        Rule(To.DISPATCHER, Template.DANGER, _danger),
+        Rule(To.DISPATCHER, Template.DANGER, _is_danger),
         Rule(To.GRID_WORKER, Template.DANGER, _danger_in_force),
         Rule(To.DISPATCHER, Template.TO_CLASSIFY, _came_without_category),
-        Rule(To.DISPATCHER, Template.TO_REDACT, _to_redact),
+        Rule(To.DISPATCHER, Template.TO_REDACT, _needs_redaction),
     ),
     intake.CaseReporterAsked: (Rule(To.REPORTER, Template.ASKED),),
     intake.CaseReporterAnswered: (
-        Rule(To.DISPATCHER, Template.DANGER, _danger),
+        Rule(To.DISPATCHER, Template.DANGER, _is_danger),
         Rule(To.DISPATCHER, Template.REPORTER_ANSWERED),
     ),
     intake.CaseDangerConfirmed: (
-        Rule(To.GRID_WORKER, Template.DANGER, _not_alerted),
-        Rule(To.LEAD, Template.DANGER_ORDER, _not_alerted),
+        Rule(To.GRID_WORKER, Template.DANGER, _was_not_alerted),
+        Rule(To.LEAD, Template.DANGER_ORDER, _was_not_alerted),
     ),
     intake.CaseDangerDismissed: (
-        Rule(To.GRID_WORKER, Template.NO_DANGER, _alerted),
-        Rule(To.LEAD, Template.NO_DANGER, _alerted),
+        Rule(To.GRID_WORKER, Template.NO_DANGER, _was_alerted),
+        Rule(To.LEAD, Template.NO_DANGER, _was_alerted),
     ),
     intake.CaseCancelled: (
-        Rule(To.REPORTER, Template.WITHDRAWN, _withdrawn),
-        Rule(To.REPORTER, Template.NOT_ANSWERED, _not_answered),
+        Rule(To.REPORTER, Template.WITHDRAWN, _is_withdrawal),
+        Rule(To.REPORTER, Template.NOT_ANSWERED, _is_cancelled_for_no_answer),
         Rule(To.SUPPORTERS, Template.SUPPORTED_ENDED),
     ),
     intake.CaseMerged: (Rule(To.REPORTER, Template.MERGED), Rule(To.SUPPORTERS, Template.SUPPORTED_MERGED)),
@@ -134,20 +135,20 @@ RULES: dict[type[NotifiedEvent], tuple[Rule, ...]] = {
         Rule(To.SUPPORTERS, Template.SUPPORTED_ENDED),
     ),
     intake.CaseReminded: (
-        Rule(To.WAITED_FOR, Template.DUE_SOON, _yellow),
-        Rule(To.WAITED_FOR, Template.OVERDUE, _red),
-        Rule(To.DISPATCHER, Template.OVERDUE_ELSEWHERE, _red_for_another),
+        Rule(To.WAITED_FOR, Template.DUE_SOON, _is_yellow_card),
+        Rule(To.WAITED_FOR, Template.OVERDUE, _is_red_card),
+        Rule(To.DISPATCHER, Template.OVERDUE_ELSEWHERE, _is_red_card_for_other_role),
     ),
-    intake.CasePlaceCorrected: (Rule(To.GRID_WORKER, Template.MOVED_TO_GRID, _to_another_grid),),
+    intake.CasePlaceCorrected: (Rule(To.GRID_WORKER, Template.MOVED_TO_GRID, _moves_to_another_grid),),
     intake.CaseSupported: (),
-    intake.CaseConfidentialityChanged: (Rule(To.DISPATCHER, Template.TO_REDACT, _to_redact),),
+    intake.CaseConfidentialityChanged: (Rule(To.DISPATCHER, Template.TO_REDACT, _needs_redaction),),
     intake.CaseRedacted: (),
     intake.CaseHandedOver: (Rule(To.COLLEAGUE, Template.HANDED_OVER),),
     intake.CaseSplit: (),
     intake.CaseSettled: (Rule(To.REPORTER, Template.SETTLED), Rule(To.ARCHIVIST, Template.TO_ARCHIVE)),
     intake.CaseClassified: (
         Rule(To.REPORTER, Template.CLASSIFIED),
-        Rule(To.LEAD, Template.DANGER_ORDER, _danger),
+        Rule(To.LEAD, Template.DANGER_ORDER, _is_danger),
     ),
     intake.CaseStarted: (Rule(To.REPORTER, Template.STARTED),),
     intake.CaseStopped: (Rule(To.REPORTER, Template.STOPPED),),
@@ -159,8 +160,8 @@ RULES: dict[type[NotifiedEvent], tuple[Rule, ...]] = {
         Rule(To.SUPPORTERS, Template.SUPPORTED_ANSWERED),
     ),
     intake.CaseChecked: (
-        Rule(To.CLERK, Template.TO_VISIT, _not_confidential),
-        Rule(To.DISPATCHER, Template.TO_VISIT, _confidential),
+        Rule(To.CLERK, Template.TO_VISIT, _is_not_confidential),
+        Rule(To.DISPATCHER, Template.TO_VISIT, _is_confidential),
         Rule(To.REPORTER, Template.CHECKED),
     ),
     intake.CaseReworked: (Rule(To.REPORTER, Template.REWORKED),),
@@ -203,9 +204,9 @@ RULES: dict[type[NotifiedEvent], tuple[Rule, ...]] = {
     dispatch.WorkOrderPartCompleted: (Rule(To.LEAD, Template.PART_COMPLETED),),
     dispatch.WorkOrderPartExcused: (Rule(To.PARTY, Template.PART_EXCUSED),),
     dispatch.WorkOrderCardShown: (
-        Rule(To.PARTY, Template.ORDER_DUE_SOON, _yellow),
-        Rule(To.PARTY, Template.ORDER_OVERDUE, _red),
-        Rule(To.DISPATCHER, Template.ORDER_OVERDUE_ELSEWHERE, _red),
+        Rule(To.PARTY, Template.ORDER_DUE_SOON, _is_yellow_card),
+        Rule(To.PARTY, Template.ORDER_OVERDUE, _is_red_card),
+        Rule(To.DISPATCHER, Template.ORDER_OVERDUE_ELSEWHERE, _is_red_card),
     ),
 }
 
@@ -234,12 +235,13 @@ def relations(to: To, event: NotifiedEvent) -> tuple[Relation, ...]:
         case To.ARCHIVIST:
             return (Relation(Role.ARCHIVIST),)
         case To.LEAD | To.CO_HANDLERS | To.PARTY:
-            return tuple(Relation(Role.DEPARTMENT, code) for code in _departments(to, event))
+            return tuple(Relation(Role.DEPARTMENT, code) for code in _recipient_departments(to, event))
         case _:
             return ()
 
 
-def _departments(to: To, event: NotifiedEvent) -> tuple[str, ...]:
+def _recipient_departments(to: To, event: NotifiedEvent) -> tuple[str, ...]:
+    """Return the codes of the departments that the recipient `to` stands for in an event."""
     if isinstance(event, intake.CaseClassified):
         return (event.lead,)
     if isinstance(event, DANGER_ANSWERS):

@@ -85,7 +85,7 @@ class AccountStore(TableStore[UUID, Account], table=accounts, upsert=True):
 
 
 class Addressees(Store[Relation, tuple[UUID, ...]]):
-    """The accounts for each relation; `AccountStore` writes them."""
+    """The recipient accounts of each relation; read-only, since `AccountStore` writes these rows."""
 
     def load_many(self, keys: list[Relation]) -> dict[Relation, tuple[UUID, ...]]:
         """Read the accounts of all relations with one query."""
@@ -122,10 +122,10 @@ class Electorate(NamedTuple):
 
 
 class Electorates(Journal[Electorate]):
-    """The people on rolls."""
+    """The store of the people on each vote's roll."""
 
     def write_many(self, rows: list[Electorate]) -> None:
-        """Insert the chunks, each once."""
+        """Insert chunks of rolls, ignoring any chunk that is already stored."""
         given = [row._asdict() for row in rows]
         bulk.insert(self.connection, electorates, given, on_conflict="ON CONFLICT DO NOTHING")
 

@@ -207,14 +207,14 @@ def test_an_order_that_fails_is_left_as_it_was_and_holds_up_no_other(
 ) -> None:
     bad, good = many(database, 2)
     let_pass(database, timedelta(minutes=31))
-    decide = timer_handlers._decide
+    decide = timer_handlers._apply_timer
 
     def failing(order: Any, timer: Any, clock: Any) -> Any:
         if order.id == bad:
             raise ValueError(order.id)
         return decide(order, timer, clock)
 
-    monkeypatch.setattr(timer_handlers, "_decide", failing)
+    monkeypatch.setattr(timer_handlers, "_apply_timer", failing)
     run_due_batch(database)
     again = dict(rows(database, "SELECT id, again FROM work_order"))
     assert again == {bad: 0, good: 1}

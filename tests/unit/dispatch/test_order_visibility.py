@@ -98,7 +98,7 @@ def test_a_cursor_that_does_not_say_which_way_goes_on_to_the_newest() -> None:
 @pytest.mark.parametrize("limit", [0, -1, 101])
 def test_a_page_has_from_one_to_a_hundred_orders(limit: int) -> None:
     with pytest.raises(Invalid):
-        queries._limit(limit)
+        queries._checked_page_size(limit)
 
 
 @pytest.mark.parametrize(("words", "field"), [(State, "state"), (Waiting, "waiting"), (PageOrder, "order")])
@@ -114,11 +114,11 @@ def test_a_time_without_a_zone_is_refused() -> None:
 
 
 def test_nobody_but_the_district_lists_another_departments_orders() -> None:
-    assert queries._department(officer(LEAD), None) == LEAD
-    assert queries._department(somebody("dispatcher", "dispatcher"), STRANGER) == STRANGER
+    assert queries._department_to_list(officer(LEAD), None) == LEAD
+    assert queries._department_to_list(somebody("dispatcher", "dispatcher"), STRANGER) == STRANGER
     for principal, asked in [(officer(LEAD), STRANGER), (RESIDENT, None), (RESIDENT, LEAD)]:
         with pytest.raises(Refusal, match="own orders"):
-            queries._department(principal, asked)
+            queries._department_to_list(principal, asked)
 
 
 DISPATCHER, CLERK = somebody("dispatcher", "dispatcher"), somebody("clerk", "clerk", community="c01")

@@ -75,7 +75,7 @@ def answer(request: Request, outcome: Outcome, uow: UnitOfWork) -> None:
         return
     receipt = msgspec.json.decode(outcome, type=OrderReceipt)
     reply = ReplyAccepted(in_reply_to=sender.message_id, order_id=receipt.order_id, state=receipt.state)
-    _send(sender, reply, uow)
+    _send_reply(sender, reply, uow)
     grant_requests(receipt, uow)
 
 
@@ -85,18 +85,18 @@ def _reconcile(sender: Sender, uow: UnitOfWork) -> None:
     reply = ReplyAccepted(
         in_reply_to=sender.message_id, order_id=None, state=RECONCILED, open_orders=len(orders)
     )
-    _send(sender, reply, uow)
+    _send_reply(sender, reply, uow)
     for order in orders:
         to_department(offer_message(order, sender.department), order, uow)
 
 
 def answer_refused(sender: Sender, code: str, uow: UnitOfWork, *, order_id: UUID | None) -> None:
     """Send a department the refusal of its message."""
-    _send(sender, ReplyRefused(in_reply_to=sender.message_id, order_id=order_id, code=code), uow)
+    _send_reply(sender, ReplyRefused(in_reply_to=sender.message_id, order_id=order_id, code=code), uow)
     uow.after_commit(metrics.REPLIES.labels(sender.department, code).inc)
 
 
-def _send(sender: Sender, reply: ReplyAccepted | ReplyRefused, uow: UnitOfWork) -> None:
+def _send_reply(sender: Sender, reply: ReplyAccepted | ReplyRefused, uow: UnitOfWork) -> None:
     uow.outbox.to_department(
         reply,
         department=sender.department,
@@ -106,9 +106,10 @@ def _send(sender: Sender, reply: ReplyAccepted | ReplyRefused, uow: UnitOfWork) 
     )
 
 
-def _execute(
+def _execute_request(
     request: DepartmentRequest, uow: UnitOfWork, *, reconciles: ReconcileLimiter
 ) -> OrderReceipt | Reconciled:
+    """Run the handler for a department's request, unless the same message was refused before."""
     if uow.store(RefusedReplies).get(request.command_id) is not None:
         raise RefusedBeforeError
     uow.cause = request.message_id
@@ -119,18 +120,22 @@ def _execute(
     return handler(request.step, uow)
 
 
-def _of_step(load: Load, steps: frozenset[type[Any]]) -> Load:
+def _restrict_load_to_steps(load: Load, steps: frozenset[type[Any]]) -> Load:
+    """Return a batch load that applies only to requests for the given steps."""
     store, key_of = load
     return store, lambda command: key_of(command.step) if type(command.step) in steps else None
 
 
-def _loads() -> tuple[Load, ...]:
+def _batch_loads() -> tuple[Load, ...]:
     """Return the batch loads of all steps, each limited to the messages that need it."""
     wanted: dict[Load, frozenset[type[Any]]] = {}
     for step, (_, loads) in DEPARTMENT_STEPS.items():
         for load in loads:
             wanted[load] = wanted.get(load, frozenset()) | {step}
-    return ((RefusedReplies, lambda command: command.command_id), *starmap(_of_step, wanted.items()))
+    return (
+        (RefusedReplies, lambda command: command.command_id),
+        *starmap(_restrict_load_to_steps, wanted.items()),
+    )
 
 
 class ParkingLimiter:
@@ -152,9 +157,9 @@ class ReplyProcessor:
     """Executes each department message exactly once, and answers it if its sender is known."""
 
     def __init__(self, service: str) -> None:
-        execute = partial(_execute, reconciles=ReconcileLimiter())
+        execute = partial(_execute_request, reconciles=ReconcileLimiter())
         self._commands = CommandProcessor(
-            service, (CommandRoute(DepartmentRequest, execute, _loads()),), answer=answer
+            service, (CommandRoute(DepartmentRequest, execute, _batch_loads()),), answer=answer
         )
         self._crash_guard = CrashGuard()
         self._parking_limiter = ParkingLimiter()
@@ -212,6 +217,6 @@ class ReplyProcessor:
 
 
 def _park(database: Database, message: Inbound, *, reason: str) -> None:
-    """Park a message with its verified sender, discarding its own untrusted headers and id."""
+    """Park a message under its verified sender, discarding the message's untrusted headers and id."""
     kept = message._replace(headers={"user-id": message.user_id or ""})
     parking.park(database, kept, reason=reason, ours=False)

@@ -21,6 +21,8 @@ SELECT (SELECT reply FROM command_log WHERE command_id = %(id)s),
 
 
 class _Receipt(msgspec.Struct):
+    """The fields of a stored receipt that the answer needs; a reconcile request has no order."""
+
     order_id: UUID | None = None
     state: str = RECONCILED
 

@@ -56,12 +56,14 @@ class DepartmentRequest(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class UnsignedSender(Refusal):
-    """The broker user is not a department, or not the one that the routing key names."""
+    """The broker user is not a department, or is not the department that the routing key names."""
 
     code = "unsigned_sender"
 
 
 class _OnlyId(msgspec.Struct):
+    """A message envelope of which only the id is decoded."""
+
     id: UUID
 
 
@@ -74,7 +76,7 @@ def sender_of(message: Inbound) -> str:
 
 
 def message_id_of(message: Inbound) -> UUID:
-    """Return the id to reply to: the envelope's, or else one derived from the body."""
+    """Return the message id to reply to: the envelope's id, or else an id derived from the body."""
     try:
         return msgspec.json.decode(message.body, type=_OnlyId).id
     except UNREADABLE:
@@ -109,11 +111,12 @@ def _to_request(event: CloudEvent, department: str) -> DepartmentRequest:
         command_id=command_id,
         message_id=event.id,
         type=event.type,
-        step=_step(event, command_id),
+        step=_decode_command(event, command_id),
     )
 
 
-def _step(event: CloudEvent, command_id: UUID) -> Step | None:
+def _decode_command(event: CloudEvent, command_id: UUID) -> Step | None:
+    """Decode a department's message into a command; None for `reconcile`. Raises: MalformedRequest."""
     if event.type == messages.Reconcile.type:
         decode_data(event.data, messages.Reconcile)
         return None

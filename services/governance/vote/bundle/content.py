@@ -40,7 +40,7 @@ class File(NamedTuple):
 
     @property
     def sha256(self) -> str:
-        """The hash of the bytes, in hex."""
+        """The SHA-256 of the file's content, in hex."""
         return sha256(self.content).hexdigest()
 
     @property
@@ -89,7 +89,10 @@ def bundle_content(
 
 
 def files(vote: Vote, whole: Object) -> list[File]:
-    """Return a bundle's files; an open vote has one with the ballots and a public one without."""
+    """Return the downloadable files of a bundle.
+
+    An open vote has two: a file with the ballots, and a public file without them.
+    """
     assert vote.counted_at is not None, "a bundle is of a vote that was counted"
     contents = {Audience.PUBLIC: whole}
     if vote.mode is BallotMode.OPEN:

@@ -57,11 +57,12 @@ class Roll(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class BundleContent(msgspec.Struct, frozen=True, kw_only=True):
-    """The data of a closed and counted vote that its bundle publishes.
+    """The data that the bundle of a closed and counted vote publishes.
 
-    `participated` counts the entitlements used. `quarantined` counts those whose co-owners disagreed; their
-    ballots are not in `ballots`. `seats` is the most options that a ballot may choose, 1 outside elections.
-    `corrections` lists the counts that this one replaces.
+    `participated` is the number of entitlements used. `quarantined` is the number of entitlements whose
+    co-owners disagreed; their ballots are not in `ballots`. `seats` is the maximum number of options that a
+    ballot may choose, which is 1 outside elections. `corrections` lists the earlier counts that this count
+    replaces.
     """
 
     id: UUID
@@ -90,7 +91,7 @@ def bundle(content: BundleContent, *, district: str, key: str, sign: Sign) -> Ob
     Ballots are sorted by receipt, which reveals nothing about when or by whom they were cast.
     """
     leaves = sorted_leaves(content.ballots)
-    head = _head(content, leaves, district=district) | {"key": key}
+    head = _build_head(content, leaves, district=district) | {"key": key}
     signed = head | {"signature": sign(MARK, head)}
     roll = head["roll"] | {"leaves": [msgspec.Raw(each) for each in content.roll.leaves]}
     return signed | {"roll": roll, "ballots": [msgspec.Raw(each) for each in leaves]}
@@ -127,7 +128,8 @@ def root_of(leaves: Iterable[bytes]) -> str:
     return tree.root.hex()
 
 
-def _head(content: BundleContent, leaves: Sequence[bytes], *, district: str) -> Object:
+def _build_head(content: BundleContent, leaves: Sequence[bytes], *, district: str) -> Object:
+    """Build the head of a bundle, which is the part that the signature covers."""
     return {
         "format": FORMAT,
         "district": district,
@@ -135,7 +137,7 @@ def _head(content: BundleContent, leaves: Sequence[bytes], *, district: str) -> 
             "id": str(content.id),
             "place": content.place,
             "mode": content.mode.value,
-            "question": _question(content.question),
+            "question": _question_json(content.question),
             "options": list(content.options),
             "seats": content.seats,
             "candidates": msgspec.to_builtins(content.candidates),
@@ -158,11 +160,11 @@ def _head(content: BundleContent, leaves: Sequence[bytes], *, district: str) -> 
         "totals": msgspec.to_builtins(content.tally),
         "counts": msgspec.to_builtins(content.counts),
         "outcome": msgspec.to_builtins(content.outcome),
-        "corrections": [_correction(each) for each in content.corrections],
+        "corrections": [_correction_json(each) for each in content.corrections],
     }
 
 
-def _correction(correction: VoteCorrection) -> Object:
+def _correction_json(correction: VoteCorrection) -> Object:
     fields, count, notice = msgspec.to_builtins(correction), correction.count, correction.notice
     if correction.decided_at is not None:
         fields["decided_at"] = _format_time(correction.decided_at)
@@ -174,7 +176,7 @@ def _correction(correction: VoteCorrection) -> Object:
     return dict(fields)
 
 
-def _question(question: Question) -> Object:
+def _question_json(question: Question) -> Object:
     fields = msgspec.to_builtins(question)
     return {**fields, "sha256": sha256(rfc8785.dumps(fields)).hexdigest()}
 

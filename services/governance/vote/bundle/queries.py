@@ -1,4 +1,4 @@
-"""Queries for a vote's bundle: public once the result is, but open ballots are restricted."""
+"""Queries for a vote's bundle, which is public once the result is; access to open ballots is restricted."""
 
 from sqlalchemy import Connection
 
@@ -42,7 +42,9 @@ def _authorized_view(
     vote = reads.vote(connection, query.vote_id)
     if vote is None:
         raise UnknownVote
-    if query.audience is Audience.ELECTORS and not _may_see(connection, context.required(), vote):
+    if query.audience is Audience.ELECTORS and not _may_see_open_ballots(
+        connection, context.required(), vote
+    ):
         raise Forbidden("only its electors can see the ballots of an open vote")
     published = vote.published_at is not None or vote.state is State.FAILED_QUORUM
     found = repository.view(connection, vote.id, query.audience) if published else None
@@ -51,7 +53,7 @@ def _authorized_view(
     return found
 
 
-def _may_see(connection: Connection, principal: Principal, vote: Vote) -> bool:
+def _may_see_open_ballots(connection: Connection, principal: Principal, vote: Vote) -> bool:
     account = account_of(principal)
     at_home = principal.scope.get("community") == vote.community and principal.has(Role.COMMITTEE)
     if at_home or principal.has(*_EVERYWHERE):

@@ -59,7 +59,7 @@ def save(connection: Connection, files: list[File]) -> None:
     """Save the files of one vote, replacing those of an earlier count."""
     for statement in _DROP:
         connection.execute(statement, {"vote_id": files[0].vote_id})
-    bulk.insert(connection, bundle, [_row(each) for each in files])
+    bulk.insert(connection, bundle, [_file_row(each) for each in files])
     for each in files:
         named = {"vote_id": each.vote_id, "audience": each.audience}
         for number, content in enumerate(each.parts):
@@ -80,7 +80,7 @@ def part(connection: Connection, vote_id: UUID, audience: Audience, number: int)
     return None if found is None else bytes(found)
 
 
-def _row(file: File) -> dict[str, object]:
+def _file_row(file: File) -> dict[str, object]:
     return {
         "vote_id": file.vote_id,
         "audience": file.audience.value,

@@ -43,7 +43,7 @@ def _try_sign(database: Database, key: SigningKey, vote_id: UUID) -> bool:
         with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
             vote = uow.store(Votes).get(vote_id)
             assert vote is not None, "a vote is never removed"
-            repository.save(uow.connection, _files(vote, uow, key))
+            repository.save(uow.connection, _build_signed_files(vote, uow, key))
     except Exception as error:
         if is_infrastructure_error(error):
             raise
@@ -53,7 +53,7 @@ def _try_sign(database: Database, key: SigningKey, vote_id: UUID) -> bool:
     return True
 
 
-def _files(vote: Vote, uow: UnitOfWork, key: SigningKey) -> list[File]:
+def _build_signed_files(vote: Vote, uow: UnitOfWork, key: SigningKey) -> list[File]:
     roll, ballots = roll_of(vote, uow), ballots_of(uow.connection, vote)
     content = bundle_content(
         vote,
@@ -61,13 +61,19 @@ def _files(vote: Vote, uow: UnitOfWork, key: SigningKey) -> list[File]:
         uow.store(Entries).all_of(roll.id),
         ballots,
         participated=reads.count_participations(uow.connection, vote.id),
-        corrections=_corrections(vote, ballots, uow),
+        corrections=_corrections_for_bundle(vote, ballots, uow),
     )
     return files(vote, bundle(content, district=key.district, key=key.public, sign=key.sign))
 
 
-def _corrections(vote: Vote, ballots: Sequence[Ballot], uow: UnitOfWork) -> tuple[VoteCorrection, ...]:
-    """Return a vote's corrections, adding one if the ballots changed unexplained since last signed."""
+def _corrections_for_bundle(
+    vote: Vote, ballots: Sequence[Ballot], uow: UnitOfWork
+) -> tuple[VoteCorrection, ...]:
+    """Return the corrections to publish in a vote's bundle.
+
+    If the ballots have changed since the last signed bundle and no correction explains that, a correction is
+    saved and included.
+    """
     found, before = (
         vote_repository.corrections_of(uow.connection, vote.id),
         repository.latest_summary(uow.connection, vote.id),

@@ -71,7 +71,10 @@ class _VisibilityRule(NamedTuple):
 
 
 class Listing(msgspec.Struct, frozen=True, kw_only=True):
-    """The specification of a case list; `places` selects the cases whose address may be searched."""
+    """The specification of a case list: its visibility, filters and sort order.
+
+    `places` is a second visibility, which selects the cases whose address the caller may search.
+    """
 
     visibility: Visibility
     places: Visibility
@@ -80,7 +83,7 @@ class Listing(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def seen(self) -> Visibility:
-        """The visibility to apply, narrowed to the caller's own cases by the `mine` filter."""
+        """The visibility to apply; the `mine` filter narrows it to the caller's own cases."""
         return own_cases_only(self.visibility) if self.filters.mine else self.visibility
 
     @property
@@ -92,13 +95,13 @@ class Listing(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def short(self) -> bool:
-        """Whether the list has only open or recently closed cases, of which few are old."""
+        """Whether the list has only open or recently closed cases, and so contains few old cases."""
         state = self.filters.state
         return self.filters.unfinished or state in STILL_OPEN or state is State.CLOSED
 
     @property
     def sought(self) -> SearchTerms:
-        """The search terms. Only a search has them."""
+        """The search terms; use this only if the list is a search."""
         assert self.filters.sought is not None, "only a search looks for words"
         return self.filters.sought
 
@@ -106,7 +109,7 @@ class Listing(msgspec.Struct, frozen=True, kw_only=True):
 def visibility_conditions(listing: Listing) -> list[str]:
     """Return SQL conditions, any one of which makes a case visible."""
     visibility = listing.seen
-    relations = _conditions_of(visibility, "visibility")
+    relations = _visibility_sql(visibility, "visibility")
     if not visibility.district and visibility.reporter_id is not None:
         relations.append(f"c.case_id = ANY({_SUPPORTED})")
     return relations
@@ -115,7 +118,9 @@ def visibility_conditions(listing: Listing) -> list[str]:
 def filter_condition(listing: Listing, behind: Cursor | None) -> str:
     """Return the SQL condition for the list's filters and cursor."""
     terms = [f"c.{name} = %(filter_{name})s" for name in _active_filters(listing.filters)]
-    terms += [f"c.reported_at {_PERIOD[name]} %(filter_{name})s" for name in _period(listing.filters)]
+    terms += [
+        f"c.reported_at {_PERIOD[name]} %(filter_{name})s" for name in _period_parameters(listing.filters)
+    ]
     if (state := listing.filters.state) is not None:
         terms.append(_index_hint(state))
     # What was handed over is never much, and its new owner has it until it is archived.
@@ -160,6 +165,7 @@ def words_condition(listing: Listing) -> str:
 
 
 def _readable_column(visibility: Visibility, column: str, *, redacted: str) -> str:
+    """Return the SQL expression for a search index column as the caller may read it."""
     if visibility.confidential:
         return f"w.{column}"
     # A department's own search has its cases alone, also those that it co-handles.
@@ -173,6 +179,8 @@ def _readable_column(visibility: Visibility, column: str, *, redacted: str) -> s
 
 
 def _readable_parameters(visibility: Visibility) -> dict[str, Any]:
+    """Return the SQL parameters that `_readable_column` needs."""
+
     def tags(*columns: str) -> list[str]:
         return [
             tag(each.column, each.value) for each in _visibility_rules(visibility) if each.column in columns
@@ -190,11 +198,11 @@ def _readable_parameters(visibility: Visibility) -> dict[str, Any]:
 def keys_condition(listing: Listing, *, within: bool) -> str:
     """Return the SQL condition on the index keys of a case's text or visible address.
 
-    With `within`, it is limited to one time range of the list.
+    If `within` is set, the condition also restricts the search to one time range of the list.
     """
     always = [
         *(["w.keys && %(stretch)s"] if within else []),
-        *(["w.keys @> %(tags)s"] if _tags_of(listing.filters) else []),
+        *(["w.keys @> %(tags)s"] if _filter_tags(listing.filters) else []),
     ]
     in_text = [*always, "w.keys @> %(keys)s"]
     in_address = [*always, *(f"w.keys && %(key_{number})s" for number in range(len(listing.sought.keys)))]
@@ -224,7 +232,7 @@ def _text_only_conditions(listing: Listing) -> Iterator[list[str]]:
         return
     if listing.seen.reporter_id is not None:
         yield [f"w.case_id = ANY({_SUPPORTED})"]
-    if not set(_tags(listing.seen)) <= set(_tags(listing.places)):
+    if not set(_visibility_tags(listing.seen)) <= set(_visibility_tags(listing.places)):
         yield ["w.keys && %(visibility)s"]
 
 
@@ -232,7 +240,7 @@ def sql_parameters(listing: Listing) -> dict[str, Any]:
     """Return all SQL parameters of a list, except those of the cursor."""
     filters, visibility = listing.filters, listing.seen
     parameters: dict[str, Any] = {f"filter_{name}": value for name, value in _active_filters(filters).items()}
-    parameters |= {f"filter_{name}": value for name, value in _period(filters).items()}
+    parameters |= {f"filter_{name}": value for name, value in _period_parameters(filters).items()}
     parameters |= {f"visibility_{each.name}": each.value for each in _visibility_rules(visibility)}
     parameters |= {f"place_{each.name}": each.value for each in _visibility_rules(listing.places)}
     if filters.archivable:
@@ -244,8 +252,8 @@ def sql_parameters(listing: Listing) -> dict[str, Any]:
     if (sought := filters.sought) is not None:
         parameters |= {f"word_{number}": word for number, word in enumerate(sought.words)}
         parameters |= {f"key_{number}": [key, place_key(key)] for number, key in enumerate(sought.keys)}
-        parameters |= {"keys": list(sought.keys), "tags": _tags_of(filters)}
-        parameters |= {"visibility": _tags(visibility), "places": _tags(listing.places)}
+        parameters |= {"keys": list(sought.keys), "tags": _filter_tags(filters)}
+        parameters |= {"visibility": _visibility_tags(visibility), "places": _visibility_tags(listing.places)}
         parameters |= _readable_parameters(listing.visibility)
     return parameters
 
@@ -259,7 +267,8 @@ def _index_hint(state: State) -> str:
     return f"c.closed_at IS NOT NULL AND c.archived_at IS {'NULL' if state is State.CLOSED else 'NOT NULL'}"
 
 
-def _conditions_of(visibility: Visibility, prefix: str) -> list[str]:
+def _visibility_sql(visibility: Visibility, prefix: str) -> list[str]:
+    """Return one SQL condition for each rule of a visibility; `prefix` starts the parameter names."""
     if visibility.district:
         return ["true"]
     return [f"c.{each.column} = %({prefix}_{each.name})s" for each in _visibility_rules(visibility)] or [
@@ -278,7 +287,7 @@ def _visibility_rules(visibility: Visibility) -> list[_VisibilityRule]:
     return [each for each in (*named, *grids, *ended) if each.value is not None]
 
 
-def _tags(visibility: Visibility) -> list[str]:
+def _visibility_tags(visibility: Visibility) -> list[str]:
     return [tag(each.column, each.value) for each in _visibility_rules(visibility)]
 
 
@@ -287,12 +296,13 @@ def _active_filters(filters: Filters) -> dict[str, Any]:
     return {name: value for name, value in filled.items() if value is not None}
 
 
-def _period(filters: Filters) -> dict[str, datetime]:
+def _period_parameters(filters: Filters) -> dict[str, datetime]:
     limits = {name: getattr(filters, name) for name in _PERIOD}
     return {name: limit for name, limit in limits.items() if limit is not None}
 
 
-def _tags_of(filters: Filters) -> list[str]:
+def _filter_tags(filters: Filters) -> list[str]:
+    """Return the search index keys that correspond to the active filters."""
     filled = _active_filters(filters)
     tagged = [tag(name, value) for name, value in filled.items() if name in _TAGGED]
     return [*tagged, tag("state", filters.state)] if filters.state in SET_ASIDE else tagged

@@ -48,7 +48,9 @@ def desk_counts(database: Database, principal: Principal, _query: CountDesks) ->
         desk: _desk_statement(each, principal) for desk, each in _DESKS.items() if principal.has(each.role)
     }
     if principal.has(*_COLLEAGUES):
-        own[Desk.HANDED_OVER] = _statement(visibility_of(principal), Filters(handed_to=principal.account))
+        own[Desk.HANDED_OVER] = _count_statement(
+            visibility_of(principal), Filters(handed_to=principal.account)
+        )
     with database.reading() as connection:
         counted = direct.rows_of_each(connection, list(own.values()))
     return DeskCounts(
@@ -61,10 +63,11 @@ def desk_counts(database: Database, principal: Principal, _query: CountDesks) ->
 
 
 def _desk_statement(spec: _DeskSpec, principal: Principal) -> tuple[str, dict[str, Any]]:
-    return _statement(_visibility_in_role(spec.role, visibility_of(principal)), spec.filters)
+    """Return the SQL and parameters that count the cases at one desk."""
+    return _count_statement(_visibility_in_role(spec.role, visibility_of(principal)), spec.filters)
 
 
-def _statement(visibility: Visibility, filters: Filters) -> tuple[str, dict[str, Any]]:
+def _count_statement(visibility: Visibility, filters: Filters) -> tuple[str, dict[str, Any]]:
     listing = conditions.Listing(
         visibility=visibility, places=visibility, filters=filters, order=PageOrder.OLDEST
     )

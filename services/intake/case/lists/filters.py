@@ -20,12 +20,15 @@ from services.intake.reference.values import is_code
 
 
 class Filters(msgspec.Struct, frozen=True, kw_only=True):
-    """The filters of a case list; `mine` selects the caller's own cases and `sought` is a text search.
+    """The filters of a case list.
 
-    The report time is from `since` up to, not including, `until`. `unfinished`: neither closed nor set aside.
-    `archivable`: the archivist can archive the case now. `handed_to`: the colleague who last received the
-    case. `ever_in`: a current or former community or grid. `to_redact`: confidential and assigned to a
-    department, but not yet redacted.
+    `mine` selects the caller's own cases. `sought` holds the terms of a text search. `since` (inclusive) and
+    `until` (exclusive) limit the report time.
+
+    `unfinished` selects cases that are neither closed nor set aside. `archivable` selects cases that the
+    archivist can archive now. `handed_to` selects cases last handed over to that colleague. `ever_in` selects
+    cases that are, or once were, in that community or grid. `to_redact` selects confidential cases that are
+    assigned to a department but not yet redacted.
     """
 
     state: State | None = None

@@ -29,6 +29,8 @@ WHERE s.account_id = %(account)s ORDER BY s.since DESC, s.case_id
 
 
 class _Cursor(NamedTuple):
+    """The sort key of the last report on a page."""
+
     reported_at: datetime
     case_id: UUID
 
@@ -48,10 +50,10 @@ def own_reports(database: Database, principal: Principal, query: ListOwnReports)
             direct.values(connection, JoinedReport, _JOINED, {"account": account}) if behind is None else ()
         )
     cases, further = _CURSORS.page(found, _PAGE, lambda last: _Cursor(last.reported_at, last.case_id))
-    return OwnReports(items=tuple(map(_view, cases)), joined=tuple(joined), next_cursor=further)
+    return OwnReports(items=tuple(map(_own_report_view, cases)), joined=tuple(joined), next_cursor=further)
 
 
-def _view(case: Case) -> OwnReport:
+def _own_report_view(case: Case) -> OwnReport:
     shown = {name: getattr(case, name) for name in _ALIKE}
     files = (each.media_id for each in case.documents if each.stage is Stage.REPORT)
     return OwnReport(**shown, files=tuple(files))

@@ -118,7 +118,7 @@ class _PageReader:
         self._parameters = conditions.sql_parameters(listing)
 
     def search_queries(self) -> Iterator[Callable[[int], list[tuple[Any, ...]]]]:
-        """Yield the queries of a search; each continues where the last ended, until the page is full."""
+        """Yield the queries of a search, to be run in turn until the page is full."""
         if self._listing.narrow:
             yield self.by_keys
             return
@@ -145,6 +145,7 @@ class _PageReader:
         return self._run(_BY_DUE, parts, {"limit": limit, "due_by_department": list(DUE_BY_DEPARTMENT)})
 
     def _conditions(self) -> dict[str, str]:
+        """Return the SQL fragments for the list's filters and search words, by placeholder name."""
         searching = self._listing.filters.sought is not None
         return {
             "words": _WORDS if searching else "",
@@ -165,6 +166,7 @@ class _PageReader:
         return self._run(_SEARCH, parts, {"stretch": tags, "limit": limit})
 
     def _time_ranges(self) -> list[TimeRange]:
+        """Return the time ranges that remain to be searched after the cursor."""
         ((first, last),) = direct.rows(self._connection, _ENDS, {})
         if first is None:
             return []
@@ -185,6 +187,7 @@ class _PageReader:
         return ListRow(summary, tuple(rest[len(_WAIT) :]))
 
     def _run(self, statement: str, parts: dict[str, str], params: dict[str, Any]) -> list[tuple[Any, ...]]:
+        """Fill in the placeholders of an SQL template, execute it, and return the rows."""
         of_case = [f"c.{name}" for name in (*_SUMMARY, *_DUE)]
         of_wait = [f"wait.{name}" for name in _WAIT]
         further = [f"c.{name}" for name in self._further]

@@ -50,7 +50,10 @@ _FIRST = sa.text("INSERT INTO summed_week (monday) VALUES (:monday) ON CONFLICT 
 
 
 class _CaseCounts(NamedTuple):
-    """Case counts for one community and lead; `handled` means that a department has the cases."""
+    """Case counts for one community and lead department.
+
+    `handled` is true if the counted cases are currently with the department.
+    """
 
     community: str
     lead: str | None
@@ -67,7 +70,7 @@ def workload(database: Database, principal: Principal, query: GetWorkload) -> Wo
         raise Forbidden
     with database.reading() as connection:
         now = cell_now(connection)
-        since, until = _period(query, today=local_day(now))
+        since, until = _requested_period(query, today=local_day(now))
         return workload_in(connection, since=since, until=until, now=now)
 
 
@@ -91,7 +94,8 @@ def workload_in(connection: Connection, *, since: date, until: date, now: dateti
     )
 
 
-def _period(query: GetWorkload, *, today: date) -> tuple[date, date]:
+def _requested_period(query: GetWorkload, *, today: date) -> tuple[date, date]:
+    """Return the query's start and end day; the default is the past week. Raises: Invalid."""
     until = query.until or today + timedelta(days=1)
     since = query.since or until - A_WEEK
     if not timedelta() < until - since <= LONGEST:
@@ -100,7 +104,7 @@ def _period(query: GetWorkload, *, today: date) -> tuple[date, date]:
 
 
 def _department_counts(counts: _CaseCounts) -> _CaseCounts:
-    """Return the counts for the lead department; cases that it has answered are not open for it."""
+    """Return the counts for the lead department, for which answered cases no longer count as open."""
     return counts if counts.handled else counts._replace(open=0, late=0)
 
 

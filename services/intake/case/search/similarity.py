@@ -19,30 +19,33 @@ class Comparable(Protocol):
 
     @property
     def category(self) -> str | None:
-        """Its category."""
+        """The category code of the case."""
 
     @property
     def grid(self) -> str:
-        """Its grid."""
+        """The grid code of the case."""
 
     @property
     def point(self) -> Point | None:
-        """Its coordinates."""
+        """The coordinates of the case."""
 
     @property
     def text(self) -> str:
-        """The text of its report."""
+        """The text of the report."""
 
     @property
     def reported_at(self) -> datetime:
-        """When it was reported."""
+        """The time of the report."""
 
 
 C = TypeVar("C", bound=Comparable)
 
 
 class DraftReport(NamedTuple):
-    """The fields of a report that is still being written; `suggested` are its likely categories."""
+    """The fields of a report that is still being written.
+
+    `suggested` holds the codes of the categories that the report is likely to belong to.
+    """
 
     category: str | None = None
     point: Point | None = None
@@ -61,17 +64,17 @@ class Match(NamedTuple, Generic[C]):
 
 def best_matches(cases: Iterable[C], draft: DraftReport, *, now: datetime, most: int) -> list[Match[C]]:
     """Return the possible duplicates of a draft report, best match first."""
-    found = [each for case in cases if (each := _match(case, draft, now)) is not None]
+    found = [each for case in cases if (each := _score_match(case, draft, now)) is not None]
     return sorted(found, key=lambda each: each.likeness, reverse=True)[:most]
 
 
-def _match(case: C, draft: DraftReport, now: datetime) -> Match[C] | None:
+def _score_match(case: C, draft: DraftReport, now: datetime) -> Match[C] | None:
     """Score a case by place, category, text and age; None if it is too far away or unrelated."""
     away = None if case.point is None or draft.point is None else distance_m(case.point, draft.point)
     is_near = case.grid == draft.grid if away is None else away <= NEAR_M
     if not is_near:
         return None
-    words, same_category = _overlap(draft.pairs, pairs_of(case.text)), _same_category(case, draft)
+    words, same_category = _overlap_ratio(draft.pairs, pairs_of(case.text)), _same_category(case, draft)
     if case.category in draft.suggested:
         words = max(words, _ALIKE)
     if (draft.category is not None or draft.pairs) and not same_category and words < _ALIKE:
@@ -86,5 +89,6 @@ def _same_category(case: Comparable, draft: DraftReport) -> bool:
     return draft.category is not None and case.category == draft.category
 
 
-def _overlap(one: frozenset[str], other: frozenset[str]) -> float:
+def _overlap_ratio(one: frozenset[str], other: frozenset[str]) -> float:
+    """Return the share of the smaller set that is also in the larger set."""
     return len(one & other) / min(len(one), len(other)) if one and other else 0.0

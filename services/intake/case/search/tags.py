@@ -12,26 +12,33 @@ def tag(name: str, code: object) -> str:
 
 def tags_of_time(at: datetime) -> Iterator[str]:
     """Yield the keys of the month and of the year in which a case was reported, in UTC."""
-    month = _month(at)
+    month = _month_index(at)
     yield tag("month", month)
     yield tag("year", month // 12)
 
 
 class TimeRange(NamedTuple):
-    """A time range of a list: its cases have one of `tags`, and it `ends` in the list's direction."""
+    """A span of report times that is searched with one query.
+
+    Every case in the range has one of the index keys `tags`. `ends` is the boundary at which the list leaves
+    the range: the later one in an ascending list, the earlier one in a descending list.
+    """
 
     tags: list[str]
     ends: datetime
 
 
 def time_ranges(here: datetime, end: datetime, *, forth: bool) -> list[TimeRange]:
-    """Split a list into three ranges: two months; the rest of their year and the next; all other years.
+    """Split the report times from `here` to `end` into up to three ranges, nearest first.
 
-    A range is searched only if the earlier ones have not filled the page. A frequent word fills it from the
-    first range; a word too rare for the first two matches few cases in the third.
+    The first range is two months. The second is the rest of that year and the following year. The third is
+    all other years. `forth` is true for an ascending list.
+
+    A range is searched only if the earlier ranges have not filled the page. A frequent word fills the page
+    from the first range; a word too rare for the first two ranges matches few cases in the third.
     """
     way = 1 if forth else -1
-    first, last = _month(here), _month(end)
+    first, last = _month_index(here), _month_index(end)
     if (last - first) * way < 0:
         return []
     second, third = first + 2 * way, (first + way) // 12 + 2 * way
@@ -42,15 +49,16 @@ def time_ranges(here: datetime, end: datetime, *, forth: bool) -> list[TimeRange
         ([*(tag("month", month) for month in same_year), tag("year", third - way)], third * 12 + begins),
         ([tag("year", year) for year in range(third, last // 12 + way, way)], last + way),
     ]
-    return [TimeRange(tags, _boundary(beyond, forth=forth)) for tags, beyond in parts if tags]
+    return [TimeRange(tags, _month_boundary(beyond, forth=forth)) for tags, beyond in parts if tags]
 
 
-def _month(at: datetime) -> int:
+def _month_index(at: datetime) -> int:
+    """Return the number of months since year 0, in UTC."""
     utc = at.astimezone(UTC)
     return utc.year * 12 + utc.month - 1
 
 
-def _boundary(beyond: int, *, forth: bool) -> datetime:
-    """Return the instant at which the month `beyond` is entered, in the list's direction."""
+def _month_boundary(beyond: int, *, forth: bool) -> datetime:
+    """Return the start of the month with index `beyond`, or its end if the list is descending."""
     begins = beyond if forth else beyond + 1
     return datetime(begins // 12, begins % 12 + 1, 1, tzinfo=UTC)

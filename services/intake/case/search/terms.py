@@ -45,10 +45,11 @@ class IndexedFields(NamedTuple):
 
 
 class IndexEntry(msgspec.Struct, frozen=True, kw_only=True):
-    """A case in the search index: `keys` select candidates, then text, number and address are matched.
+    """The search index entry of a case.
 
-    Keys that occur only in the address are prefixed, so that they match only for callers who may see it.
-    `redacted` is the redaction of a confidential report.
+    A search first selects candidates by `keys`, and then matches their text, number and address. Keys that
+    occur only in the address are prefixed, so that they match only for callers who may see the address.
+    `redacted` is the text of a confidential report's redaction.
     """
 
     keys: tuple[str, ...]
@@ -59,7 +60,11 @@ class IndexEntry(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class SearchTerms(msgspec.Struct, frozen=True, kw_only=True):
-    """A parsed search: a matching case contains all `words`, and therefore has all `keys`."""
+    """A parsed search.
+
+    `words` are the words that a matching case must contain. `keys` are the index keys derived from those
+    words.
+    """
 
     words: tuple[str, ...]
     keys: tuple[str, ...]
@@ -78,16 +83,16 @@ def indexed_fields(case: object) -> IndexedFields:
 def index_entry(case: IndexedFields) -> IndexEntry:
     """Build the search index entry of a case."""
     text, address = normalise(case.text), normalise(case.address)
-    text_keys = {*_pairs(text), *_triples(text), *_triples(case.number)}
-    address_keys = {*_pairs(address), *_triples(address)} - text_keys
-    keys = sorted({*text_keys, *map(place_key, address_keys), *_tags(case)})
+    text_keys = {*_bigrams(text), *_digit_trigrams(text), *_digit_trigrams(case.number)}
+    address_keys = {*_bigrams(address), *_digit_trigrams(address)} - text_keys
+    keys = sorted({*text_keys, *map(place_key, address_keys), *_field_tags(case)})
     return IndexEntry(keys=tuple(keys), text=text, number=case.number, address=address)
 
 
 def as_confidential(entry: IndexEntry, redaction: str) -> IndexEntry:
     """Mark an index entry as confidential, and add the keys of its redaction."""
     redacted = normalise(redaction)
-    keys = sorted({*entry.keys, *_pairs(redacted), *_triples(redacted), CONFIDENTIAL})
+    keys = sorted({*entry.keys, *_bigrams(redacted), *_digit_trigrams(redacted), CONFIDENTIAL})
     return msgspec.structs.replace(entry, keys=tuple(keys), redacted=redacted)
 
 
@@ -112,11 +117,11 @@ def _invalid_search(reason: str) -> Invalid:
 
 def pairs_of(text: str) -> frozenset[str]:
     """Return the bigrams of a text: all pairs of adjacent characters."""
-    return frozenset(_pairs(normalise(text)))
+    return frozenset(_bigrams(normalise(text)))
 
 
 def place_key(key: str) -> str:
-    """Return the variant of a key that marks it as occurring only in the address."""
+    """Return an index key with the prefix that marks it as occurring only in the address."""
     return _OF_THE_PLACE + key
 
 
@@ -127,10 +132,10 @@ def may_be_case_number(word: str) -> bool:
 
 def same_index_entry(one: IndexedFields, other: IndexedFields) -> bool:
     """Return whether two versions of a case have the same index entry."""
-    return (one.text, one.address, *_tags(one)) == (other.text, other.address, *_tags(other))
+    return (one.text, one.address, *_field_tags(one)) == (other.text, other.address, *_field_tags(other))
 
 
-def _tags(case: IndexedFields) -> Iterator[str]:
+def _field_tags(case: IndexedFields) -> Iterator[str]:
     yield from tags_of_time(case.reported_at)
     yield tag("community", case.community)
     yield tag("grid", case.grid)
@@ -142,11 +147,11 @@ def _tags(case: IndexedFields) -> Iterator[str]:
         yield tag("state", case.state)
 
 
-def _pairs(text: str) -> Iterator[str]:
+def _bigrams(text: str) -> Iterator[str]:
     return (part for run in text.split() for part in _ngrams(run, _PAIR))
 
 
-def _triples(text: str) -> Iterator[str]:
+def _digit_trigrams(text: str) -> Iterator[str]:
     # Of two digits in a row there are a hundred, and every case number has a dozen of them.
     return (part for digits in _DIGITS.findall(text) for part in _ngrams(digits, _TRIPLE))
 
@@ -166,6 +171,7 @@ def _covering_keys(word: str) -> Iterator[str]:
 
 
 def _covering_ngrams(run: str, length: int) -> Iterable[str]:
+    """Yield the fewest n-grams that together contain every character of `run`."""
     if len(run) < length:
         return
     starts = [*range(0, len(run) - length, length), len(run) - length]

@@ -22,7 +22,7 @@ _IN_FORCE = frozenset({DangerStatus.ALERTED, DangerStatus.CONFIRMED})
 
 
 class DangerCategories(NamedTuple):
-    """The candidate categories for a confirmed danger; each is None unless it is in force."""
+    """The candidate categories for a confirmed danger; a category that is not in force is None."""
 
     of_rule: Category | None = None
     named: Category | None = None
@@ -30,12 +30,15 @@ class DangerCategories(NamedTuple):
 
     @property
     def first(self) -> Category | None:
-        """The category to use: the matching rule's, else the reporter's, else the fallback."""
+        """The first available of: the matching rule's category, the reporter's choice, the fallback."""
         return self.of_rule or self.named or self.other
 
 
 def flag_report(case: Case, *, ticked: bool, recognised: bool, now: datetime) -> Case:
-    """Flag a new case as a danger if it was ticked or recognised; an urgent category alerts at once."""
+    """Flag a new case as a danger if the reporter ticked the box or the danger rules matched.
+
+    If the category is urgent, the alert is raised at once.
+    """
     if not (ticked or recognised):
         return case
     is_urgent = case.urgency is Urgency.URGENT
@@ -101,7 +104,7 @@ def dismiss(
 
 
 def can_be_dispatched(case: Case) -> bool:
-    """Return whether a case can be classified now; a danger can even while a question is open."""
+    """Return whether a case can be classified now; an open question does not hold up a danger."""
     return case.state is State.REPORTED or (case.danger and case.state is State.AWAITING_REPORTER)
 
 

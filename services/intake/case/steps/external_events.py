@@ -101,6 +101,7 @@ def certified_again(case: Case, fact: ResolutionCertified, *, now: datetime) -> 
 def _apply_or_record_late(
     case: Case, step: Step, actor: Actor, effect: Effect, *, counts: bool = True
 ) -> Outcome:
+    """Apply an event's step, or record a late fact if `counts` is false or the step is not allowed."""
     row = None
     if counts:
         row = transition(case.state, step, GuardInput(by=actor.by, now=actor.now), kind=Trigger.FACT)

@@ -15,9 +15,10 @@ from services.intake.case.lifecycle import STILL_OPEN, UNRESOLVED, Step, transit
 
 
 class Supporter(msgspec.Struct, frozen=True, kw_only=True):
-    """A person who follows a case reported by somebody else.
+    """A person who follows a case that somebody else reported.
 
-    `from_case` is their own case that was merged into it, or the case itself if they joined directly.
+    `from_case` is the supporter's own case, which was merged into the followed case. If the supporter joined
+    directly, it is the followed case itself.
     """
 
     account_id: UUID
@@ -50,7 +51,10 @@ def merge(
     *,
     now: datetime,
 ) -> MergeOutcome:
-    """并案: merge a case into a main case, which gains its reporter and supporters as supporters."""
+    """并案: merge a case into a main case.
+
+    The reporter and the supporters of the merged case become supporters of the main case.
+    """
     case = merged.case
     actor = actor_for(case, Step.MERGE, principal, command.expected_version, now=now)
     facts = GuardInput(
@@ -75,6 +79,7 @@ def merge(
 
 
 def _new_supporters(merged: SupportedCase, now: datetime) -> Supporters:
+    """Return the reporter and supporters of a merged case, as supporters for the main case."""
     reporter_id = merged.case.reporter_id
     if reporter_id is None:
         return merged.supporters
@@ -83,7 +88,7 @@ def _new_supporters(merged: SupportedCase, now: datetime) -> Supporters:
 
 
 def _combined_supporters(master: SupportedCase, added: Iterable[Supporter], *, now: datetime) -> Supporters:
-    """Add supporters to those of the main case, skipping duplicates and its reporter."""
+    """Return the main case's supporters plus `added`, without duplicates or the main case's reporter."""
     by_account = {each.account_id: each for each in master.supporters}
     for each in added:
         if each.account_id != master.case.reporter_id:

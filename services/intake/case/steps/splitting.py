@@ -47,7 +47,8 @@ def split(
 ) -> SplitOutcome:
     """分件: split off a second case, which awaits classification like a separate report.
 
-    A danger stays with the first case. The second is flagged only if its own text is `recognised` as one.
+    A danger flag stays with the original case. The second case is flagged only if `recognised` is true, which
+    means that the danger rules match its own text.
     """
     actor = actor_for(case, Step.SPLIT, principal, command.expected_version, now=now)
     text = validation.cleaned(command.text, "text")

@@ -52,7 +52,7 @@ def withdraw(case: Case, command: WithdrawCase, principal: Principal, *, now: da
 def ask_reporter(
     case: Case, command: AskReporter, principal: Principal, calendar: Calendar, *, now: datetime
 ) -> Outcome:
-    """请上报人补充: the reporter has two working days to answer."""
+    """请上报人补充: ask the reporter a question, to be answered within two working days."""
     actor = actor_for(case, Step.ASK_REPORTER, principal, command.expected_version, now=now)
     question = validation.cleaned(command.question, "question")
     facts = GuardInput(by=actor.by, now=now, text=question, anonymous=case.anonymous)
@@ -71,7 +71,10 @@ def ask_reporter(
 def answer_question(
     case: Case, command: AnswerQuestion, principal: Principal, *, recognised: bool = False, now: datetime
 ) -> Outcome:
-    """上报人补充: record the answer, so that triage resumes; `recognised` means it describes a danger."""
+    """上报人补充: record the reporter's answer, so that triage resumes.
+
+    `recognised` is true if the danger rules match the answer.
+    """
     actor = actor_for(case, Step.ANSWER_QUESTION, principal, command.expected_version, now=now)
     answer = validation.cleaned(command.text, "text")
     evidence = new_evidence(case, validation.checked_evidence(command.evidence))
