@@ -16,6 +16,7 @@ from ops.runtime.supervision import Supervisor
 from ops.servers import debian
 
 PYTEST = (*checks.PYTHON, "pytest", "-q", "--tb=native", "--durations=10")
+_INTEGRATION, _FAULT = ("tests/contract", "tests/integration"), ("tests/fault", "tests/fresh")
 _COUNT = re.compile(r"(\d+) (passed|failed|skipped|error)")
 
 
@@ -25,22 +26,24 @@ def part(name: str, *selection: str, marks: str, workers: int = 2, **variables: 
     return Job(name, (*PYTEST, *spread, "-m", marks, *selection), variables)
 
 
-# Two parts run at a time, the longest first, so that tests which wait overlap with tests which compute.
+# A run is a series of stages; the parts of one stage run side by side, two at a time.
 QUICK = (
-    part("contract and integration tests", "tests/contract", "tests/integration", marks="not slow"),
-    # A second worker would start a second cell, which takes longer than its share of these tests.
-    part("end-to-end tests", "tests/e2e", marks="not slow", workers=1),
-    part("component tests", "tests/component", marks="not slow", workers=1),
+    (
+        part("contract and integration tests", *_INTEGRATION, marks="not slow"),
+        # A second worker would start a second cell, which takes longer than its share of these tests.
+        part("end-to-end tests", "tests/e2e", marks="not slow", workers=1),
+        part("component tests", "tests/component", marks="not slow", workers=1),
+    ),
 )
+# Running cells cost CPU even while their tests wait, so more than three at a time make a run longer.
 ALL = (
+    (part("unit and component tests", checks.UNIT, "tests/component", marks="", QIAOTOU_WHOLE_TEST="1"),),
+    (part("contract and integration tests", *_INTEGRATION, marks="not timed", workers=3),),
+    (part("end-to-end tests", "tests/e2e", marks="not timed", workers=3),),
     # By default, a file with one long test would come last.
-    part("fault and fresh tests", "--no-loadscope-reorder", "tests/fault", "tests/fresh", marks="not timed"),
-    part("end-to-end tests", "tests/e2e", marks="not timed"),
-    part("contract and integration tests", "tests/contract", "tests/integration", marks="not timed"),
-    part("unit and component tests", checks.UNIT, "tests/component", marks="", QIAOTOU_WHOLE_TEST="1"),
+    (part("fault and fresh tests", "--no-loadscope-reorder", *_FAULT, marks="not timed"),),
+    (part("timed tests", *_FAULT, marks="timed", workers=1),),
 )
-# These judge absolute times, so nothing runs beside them.
-TIMED = (part("timed tests", "tests/fault", "tests/fresh", marks="timed", workers=1),)
 
 
 def run(display: Display, *, arguments: Sequence[str], everything: bool) -> int:
@@ -51,7 +54,7 @@ def run(display: Display, *, arguments: Sequence[str], everything: bool) -> int:
         return _run_in_cell(display, arguments)
     results = jobs.run(checks.STATIC if everything else checks.every_check(), display)
     if all(each.passed for each in results):
-        for stage in (ALL, TIMED) if everything else (QUICK,):
+        for stage in ALL if everything else QUICK:
             results += jobs.run(stage, display, verbose=True)
     display.print("\nAll parts:")
     for result in results:

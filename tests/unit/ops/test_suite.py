@@ -30,8 +30,7 @@ def run(tmp_path, monkeypatch):
 
     def whole(*parts, static=(), timed=()):
         monkeypatch.setattr(checks, "STATIC", static)
-        monkeypatch.setattr(suite, "ALL", parts)
-        monkeypatch.setattr(suite, "TIMED", timed)
+        monkeypatch.setattr(suite, "ALL", (parts, timed))
         display = Display()
         display.console = Console(file=io.StringIO(), width=100)
         return suite.run(display, arguments=(), everything=True), display.console.file.getvalue()
@@ -65,7 +64,7 @@ def test_no_test_runs_after_a_failed_check(run, tmp_path):
 
 
 def test_every_test_file_belongs_to_a_part_of_the_whole_run():
-    folders = {word for part in suite.ALL for word in part.command if word.startswith("tests/")}
+    folders = {word for (part,) in suite.ALL for word in part.command if word.startswith("tests/")}
     files = (path.relative_to(suite.REPOSITORY) for path in suite.REPOSITORY.glob("tests/**/test_*.py"))
     assert {"/".join(path.parts[:2]) for path in files} == folders
 
@@ -77,4 +76,4 @@ def test_every_timed_test_is_in_a_folder_of_the_timed_part():
         if re.search(r"mark\.timed", path.read_text("utf-8"))
     )
     folders = {"/".join(path.relative_to(suite.REPOSITORY).parts[:2]) for path in timed}
-    assert folders <= {word for part in suite.TIMED for word in part.command}
+    assert folders <= {word for part in suite.ALL[-1] for word in part.command}
