@@ -10,12 +10,20 @@ from pathlib import Path
 
 from playwright.sync_api import Browser, Page
 
-from tests.e2e.district import PASSWORD, new_session
+from tests.e2e.district import PASSWORD, eventually, new_session
 from tests.e2e.phone import TABLET, check_by_axe, handset
 from tests.support.pictures import retake
 
 DESK = {"width": 1280, "height": 800}
 LARGE = {"width": 1440, "height": 900}
+_DRAFTS = """async () => {
+  const result = request => new Promise(done => (request.onsuccess = () => done(request.result)))
+  const [{ name }] = await indexedDB.databases()
+  const database = await result(indexedDB.open(name))
+  const facts = await result(database.transaction('facts').objectStore('facts').getAll())
+  database.close()
+  return JSON.stringify(facts)
+}"""
 PICTURES = Path(__file__).parents[2] / "docs" / "images" / "desk"
 
 
@@ -55,3 +63,9 @@ def picture(page: Page, name: str) -> None:
         page.set_viewport_size(size)
         retake(page, PICTURES / f"{name}-{size['width']}.png")
     page.set_viewport_size(DESK)
+
+
+def reload_with_draft(page: Page, text: str) -> None:
+    """Load the page again once the device has stored this text: a test is quicker than any hand."""
+    eventually(lambda: page.evaluate(_DRAFTS), lambda drafts: text in drafts)
+    page.reload()

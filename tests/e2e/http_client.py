@@ -1,5 +1,6 @@
 """An HTTP client that treats a busy system as the API's guide tells every client to."""
 
+import os
 import time
 from typing import Any
 from urllib.parse import urlsplit
@@ -19,6 +20,7 @@ class Client(requests.Session):
         super().__init__()
         # Looking for proxies in the environment takes longer than most answers.
         self.trust_env = False
+        self.verify = os.environ.get("REQUESTS_CA_BUNDLE", True)
 
     def send(self, request: requests.PreparedRequest, **options: Any) -> requests.Response:
         options["timeout"] = options.get("timeout") or TIMEOUT_S

@@ -4,7 +4,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.e2e.conftest import District
-from tests.e2e.desk import check
+from tests.e2e.desk import check, reload_with_draft
 from tests.e2e.district import a_report, eventually
 from tests.e2e.phone import WAIT_MS, Handset, found, write
 
@@ -76,8 +76,7 @@ def test_a_rule_is_changed_tried_and_saved_at_the_desk(district: District, triag
     triage.get_by_role("button", name="试一试").click()
     expect(triage.get_by_role("alert")).to_contain_text("规则“新规则”第1行", timeout=WAIT_MS)
     triage.fill("#lines", "风门*敞开")
-    triage.wait_for_timeout(READING_MS)
-    triage.reload()
+    reload_with_draft(triage, '风门*敞开"')
     expect(triage.locator("#lines")).to_have_value("风门*敞开", timeout=WAIT_MS)
     check(triage)
     triage.get_by_role("button", name="保存并生效").click()

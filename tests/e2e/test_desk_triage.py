@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import CDPSession, expect
 
 from tests.e2e.conftest import District, SitDown
-from tests.e2e.desk import check, sign_in_again
+from tests.e2e.desk import check, reload_with_draft, sign_in_again
 from tests.e2e.district import eventually
 from tests.e2e.phone import WAIT_MS
 from tests.e2e.sorting import a_colleague, choose, go_to, left, open_case, report
@@ -169,7 +169,7 @@ def test_a_question_stays_when_the_session_ends_before_it_is_sent(
     triage.keyboard.press("a")
     triage.get_by_label("问题").fill("请问路灯在公交站的哪一侧？")
     triage.context.clear_cookies()
-    triage.reload()
+    reload_with_draft(triage, "请问路灯在公交站的哪一侧？")
     triage.get_by_role("button", name="登录").click()
     sign_in_again(triage, "dispatcher")
     choose(triage, case_id)

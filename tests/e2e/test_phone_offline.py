@@ -7,7 +7,7 @@ from pathlib import Path
 
 import psycopg
 import pytest
-from playwright.sync_api import Browser, Page, Playwright, Request
+from playwright.sync_api import Browser, Page, Playwright, Request, expect
 
 from fault.proxy import proxied
 from ops.servers.servers import Servers
@@ -242,7 +242,8 @@ def test_two_tabs_send_once_and_show_the_same(district: District, worker: Handse
         for page in (first, second):
             page.locator("form button.main").click()
             page.get_by_text(WAITS).wait_for()
-        assert first.get_by_text(WAITS).count() == second.get_by_text(WAITS).count() == 1
+        for page in (first, second):
+            expect(page.get_by_text(WAITS)).to_have_count(1, timeout=60_000)
     for page in (first, second):
         nothing_waits(page)
     second.close()

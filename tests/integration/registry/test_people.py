@@ -223,7 +223,7 @@ def test_everybody_is_sealed_again_under_a_new_key(estate: Database, monkeypatch
     monkeypatch.setenv("QIAOTOU_SEALING_KEYS", f"1:{'1' * 64},2:{'2' * 64}")
     person_settings.cache_clear()
     with estate.writing(Context(correlation_id="t")) as uow:
-        assert key_rotation.reseal(uow, limit=1) == 1
+        assert key_rotation._reseal_batch(uow, limit=1) == 1
     assert [reseal(estate), reseal(estate)] == [1, 0]
     monkeypatch.setenv("QIAOTOU_SEALING_KEYS", f"2:{'2' * 64}")
     person_settings.cache_clear()
