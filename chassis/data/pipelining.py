@@ -60,7 +60,7 @@ class PipeliningConnection(HookedConnection):
         """Execute statements after those that were deferred, in one round trip. Raises: psycopg.Error."""
         before, self._deferred = self._deferred, []
         if not self.autocommit and self.pgconn.transaction_status == TransactionStatus.IDLE:
-            before.insert(0, self._begin_statement())
+            before.insert(0, self._build_begin())
         try:
             sent = self._send([*before, *statements])
             results = self.wait(self._results(len(sent)))
@@ -110,7 +110,7 @@ class PipeliningConnection(HookedConnection):
         if self._deferred:
             self.run([])
 
-    def _begin_statement(self) -> Statement:
+    def _build_begin(self) -> Statement:
         """Return the BEGIN statement."""
         return Statement(BoundStatement(self.begin_command(), (), (), ()))
 

@@ -20,7 +20,7 @@ class Client(requests.Session):
         super().__init__()
         # Looking for proxies in the environment takes longer than most answers.
         self.trust_env = False
-        self.verify = os.environ.get("REQUESTS_CA_BUNDLE", True)
+        self.verify = os.environ.get("REQUESTS_CA_BUNDLE") or True
 
     def send(self, request: requests.PreparedRequest, **options: Any) -> requests.Response:
         options["timeout"] = options.get("timeout") or TIMEOUT_S

@@ -165,7 +165,7 @@ def test_a_part_that_fails_half_way_is_written_again(intake: Intake, monkeypatch
     export_id = ask(intake)
     handlers.write_part(intake.database)
     with monkeypatch.context() as broken:
-        broken.setattr(handlers.exports, "grown", lambda *_a, **_k: 1 / 0)
+        broken.setattr(handlers.exports, "with_chunk", lambda *_a, **_k: 1 / 0)
         with pytest.raises(ZeroDivisionError):
             handlers.write_part(intake.database)
     handlers.write_all(intake.database)

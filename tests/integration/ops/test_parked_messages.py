@@ -75,7 +75,7 @@ def test_a_skip_that_met_no_broker_is_asked_again_and_releases_what_waited(
     works.take(a_lamp(2))
     key = lot.all()[0].key
     with monkeypatch.context() as patch:
-        patch.setattr(lot, "_release", _no_broker)
+        patch.setattr(lot, "_release_successor", _no_broker)
         with pytest.raises(OperatorError, match="Try again"):
             lot.skip(key, by="li", because="none")
     assert lot.skip(key, by="li", because="none")
