@@ -1,10 +1,9 @@
 <script setup lang="ts">
-import { computed, onScopeDispose, ref } from 'vue'
+import { computed, defineAsyncComponent, onScopeDispose, ref } from 'vue'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { DecisionAction } from '../../api/types'
 import { moment } from '../../words/time'
-import DoubtedSubjects from '../../phone/decide/DoubtedSubjects.vue'
 import Listing from '../../ui/Listing.vue'
 import Actions from '../forms/Actions.vue'
 import { formOf, type View } from '../forms/form'
@@ -22,6 +21,9 @@ import { t } from './words'
 /** One vote as a path: what is done, and the next step with its day by law, what it lacks, and its form. */
 const props = defineProps<{ voteId: string }>()
 const emit = defineEmits<{ changed: [] }>()
+
+// Few votes need it, and it brings the phone's texts along.
+const DoubtedSubjects = defineAsyncComponent(() => import('../../phone/decide/DoubtedSubjects.vue'))
 
 const found = read(() => url('/votes/{vote_id}', { vote_id: props.voteId }))
 const offered = read(() => url('/votes/{vote_id}/actions', { vote_id: props.voteId }))
