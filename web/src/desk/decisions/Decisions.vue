@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref, watchEffect } from 'vue'
+import { computed, defineAsyncComponent, ref, watchEffect } from 'vue'
 import { readList } from '../../api/answers'
 import { url } from '../../api/routes'
 import { now } from '../../api/time'
@@ -13,10 +13,11 @@ import Panes from '../Panes.vue'
 import { readNames } from '../queue/names'
 import Rows, { type Row } from '../Rows.vue'
 import { date } from '../times'
-import Hearing from './Hearing.vue'
 import Topic from './Topic.vue'
 import Vote from './Vote.vue'
 import { t } from './words'
+
+const Hearing = defineAsyncComponent(() => import('./Hearing.vue'))
 
 /** 议事: the topics, hearings and votes of a community, those first that wait for its committee. */
 const NEW = 'new'
