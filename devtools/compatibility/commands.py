@@ -41,7 +41,7 @@ def _command_schemas(
     places = {f"argument {at}": each for at, each in enumerate(arguments, start=1)}
     options = [each for each in info["params"] if each["param_type_name"] == "option"]
     # click caches a command's help option, with the words of whichever context has invoked it first.
-    options = [each | {"opts": help_words} if each["name"] == "help" else each for each in options]
+    options = [each | {"opts": help_words} if "--help" in each["opts"] else each for each in options]
     parameters = {
         word: each for each in options for word in (*each["opts"], *each["secondary_opts"])
     } | places
