@@ -109,7 +109,7 @@ def test_the_databases_of_a_long_chinese_folder_have_names_of_their_own(tmp_path
 
 
 def test_a_socket_stands_elsewhere_where_the_path_is_too_long_for_one(tmp_path: Path) -> None:
-    assert Cell(tmp_path / "cell").socket.parent == tmp_path / "cell" / "run"
+    assert Cell(Path("/srv/cell")).socket.parent == Path("/srv/cell/run")
     far = Cell(tmp_path / ("long" * 25) / "cell").socket
     assert len(str(far)) < 100
     far.parent.rmdir()
