@@ -11,6 +11,7 @@ from playwright.sync_api import Browser, Page, expect
 
 from tests.e2e.conftest import District, SitDown
 from tests.e2e.desk import DESK, LARGE, check, open_desk, picture
+from tests.e2e.district import eventually
 from tests.e2e.phone import TABLET, resize, restyle, show_as
 
 pytestmark = pytest.mark.slow
@@ -118,6 +119,18 @@ def test_a_person_a_household_and_a_building_have_no_barriers(
     desk.set_viewport_size(DESK)
 
 
+def test_a_search_closes_the_last_person_before_its_answer_arrives(district: District, desk: Page) -> None:
+    find(desk, a_child(district)[1])
+    desk.get_by_role("button", name="登记迁居").wait_for()
+    held = []
+    desk.route("**/people/search", lambda route: held.append(route), times=1)  # noqa: PLW0108
+    with desk.expect_request("**/people/search"):
+        find(desk, a_child(district)[1])
+    expect(desk.get_by_role("button", name="登记迁居")).to_have_count(0)
+    eventually(lambda: desk.title() and held, bool)[0].continue_()
+    desk.get_by_role("button", name="登记迁居").wait_for()
+
+
 def test_a_misspelt_name_and_a_passed_on_phone_are_put_right(district: District, desk: Page) -> None:
     person_id, name = a_child(district)
     find(desk, name)
@@ -182,7 +195,7 @@ def test_a_clerk_and_the_committee_delete_somebody_who_asks_for_it_at_the_window
     expect(desk.get_by_role("button", name="确认删除")).to_have_count(0)
 
     committee = sit_down("committee-c02", "/people")
-    committee.get_by_role("button", name="申请删除个人信息").first.click()
+    committee.get_by_role("button", name="申请删除个人信息").filter(has_text="司*").click()
     committee.get_by_text("已迁往外地").wait_for()
     check(committee)
     committee.get_by_role("button", name="确认删除").click()

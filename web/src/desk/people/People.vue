@@ -82,12 +82,17 @@ const current = computed(() => {
 
 const search = () =>
   loading.run(async () => {
+    // While the answer is on its way, the buttons of the last person must not be pressed for the next.
+    choose('')
     found.value = await find(typed.value.trim())
     if (rows.value.length === 1) choose(rows.value[0]!.key)
   })
 
 const read = () =>
-  loading.run(async () => void (person.value = await api.get(url('/people/{person_id}', { person_id: chosen.value }))))
+  loading.run(async () => {
+    const answer = await api.get(url('/people/{person_id}', { person_id: chosen.value }))
+    if (answer.person_id === chosen.value) person.value = answer
+  })
 const refresh = () => Promise.all([read(), readRequests()])
 function leave() {
   deleted.value = t.isDeleted
