@@ -211,7 +211,7 @@ def test_every_number_opens_its_cases_and_its_formula(district: District, cockpi
     number = int(reported.inner_text().split()[-1])
     reported.click()
     sheet.locator("li a").first.wait_for()
-    assert sheet.locator("li a").count() == min(20, number)
+    expect(sheet.locator("li a")).to_have_count(min(20, number))
     sheet.get_by_role("button", name="关闭").click()
 
     # The map says the same as the table beside it.

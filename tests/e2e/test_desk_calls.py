@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 import pytest
-from playwright.sync_api import Browser, Page
+from playwright.sync_api import Browser, Page, expect
 
 from tests.e2e.conftest import District
 from tests.e2e.desk import DESK, check, open_desk
@@ -31,7 +31,7 @@ def report(desk: Page) -> str:
         desk.get_by_role("button", name="登记并上报").click()
     reported = response.value.json()
     desk.get_by_text(f"已上报，编号{reported['number']}").wait_for()
-    assert desk.get_by_label("对方的电话").input_value() == ""
+    expect(desk.get_by_label("对方的电话")).to_have_value("")
     return str(reported["case_id"])
 
 
@@ -64,7 +64,7 @@ def test_a_resident_who_calls_has_the_case_as_their_own(district: District, desk
     desk.get_by_label("对方的电话").fill(RESIDENT)
     desk.get_by_label("反映什么问题").fill("楼道里堆放杂物，挡住了消防通道，请处理。")
     desk.get_by_text("登记的居民：").wait_for()
-    assert not desk.get_by_label("怎么称呼").is_visible()
+    expect(desk.get_by_label("怎么称呼")).to_be_hidden()
     check(desk)
     desk.get_by_label("不是本人").check()
     desk.get_by_label("怎么称呼").wait_for()

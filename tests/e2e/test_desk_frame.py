@@ -1,6 +1,7 @@
 """Staff at a wide screen work at a desk with a tab for each thing that they do."""
 
 import pytest
+from playwright.sync_api import expect
 
 from tests.e2e.conftest import SitDown
 from tests.e2e.desk import DESK, check, sign_in_again
@@ -63,4 +64,4 @@ def test_what_was_typed_stays_while_its_writer_signs_in_again(sit_down: SitDown)
     form.get_by_role("button", name="邀请", exact=True).click()
     form.get_by_role("button", name="登录").click()
     sign_in_again(page, "operator")
-    assert form.get_by_label("姓名").input_value() == "李秀英"
+    expect(form.get_by_label("姓名")).to_have_value("李秀英")

@@ -6,7 +6,7 @@ from random import randrange
 from uuid import uuid4
 
 import pytest
-from playwright.sync_api import Browser, Page
+from playwright.sync_api import Browser, Page, expect
 
 from tests.e2e.conftest import District
 from tests.e2e.desk import check, open_desk
@@ -60,7 +60,7 @@ def test_the_right_row_is_imported_and_the_wrong_one_comes_back(district: Distri
     in_both_languages(desk)
     check_file(desk, ROWS)
     desk.get_by_role("heading", name="已核对，1行有错误").wait_for()
-    assert desk.get_by_role("row", name="4 出生日期").is_visible()
+    expect(desk.get_by_role("row", name="4 出生日期")).to_be_visible()
     assert names_at_home(district) == []
 
     desk.get_by_role("button", name="只导入正确的1行").click()

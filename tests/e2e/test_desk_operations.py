@@ -6,7 +6,7 @@ from typing import ClassVar
 import amqp
 import msgspec
 import pytest
-from playwright.sync_api import Page
+from playwright.sync_api import Page, expect
 
 from contracts.naming import department_queue, inbox_queue
 from ops.parked.message import MessageFilter
@@ -71,7 +71,7 @@ def test_a_department_that_stops_reading_is_named_with_the_time_and_what_to_do(
     with connect(district.amqp()) as software:
         software.channel().basic_consume(queue, callback=lambda _: None)
         page.get_by_role("row", name=NAMES["zh-CN"]).get_by_text("已连接").wait_for()
-        assert page.locator(".problems > li").filter(has_text=NAMES["zh-CN"]).count() == 0
+        expect(page.locator(".problems > li").filter(has_text=NAMES["zh-CN"])).to_have_count(0)
     for language, name in NAMES.items():
         show_as(page, language, elder=False)
         page.reload()

@@ -2,6 +2,8 @@
 
 from uuid import uuid4
 
+from playwright.sync_api import expect
+
 from tests.e2e.conftest import District, SitDown
 from tests.e2e.desk import check
 from tests.e2e.district import WORKER, a_report, a_word
@@ -36,7 +38,7 @@ def test_conditions_are_saved_under_a_name_without_the_words(district: District,
     page.get_by_role("dialog").wait_for(state="hidden")
     page.reload()
     page.get_by_role("button", name=name, exact=False).first.click()
-    assert page.get_by_label("类别").input_value() == "0202"
+    expect(page.get_by_label("类别")).to_have_value("0202")
     check(page)
     dispatcher = district.person("dispatcher")
     saved = next(each for each in dispatcher.get("/me/filters").json()["items"] if each["name"] == name)

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 import pytest
-from playwright.sync_api import Browser
+from playwright.sync_api import Browser, expect
 
 from tests.e2e.conftest import District
 from tests.e2e.district import WORKER, a_report, a_word, eventually
@@ -70,7 +70,7 @@ def test_a_report_whose_category_was_closed_meanwhile_is_corrected_and_arrives_o
     page = refused.open("/records")
     page.get_by_role("button", name="修改后再发").click()
     page.get_by_text("原来的类别已停用").wait_for()
-    assert page.input_value("#text") == TEXT
+    expect(page.locator("#text")).to_have_value(TEXT)
     assert page.get_by_text(NAME).count() == 0
     choose(page, "0305")
     page.locator("form button.main").click()

@@ -238,7 +238,7 @@ def test_two_tabs_send_once_and_show_the_same(district: District, worker: Handse
         # The unfinished form is open in both, and sent from both.
         second.goto(worker.base)
         second.locator(".shot").wait_for()
-        assert second.input_value("#text") == text
+        expect(second.locator("#text")).to_have_value(text)
         for page in (first, second):
             page.locator("form button.main").click()
             page.get_by_text(WAITS).wait_for()
@@ -389,5 +389,5 @@ def test_two_people_on_one_phone_send_each_their_own(district: District, worker:
     worker.enter(first, WORKER)
     [case_id] = eventually(lambda: found(district.person(WORKER), text), bool)
     assert district.person(WORKER).get(f"/cases/{case_id}").json()["mine"]
-    assert first.input_value("#text") == "还没有写完的"
+    expect(first.locator("#text")).to_have_value("还没有写完的")
     second.close()

@@ -148,8 +148,8 @@ def test_a_grid_workers_day(district, phone, neighbour):
     assert urgent_cases(district) == []
 
 
-def urgent_cases(district):
-    return district.person("dispatcher").get("/cases", category="0890").json()["items"]
+def urgent_cases(district, **filters):
+    return district.person("dispatcher").get("/cases", category="0890", **filters).json()["items"]
 
 
 def visits_without_a_network(district, phone):
@@ -220,7 +220,7 @@ def papers_go_out_and_come_back(district: District, phone: Handset) -> None:
     page.get_by_label("交给了哪个单位").fill("区残联窗口")
     page.get_by_role("button", name="已递交").click()
     page.get_by_role("link", name="材料在区残联窗口").click()
-    assert page.get_by_role("definition").all_inner_texts()[-2:] == ["身份证", "户口簿"]
+    expect(page.get_by_role("definition")).to_contain_text(["身份证", "户口簿"])
     page.get_by_text("材料已全部退还").click()
     has_no_barriers(page)
     page.get_by_role("button", name="办结").click()
@@ -274,7 +274,7 @@ def test_a_sign_that_nobody_gives_becomes_an_urgent_case_whose_address_the_dispa
     }
     assert district.person("clerk-c02").post("/watches", terms).status_code == 201
     let_it_be(district, 8, 1, days=1)
-    (found,) = eventually(lambda: urgent_cases(district), bool)
+    (found,) = eventually(lambda: urgent_cases(district, grid="c02-g02"), bool)
     case = district.person("dispatcher").get(f"/cases/{found['case_id']}").json()
     assert (case["danger"], case["lead"], case["grid"]) == (True, "COM", "c02-g02")
     for login, path in (("dispatcher", f"/cases/{case['case_id']}"), ("officer-com", "/desk/orders")):
