@@ -156,8 +156,10 @@ def test_a_committee_leads_a_hearing_by_one_page(district: Any, sit_down: SitDow
     speak(page)
     take(page, "闭会")
     take(page, "制作笔录", 笔录="到会代表二人, 一人发言。")
-    for _ in codes:
-        page.get_by_role("button", name="已签署").first.click()
+    unsigned = page.get_by_role("button", name="已签署")
+    for left in range(len(codes), 0, -1):
+        expect(unsigned).to_have_count(left)
+        unsigned.first.click()
     take(page, "笔录签署完毕")
     page.get_by_role("button", name="答复意见").click()
     page.get_by_text("采纳", exact=True).click()
