@@ -41,7 +41,7 @@ ALL = (
     (part("contract and integration tests", *_INTEGRATION, marks="not timed", workers=3),),
     (part("end-to-end tests", "tests/e2e", marks="not timed", workers=3),),
     # By default, a file with one long test would come last.
-    (part("fault and fresh tests", "--no-loadscope-reorder", *_FAULT, marks="not timed"),),
+    (part("fault and fresh tests", "--no-loadscope-reorder", *_FAULT, marks="not timed", workers=3),),
     (part("timed tests", *_FAULT, marks="timed", workers=1),),
 )
 
