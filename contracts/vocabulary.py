@@ -135,3 +135,23 @@ class Point(msgspec.Struct, frozen=True, kw_only=True):
 
     longitude_deg: float
     latitude_deg: float
+
+
+class Building(msgspec.Struct, frozen=True, kw_only=True):
+    """A building 楼栋, with the name that it had when it was chosen."""
+
+    code: str
+    name: Name
+
+
+class ChosenPlace(msgspec.Struct, frozen=True, kw_only=True):
+    """A building, or a doorway or household in it, that somebody has chosen as the place of a case.
+
+    `name` is the Chinese name of what was chosen, for an address. `point` is the building's position.
+    """
+
+    grid: str
+    building: Building
+    name: str
+    household: str | None = None
+    point: Point | None = None

@@ -9,8 +9,9 @@ from typing import ClassVar
 from uuid import UUID
 
 import msgspec
+from msgspec import UNSET, UnsetType
 
-from contracts.vocabulary import Card, Evidence, Kind, LawfulChannel, RefusalReason, Urgency
+from contracts.vocabulary import Building, Card, Evidence, Kind, LawfulChannel, RefusalReason, Urgency
 
 
 class Classifier(StrEnum):
@@ -50,6 +51,7 @@ class CaseEvent(msgspec.Struct, frozen=True, kw_only=True):
 
     `reporter_id` is the account of the reporter, None for an anonymous report. `cycle` counts from 1.
     `at` is the time of the step by the cell's clock. With `danger`, somebody's life may be in danger.
+    `building` is absent if none was chosen, and for a confidential case.
     """
 
     type: ClassVar[str]
@@ -61,6 +63,7 @@ class CaseEvent(msgspec.Struct, frozen=True, kw_only=True):
     reporter_id: UUID | None
     at: datetime
     danger: bool = False
+    building: Building | UnsetType = UNSET
 
 
 class OpenCaseEvent(CaseEvent, frozen=True, kw_only=True):

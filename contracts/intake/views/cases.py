@@ -7,7 +7,7 @@ from uuid import UUID
 import msgspec
 from msgspec import UNSET, UnsetType
 
-from contracts.vocabulary import Evidence, Name, Point
+from contracts.vocabulary import Building, Evidence, Name, Point
 
 
 class Channel(StrEnum):
@@ -220,9 +220,11 @@ class CaseAction(msgspec.Struct, frozen=True, kw_only=True):
 class CaseView(CaseBase, frozen=True, kw_only=True):
     """A case, limited to the fields that the caller may see.
 
-    `address` and `point` are None if the caller may not know the exact place. `mine` says whether the caller
-    reported the case. `question` is the last question to the reporter and `answer` is the reply; both are
-    None if the caller may not read them.
+    `address`, `point`, `building` and `household` are None if the caller may not know the exact place. The
+    address begins with the name of a chosen building or household.
+
+    `mine` says whether the caller reported the case. `question` is the last question to the reporter and
+    `answer` is the reply; both are None if the caller may not read them.
 
     `master_id` is the case into which this case was merged. `split_with` lists the other cases that were
     split from the same report. `supporters` is the number of reporters whose cases were merged into this
@@ -263,6 +265,8 @@ class CaseView(CaseBase, frozen=True, kw_only=True):
     tried: tuple[Attempt, ...] = ()
     reopen_until: datetime | None = None
     actions: tuple[CaseAction, ...] = ()
+    building: Building | None = None
+    household: str | None = None
     withheld: bool = False
     redaction: Redaction | None = None
 

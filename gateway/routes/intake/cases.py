@@ -27,7 +27,7 @@ from gateway.http.responses import answer
 from gateway.media.serving import SHOWN_TYPES
 from gateway.routes import evidence, lists
 from gateway.routes.common import CASE, PHOTO, WORDS
-from gateway.routes.locating import grid_of_report
+from gateway.routes.locating import place_of_report
 from gateway.routing.routes import Routes
 from gateway.schemas.derived import query_of
 from gateway.server.postponing import can_postpone, postponed, waiting_thread
@@ -62,7 +62,7 @@ routes.command(
     status=201,
     location="/cases/{case_id}",
     check=_check_grid,
-    work_out=grid_of_report,
+    work_out=place_of_report,
     problems=(*_REPORTED, "place_unclear"),
     example={
         "grid": "c01-g01",
@@ -81,6 +81,7 @@ routes.command(
     status=201,
     location="/cases/{case_id}",
     check=_check_grid,
+    work_out=place_of_report,
     problems=(*_REPORTED, "not_small", "not_confirmed"),
     example={
         "grid": "c01-g01",

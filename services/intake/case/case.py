@@ -7,7 +7,7 @@ from typing import NamedTuple, NewType, cast
 from uuid import UUID
 
 import msgspec
-from msgspec import UnsetType
+from msgspec import UNSET, UnsetType
 
 from chassis.lifecycle import Trigger
 from chassis.principal import Principal
@@ -16,7 +16,7 @@ from contracts.envelope import Payload
 from contracts.intake.events import CancelCause, CaseEvent, Closure
 from contracts.intake.views.cases import Attempt, CaseReceipt, Channel, Redaction, TimelineEntry
 from contracts.intake.views.danger import DangerStatus
-from contracts.vocabulary import Evidence, Kind, LawfulChannel, Point, RefusalReason, Urgency
+from contracts.vocabulary import Building, Evidence, Kind, LawfulChannel, Point, RefusalReason, Urgency
 from services.intake.case.authority import AccessScope, authorize, roles_for
 from services.intake.case.lifecycle import By, Row, State, Step
 from services.intake.case.seal import Seal
@@ -66,6 +66,8 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
     text: str
     address: str
     point: Point | None
+    building: Building | None = None
+    household: str | None = None
     occurred_at: datetime
     channel: Channel
     reported_by: By
@@ -397,5 +399,6 @@ def event_of(emits: type[Payload], case: Case, at: datetime, event_fields: Value
         reporter_id=case.reporter_id,
         at=at,
         danger=case.danger,
+        building=UNSET if case.confidential else case.building or UNSET,
         **event_fields,
     )

@@ -70,7 +70,7 @@ def department_disclosure(principal: Principal, case: Case) -> Disclosure | None
 def visible_copy(case: Case, disclosure: Disclosure) -> Case:
     """Return a copy of a case without the fields that the caller may not read."""
     if not disclosure.exactly:
-        case = msgspec.structs.replace(case, address="", point=None)
+        case = msgspec.structs.replace(case, address="", point=None, building=None, household=None)
     match disclosure.access:
         case Access.ORIGINAL:
             return case

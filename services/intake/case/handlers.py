@@ -74,7 +74,7 @@ def report(command: commands.ReportCase, uow: UnitOfWork) -> CaseReceipt:
 def settle_on_spot(command: commands.SettleOnSpot, uow: UnitOfWork) -> CaseReceipt:
     """当场解决: create and close a case that a grid worker has settled on the spot."""
     _check_id_unused(uow, command.case_id)
-    context = _report_context(uow, command.grid, command.category)
+    context = _report_context(uow, command.grid_code, command.category)
     return save(reporting.settle_on_spot(command, uow.principal, context, now=uow.now), uow)
 
 
@@ -95,7 +95,7 @@ def answer_question(command: commands.AnswerQuestion, uow: UnitOfWork) -> CaseRe
 def correct_place(command: commands.CorrectPlace, uow: UnitOfWork) -> CaseReceipt:
     """更正地点: correct the point, address or grid of a case."""
     case = load_for_command(uow, command.case_id)
-    grid = None if command.grid is None else grid_of(uow, command.grid)
+    grid = None if command.grid_code is None else grid_of(uow, command.grid_code)
     return save(corrections.correct_place(case, command, uow.principal, grid, now=uow.now), uow)
 
 
@@ -234,10 +234,10 @@ def _department_codes(command: commands.ClassifyCase) -> list[str]:
 
 
 _OF_CASE = (CaseStore, attrgetter("case_id"))
-_PLACE = (PlaceStore, lambda command: well_formed_codes(command.grid))
+_PLACE = (PlaceStore, lambda command: well_formed_codes(command.grid_code))
 _CATEGORY = (CategoryStore, lambda command: well_formed_codes(command.category))
-_NEW = (_OF_CASE, _PLACE, _CATEGORY)
-_REPORT = (_OF_CASE, (PlaceStore, lambda command: well_formed_codes(command.grid_code)), _CATEGORY)
+_NEW = (_OF_CASE, (PlaceStore, lambda fact: well_formed_codes(fact.grid)), _CATEGORY)
+_REPORT = (_OF_CASE, _PLACE, _CATEGORY)
 _DECISIONS: dict[type[commands.CaseCommand], Callable[..., Outcome]] = {
     commands.WithdrawCase: triage.withdraw,
     commands.AddEvidence: corrections.add_evidence,
@@ -252,7 +252,7 @@ _DECISIONS: dict[type[commands.CaseCommand], Callable[..., Outcome]] = {
 }
 COMMANDS = (
     command(commands.ReportCase, report, loads=_REPORT),
-    command(commands.SettleOnSpot, settle_on_spot, loads=_NEW),
+    command(commands.SettleOnSpot, settle_on_spot, loads=_REPORT),
     command(commands.AskReporter, ask_reporter, loads=(_OF_CASE,)),
     command(commands.AnswerQuestion, answer_question, loads=(_OF_CASE,)),
     command(commands.SupportCase, support, loads=(_OF_CASE, (SupporterStore, attrgetter("case_id")))),

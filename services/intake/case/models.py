@@ -31,6 +31,8 @@ cases = sa.Table(
     sa.Column("address", sa.Text, nullable=False),
     sa.Column("longitude_deg", DOUBLE_PRECISION),
     sa.Column("latitude_deg", DOUBLE_PRECISION),
+    sa.Column("building", JSONB),
+    sa.Column("household", sa.Text),
     sa.Column("occurred_at", _TIME, nullable=False),
     sa.Column("channel", sa.Text, nullable=False),
     sa.Column("reported_by", sa.Text, nullable=False),

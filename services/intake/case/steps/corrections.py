@@ -3,7 +3,9 @@
 from datetime import datetime
 
 from chassis.principal import Principal
+from chassis.refusal import Invalid
 from contracts.intake.commands.cases import AddEvidence, CorrectPlace
+from contracts.vocabulary import Point
 from services.distance import distance_m
 from services.intake.case import validation
 from services.intake.case.case import (
@@ -18,6 +20,7 @@ from services.intake.case.case import (
 )
 from services.intake.case.guards import GuardInput
 from services.intake.case.lifecycle import By, Step, transition
+from services.intake.case.steps.placing import placed
 from services.intake.reference.values import Grid
 
 
@@ -28,9 +31,8 @@ def correct_place(
     actor = actor_for(case, Step.CORRECT_PLACE, principal, command.expected_version, now=now)
     reason = validation.cleaned(command.reason, "reason")
     point = validation.checked_point(command.point)
-    address = None if command.address is None else validation.checked_address(command.address)
-    requested: dict[str, object] = {"point": point, "address": address, "grid": command.grid}
-    changes = {name: new for name, new in requested.items() if new is not None and new != getattr(case, name)}
+    requested = _corrected_place(case, command, point)
+    changes = {name: new for name, new in requested.items() if new != getattr(case, name)}
     facts = GuardInput(by=actor.by, now=now, text=reason, grid=grid, corrected=frozenset(changes))
     row = transition(case.state, Step.CORRECT_PLACE, facts)
     detail = {"reason": reason, "changed": ",".join(changes)}
@@ -41,6 +43,23 @@ def correct_place(
         detail["moved_m"] = str(round(distance_m(case.point, point)))
     from_grid = case.grid if "grid" in changes else None
     return advance(case, row, actor, changes=changes, detail=detail, event_fields={"from_grid": from_grid})
+
+
+def _corrected_place(case: Case, command: CorrectPlace, point: Point | None) -> dict[str, object]:
+    """Return all fields that say where a case is after a correction. Raises: Invalid."""
+    typed = None if command.address is None else validation.checked_address(command.address)
+    grid = command.grid_code or case.grid
+    former = "" if case.building is None else case.building.name.zh
+    if command.building:
+        if not command.found_place:
+            raise Invalid(field="building")
+        rest = case.address.removeprefix(former).strip() if typed is None else typed
+        return {**placed(command.found_place, rest, point or case.point), "grid": grid}
+    address = case.address if typed is None else typed
+    fields: dict[str, object] = {"point": point or case.point, "address": address, "grid": grid}
+    if grid != case.grid or (address != case.address and former not in address):
+        return fields | {"building": None, "household": None}
+    return fields if address == case.address else fields | {"household": None}
 
 
 def add_evidence(case: Case, command: AddEvidence, principal: Principal, *, now: datetime) -> Outcome:

@@ -32,6 +32,7 @@ from services.intake.case.guards import GuardInput
 from services.intake.case.lifecycle import By, Row, State, Step, roles_of, transition
 from services.intake.case.steps import danger
 from services.intake.case.steps.classification import classify_by_rule, waits_for_dispatcher
+from services.intake.case.steps.placing import placed
 from services.intake.reference.values import Category, Grid
 
 _TEXT = "text"
@@ -76,7 +77,7 @@ def report(command: ReportCase, principal: Principal, context: ReportContext, *,
         by=by,
         now=now,
         grid=context.grid,
-        place_named=bool(command.grid_code or command.building),
+        place_named=bool(command.grid_code or command.building or command.household),
         occurred_at=validation.checked_instant(command.occurred_at, "occurred_at", now=now),
         text=validation.cleaned(command.text, _TEXT),
         danger=command.danger is True or context.recognised,
@@ -228,8 +229,11 @@ def _new_case(
         "grid": grid.code,
         "community": grid.community,
         "text": validation.cleaned(command.text, _TEXT),
-        "address": validation.checked_address(command.address),
-        "point": validation.checked_point(command.point),
+        **placed(
+            command.found_place or None,
+            validation.checked_address(command.address),
+            validation.checked_point(command.point),
+        ),
         "occurred_at": validation.checked_instant(command.occurred_at, "occurred_at", now=now),
         "channel": channel,
         "reported_by": by,

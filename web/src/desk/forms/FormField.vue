@@ -58,13 +58,14 @@ const items = computed(() => {
   const offered = {
     category: () => categories.value.filter(each => each.parent && isOffered(each)),
     grid: () => places.value.filter(each => each.tier === 'grid' && isOffered(each)),
+    building: () => places.value.filter(each => each.tier === 'building' && isOffered(each)),
   }[props.field.kind as string]
   const all =
     offered?.() ??
     (departments?.value?.items ?? []).filter(
       ({ code }) => props.step !== 'excuse_part' || excusable.value?.includes(code),
     )
-  return all.map(each => ({ key: each.code, name: nameOf(each), hint: each.code }))
+  return all.map(each => ({ key: each.code, name: nameOf(each), hint: 'tier' in each ? '' : each.code }))
 })
 
 const choices = computed((): { value: Answer; name: string }[] => {

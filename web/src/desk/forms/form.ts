@@ -9,6 +9,7 @@ export type Kind =
   | 'department'
   | 'departments'
   | 'grid'
+  | 'building'
   | 'case'
   | 'choice'
   | 'flag'
@@ -78,7 +79,7 @@ const MEETS: Record<string, string[]> = {
   document: ['evidence'],
   file: ['evidence'],
   point: ['point', 'afar_reason'],
-  place: ['address', 'grid', 'point'],
+  place: ['address', 'building', 'grid', 'point'],
   contact: ['contact.channel'],
 }
 /** What a refusal is about, as `actions` would name it. */
