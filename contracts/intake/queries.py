@@ -85,6 +85,17 @@ class ListCases(IntakeQuery[CasePage]):
     to_redact: Annotated[bool, described("Confidential, with a department, and not redacted yet.")] = False
 
 
+class FindCalls(IntakeQuery[CasePage]):
+    """The latest fifty cases of the hotline that contain the words `q`, or that one of `callers` reported.
+
+    A confidential case is not found by its caller.
+    """
+
+    method: ClassVar[str] = "find_calls"
+    q: Search
+    callers: tuple[UUID, ...] = ()
+
+
 class ListOwnReports(IntakeQuery[OwnReports]):
     """A page of up to a hundred of the caller's reports, with their full text."""
 

@@ -20,6 +20,7 @@ from gateway.routes.governance import (
 )
 from gateway.routes.intake import (
     bulk,
+    calls,
     cases,
     confidentiality,
     danger,
@@ -56,6 +57,7 @@ ALL = (
     media.routes,
     uploads.routes,
     cases.routes,
+    calls.routes,
     triage.routes,
     confidentiality.routes,
     danger.routes,

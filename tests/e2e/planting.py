@@ -146,6 +146,7 @@ class Scene:
         """The body of each POST that only reads."""
         reason = {"reason": "本人到窗口申请, 已核对身份证"}
         return {
+            f"{API}/calls/search": {"q": self.words[REPORT].name},
             f"{API}/decision-rules/<code>/outcome": {"counts": {}},
             f"{API}/homes/search": {"address": ADDRESS},
             f"{API}/people/search": {"name": self.words[REPORT].name},

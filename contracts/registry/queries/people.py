@@ -50,6 +50,13 @@ class FindCaller(RegistryQuery[CallerFound]):
     name: str | None = None
 
 
+class ListCallers(RegistryQuery[tuple[UUID, ...]]):
+    """The ids of the residents and noted callers who have a phone number; none if it is no phone number."""
+
+    method: ClassVar[str] = "list_callers"
+    phone: str
+
+
 class ListPersons(RegistryQuery[PersonPage]):
     """A page of the persons who live at a place, masked."""
 

@@ -21,12 +21,16 @@ _RETURN_VISIT = frozenset(
 
 
 class AccessScope(msgspec.Struct, frozen=True, kw_only=True):
-    """The fields of a case that authorization depends on; `grid` is None if it is unknown."""
+    """The fields of a case that authorization depends on; `grid` is None if it is unknown.
+
+    `is_call` is true if the hotline took the report.
+    """
 
     grid: str | None
     community: str | None
     reporter_id: UUID | None = None
     departments: tuple[str, ...] = ()
+    is_call: bool = False
 
 
 def roles_for(step: Step, state: State, *, confidential: bool) -> frozenset[By]:
@@ -76,7 +80,7 @@ class Visibility(msgspec.Struct, frozen=True, kw_only=True):
     `district` grants all cases. `community` and `grids` grant the cases in those places. `reporter_id` grants
     the cases that this account has reported or supports. `department` grants the cases that this department
     leads, without their reporters. `inherited` lists the dissolved communities whose closed cases have passed
-    to `community`.
+    to `community`. `calls` grants the cases that the hotline has taken.
 
     `confidential` is true if the caller may also read confidential reports.
     """
@@ -88,6 +92,7 @@ class Visibility(msgspec.Struct, frozen=True, kw_only=True):
     department: str | None
     inherited: tuple[str, ...] = ()
     confidential: bool = False
+    calls: bool = False
 
     def sees(self, at: AccessScope) -> bool:
         """Return whether a case is visible."""
@@ -96,6 +101,7 @@ class Visibility(msgspec.Struct, frozen=True, kw_only=True):
             or (self.community is not None and self.community == at.community)
             or at.community in self.inherited
             or at.grid in self.grids
+            or (self.calls and at.is_call)
             or (self.reporter_id is not None and self.reporter_id == at.reporter_id)
         )
 
@@ -110,18 +116,19 @@ def visibility_of(principal: Principal) -> Visibility:
         department=department_of(principal),
         inherited=principal.communities[1:] if principal.has(*_SEES_COMMUNITY) else (),
         confidential=principal.has(*_READS_CONFIDENTIAL),
+        calls=principal.has(Role.HOTLINE),
     )
 
 
 def is_staff_for(principal: Principal, at: AccessScope) -> bool:
-    """Return whether the caller sees a case as a member of staff, rather than as its reporter."""
-    return msgspec.structs.replace(visibility_of(principal), reporter_id=None).sees(at)
+    """Return whether the caller sees a case as a member of staff, rather than as or for its reporter."""
+    return msgspec.structs.replace(visibility_of(principal), reporter_id=None, calls=False).sees(at)
 
 
 def own_cases_only(visibility: Visibility) -> Visibility:
     """Narrow a visibility to the cases that the caller has reported or supports."""
     return msgspec.structs.replace(
-        visibility, district=False, community=None, grids=(), department=None, inherited=()
+        visibility, district=False, community=None, grids=(), department=None, inherited=(), calls=False
     )
 
 
@@ -139,6 +146,7 @@ def location_visibility(principal: Principal) -> Visibility:
         reporter_id=principal.account,
         department=None,
         inherited=principal.communities[1:] if principal.has(Role.CLERK) else (),
+        calls=principal.has(Role.HOTLINE),
     )
 
 

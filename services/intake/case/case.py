@@ -145,6 +145,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
             community=self.community,
             reporter_id=self.reporter_id,
             departments=self.departments,
+            is_call=self.reported_by is By.HOTLINE,
         )
 
     @property

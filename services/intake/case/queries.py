@@ -11,9 +11,10 @@ from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer
-from chassis.refusal import IllegalTransition, Invalid, NotFound
+from chassis.refusal import Forbidden, IllegalTransition, Invalid, NotFound
 from contracts.intake.queries import (
     CountSupporters,
+    FindCalls,
     FindHandledCases,
     GetCase,
     GetCaseForDepartment,
@@ -37,7 +38,7 @@ from contracts.intake.views.cases import (
     Supporters,
 )
 from contracts.intake.views.cases import Timeline as TimelineView
-from contracts.vocabulary import Evidence
+from contracts.vocabulary import Evidence, Role
 from services.intake.case import reads
 from services.intake.case.actions import actions_of
 from services.intake.case.authority import authorize, location_visibility, visibility_of
@@ -53,7 +54,7 @@ from services.intake.case.lifecycle import CASE, Step
 from services.intake.case.lists import reads as list_reads
 from services.intake.case.lists.conditions import Listing
 from services.intake.case.lists.department_search import handled_cases
-from services.intake.case.lists.filters import CURSORS, Cursor, parse_filters
+from services.intake.case.lists.filters import CURSORS, Cursor, Filters, parse_filters
 from services.intake.case.views import (
     entry_view,
     excerpt_of,
@@ -65,6 +66,7 @@ from services.intake.case.views import (
 WAIT_S = 2.0
 _LOOK_AGAIN_S = 0.03
 LIMIT_MAX = 100
+MOST_CALLS = 50
 
 
 class VisibleCase(NamedTuple):
@@ -170,17 +172,45 @@ def list_cases(database: Database, principal: Principal, query: ListCases) -> Ca
         raise Invalid(field="limit")
     filters = parse_filters(principal, query, mine=query.mine)
     cursor = CURSORS.decode(query.cursor)
+    return _page(database, principal, filters, _page_order(query.order, cursor), cursor=cursor, limit=limit)
+
+
+def find_calls(database: Database, principal: Principal, query: FindCalls) -> CasePage:
+    """Return the hotline's cases by number, words or caller, newest first. Raises: Forbidden, Invalid."""
+    if not principal.has(Role.HOTLINE):
+        raise Forbidden
+    searches = [parse_filters(principal, ListCases(q=query.q))]
+    if query.callers:
+        # Who has made a confidential report is part of what it keeps secret.
+        searches.append(Filters(callers=query.callers, confidential=False))
+    pages = (
+        _page(database, principal, each, PageOrder.NEWEST, cursor=None, limit=MOST_CALLS) for each in searches
+    )
+    found = {each.case_id: each for page in pages for each in page.items}
+    newest = sorted(found.values(), key=lambda each: each.reported_at, reverse=True)
+    return CasePage(items=tuple(newest[:MOST_CALLS]), next_cursor=None)
+
+
+def _page(
+    database: Database,
+    principal: Principal,
+    filters: Filters,
+    order: PageOrder,
+    *,
+    cursor: Cursor | None,
+    limit: int,
+) -> CasePage:
     listing = Listing(
         visibility=visibility_of(principal),
         places=location_visibility(principal),
         filters=filters,
-        order=_page_order(query.order, cursor),
+        order=order,
     )
     with database.reading() as connection:
         found = list_reads.read_page(connection, listing, behind=cursor, limit=limit + 1)
         cases = reads.cases_of(connection, (line.summary.case_id for line in found))
     summaries = [_with_excerpt(line.summary, cases[line.summary.case_id], principal) for line in found]
-    items, next_cursor = CURSORS.page(summaries, query.limit, lambda last: Cursor.of(last, listing.order))
+    items, next_cursor = CURSORS.page(summaries, limit, lambda last: Cursor.of(last, listing.order))
     return CasePage(items=items, next_cursor=next_cursor)
 
 
@@ -277,6 +307,7 @@ def _page_order(requested: PageOrder | None, cursor: Cursor | None) -> PageOrder
 QUERIES = (
     answer(GetCase, get_case),
     answer(ListCases, list_cases),
+    answer(FindCalls, find_calls),
     answer(ListExcerpts, case_excerpts),
     answer(GetTimeline, case_timeline),
     answer(GetSeal, case_seal),

@@ -38,6 +38,7 @@ _PERIOD = {"since": DAY, "until": DAY}
 
 QUERIES = (
     intake.GetCase(case_id=CASE, min_version=7),
+    intake.FindCalls(q="路灯", callers=(WORKER,)),
     intake.ListCases(
         ever_in="o01",
         state="answered",
@@ -159,6 +160,7 @@ QUERIES = (
     *reference.QUERIES,
     ListPlaces(on=DAY, parent="c01", tier=Tier.GRID, ended=True),
     registry.FindCaller(phone="12000000000", name="王小花"),
+    registry.ListCallers(phone="12000000000"),
     ListOutlines(),
     FindGrid(points=(POINT,), building="c01-g03-b01"),
     GetTime(),

@@ -9,7 +9,14 @@ from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_in_context
 from chassis.refusal import Forbidden, Invalid, MalformedCursor, NotFound
-from contracts.registry.queries.people import FindCaller, GetPerson, ListPersons, ListReveals, RevealPerson
+from contracts.registry.queries.people import (
+    FindCaller,
+    GetPerson,
+    ListCallers,
+    ListPersons,
+    ListReveals,
+    RevealPerson,
+)
 from contracts.registry.views.people import (
     CallerFound,
     PersonPage,
@@ -25,6 +32,7 @@ from services.registry.residents.people import caller_handlers as callers
 from services.registry.residents.people import masking, reads, repository
 from services.registry.residents.people.authority import managed_community, may_view
 from services.registry.residents.people.caller import parse_phone
+from services.registry.residents.people.caller_repository import callers_with
 from services.registry.residents.people.errors import SeveralPersons, UnknownPerson
 from services.registry.residents.people.person import validate_reason
 from services.registry.residents.people.reads import phone_holders
@@ -134,6 +142,19 @@ def find_caller(database: Database, principal: Principal, query: FindCaller) -> 
     return CallerFound(account_id=named[0].person_id, name=masking.name(named[0].name), grid=grid)
 
 
+def list_callers(database: Database, principal: Principal, query: ListCallers) -> tuple[UUID, ...]:
+    """Return everybody for whom the hotline may have taken a call from a number. Raises: Forbidden."""
+    if not principal.has(Role.HOTLINE):
+        raise Forbidden
+    try:
+        phone = parse_phone(query.phone, demo=True)
+    except Invalid:
+        return ()
+    indexes = b"".join(person_settings().vault.person_indexes(phone, column="phone"))
+    with database.reading() as connection:
+        return (*phone_holders(connection, indexes), *callers_with(connection, phone=phone, name=None))
+
+
 def reveals(database: Database, principal: Principal, query: ListReveals) -> RevealPage:
     """Return the log of disclosures of a person's data. Raises: Forbidden, UnknownPerson."""
     with database.reading() as connection:
@@ -178,4 +199,5 @@ QUERIES = (
     answer_in_context(RevealPerson, reveal),
     answer(ListReveals, reveals),
     answer(FindCaller, find_caller),
+    answer(ListCallers, list_callers),
 )
