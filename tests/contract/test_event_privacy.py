@@ -9,6 +9,7 @@ import pytest
 from contracts import department
 from contracts.envelope import Payload
 from contracts.events import ALL
+from contracts.vocabulary import Building
 
 CODES = {
     "category",
@@ -65,7 +66,8 @@ def _strings(struct: type[Any]) -> Iterator[str]:
     for field in info.fields:
         for kind in _flat(field.type):
             if isinstance(kind, msgspec.inspect.StructType):
-                yield from _strings(kind.cls)
+                # A building's code and name are public reference data, which only registry fills in.
+                yield from () if kind.cls is Building else _strings(kind.cls)
             elif isinstance(kind, msgspec.inspect.StrType):
                 yield field.name
             else:
