@@ -545,6 +545,16 @@ CODES: dict[str, Problem] = {
         "A danger cannot be merged into an ordinary case. Confirm or dismiss the danger first",
         "险情不能并入普通案件。确有危险请单独确认派遣；没有危险请先排除，再并案",
     ),
+    "others_follow": Problem(
+        409,
+        "Others have reported the same matter, so it cannot be withdrawn. Add details instead",
+        "还有其他人反映同一件事，不能撤回。情况有变化，请补充说明",
+    ),
+    "nothing_changed": Problem(
+        422,
+        "The case has this category and these departments already; choose others",
+        "类别和部门与现在的相同，请另选",
+    ),
     "unreadable_rule": Problem(
         422, "A line of the rules cannot be read; correct it", "规则里有一行写法不对，请修改"
     ),

@@ -113,6 +113,7 @@ class DeadlineReason(StrEnum):
     RESUME = "resume"  # 恢复
     REWORK = "rework"  # 返工
     REOPENING = "reopening"  # 重新办理
+    CORRECTION = "correction"  # 更正类别
 
 
 class Name(msgspec.Struct, frozen=True, kw_only=True):

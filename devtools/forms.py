@@ -55,6 +55,7 @@ _KINDS = {
     "grid": "grid",
     "building": "building",
     "master": "case",
+    "media": "media",
     "place": "place",
     "topic_id": "topic",
     "registration_id": "seat",

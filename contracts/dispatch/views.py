@@ -151,7 +151,8 @@ class OrderView(msgspec.Struct, frozen=True, kw_only=True):
     danger.
 
     The gateway adds the case's `excerpt`, `address`, `picture` and `preview`, as in a list of cases. These
-    fields are None if the caller may not see the case now.
+    fields are None if the caller may not see the case now. `redirect_by` is when the dispatcher must have
+    redirected a case whose order is returned or recalled.
     """
 
     order_id: UUID
@@ -190,6 +191,7 @@ class OrderView(msgspec.Struct, frozen=True, kw_only=True):
     address: str | None = None
     picture: UUID | None = None
     preview: str | None = None
+    redirect_by: datetime | None = None
 
 
 class OrderPage(msgspec.Struct, frozen=True, kw_only=True):

@@ -98,10 +98,29 @@ class CaseReporterAsked(OpenCaseEvent, frozen=True, kw_only=True):
 
 
 class CaseReporterAnswered(OpenCaseEvent, frozen=True, kw_only=True):
-    """The reporter has answered; the case waits for its classification again."""
+    """The reporter has answered; a case without a `lead` waits for its classification again."""
 
     type: ClassVar[str] = "intake.case.reporter_answered.v1"
     evidence: tuple[Evidence, ...] = ()
+    lead: str | None = None
+
+
+class CaseTriageResumed(OpenCaseEvent, frozen=True, kw_only=True):
+    """不再等待答复: the case waits for its classification again, although the reporter has not answered."""
+
+    type: ClassVar[str] = "intake.case.triage_resumed.v1"
+
+
+class CaseTextAdded(OpenCaseEvent, frozen=True, kw_only=True):
+    """补充说明: words were added to the report; `state` is unchanged.
+
+    `suspected` is true if the new words suggest a danger to life.
+    """
+
+    type: ClassVar[str] = "intake.case.text_added.v1"
+    state: str
+    lead: str | None = None
+    suspected: bool = False
 
 
 class CaseDangerConfirmed(OpenCaseEvent, frozen=True, kw_only=True):
@@ -138,6 +157,24 @@ class CaseMerged(OpenCaseEvent, frozen=True, kw_only=True):
 
     type: ClassVar[str] = "intake.case.merged.v1"
     master_id: UUID
+
+
+class EndedSupport(msgspec.Struct, frozen=True, kw_only=True):
+    """An account that no longer supports a case."""
+
+    case_id: UUID
+    account_id: UUID
+
+
+class CaseRestored(OpenCaseEvent, frozen=True, kw_only=True):
+    """撤销并案, 恢复受理: a merged, refused or cancelled case waits for its classification again.
+
+    `ended` lists those who supported another case only through the merge.
+    """
+
+    type: ClassVar[str] = "intake.case.restored.v1"
+    from_state: str
+    ended: tuple[EndedSupport, ...] = ()
 
 
 class CaseSplit(OpenCaseEvent, frozen=True, kw_only=True):
@@ -249,6 +286,14 @@ class CaseClassified(AcceptedCaseEvent, frozen=True, kw_only=True):
     by: Classifier
 
 
+class CaseCategoryCorrected(AcceptedCaseEvent, frozen=True, kw_only=True):
+    """更正类别: the case has another category, or is to go to other departments."""
+
+    type: ClassVar[str] = "intake.case.category_corrected.v1"
+    lead: str
+    co_handlers: tuple[str, ...] = ()
+
+
 class CaseStarted(AcceptedCaseEvent, frozen=True, kw_only=True):
     """处置: the lead department has signed the order."""
 
@@ -345,10 +390,13 @@ ALL = (
     CaseReported,
     CaseReporterAsked,
     CaseReporterAnswered,
+    CaseTriageResumed,
+    CaseTextAdded,
     CaseDangerConfirmed,
     CaseDangerDismissed,
     CaseCancelled,
     CaseMerged,
+    CaseRestored,
     CaseSplit,
     CaseRefused,
     CaseReminded,
@@ -360,6 +408,7 @@ ALL = (
     CaseHandedOver,
     CaseSettled,
     CaseClassified,
+    CaseCategoryCorrected,
     CaseStarted,
     CaseStopped,
     CaseSuspended,

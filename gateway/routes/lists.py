@@ -50,7 +50,7 @@ def triage(page: TriagePage) -> TriagePage:
 
 def dangers(found: OpenDangers) -> OpenDangers:
     """Return open dangers with the names of their places and departments."""
-    codes = (code for each in found.items for code in (each.community, each.grid, each.lead))
+    codes = (code for each in found.items for code in (each.community, each.grid, each.lead, each.moves_to))
     return msgspec.structs.replace(found, names=_names_by_code(codes))
 
 

@@ -23,6 +23,7 @@ CODES = {
     "founded",
     "from_community",
     "from_grid",
+    "from_state",
     "further_grids",
     "giver",
     "grid",

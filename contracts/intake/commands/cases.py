@@ -141,7 +141,10 @@ class SettleOnSpot(CaseCommand):
 
 
 class WithdrawCase(CaseCommand):
-    """撤回: withdraw your report before it is classified."""
+    """撤回: withdraw your report, unless a department has signed for it or others follow it.
+
+    The hotline or the clerk who took a report can withdraw it for the caller.
+    """
 
     method: ClassVar[str] = "withdraw_case"
     expected_version: Version | None = None
@@ -156,7 +159,10 @@ class AskReporter(CaseCommand):
 
 
 class AnswerQuestion(CaseCommand):
-    """Answer the question that you were asked, with text, photos or both."""
+    """Answer the question that you were asked, with text, photos or both.
+
+    A dispatcher, and the hotline or the clerk who took the report, enter the answer that a caller gives.
+    """
 
     method: ClassVar[str] = "answer_question"
     text: Annotated[str, words(0, LONGEST_TEXT, more="; with an attachment, none are needed")] = ""

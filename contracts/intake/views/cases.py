@@ -99,12 +99,16 @@ class CaseSummary(CaseBase, frozen=True, kw_only=True):
 
 
 class CaseExcerpt(msgspec.Struct, frozen=True, kw_only=True):
-    """The part of a case shown in other lists, such as that of work orders; see `CaseSummary`."""
+    """The part of a case shown in other lists, such as that of work orders; see `CaseSummary`.
+
+    `redirect_by` is the dispatcher's due time while the case's order is returned or recalled.
+    """
 
     case_id: UUID
     excerpt: str
     address: str | None
     picture: UUID | None
+    redirect_by: datetime | None = None
 
 
 class CaseExcerpts(msgspec.Struct, frozen=True, kw_only=True):
@@ -164,6 +168,8 @@ class SimilarCase(msgspec.Struct, frozen=True, kw_only=True):
     number: str
     excerpt: str
     distance_m: int | None
+    community: str = ""
+    category: str | None = None
 
 
 class TriageItem(CaseSummary, frozen=True, kw_only=True):
@@ -206,11 +212,32 @@ class Redaction(msgspec.Struct, frozen=True, kw_only=True):
     files: tuple[UUID, ...] = ()
 
 
+class Addition(msgspec.Struct, frozen=True, kw_only=True):
+    """补充说明: words added to a report; `role` is `reporter`, or that of the staff who entered them."""
+
+    at: datetime
+    role: str
+    text: str
+
+
+class MergedReport(msgspec.Struct, frozen=True, kw_only=True):
+    """A report that was merged into a main case; `excerpt` and `address` are as in `CaseSummary`."""
+
+    case_id: UUID
+    number: str
+    community: str
+    grid: str
+    category: str | None
+    reported_at: datetime
+    excerpt: str
+    address: str | None
+
+
 class CaseAction(msgspec.Struct, frozen=True, kw_only=True):
     """A step that the caller may take now, named as in `/reference/terms`, and the input that it needs.
 
     `needs` can have `text` (1 to 5,000 characters), `photo`, `file`, `point`, `place`, `category`, `score`,
-    `master` and `at`. A reason can replace the `point`, and a file the `text` of an answer.
+    `master`, `media` and `at`. A reason can replace the `point`, and a file the `text` of an answer.
     """
 
     step: str
@@ -228,7 +255,7 @@ class CaseView(CaseBase, frozen=True, kw_only=True):
 
     `master_id` is the case into which this case was merged. `split_with` lists the other cases that were
     split from the same report. `supporters` is the number of reporters whose cases were merged into this
-    case.
+    case. `merged_count` is the number of merged reports, and `merged` lists those that the caller may see.
 
     For a refused case, `refusal` is the reason and `lawful_channel` is the responsible office. For a
     cancelled case, `cancelled_for` is the reason. `tried` lists the attempts at a return visit. A closed case
@@ -269,6 +296,9 @@ class CaseView(CaseBase, frozen=True, kw_only=True):
     household: str | None = None
     withheld: bool = False
     redaction: Redaction | None = None
+    additions: tuple[Addition, ...] = ()
+    merged_count: int = 0
+    merged: tuple[MergedReport, ...] = ()
 
 
 class ReporterToCall(msgspec.Struct, frozen=True, kw_only=True):
@@ -393,6 +423,7 @@ class OwnReport(msgspec.Struct, frozen=True, kw_only=True):
     resolved: bool | None
     files: tuple[UUID, ...]
     confidential: bool = False
+    additions: tuple[Addition, ...] = ()
 
 
 class JoinedReport(msgspec.Struct, frozen=True, kw_only=True):

@@ -143,7 +143,14 @@ class RedirectOutcome(NamedTuple):
 
 
 def redirect(
-    order: WorkOrder, record: CaseRecord, *, to: str, is_known: bool, by: Caller, clock: Clock
+    order: WorkOrder,
+    record: CaseRecord,
+    *,
+    to: str,
+    co_handlers: tuple[str, ...] | None = None,
+    is_known: bool,
+    by: Caller,
+    clock: Clock,
 ) -> RedirectOutcome:
     """改派: offer a returned or recalled order to the department `to`, as a new order.
 
@@ -161,7 +168,8 @@ def redirect(
         is_current=record.order_id == order.id,
         is_merged=record.merged,
     )
-    handlers = Handlers(to, order.co_handlers, len(record.returned_by) >= RETURNS_BEFORE_DESIGNATION)
+    helpers = order.co_handlers if co_handlers is None else co_handlers
+    handlers = Handlers(to, helpers, len(record.returned_by) >= RETURNS_BEFORE_DESIGNATION)
     terms = Terms(record.limit, record.reason, record.due_on)
     due = terms.due(clock)
     parties = _carry_over_parts(order, parties_of(handlers, terms, due=due, clock=clock))

@@ -113,7 +113,8 @@ class CaseRecord(msgspec.Struct, frozen=True, kw_only=True):
 
     `redirects` counts the redirects of this cycle; `reason` and `due_on` describe its first deadline.
     `returned_by` lists the departments that returned the case in any cycle. `reporter_id` lets the reporter
-    read the result, and is never shown to a department.
+    read the result, and is never shown to a department. `merged` is true while the case is merged or
+    withdrawn.
     """
 
     case_id: UUID

@@ -30,6 +30,8 @@ STATE_AFTER: dict[type[CaseEvent], str] = {
     events.CaseReported: "reported",
     events.CaseReporterAsked: "awaiting_reporter",
     events.CaseReporterAnswered: "reported",
+    events.CaseTriageResumed: "reported",
+    events.CaseRestored: "reported",
     events.CaseCancelled: "cancelled",
     events.CaseMerged: "merged",
     events.CaseRefused: "refused",

@@ -18,6 +18,11 @@ _READS_CONFIDENTIAL = (Role.DISPATCHER, Role.INSPECTOR)
 _RETURN_VISIT = frozenset(
     {Step.RECORD_ATTEMPT, Step.RECORD_SATISFIED, Step.RECORD_DISSATISFIED, Step.RECORD_UNREACHABLE}
 )
+# The reporter's steps, which staff can take for a caller.
+REPORTERS_STEPS = frozenset(
+    {Step.ANSWER_QUESTION, Step.ADD_TEXT, Step.REMOVE_EVIDENCE, Step.WITHDRAW, Step.RESTORE}
+)
+_TAKE_CALLS = frozenset({By.HOTLINE, By.CLERK})
 
 
 class AccessScope(msgspec.Struct, frozen=True, kw_only=True):
@@ -33,9 +38,15 @@ class AccessScope(msgspec.Struct, frozen=True, kw_only=True):
     is_call: bool = False
 
 
-def roles_for(step: Step, state: State, *, confidential: bool) -> frozenset[By]:
-    """Return the roles that may take a step; clerks make no return visit for a confidential case."""
+def roles_for(step: Step, state: State, *, confidential: bool, reported_by: By) -> frozenset[By]:
+    """Return the roles that may take a step.
+
+    The hotline and clerks act for a caller only if their role took the report. They do not for a confidential
+    case, and clerks make no return visit for one.
+    """
     roles = roles_of(step, state)
+    if step in REPORTERS_STEPS:
+        return roles - (_TAKE_CALLS if confidential else _TAKE_CALLS - {reported_by})
     if step not in _RETURN_VISIT:
         return roles
     return roles - {By.CLERK if confidential else By.DISPATCHER}

@@ -81,6 +81,9 @@ def visible_copy(case: Case, disclosure: Disclosure) -> Case:
                 address=masked(case.address),
                 question=case.question and masked(case.question),
                 answer=case.answer and masked(case.answer),
+                additions=tuple(
+                    msgspec.structs.replace(each, text=masked(each.text)) for each in case.additions
+                ),
             )
         case Access.REDACTED:
             return _redacted_copy(case)
@@ -103,7 +106,7 @@ def _redacted_copy(case: Case) -> Case:
 
 
 def _without_text(case: Case) -> Case:
-    return msgspec.structs.replace(case, text="", question=None, answer=None, redaction=None)
+    return msgspec.structs.replace(case, text="", question=None, answer=None, additions=(), redaction=None)
 
 
 def _is_location_shared(case: Case) -> bool:

@@ -57,6 +57,18 @@ class MasterNotOpen(Refusal):
     code = "master_not_open"
 
 
+class OthersFollow(Refusal):
+    """A case with merged reports or supporters cannot be withdrawn."""
+
+    code = "others_follow"
+
+
+class NothingChanged(Refusal):
+    """A correction names the category and the departments that the case has."""
+
+    code = "nothing_changed"
+
+
 class TooFewAttempts(Refusal):
     """Too few attempts were made to reach the reporter."""
 

@@ -16,16 +16,18 @@ from chassis.processing.events import on
 from chassis.refusal import Conflict
 from contracts.governance.events import ResolutionAdopted, ResolutionCertified, ResolutionDeclined
 from contracts.intake.commands import cases as commands
+from contracts.intake.commands.corrections import RemoveEvidence, RestoreCase, ResumeTriage
 from contracts.intake.views.cases import CaseReceipt
 from contracts.limits import LONGEST_TEXT
 from contracts.registry.events import WatchEscalated
-from services.intake.case import confidentiality_handlers
+from services.intake.case import confidentiality_handlers, correction_handlers
 from services.intake.case.case import Outcome
 from services.intake.case.errors import UnknownPlaceError
 from services.intake.case.lifecycle import State
 from services.intake.case.persistence import load_for_command, load_for_event, save
 from services.intake.case.repository import (
     CaseStore,
+    MergedStore,
     NumberStore,
     StoredTimelines,
     SupporterStore,
@@ -40,6 +42,7 @@ from services.intake.case.steps import (
     external_events,
     merging,
     reporting,
+    restoring,
     return_visit,
     splitting,
     triage,
@@ -123,6 +126,8 @@ def merge(command: commands.MergeCase, uow: UnitOfWork) -> CaseReceipt:
         now=uow.now,
     )
     supporters.put(command.master_id, outcome.supporters)
+    merged = uow.store(MergedStore)
+    merged.put(command.master_id, (*(merged.get(command.master_id) or ()), command.case_id))
     return save(outcome.decided, uow)
 
 
@@ -239,7 +244,9 @@ _CATEGORY = (CategoryStore, lambda command: well_formed_codes(command.category))
 _NEW = (_OF_CASE, (PlaceStore, lambda fact: well_formed_codes(fact.grid)), _CATEGORY)
 _REPORT = (_OF_CASE, _PLACE, _CATEGORY)
 _DECISIONS: dict[type[commands.CaseCommand], Callable[..., Outcome]] = {
-    commands.WithdrawCase: triage.withdraw,
+    ResumeTriage: triage.resume_triage,
+    RestoreCase: restoring.restore,
+    RemoveEvidence: corrections.remove_evidence,
     commands.AddEvidence: corrections.add_evidence,
     commands.RefuseCase: triage.refuse,
     commands.PassCheck: checking.pass_check,
@@ -284,6 +291,7 @@ COMMANDS = (
         ),
     ),
     *confidentiality_handlers.COMMANDS,
+    *correction_handlers.COMMANDS,
     command(commands.ArchiveCase, archive, loads=(_OF_CASE, (StoredTimelines, attrgetter("case_id")))),
     *(
         command(command_type, _command_handler(decision), loads=(_OF_CASE,))

@@ -76,6 +76,11 @@ cases = sa.Table(
     sa.Column("former_places", JSONB, nullable=False),
     sa.Column("confidential_by", sa.Text),
     sa.Column("redaction", JSONB),
+    sa.Column("additions", JSONB, nullable=False),
+    sa.Column("before_danger", JSONB),
+    sa.Column("signed", sa.Boolean, nullable=False),
+    sa.Column("returned", sa.Boolean, nullable=False),
+    sa.Column("review_on", sa.Date),
 )
 
 # Search keys, stored apart from the case so that steps neither copy them nor update their index.

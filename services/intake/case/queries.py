@@ -58,6 +58,7 @@ from services.intake.case.lists.filters import CURSORS, Cursor, Filters, parse_f
 from services.intake.case.views import (
     entry_view,
     excerpt_of,
+    merged_report_view,
     view_of,
     visible_evidence,
     visible_evidence_with_stages,
@@ -221,10 +222,13 @@ def case_excerpts(database: Database, principal: Principal, query: ListExcerpts)
     with database.reading() as connection:
         cases = reads.cases_of(connection, query.case_ids).values()
         supported = reads.supported_by(connection, principal.account, query.case_ids)
+        due = reads.redirect_due_times(connection, cases)
     seen = ((case, _disclosure_by_role(principal, case)) for case in cases)
     return CaseExcerpts(
         items=tuple(
-            excerpt_of(case, disclosure or OF_OTHER_RESIDENTS)
+            msgspec.structs.replace(
+                excerpt_of(case, disclosure or OF_OTHER_RESIDENTS), redirect_by=due.get(case.case_id)
+            )
             for case, disclosure in seen
             if disclosure is not None or case.case_id in supported
         )
@@ -275,7 +279,9 @@ def _with_excerpt(summary: CaseSummary, case: Case, principal: Principal) -> Cas
     excerpt = excerpt_of(case, _disclosure_by_role(principal, case) or OF_OTHER_RESIDENTS)
     return msgspec.structs.replace(
         summary,
-        **msgspec.structs.asdict(excerpt),
+        excerpt=excerpt.excerpt,
+        address=excerpt.address,
+        picture=excerpt.picture,
         mine=case.is_reported_by(principal.account),
         confidential=case.confidential,
     )
@@ -292,7 +298,15 @@ def _case_view(connection: Connection, found: VisibleCase, principal: Principal)
     extras = reads.extras_of(connection, found.case.case_id, principal.account)
     view = view_of(found.case, principal, found.depth, extras)
     follows, now = view.mine or extras.supported, cell_now(connection)
-    return msgspec.structs.replace(view, actions=actions_of(found.case, principal, follows=follows, now=now))
+    merged = reads.merged_into(connection, found.case.case_id)
+    followed = bool(merged or extras.supporters)
+    seen = ((each, disclosure_for(principal, each)) for each in merged)
+    return msgspec.structs.replace(
+        view,
+        actions=actions_of(found.case, principal, follows=follows, followed=followed, now=now),
+        merged_count=len(merged),
+        merged=tuple(merged_report_view(each, disclosure) for each, disclosure in seen if disclosure),
+    )
 
 
 def _page_order(requested: PageOrder | None, cursor: Cursor | None) -> PageOrder:

@@ -5,7 +5,7 @@ from typing import NamedTuple
 import msgspec
 
 from chassis.principal import Principal
-from contracts.intake.views.cases import CaseExcerpt, CaseView, HeldEvidence, TimelineEntry
+from contracts.intake.views.cases import CaseExcerpt, CaseView, HeldEvidence, MergedReport, TimelineEntry
 from contracts.vocabulary import Evidence, MediaKind
 from services.intake.case.case import Case, Document, Entry
 from services.intake.case.disclosure import Access, Disclosure, visible_copy
@@ -61,6 +61,21 @@ def excerpt_of(case: Case, disclosure: Disclosure) -> CaseExcerpt:
         excerpt=case.text[:EXCERPT_CHARACTERS],
         address=case.address if disclosure.exactly else None,
         picture=next(pictures, None),
+    )
+
+
+def merged_report_view(case: Case, disclosure: Disclosure) -> MergedReport:
+    """Return a merged case as its main case lists it."""
+    excerpt = excerpt_of(case, disclosure)
+    return MergedReport(
+        case_id=case.case_id,
+        number=case.number,
+        community=case.community,
+        grid=case.grid,
+        category=case.category,
+        reported_at=case.reported_at,
+        excerpt=excerpt.excerpt,
+        address=excerpt.address,
     )
 
 

@@ -14,6 +14,7 @@ from services.intake.case.lifecycle import By, State, Step
 
 _BEGINNINGS = frozenset({Step.REPORT, Step.SETTLE_ON_SPOT, Step.RESOLUTION_CERTIFIED})
 _REWORKS = frozenset({Step.FAIL_CHECK, Step.RECORD_DISSATISFIED, Step.REOPEN, Step.RESOLUTION_ADOPTED})
+_RESTORATIONS = frozenset({Step.UNMERGE, Step.RESTORE})
 _VISITS = frozenset({Step.RECORD_SATISFIED, Step.RECORD_DISSATISFIED})
 _CLOSED = frozenset({State.CLOSED, State.ARCHIVED})
 _INVALID = frozenset({State.MERGED, State.CANCELLED})
@@ -78,7 +79,7 @@ class Tally(msgspec.Struct, frozen=True, kw_only=True):
 
     def _changes_for(self, entry: Entry) -> dict[str, object]:
         """Return the changes that a timeline entry makes to the tally's fields."""
-        due_at = self.due_at if entry.cycle == self.cycle else None
+        due_at = self.due_at if entry.cycle == self.cycle and entry.step not in _RESTORATIONS else None
         new_due = entry.detail.get("due_at") if entry.step in _TELL_DUE else None
         due_at = due_at if new_due is None else datetime.fromisoformat(new_due)
         changes: dict[str, object] = {
@@ -87,7 +88,7 @@ class Tally(msgspec.Struct, frozen=True, kw_only=True):
             "reworked": self.reworked or entry.step in _REWORKS,
             "unreachable": self.unreachable or entry.step is Step.RECORD_UNREACHABLE,
         }
-        if entry.step in _BEGINNINGS:
+        if entry.step in _BEGINNINGS or entry.step is Step.CORRECT_CATEGORY:
             changes["category"] = entry.detail.get("category")
         elif entry.step is Step.CLASSIFY:
             named = {name: entry.detail[name] for name in ("category", "lead")}
@@ -136,7 +137,7 @@ class Tally(msgspec.Struct, frozen=True, kw_only=True):
         return common and not self.closed and self.due_at is not None and self.state is not State.SUSPENDED
 
 
-_TELL_DUE = frozenset({Step.ORDER_OFFERED, Step.ORDER_EXTENDED, Step.ORDER_RESUMED})
+_TELL_DUE = frozenset({Step.ORDER_OFFERED, Step.ORDER_EXTENDED, Step.ORDER_CORRECTED, Step.ORDER_RESUMED})
 
 
 def _answer_changes(entry: Entry, due_at: datetime | None) -> dict[str, object]:

@@ -47,6 +47,11 @@ _FACTS: dict[Step, Facts] = {
     },
     Step.ORDER_EXTENDED: _deadline_fields,
     Step.ORDER_RESUMED: _deadline_fields,
+    Step.ORDER_CORRECTED: _deadline_fields,
+    Step.CORRECT_CATEGORY: lambda detail, _: {"category": detail["category"]},
+    # A restored case has no order, and so no department's due time.
+    Step.UNMERGE: _deadline_fields,
+    Step.RESTORE: _deadline_fields,
     Step.ORDER_COMPLETED: lambda detail, _: {
         "answered_at": _format_optional_time(detail["answered_at"]),
         "contacted_at": _format_optional_time(detail.get("contacted_at")),

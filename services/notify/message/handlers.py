@@ -6,7 +6,7 @@ from uuid import UUID
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.commands import command
 from chassis.processing.events import on
-from contracts.intake.events import CaseEvent, CaseMerged, CaseSupported
+from contracts.intake.events import CaseEvent, CaseMerged, CaseRestored, CaseSupported
 from contracts.notify.commands import MarkRead
 from contracts.notify.views import ReadReceipt
 from contracts.registry.events import PersonDeleted
@@ -59,6 +59,8 @@ def _update_followers(event: NotifiedEvent, uow: UnitOfWork) -> CaseFollowers:
     if isinstance(event, CaseMerged):
         master = followers.get(event.master_id) or NOBODY
         followers.put(event.master_id, master.joined_by(own))
+    for ended in event.ended if isinstance(event, CaseRestored) else ():
+        followers.put(ended.case_id, (followers.get(ended.case_id) or NOBODY).without(ended.account_id))
     return own
 
 
@@ -66,6 +68,8 @@ def _follower_keys(event: NotifiedEvent) -> list[UUID]:
     """Return the ids of the cases whose followers must be loaded to handle an event."""
     if isinstance(event, CaseMerged):
         return [event.case_id, event.master_id]
+    if isinstance(event, CaseRestored):
+        return [event.case_id, *(each.case_id for each in event.ended)]
     return [event.case_id] if needs_followers(event) or isinstance(event, BEGINNINGS) else []
 
 

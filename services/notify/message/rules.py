@@ -89,6 +89,15 @@ def _moves_to_another_grid(event: NotifiedEvent) -> bool:
     return isinstance(event, intake.CasePlaceCorrected) and event.from_grid is not None
 
 
+def _adds_a_danger(event: NotifiedEvent) -> bool:
+    return isinstance(event, intake.CaseTextAdded) and event.suspected
+
+
+def _added_during(*states: str) -> Callable[[NotifiedEvent], bool]:
+    """Return the condition that words were added to a case in one of these states."""
+    return lambda event: isinstance(event, intake.CaseTextAdded) and event.state in states
+
+
 def _is_yellow_card(event: NotifiedEvent) -> bool:
     return isinstance(event, CARDS) and event.card is Card.YELLOW
 
@@ -115,6 +124,29 @@ RULES: dict[type[NotifiedEvent], tuple[Rule, ...]] = {
     intake.CaseReporterAnswered: (
         Rule(To.DISPATCHER, Template.DANGER, _is_danger),
         Rule(To.DISPATCHER, Template.REPORTER_ANSWERED),
+    ),
+    intake.CaseTriageResumed: (Rule(To.DISPATCHER, Template.BACK_IN_TRIAGE),),
+    intake.CaseTextAdded: (
+        Rule(To.DISPATCHER, Template.DANGER, _adds_a_danger),
+        Rule(To.LEAD, Template.ORDER_TEXT_ADDED, _added_during("classified", "in_progress", "suspended")),
+        Rule(To.GRID_WORKER, Template.TEXT_ADDED, _added_during("answered")),
+        Rule(
+            To.DISPATCHER,
+            Template.TEXT_ADDED,
+            _added_during(
+                "awaiting_reporter", "checked", "awaiting_conference", "closed", "merged", "refused"
+            ),
+        ),
+    ),
+    intake.CaseRestored: (
+        Rule(To.REPORTER, Template.RESTORED),
+        Rule(To.DISPATCHER, Template.DANGER, _is_danger),
+        Rule(To.DISPATCHER, Template.BACK_IN_TRIAGE),
+        Rule(To.SUPPORTERS, Template.SUPPORTED_REOPENED),
+    ),
+    intake.CaseCategoryCorrected: (
+        Rule(To.LEAD, Template.DANGER_ORDER, _is_danger),
+        Rule(To.REPORTER, Template.CATEGORY_CORRECTED),
     ),
     intake.CaseDangerConfirmed: (
         Rule(To.GRID_WORKER, Template.DANGER, _was_not_alerted),
@@ -196,6 +228,7 @@ RULES: dict[type[NotifiedEvent], tuple[Rule, ...]] = {
         Rule(To.LEAD, Template.ORDER_EXTENDED),
         Rule(To.REPORTER, Template.EXTENDED),
     ),
+    dispatch.WorkOrderCorrected: (Rule(To.LEAD, Template.ORDER_CORRECTED),),
     dispatch.WorkOrderExtensionDenied: (Rule(To.LEAD, Template.EXTENSION_DENIED),),
     dispatch.WorkOrderSuspensionAsked: (Rule(To.DISPATCHER, Template.SUSPENSION_ASKED),),
     dispatch.WorkOrderSuspended: (Rule(To.LEAD, Template.ORDER_SUSPENDED),),
@@ -242,9 +275,9 @@ def relations(to: To, event: NotifiedEvent) -> tuple[Relation, ...]:
 
 def _recipient_departments(to: To, event: NotifiedEvent) -> tuple[str, ...]:
     """Return the codes of the departments that the recipient `to` stands for in an event."""
-    if isinstance(event, intake.CaseClassified):
+    if isinstance(event, intake.CaseClassified | intake.CaseCategoryCorrected):
         return (event.lead,)
-    if isinstance(event, DANGER_ANSWERS):
+    if isinstance(event, (*DANGER_ANSWERS, intake.CaseTextAdded)):
         return () if event.lead is None else (event.lead,)
     if not isinstance(event, WorkOrderEvent):
         return ()

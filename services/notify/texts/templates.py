@@ -69,6 +69,12 @@ class Template(StrEnum):
     ORDER_RESUMED = "order.resumed"
     PART_COMPLETED = "order.part_completed"
     PART_EXCUSED = "order.part_excused"
+    ORDER_CORRECTED = "order.corrected"
+    CATEGORY_CORRECTED = "case.category_corrected"
+    RESTORED = "case.restored"
+    BACK_IN_TRIAGE = "case.back_in_triage"
+    TEXT_ADDED = "case.text_added"
+    ORDER_TEXT_ADDED = "order.text_added"
     ORDER_DUE_SOON = "order.due_soon"
     ORDER_OVERDUE = "order.overdue"
     ORDER_OVERDUE_ELSEWHERE = "order.overdue_elsewhere"
@@ -193,6 +199,27 @@ CATALOGUE: dict[Template, Text] = {
         "您反映的问题 {number} 需要补充情况，请在2个工作日内答复，否则本次办理将结束。",
         "We need more details about your case {number}. "
         "Reply within 2 working days, or it will be cancelled.",
+    ),
+    Template.ORDER_CORRECTED: Text(
+        "案件 {number}（{category}）的类别已更正，请留意办理时限。",
+        "The category of case {number} ({category}) was corrected; please check its time limit.",
+    ),
+    Template.CATEGORY_CORRECTED: Text(
+        "您反映的问题 {number} 已调整类别或承办部门。", "Your case {number} has a new category or department."
+    ),
+    Template.RESTORED: Text(
+        "您反映的问题 {number} 已恢复受理，将重新安排办理。",
+        "Your case {number} was restored and will be dealt with.",
+    ),
+    Template.BACK_IN_TRIAGE: Text(
+        "案件 {number} 已回到待分类，请处理。", "Case {number} is waiting to be classified again."
+    ),
+    Template.TEXT_ADDED: Text(
+        "案件 {number} 有新的补充说明，请查看。", "Details were added to case {number}; please read them."
+    ),
+    Template.ORDER_TEXT_ADDED: Text(
+        "贵部门主办的案件 {number} 有新的补充说明，请查看。",
+        "Details were added to your department's case {number}; please read them.",
     ),
     Template.HANDED_OVER: Text(
         "案件 {number} 已交接给您，请看内部备注。",

@@ -192,6 +192,19 @@ def test_who_was_merged_into_a_case_before_its_own_report_arrived_is_not_forgott
     assert "case.closed" in templates(district, REPORTER)
 
 
+def test_whose_report_was_unmerged_hears_no_more_of_the_main_case(district: Database) -> None:
+    own = {"case_id": UUID(int=300), "reporter_id": uuid4()}
+    ended = (intake.EndedSupport(case_id=CASE, account_id=own["reporter_id"]),)
+    hear(
+        district,
+        ("intake", a_fact(intake.CaseReported, **own)),
+        ("intake", a_fact(intake.CaseMerged, **own, master_id=CASE)),
+        ("intake", a_fact(intake.CaseRestored, **own, ended=ended)),
+    )
+    hear(district, ("intake", a_fact(intake.CaseReported)), ("intake", a_fact(intake.CaseClosed)))
+    assert set(templates(district, own["reporter_id"])) == {"case.reported", "case.merged", "case.restored"}
+
+
 def test_who_joins_a_case_is_told_what_becomes_of_it(district: Database) -> None:
     neighbour = uuid4()
     joined = a_fact(intake.CaseSupported, supporter_id=neighbour)

@@ -37,6 +37,8 @@ _details = {
         {"department": st.sampled_from(DEPARTMENTS)}, optional={"due_h": _hours}
     ),
     Step.ORDER_EXTENDED: st.fixed_dictionaries({"due_h": _hours}),
+    Step.CORRECT_CATEGORY: st.fixed_dictionaries({"category": st.sampled_from(CATEGORIES)}),
+    Step.ORDER_CORRECTED: st.fixed_dictionaries({"due_h": _hours}),
     Step.ORDER_RESUMED: st.fixed_dictionaries({"due_h": _hours}),
     Step.ORDER_COMPLETED: st.fixed_dictionaries({"answered_h": _hours}, optional={"contacted_h": _hours}),
     Step.RECORD_SATISFIED: st.fixed_dictionaries(

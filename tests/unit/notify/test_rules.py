@@ -42,6 +42,18 @@ EXPECTED: list[tuple[type[NotifiedEvent], set[tuple[UUID, str]]]] = [
     (intake.CaseRefused, {(REPORTER, "case.refused"), (SUPPORTER, "case.supported_ended")}),
     (intake.CaseReminded, {(WORKER, "case.due_soon")}),
     (intake.CasePlaceCorrected, {(WORKER, "case.moved_to_grid")}),
+    (intake.CaseTriageResumed, {(DISPATCHER, "case.back_in_triage")}),
+    (intake.CaseTextAdded, {(OFFICER, "order.text_added")}),
+    (
+        intake.CaseRestored,
+        {
+            (REPORTER, "case.restored"),
+            (DISPATCHER, "case.back_in_triage"),
+            (SUPPORTER, "case.supported_reopened"),
+        },
+    ),
+    (intake.CaseCategoryCorrected, {(REPORTER, "case.category_corrected")}),
+    (dispatch.WorkOrderCorrected, {(OFFICER, "order.corrected")}),
     (intake.CaseSupported, set()),
     (intake.CaseHandedOver, {(COLLEAGUE, "case.handed_over")}),
     (intake.CaseConfidentialityChanged, {(DISPATCHER, "case.to_redact")}),
@@ -246,3 +258,17 @@ def test_a_suspected_danger_wakes_the_dispatcher_alone_and_the_reporter_is_told_
 def test_nobody_is_woken_twice_or_told_of_a_false_alarm_that_never_reached_them() -> None:
     assert whom(an_event(intake.CaseDangerConfirmed, alerted=True)) == set()
     assert whom(an_event(intake.CaseDangerDismissed, alerted=False)) == set()
+
+
+@pytest.mark.parametrize(
+    ("changes", "expected"),
+    [
+        ({"state": "answered"}, {(WORKER, "case.text_added")}),
+        ({"state": "merged"}, {(DISPATCHER, "case.text_added")}),
+        ({"state": "closed", "suspected": True}, {(DISPATCHER, "case.danger")}),
+    ],
+)
+def test_added_words_reach_whoever_acts_next(
+    changes: dict[str, object], expected: set[tuple[UUID, str]]
+) -> None:
+    assert whom(an_event(intake.CaseTextAdded, **changes)) == expected

@@ -25,7 +25,7 @@ from services.intake.case.search.terms import (
 # What is due first, as `waiting.due_of` says it; `wait` is the limit of the case's present state.
 BY_DUE = """(
     NOT c.danger,
-    coalesce(CASE WHEN c.state = ANY(%(due_by_department)s) THEN c.due_at ELSE wait.due_at END, 'infinity'),
+    coalesce(wait.due_at, CASE WHEN c.state = ANY(%(due_by_department)s) THEN c.due_at END, 'infinity'),
     c.reported_at, c.case_id
 )"""
 _BEHIND_DUE = """(

@@ -1,10 +1,12 @@
-"""更正地点 and 补充佐证: correcting the location of a case, and adding evidence later. Pure."""
+"""Changes to a report: its place 更正地点, its files 补充佐证 and 删除照片, its words 补充说明. Pure."""
 
 from datetime import datetime
 
 from chassis.principal import Principal
 from chassis.refusal import Invalid
 from contracts.intake.commands.cases import AddEvidence, CorrectPlace
+from contracts.intake.commands.corrections import AddText, RemoveEvidence
+from contracts.intake.views.cases import Addition
 from contracts.vocabulary import Point
 from services.distance import distance_m
 from services.intake.case import validation
@@ -20,6 +22,7 @@ from services.intake.case.case import (
 )
 from services.intake.case.guards import GuardInput
 from services.intake.case.lifecycle import By, Step, transition
+from services.intake.case.steps import danger
 from services.intake.case.steps.placing import placed
 from services.intake.reference.values import Grid
 
@@ -76,6 +79,46 @@ def add_evidence(case: Case, command: AddEvidence, principal: Principal, *, now:
         changes={"documents": with_documents(case, evidence, stage)},
         detail={"files": str(len(evidence)), "stage": stage},
         event_fields={},
+    )
+
+
+def remove_evidence(case: Case, command: RemoveEvidence, principal: Principal, *, now: datetime) -> Outcome:
+    """删除照片: remove a file from the report; the timeline keeps its kind and hash."""
+    actor = actor_for(case, Step.REMOVE_EVIDENCE, principal, command.expected_version, now=now)
+    reason = validation.cleaned(command.reason, "reason")
+    named = tuple(each for each in case.report_files if each.media_id == command.media)
+    facts = GuardInput(by=actor.by, now=now, text=reason, evidence=named, report_files=len(case.report_files))
+    row = transition(case.state, Step.REMOVE_EVIDENCE, facts)
+    return advance(
+        case,
+        row,
+        actor,
+        changes={"documents": tuple(each for each in case.documents if each not in named)},
+        detail={"kind": named[0].kind, "sha256": named[0].sha256} | ({"reason": reason} if reason else {}),
+        event_fields={},
+    )
+
+
+def add_text(
+    case: Case, command: AddText, principal: Principal, *, recognised: bool = False, now: datetime
+) -> Outcome:
+    """补充说明: add words to the report; `recognised` is true if the danger rules match them."""
+    actor = actor_for(case, Step.ADD_TEXT, principal, command.expected_version, now=now).after(case)
+    text = validation.cleaned(command.text, "text")
+    documents = with_documents(case, validation.checked_evidence(command.evidence), Stage.REPORT)
+    facts = GuardInput(by=actor.by, now=now, text=text, files=len(documents), additions=len(case.additions))
+    row = transition(case.state, Step.ADD_TEXT, facts)
+    return advance(
+        case,
+        row,
+        actor,
+        changes={
+            "additions": (*case.additions, Addition(at=actor.now, role=actor.by, text=text)),
+            "documents": documents,
+            **danger.changes_for_addition(case, recognised=recognised, now=now),
+        },
+        detail={"text": text},
+        event_fields={"state": case.state, "lead": case.lead, "suspected": recognised},
     )
 
 

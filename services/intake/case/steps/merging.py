@@ -96,6 +96,19 @@ def _combined_supporters(master: SupportedCase, added: Iterable[Supporter], *, n
     return tuple(by_account.values())
 
 
+def remaining_supporters(
+    master: SupportedCase, merged: Iterable[SupportedCase], *, now: datetime
+) -> Supporters:
+    """Return who supports a main case directly, or through the reports that are still `merged` into it."""
+    direct = tuple(each for each in master.supporters if each.from_case == master.case.case_id)
+    through = (each for report in merged for each in _new_supporters(report, now))
+    since = {each.account_id: each.since for each in master.supporters}
+    return tuple(
+        msgspec.structs.replace(each, since=since.get(each.account_id, now))
+        for each in _combined_supporters(SupportedCase(master.case, direct), through, now=now)
+    )
+
+
 def support(
     joined: SupportedCase, command: SupportCase, principal: Principal, *, now: datetime
 ) -> MergeOutcome | None:

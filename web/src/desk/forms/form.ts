@@ -11,6 +11,7 @@ export type Kind =
   | 'grid'
   | 'building'
   | 'case'
+  | 'media'
   | 'choice'
   | 'flag'
   | 'number'
