@@ -256,6 +256,21 @@ CODES: dict[str, Problem] = {
     "reporter_unknown": Problem(
         409, "This report is anonymous, so nobody can be asked", "这是匿名上报，无法联系上报人"
     ),
+    "not_in_hand": Problem(
+        409,
+        "The reporter's number is shown from signing the order until your part is done",
+        "签收工单之后、办结之前，才能查看上报人电话",
+    ),
+    "phone_withheld": Problem(
+        403,
+        "This reporter's number is not given out; ask your question through the case",
+        "这位上报人的电话不能提供，请通过案件询问上报人",
+    ),
+    "no_phone": Problem(
+        404,
+        "There is no number for this reporter; ask your question through the case",
+        "没有这位上报人的电话，请通过案件询问上报人",
+    ),
     "master_not_open": Problem(
         409, "The main case is no longer open, so nothing can be merged into it", "主案已不在办理中，不能并案"
     ),

@@ -5,6 +5,11 @@ from uuid import UUID
 
 import msgspec
 
+# The lowest score, of 1 to 5, that means satisfied 满意.
+SATISFIED_FROM = 4
+# 检举控告: the category whose cases are always confidential.
+WRONGDOING = "0702"
+
 
 class Kind(StrEnum):
     """The kind of a category."""

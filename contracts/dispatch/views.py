@@ -133,8 +133,8 @@ class Responsibilities(msgspec.Struct, frozen=True, kw_only=True):
 class OrderAction(msgspec.Struct, frozen=True, kw_only=True):
     """A step that the caller may take now, named as in `/reference/terms`, and the input that it needs.
 
-    `needs` can have `text` (1 to 5,000 characters), `contact`, `photo`, `document`, `legal_basis`,
-    `department`, `days`, `reason` and `review_on`.
+    `needs` can have `text` (1 to 5,000 characters), `contact`, `photo`, `document` (a PDF or a photo),
+    `legal_basis`, `department`, `days`, `reason` and `review_on`.
     """
 
     step: str

@@ -103,6 +103,18 @@ class CaseReporterAnswered(OpenCaseEvent, frozen=True, kw_only=True):
     type: ClassVar[str] = "intake.case.reporter_answered.v1"
     evidence: tuple[Evidence, ...] = ()
     lead: str | None = None
+    co_handlers: tuple[str, ...] = ()
+    confidential: bool = False
+
+
+class CaseDepartmentAsked(OpenCaseEvent, frozen=True, kw_only=True):
+    """询问上报人: a department has asked the reporter a question; the state does not change.
+
+    If `relayed`, staff took the report for somebody, who may have no way to read the question.
+    """
+
+    type: ClassVar[str] = "intake.case.department_asked.v1"
+    relayed: bool = False
 
 
 class CaseTriageResumed(OpenCaseEvent, frozen=True, kw_only=True):
@@ -277,13 +289,17 @@ class CaseSettled(AcceptedCaseEvent, frozen=True, kw_only=True):
 
 
 class CaseClassified(AcceptedCaseEvent, frozen=True, kw_only=True):
-    """分类: the case was accepted and given a category, an urgency and one lead department 主办."""
+    """分类: the case was accepted and given a category, an urgency and one lead department 主办.
+
+    `due_on` is the day by which a meeting has decided that the work is to be done.
+    """
 
     type: ClassVar[str] = "intake.case.classified.v1"
     lead: str
     co_handlers: tuple[str, ...] = ()
     designated: bool = False
     by: Classifier
+    due_on: date | None = None
 
 
 class CaseCategoryCorrected(AcceptedCaseEvent, frozen=True, kw_only=True):
@@ -392,6 +408,7 @@ ALL = (
     CaseReporterAnswered,
     CaseTriageResumed,
     CaseTextAdded,
+    CaseDepartmentAsked,
     CaseDangerConfirmed,
     CaseDangerDismissed,
     CaseCancelled,

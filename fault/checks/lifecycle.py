@@ -48,13 +48,18 @@ _MOVING_STEPS = {
     },
     "in_progress": {
         "answer_question": "in_progress",
+        "ask_by_department": "in_progress",
         "work_order.recalled": "classified",
         "work_order.extended": "in_progress",
         "work_order.corrected": "in_progress",
         "work_order.suspended": "suspended",
         "work_order.completed": "answered",
     },
-    "suspended": {"answer_question": "suspended", "work_order.resumed": "in_progress"},
+    "suspended": {
+        "answer_question": "suspended",
+        "ask_by_department": "suspended",
+        "work_order.resumed": "in_progress",
+    },
     "answered": {"pass_check": "checked or closed", "fail_check": "classified"},
     "checked": {
         "record_attempt": "checked",

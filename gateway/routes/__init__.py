@@ -2,7 +2,7 @@
 
 from gateway.operations import routes as operations
 from gateway.routes import desks, files, filters, live, media, messages, system, uploads
-from gateway.routes.dispatch import department, officer, orders, responsibility, results
+from gateway.routes.dispatch import department, officer, orders, reaching, responsibility, results
 from gateway.routes.governance import (
     assemblies,
     ballots,
@@ -73,6 +73,7 @@ ALL = (
     department.routes,
     results.routes,
     officer.routes,
+    reaching.routes,
     desks.routes,
     conference.routes,
     topics.routes,

@@ -54,7 +54,8 @@ PUBLIC_NAMES = {
     ("registry.category.defined.v1", "name_zh"),
     ("registry.category.defined.v1", "name_en"),
     ("registry.working_hours.defined.v1", "hours"),
-    # Texts of the catalogue, which name a case by its number.
+    # Texts of the catalogue, which name a case by building and category, or by its number.
+    ("notify.notices.due.v1", "subject_zh"),
     ("notify.notices.due.v1", "text_zh"),
     ("notify.notices.due.v1", "text_en"),
 }

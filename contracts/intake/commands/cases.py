@@ -158,6 +158,14 @@ class AskReporter(CaseCommand):
     expected_version: Version | None = None
 
 
+class AskByDepartment(CaseCommand):
+    """询问上报人: ask the reporter a question about a signed order. The clock keeps running."""
+
+    method: ClassVar[str] = "ask_by_department"
+    question: _Words
+    expected_version: Version | None = None
+
+
 class AnswerQuestion(CaseCommand):
     """Answer the question that you were asked, with text, photos or both.
 

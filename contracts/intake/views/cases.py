@@ -1,6 +1,6 @@
 """Views of cases."""
 
-from datetime import datetime
+from datetime import date, datetime
 from enum import StrEnum
 from uuid import UUID
 
@@ -8,6 +8,9 @@ import msgspec
 from msgspec import UNSET, UnsetType
 
 from contracts.vocabulary import Building, Evidence, Name, Point
+
+# How the stored text of a case begins that a meeting has decided.
+DECIDED_WORK = "会议决议交办："
 
 
 class Channel(StrEnum):
@@ -244,6 +247,18 @@ class CaseAction(msgspec.Struct, frozen=True, kw_only=True):
     needs: tuple[str, ...] = ()
 
 
+class CaseDecision(msgspec.Struct, frozen=True, kw_only=True):
+    """The decision from which a case comes: a `conference`, `hearing`, `assembly` or `vote`.
+
+    `due_on` is the decided date. `path` is the decision's page on the public site; a conference has none.
+    """
+
+    origin: str
+    origin_id: UUID
+    due_on: date | None
+    path: str | None
+
+
 class CaseView(CaseBase, frozen=True, kw_only=True):
     """A case, limited to the fields that the caller may see.
 
@@ -264,6 +279,8 @@ class CaseView(CaseBase, frozen=True, kw_only=True):
     For departments, phone and identity numbers are masked. If `withheld` is true, `text` is empty for a
     supporter, and holds the dispatcher's redacted version for departments and staff. Callers who may read a
     confidential report also get the redacted version, in `redaction`.
+
+    For decided work, `text` is that of the resolution, and the gateway adds the `decision`.
     """
 
     kind: str | None
@@ -299,10 +316,11 @@ class CaseView(CaseBase, frozen=True, kw_only=True):
     additions: tuple[Addition, ...] = ()
     merged_count: int = 0
     merged: tuple[MergedReport, ...] = ()
+    decision: CaseDecision | None = None
 
 
 class ReporterToCall(msgspec.Struct, frozen=True, kw_only=True):
-    """The account of the reporter, for the return visit to the case with this number."""
+    """The account of the reporter, who may be called about the case with this number."""
 
     account_id: UUID
     number: str

@@ -18,6 +18,7 @@ from contracts.registry.views.people import (
     PersonPage,
     PersonRevealed,
     PersonView,
+    PhoneRevealed,
     Revealable,
     RevealPage,
     RollChanges,
@@ -90,6 +91,14 @@ class RevealPerson(RegistryWritingQuery[PersonRevealed]):
     fields: tuple[Revealable, ...]
     reason: str
     confidential: bool = False
+
+
+class RevealPhone(RegistryWritingQuery[PhoneRevealed]):
+    """A reporter's phone number, for whoever handles the case with this `number`. The request is recorded."""
+
+    method: ClassVar[str] = "reveal_phone"
+    person_id: UUID
+    number: str
 
 
 class ListCorrections(RegistryQuery[CorrectionPage]):

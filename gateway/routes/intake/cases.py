@@ -25,7 +25,7 @@ from gateway.caches.places import check_report
 from gateway.http.headers import client_has_version, etag
 from gateway.http.responses import answer
 from gateway.media.serving import SHOWN_TYPES
-from gateway.routes import evidence, lists
+from gateway.routes import decided, evidence, lists
 from gateway.routes.common import CASE, PHOTO, WORDS
 from gateway.routes.locating import place_of_report
 from gateway.routing.routes import Routes
@@ -124,7 +124,7 @@ def get_case(query: dict[str, Any], case_id: UUID) -> Response:
         return postponed()
     if client_has_version(view.version):
         return Response(status=304, headers={"ETag": etag(view.version)})
-    return answer(view)
+    return answer(decided.case(view))
 
 
 @routes.view("GET", f"{CASE}/orders", READERS, answer=OrderPage, problems=("not_found",))

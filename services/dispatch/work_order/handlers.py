@@ -42,7 +42,7 @@ def case_classified(event: CaseClassified, uow: UnitOfWork) -> None:
         corrections.classified_again(event, record, uow)
         return
     handlers = Handlers(event.lead, event.co_handlers, event.designated)
-    terms = Terms(_original_limit(event, uow), DeadlineReason.INITIAL)
+    terms = Terms(_original_limit(event, uow), DeadlineReason.INITIAL, event.due_on)
     _start_cycle(event, uow, step=Step.CASE_CLASSIFIED, handlers=handlers, terms=terms)
 
 

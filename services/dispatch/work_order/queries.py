@@ -10,7 +10,7 @@ import msgspec
 from chassis.cursors import Cursors
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
-from chassis.principal import Principal
+from chassis.principal import COMMUNITY_WORK, Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden, Invalid
 from contracts.dispatch.queries import GetOrder, ListOrders, ListOrdersOfCase
@@ -61,8 +61,8 @@ def get_order(database: Database, principal: Principal, query: GetOrder) -> Orde
 def list_orders(database: Database, principal: Principal, query: ListOrders) -> OrderPage:
     """Return a page of orders.
 
-    A department sees the orders that it leads or co-handles; district staff see all orders. Raises:
-    Forbidden, Invalid, MalformedCursor, UnknownDepartment.
+    A department sees the orders that it leads or co-handles, a community's staff the community's own, and
+    district staff all. Raises: Forbidden, Invalid, MalformedCursor, UnknownDepartment.
     """
     department = _department_to_list(principal, query.department)
     behind = _CURSORS.decode(query.cursor)
@@ -73,7 +73,7 @@ def list_orders(database: Database, principal: Principal, query: ListOrders) -> 
         waiting=_parse_enum(Waiting, query.waiting, field="waiting"),
         overdue=query.overdue,
         due_before=_checked_time(query.due_before),
-        case=_case_filters(query),
+        case=_case_filters(query) | _own_community(principal, query),
         case_ids=query.case_ids,
         drills=department == SANDBOX and principal.has(Role.DISPATCHER, Role.DEPARTMENT),
         order=order,
@@ -81,8 +81,10 @@ def list_orders(database: Database, principal: Principal, query: ListOrders) -> 
         limit=_checked_page_size(query.limit),
     )
     with database.reading() as connection:
-        if filters.department is not None and not department_exists(connection, filters.department):
-            raise UnknownDepartment(department=filters.department)
+        # A district need not leave any work to its communities.
+        is_named = department is not None and department != COMMUNITY_WORK
+        if is_named and not department_exists(connection, str(department)):
+            raise UnknownDepartment(department=department)
         found, now = reads.page(connection, filters), cell_now(connection)
     page, next_cursor = _CURSORS.page(found, filters.limit, lambda last: _cursor_after(last.order, filters))
     return OrderPage(items=tuple(_order_view(principal, each, now) for each in page), next_cursor=next_cursor)
@@ -119,10 +121,18 @@ def _department_to_list(principal: Principal, requested: str | None) -> str | No
     """Return the department whose orders to list, or None for all. Raises: Forbidden."""
     if principal.has(*SEES_DISTRICT):
         return requested
-    own = principal.scope.get("department") if principal.has(Role.DEPARTMENT) else None
+    own = principal.department
     if own is None or requested not in (None, own):
         raise Forbidden("a department can only list its own orders")
     return own
+
+
+def _own_community(principal: Principal, query: ListOrders) -> dict[str, object]:
+    """Return the filter that keeps a community's staff to their community. Raises: Forbidden."""
+    own = None if principal.has(*SEES_DISTRICT) else principal.working_community
+    if own is not None and query.community not in (None, own):
+        raise Forbidden("a department can only list its own orders")
+    return {} if own is None else {"community": own}
 
 
 def _parse_enum(words: type[E], text: str | None, *, field: str) -> E | None:

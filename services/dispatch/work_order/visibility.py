@@ -9,7 +9,7 @@ from services.dispatch.responsibility.matrix import SANDBOX
 from services.dispatch.work_order.decision import due_of
 from services.dispatch.work_order.party import Party
 from services.dispatch.work_order.reads import OrderDetails
-from services.dispatch.work_order.work_order import WorkOrder
+from services.dispatch.work_order.work_order import WorkOrder, department_in
 
 SEES_DISTRICT = (Role.DISPATCHER, Role.ARCHIVIST, Role.INSPECTOR, Role.OPERATOR)
 _SEES_COMMUNITY = (Role.CLERK, Role.COMMITTEE)
@@ -29,16 +29,10 @@ def may_see(principal: Principal, found: OrderDetails) -> bool:
     )
 
 
-def department_in(principal: Principal, order: WorkOrder) -> str | None:
-    """Return the caller's department if it is a party to the order, or None."""
-    code = principal.scope.get("department") if principal.has(Role.DEPARTMENT) else None
-    return code if code in order.departments else None
-
-
 def sees_party(principal: Principal, order: WorkOrder, party: str) -> bool:
     """Return whether the caller may see a party's part; a co-handler sees only its own."""
     own = department_in(principal, order)
-    return own in (None, order.lead, party) or principal.has(*SEES_DISTRICT)
+    return own in (None, order.lead, party) or principal.has(*SEES_DISTRICT, *_SEES_COMMUNITY)
 
 
 def view_for(principal: Principal, found: OrderDetails) -> OrderView:

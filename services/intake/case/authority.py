@@ -70,7 +70,7 @@ def _has_role(principal: Principal, role: By, at: AccessScope) -> bool:
     if role is By.REPORTER:
         return at.reporter_id is not None and principal.account == at.reporter_id
     if role is By.DEPARTMENT:
-        return department_of(principal) in at.departments
+        return principal.department_at(at.community) in at.departments
     return principal.has(role)
 
 

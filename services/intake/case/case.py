@@ -16,15 +16,22 @@ from contracts.envelope import Payload
 from contracts.intake.events import CancelCause, CaseEvent, Closure
 from contracts.intake.views.cases import Addition, Attempt, CaseReceipt, Channel, Redaction, TimelineEntry
 from contracts.intake.views.danger import DangerStatus
-from contracts.vocabulary import Building, Evidence, Kind, LawfulChannel, Point, RefusalReason, Urgency
+from contracts.vocabulary import (
+    WRONGDOING,
+    Building,
+    Evidence,
+    Kind,
+    LawfulChannel,
+    Point,
+    RefusalReason,
+    Urgency,
+)
 from services.intake.case.authority import REPORTERS_STEPS, AccessScope, authorize, roles_for
 from services.intake.case.lifecycle import By, Row, State, Step
 from services.intake.case.seal import Seal
 from services.offline import counted_at
 
 CaseId = NewType("CaseId", UUID)
-# 检举控告: its cases are always confidential.
-WRONGDOING = "0702"
 
 
 class Stage(StrEnum):

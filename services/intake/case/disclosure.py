@@ -8,7 +8,7 @@ import msgspec
 from chassis.principal import Principal
 from contracts.intake.views.danger import DangerStatus
 from contracts.vocabulary import Urgency
-from services.intake.case.authority import department_of, may_see_location, visibility_of
+from services.intake.case.authority import may_see_location, visibility_of
 from services.intake.case.case import Case, Stage
 from services.intake.case.masking import masked
 
@@ -59,7 +59,7 @@ def disclosure_for(principal: Principal, case: Case) -> Disclosure | None:
 
 def department_disclosure(principal: Principal, case: Case) -> Disclosure | None:
     """Return how much of a case a department may see; None unless it handles the case."""
-    department = department_of(principal)
+    department = principal.department_at(case.community)
     if department is None or not case.handled_by(department):
         return None
     if case.confidential:

@@ -45,6 +45,12 @@ class ReporterUnknown(Refusal):
     code = "reporter_unknown"
 
 
+class PhoneWithheld(Refusal):
+    """The report is confidential, or about the department that asks for the reporter's number."""
+
+    code = "phone_withheld"
+
+
 class SameCase(Refusal):
     """A case cannot be merged into itself."""
 

@@ -39,6 +39,7 @@ class Step(StrEnum):
     RESOLUTION_CERTIFIED = "resolution.certified"  # 决议交办
     WITHDRAW = "withdraw"  # 撤回
     ASK_REPORTER = "ask_reporter"  # 请上报人补充
+    ASK_BY_DEPARTMENT = "ask_by_department"  # 询问上报人
     ANSWER_QUESTION = "answer_question"  # 上报人补充
     ADD_EVIDENCE = "add_evidence"  # 补充佐证
     ADD_TEXT = "add_text"  # 补充说明
@@ -68,7 +69,7 @@ class Step(StrEnum):
     PASS_CHECK = "pass_check"  # 核查通过  # noqa: S105 - a check is passed
     FAIL_CHECK = "fail_check"  # 核查不通过
     RECORD_ATTEMPT = "record_attempt"  # 未接通
-    RECORD_SATISFIED = "record_satisfied"  # 回访满意
+    RECORD_SATISFIED = "record_satisfied"  # 已回访评价
     RECORD_UNREACHABLE = "record_unreachable"  # 三次未联系上
     RECORD_DISSATISFIED = "record_dissatisfied"  # 回访不满意
     RESOLUTION_ADOPTED = "resolution.adopted"  # 联席会议决议
@@ -197,6 +198,9 @@ TABLE: tuple[Row, ...] = (
     fact(State.IN_PROGRESS, Step.ORDER_EXTENDED, State.IN_PROGRESS, _DISPATCH),
     fact(State.IN_PROGRESS, Step.ORDER_SUSPENDED, State.SUSPENDED, _DISPATCH, emits=events.CaseSuspended),
     fact(State.SUSPENDED, Step.ORDER_RESUMED, State.IN_PROGRESS, _DISPATCH, emits=events.CaseResumed),
+    *(command(state, Step.ASK_BY_DEPARTMENT, state, frozenset({By.DEPARTMENT}),
+              guard=(guards.reporter_to_ask,), evidence=(guards.text_length,),
+              emits=events.CaseDepartmentAsked) for state in (State.IN_PROGRESS, State.SUSPENDED)),
     # 4 反馈 answer, 核查 check, 回访 return visit, 联席会议 conference
     fact(State.IN_PROGRESS, Step.ORDER_COMPLETED, State.ANSWERED, _DISPATCH, emits=events.CaseAnswered),
     command(State.ANSWERED, Step.PASS_CHECK, State.CHECKED, _GRID_WORKER, when=guards.reporter_known,

@@ -19,6 +19,7 @@ from contracts.intake.queries import (
     GetCase,
     GetCaseForDepartment,
     GetEvidence,
+    GetReporterForDepartment,
     GetReporterToCall,
     GetSeal,
     GetTimeline,
@@ -55,6 +56,7 @@ from services.intake.case.lists import reads as list_reads
 from services.intake.case.lists.conditions import Listing
 from services.intake.case.lists.department_search import handled_cases
 from services.intake.case.lists.filters import CURSORS, Cursor, Filters, parse_filters
+from services.intake.case.steps.reaching import reporter_to_ring
 from services.intake.case.views import (
     entry_view,
     excerpt_of,
@@ -63,6 +65,7 @@ from services.intake.case.views import (
     visible_evidence,
     visible_evidence_with_stages,
 )
+from services.intake.reference.repository import CategoryStore
 
 WAIT_S = 2.0
 _LOOK_AGAIN_S = 0.03
@@ -101,6 +104,23 @@ def reporter_to_call(database: Database, principal: Principal, query: GetReporte
     if case.reporter_id is None:
         raise ReporterUnknown
     return ReporterToCall(account_id=case.reporter_id, number=case.number, confidential=case.confidential)
+
+
+def reporter_for_department(
+    database: Database, principal: Principal, query: GetReporterForDepartment
+) -> ReporterToCall:
+    """Return the reporter's account to a department that may ring them.
+
+    Raises: NotFound, ReporterUnknown, PhoneWithheld.
+    """
+    with database.reading() as connection:
+        case = reads.case_of(connection, query.case_id)
+        if case is None or department_disclosure(principal, case) is None:
+            raise NotFound
+        categories = CategoryStore.find(connection, [case.category or ""]).values()
+    is_responsible = any(each.department == principal.department for each in categories)
+    account = reporter_to_ring(case, department_name=query.department_name, is_responsible=is_responsible)
+    return ReporterToCall(account_id=account, number=case.number)
 
 
 def case_for_department(database: Database, principal: Principal, query: GetCaseForDepartment) -> CaseView:
@@ -327,6 +347,7 @@ QUERIES = (
     answer(GetSeal, case_seal),
     answer(CountSupporters, supporters),
     answer(GetReporterToCall, reporter_to_call),
+    answer(GetReporterForDepartment, reporter_for_department),
     answer(GetCaseForDepartment, case_for_department),
     answer(FindHandledCases, handled_cases),
     answer(GetEvidence, evidence_of),

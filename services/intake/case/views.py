@@ -6,6 +6,7 @@ import msgspec
 
 from chassis.principal import Principal
 from contracts.intake.views.cases import CaseExcerpt, CaseView, HeldEvidence, MergedReport, TimelineEntry
+from contracts.limits import EXCERPT_CHARACTERS
 from contracts.vocabulary import Evidence, MediaKind
 from services.intake.case.case import Case, Document, Entry
 from services.intake.case.disclosure import Access, Disclosure, visible_copy
@@ -13,7 +14,6 @@ from services.intake.case.guards import REOPENING_PERIOD
 from services.intake.case.lifecycle import SIX_STEPS, State
 from services.intake.case.time_limits import Wait, current_deadline
 
-EXCERPT_CHARACTERS = 80
 _PICTURES = frozenset({MediaKind.PHOTO, MediaKind.VIDEO})
 # Details of timeline entries that contain what people wrote.
 _FREE_TEXT = frozenset({"reason", "afar_reason", "question", "answer", "text"})

@@ -10,12 +10,12 @@ from sqlalchemy import Connection
 
 from chassis.data import direct
 from contracts.intake.views.cases import SimilarCase
+from contracts.limits import EXCERPT_CHARACTERS
 from contracts.vocabulary import Point
 from services.distance import square
 from services.intake.case.case import Case
 from services.intake.case.search.similarity import LATELY, NEAR_M, DraftReport, Match, best_matches
 from services.intake.case.search.terms import pairs_of
-from services.intake.case.views import EXCERPT_CHARACTERS
 
 _MOST = 3
 # Of the same community: its open cases have an index.

@@ -19,10 +19,12 @@ from services.notify.message.repository import (
     NewMessage,
     Outgoing,
     ReceivedStore,
+    Subjects,
 )
 from services.notify.message.rules import RULES, NotifiedEvent, needs_followers, required_relations
 from services.notify.reference.relations import Relation
 from services.notify.reference.repository import Addressees
+from services.notify.texts.subject import subject_after
 
 MOST_AT_ONCE = 100
 
@@ -36,6 +38,8 @@ def notify_recipients(event: NotifiedEvent, uow: UnitOfWork) -> None:
     def people(relation: Relation) -> tuple[UUID, ...]:
         return addressees.get(relation) or ()
 
+    if isinstance(event, CaseEvent) and (subject := subject_after(event)) is not None:
+        uow.store(Subjects).append(subject)
     outgoing = uow.store(Outgoing)
     messages = [NewMessage(event_id, note) for note in notes(event, people, _update_followers(event, uow))]
     for message in messages:

@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterator
 from enum import StrEnum
 from typing import NamedTuple
 
+from chassis.principal import COMMUNITY_WORK
 from contracts.dispatch import events as dispatch
 from contracts.dispatch.events import WorkOrderEvent
 from contracts.intake import events as intake
@@ -15,6 +16,7 @@ from services.notify.texts.templates import Template
 NotifiedEvent = CaseEvent | WorkOrderEvent
 CARDS = (intake.CaseReminded, dispatch.WorkOrderCardShown)
 DANGER_ANSWERS = (intake.CaseDangerConfirmed, intake.CaseDangerDismissed)
+WITH_CO_HANDLERS = (dispatch.WorkOrderOffered, intake.CaseReporterAnswered)
 PARTIES = (dispatch.WorkOrderCardShown, dispatch.WorkOrderPartExcused)
 
 
@@ -61,6 +63,14 @@ def _is_not_confidential(event: NotifiedEvent) -> bool:
 def _needs_redaction(event: NotifiedEvent) -> bool:
     """Return whether a confidential case needs a redaction and is not awaiting triage anyway."""
     return _is_confidential(event) and getattr(event, "category", None) is not None
+
+
+def _waits_for_triage(event: NotifiedEvent) -> bool:
+    return isinstance(event, intake.CaseReporterAnswered) and event.lead is None
+
+
+def _is_relayed(event: NotifiedEvent) -> bool:
+    return isinstance(event, intake.CaseDepartmentAsked) and event.relayed
 
 
 def _danger_in_force(event: NotifiedEvent) -> bool:
@@ -123,7 +133,14 @@ RULES: dict[type[NotifiedEvent], tuple[Rule, ...]] = {
     intake.CaseReporterAsked: (Rule(To.REPORTER, Template.ASKED),),
     intake.CaseReporterAnswered: (
         Rule(To.DISPATCHER, Template.DANGER, _is_danger),
-        Rule(To.DISPATCHER, Template.REPORTER_ANSWERED),
+        Rule(To.DISPATCHER, Template.REPORTER_ANSWERED, _waits_for_triage),
+        Rule(To.DISPATCHER, Template.ANSWER_TO_RELAY, _is_confidential),
+        Rule(To.LEAD, Template.QUESTION_ANSWERED, _is_not_confidential),
+        Rule(To.CO_HANDLERS, Template.QUESTION_ANSWERED, _is_not_confidential),
+    ),
+    intake.CaseDepartmentAsked: (
+        Rule(To.DISPATCHER, Template.QUESTION_TO_RELAY, _is_relayed),
+        Rule(To.REPORTER, Template.ASKED_BY_DEPARTMENT),
     ),
     intake.CaseTriageResumed: (Rule(To.DISPATCHER, Template.BACK_IN_TRIAGE),),
     intake.CaseTextAdded: (
@@ -268,7 +285,10 @@ def relations(to: To, event: NotifiedEvent) -> tuple[Relation, ...]:
         case To.ARCHIVIST:
             return (Relation(Role.ARCHIVIST),)
         case To.LEAD | To.CO_HANDLERS | To.PARTY:
-            return tuple(Relation(Role.DEPARTMENT, code) for code in _recipient_departments(to, event))
+            codes = _recipient_departments(to, event)
+            staff = (Role.CLERK, Role.COMMITTEE) if COMMUNITY_WORK in codes else ()
+            officers = (Relation(Role.DEPARTMENT, code) for code in codes)
+            return (*officers, *(Relation(role, event.community) for role in staff))
         case _:
             return ()
 
@@ -277,15 +297,15 @@ def _recipient_departments(to: To, event: NotifiedEvent) -> tuple[str, ...]:
     """Return the codes of the departments that the recipient `to` stands for in an event."""
     if isinstance(event, intake.CaseClassified | intake.CaseCategoryCorrected):
         return (event.lead,)
-    if isinstance(event, (*DANGER_ANSWERS, intake.CaseTextAdded)):
+    if to is To.CO_HANDLERS:
+        return event.co_handlers if isinstance(event, WITH_CO_HANDLERS) else ()
+    if isinstance(event, (*DANGER_ANSWERS, intake.CaseReporterAnswered, intake.CaseTextAdded)):
         return () if event.lead is None else (event.lead,)
     if not isinstance(event, WorkOrderEvent):
         return ()
     if to is To.LEAD:
         return (event.department,)
-    if to is To.PARTY:
-        return (event.party,) if isinstance(event, PARTIES) else ()
-    return event.co_handlers if isinstance(event, dispatch.WorkOrderOffered) else ()
+    return (event.party,) if isinstance(event, PARTIES) else ()
 
 
 def required_relations(event: NotifiedEvent) -> list[Relation]:

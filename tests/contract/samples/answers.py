@@ -6,6 +6,7 @@ from contracts.dispatch import views as dispatch
 from contracts.dispatch import views as orders
 from contracts.governance.views import assemblies, rules, topics
 from contracts.governance.views import conference as governance
+from contracts.governance.views.votes import VoteTitles
 from contracts.intake.views import cases as case_views
 from contracts.intake.views import cases as intake
 from contracts.intake.views import exports, notes
@@ -528,6 +529,8 @@ ANSWERS = {
         _SUBJECT,
         topics.Subjects(items=(_SUBJECT,)),
         _WORK,
+        assemblies.WorkOfCases(items=(_WORK,), assemblies={CASE: CASE}),
+        VoteTitles(titles={CASE: "是否加装电梯"}),
         assemblies.WorkPage(items=(_WORK,), next_cursor="MQ"),
         rules.DecisionRules(on=DAY, items=(rules.RuleView(rule=_RULE, rule_hash=HASH),)),
         rules.Verdict(

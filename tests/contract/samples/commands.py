@@ -128,6 +128,7 @@ COMMANDS = {
         corrections.AddText(**_CASE, text="旁边那一盏也不亮了。"),
         corrections.RemoveEvidence(**_CASE, media=EVIDENCE[0].media_id),
         intake.AskReporter(**_CASE, question="请说明是哪一盏路灯, 附近有何标志?"),
+        intake.AskByDepartment(**_CASE, question="明天上午家里有人吗?"),
         intake.AnswerQuestion(**_CASE, text="三号楼东侧第二盏, 旁边是公交站", evidence=EVIDENCE),
         intake.AddEvidence(**_CASE, evidence=EVIDENCE),
         intake.CorrectPlace(**_CASE, reason="地图上的位置偏了五百多米", point=POINT, grid="c01-g02"),

@@ -121,6 +121,7 @@ REGISTRY: tuple[Payload, ...] = (
 INTAKE: tuple[Payload, ...] = (
     intake.CaseReported(**_CASE, channel="app", reported_by=Role.RESIDENT, occurred_at=AT, evidence=EVIDENCE),
     intake.CaseReporterAsked(**_CASE, due_at=LATER),
+    intake.CaseDepartmentAsked(**_CASE, relayed=True),
     intake.CaseReporterAnswered(**_CASE, evidence=EVIDENCE),
     intake.CaseCancelled(**_CASE, cause=intake.CancelCause.WITHDRAWN),
     intake.CaseMerged(**_CASE, master_id=MASTER),

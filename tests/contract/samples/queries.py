@@ -66,6 +66,7 @@ QUERIES = (
     intake.GetSeal(case_id=CASE),
     intake.CountSupporters(case_id=CASE),
     intake.GetReporterToCall(case_id=CASE),
+    intake.GetReporterForDepartment(case_id=CASE, department_name="城市管理局"),
     intake.ListNotes(case_id=CASE),
     intake.ListReplies(),
     intake.ListEarlierCases(case_id=CASE),
@@ -137,6 +138,8 @@ QUERIES = (
     governance.GetEntryList(),
     governance.ListTasks(department="SFJ", **_OF_COMMUNITY),
     governance.ListDecidedWork(**_OF_COMMUNITY),
+    governance.GetWorkOfCases(case_ids=(CASE,)),
+    governance.GetVoteTitles(vote_ids=(CASE,)),
     governance.ListDecisionRules(on=DAY),
     governance.JudgeCounts(code="CN-2026.residents", counts=Counts(n=560, p=374, y=188)),
     governance.ListVotes(state="open", **_OF_COMMUNITY),
@@ -170,6 +173,7 @@ QUERIES = (
     GetCalendarYear(year=2012),
     registry.GetPerson(person_id=WORKER),
     registry.ListPersons(place="c01-g03", **_PAGE),
+    registry.RevealPhone(person_id=WORKER, number="140303-20260302-000001"),
     registry.RevealPerson(
         person_id=WORKER, fields=(Revealable.PHONE,), reason="电话回访, 核实漏水情况", confidential=True
     ),

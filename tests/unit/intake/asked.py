@@ -30,6 +30,10 @@ def a_question(**fields: Any) -> intake.AskReporter:
     return asked(intake.AskReporter, {"question": QUESTION}, fields)
 
 
+def a_department_question(**fields: Any) -> intake.AskByDepartment:
+    return asked(intake.AskByDepartment, {"question": QUESTION}, fields)
+
+
 def an_answer(**fields: Any) -> intake.AnswerQuestion:
     return asked(intake.AnswerQuestion, {"text": ANSWER}, fields)
 

@@ -16,6 +16,7 @@ from services.intake.case.steps import (
     danger,
     external_events,
     merging,
+    reaching,
     restoring,
     return_visit,
     splitting,
@@ -28,6 +29,7 @@ from tests.unit.intake.asked import (
     a_certification,
     a_confirmation,
     a_correction,
+    a_department_question,
     a_dismissal,
     a_failed_check,
     a_merging,
@@ -65,6 +67,7 @@ from tests.unit.intake.builders import (
     a_photo,
     an_adoption,
     an_id,
+    somebody,
 )
 from tests.unit.intake.test_case_reporting import classify
 
@@ -168,6 +171,12 @@ MOVES: dict[Step, Move] = {
     Step.ORDER_OFFERED: offered,
     Step.WITHDRAW: lambda life: triage.withdraw(life.case, a_withdrawal(), RESIDENT, now=life.clock),
     Step.ASK_REPORTER: asked_back,
+    Step.ASK_BY_DEPARTMENT: lambda life: reaching.ask(
+        life.case,
+        a_department_question(),
+        somebody("officer", "department", department=life.case.lead or ""),
+        now=life.clock,
+    ),
     Step.ANSWER_QUESTION: lambda life: triage.answer_question(
         life.case, an_answer(), RESIDENT, now=life.clock
     ),

@@ -7,8 +7,9 @@ import pytest
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, Invalid
 from contracts.intake.views.danger import DangerStatus
+from contracts.vocabulary import WRONGDOING
 from services.intake.case.actions import actions_of
-from services.intake.case.case import WRONGDOING, Case, Document, Stage
+from services.intake.case.case import Case, Document, Stage
 from services.intake.case.disclosure import Access, Disclosure, visible_copy
 from services.intake.case.lifecycle import By, State
 from services.intake.case.steps import classification, corrections, triage

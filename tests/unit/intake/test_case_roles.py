@@ -20,6 +20,7 @@ from services.intake.case.steps import (
     corrections,
     danger,
     external_events,
+    reaching,
     reporting,
     restoring,
     return_visit,
@@ -42,6 +43,7 @@ from tests.unit.intake.builders import (
     NEIGHBOUR,
     NOW,
     NUMBER,
+    OFFICER,
     RESIDENT,
     RUBBISH,
     WORKER,
@@ -78,6 +80,10 @@ COMMANDS: dict[Step, tuple[Principal, Move]] = {
     Step.ASK_REPORTER: (
         DISPATCHER,
         lambda case, who: triage.ask_reporter(case, asked.a_question(), who, CHINA, now=NOW),
+    ),
+    Step.ASK_BY_DEPARTMENT: (
+        OFFICER,
+        lambda case, who: reaching.ask(case, asked.a_department_question(), who, now=NOW),
     ),
     Step.ANSWER_QUESTION: (
         RESIDENT,

@@ -75,6 +75,7 @@ CORRECTED_BY: dict[str, tuple[str, ...] | str] = {
     "settle_on_spot": ("reopen", "remove_evidence"),
     "withdraw": ("restore",),
     "ask_reporter": ("resume_triage",),
+    "ask_by_department": ("ask_by_department",),
     "resume_triage": ("ask_reporter",),
     "answer_question": ("add_text",),
     "add_text": ("add_text",),

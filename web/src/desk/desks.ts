@@ -53,6 +53,8 @@ const DESKS: readonly Desk[] = [
     page: () => import('./report/Report.vue'),
   },
   { name: 'decisions', to: '/desk/decisions', roles: ['committee'], page: () => import('./decisions/Decisions.vue') },
+  // A community's own work.
+  { name: 'orders', to: '/desk/orders', roles: ['clerk', 'committee'], page: () => import('./orders/Orders.vue') },
   {
     name: 'people',
     to: '/people',

@@ -96,6 +96,8 @@ def _offer_anew(ended: WorkOrder, record: CaseRecord, event: Assignment, uow: Un
         record,
         to=event.lead,
         co_handlers=event.co_handlers,
+        # The department has had no order while the case was set aside, or had another limit.
+        starts_afresh=isinstance(event, CaseClassified) or ended.limit != record.limit,
         is_known=True,
         by=CENTRE,
         clock=clock_of(uow),

@@ -7,9 +7,9 @@ from typing import Any, NamedTuple
 import msgspec
 
 from contracts.intake.views.cases import PageOrder
+from contracts.vocabulary import WRONGDOING
 from services.intake.case import guards
 from services.intake.case.authority import Visibility, own_cases_only
-from services.intake.case.case import WRONGDOING
 from services.intake.case.lifecycle import STILL_OPEN, By, State
 from services.intake.case.lists.filters import Cursor, Filters
 from services.intake.case.masking import INDEXED_NUMBER

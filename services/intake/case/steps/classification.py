@@ -1,6 +1,6 @@
 """分类: a case gets its category and its departments, by rule or from a dispatcher. Pure."""
 
-from datetime import datetime
+from datetime import date, datetime
 
 import msgspec
 
@@ -8,9 +8,9 @@ from chassis.principal import Principal
 from chassis.refusal import Invalid
 from contracts.intake.commands.corrections import CorrectCategory
 from contracts.intake.events import Classifier
-from contracts.vocabulary import Urgency
+from contracts.vocabulary import WRONGDOING, Urgency
 from services.intake.case import validation
-from services.intake.case.case import WRONGDOING, Actor, Case, Outcome, actor_for, advance
+from services.intake.case.case import Actor, Case, Outcome, actor_for, advance
 from services.intake.case.guards import GuardInput
 from services.intake.case.lifecycle import UNRESOLVED, By, Step, transition
 from services.intake.reference.values import Category
@@ -21,14 +21,25 @@ def waits_for_dispatcher(case: Case) -> bool:
     return (case.danger or case.confidential) and case.urgency not in {None, Urgency.URGENT}
 
 
-def classify_by_rule(case: Case, category: Category | None, *, now: datetime) -> Outcome:
-    """分类 by rule: the department responsible for the category takes the lead."""
+def classify_by_rule(
+    case: Case, category: Category | None, *, now: datetime, due_on: date | None = None
+) -> Outcome:
+    """分类 by rule: the department responsible for the category takes the lead.
+
+    `due_on` is a decided date, which replaces the category's limit.
+    """
     facts = GuardInput(by=By.RULE, now=now, category=category, danger=case.danger)
-    return apply_classification(case, facts, Actor(By.RULE, now), lead=None, co_handlers=())
+    return apply_classification(case, facts, Actor(By.RULE, now), lead=None, co_handlers=(), due_on=due_on)
 
 
 def apply_classification(
-    case: Case, facts: GuardInput, actor: Actor, *, lead: str | None, co_handlers: tuple[str, ...]
+    case: Case,
+    facts: GuardInput,
+    actor: Actor,
+    *,
+    lead: str | None,
+    co_handlers: tuple[str, ...],
+    due_on: date | None = None,
 ) -> Outcome:
     """Classify a case as `facts.category`; `lead` defaults to the category's department."""
     row = transition(case.state, Step.CLASSIFY, facts)
@@ -48,6 +59,7 @@ def apply_classification(
             "co_handlers": co_handlers,
             "designated": lead is not None,
             "by": by_whom,
+            "due_on": due_on,
         },
     )
 

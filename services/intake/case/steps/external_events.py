@@ -134,7 +134,9 @@ def _effect_of(case: Case, fact: WorkOrderEvent) -> Effect:
                 offered | _deadline_changes(fact), detail | _deadline_detail(fact.due_at), event_fields
             )
         case WorkOrderReturned() | WorkOrderRecalled():
-            return Effect({"order_id": None, "returned": True} | _NO_DEADLINE, detail, event_fields)
+            # Whether the limit was missed depends on when dispatch ended the order.
+            ended = {"ended_at": fact.at.isoformat()}
+            return Effect({"order_id": None, "returned": True} | _NO_DEADLINE, detail | ended, event_fields)
         case WorkOrderExtended() | WorkOrderCorrected() | WorkOrderResumed():
             return Effect(_deadline_changes(fact), detail | _deadline_detail(fact.due_at), event_fields)
         case WorkOrderSuspended():

@@ -94,7 +94,7 @@ def answer_question(
             **danger.changes_for_answer(case, recognised=recognised, now=now),
         },
         detail={"answer": answer},
-        event_fields={"evidence": evidence, "lead": case.lead},
+        event_fields={"evidence": evidence, "lead": case.lead, "co_handlers": case.co_handlers},
     )
 
 

@@ -16,12 +16,14 @@ from contracts.registry.queries.people import (
     ListPersons,
     ListReveals,
     RevealPerson,
+    RevealPhone,
 )
 from contracts.registry.views.people import (
     CallerFound,
     PersonPage,
     PersonRevealed,
     PersonView,
+    PhoneRevealed,
     Revealable,
     RevealPage,
 )
@@ -29,11 +31,11 @@ from contracts.vocabulary import Role
 from services.registry import metrics
 from services.registry.places.organisation.repository import home_grid_of
 from services.registry.residents.people import caller_handlers as callers
-from services.registry.residents.people import masking, reads, repository
+from services.registry.residents.people import caller_repository, masking, reads, repository
 from services.registry.residents.people.authority import managed_community, may_view
 from services.registry.residents.people.caller import parse_phone
 from services.registry.residents.people.caller_repository import callers_with
-from services.registry.residents.people.errors import SeveralPersons, UnknownPerson
+from services.registry.residents.people.errors import NoPhone, SeveralPersons, UnknownPerson
 from services.registry.residents.people.person import validate_reason
 from services.registry.residents.people.reads import phone_holders
 from services.registry.residents.people.sealed import person_of
@@ -107,6 +109,32 @@ def reveal(database: Database, context: Context, query: RevealPerson) -> PersonR
     metrics.REVEALS.inc()
     found = person_of(row, person_settings().vault)
     return PersonRevealed(person_id=person_id, **{field: getattr(found, field) for field in wanted})
+
+
+def reveal_phone(database: Database, context: Context, query: RevealPhone) -> PhoneRevealed:
+    """Return a reporter's phone number to whoever handles their order, and log the disclosure.
+
+    The gateway has asked dispatch and intake whether the caller may have it. Raises: Forbidden, NoPhone.
+    """
+    principal = context.required()
+    if principal.department is None:
+        raise Forbidden
+    record: dict[str, Any] = {
+        "revealed_to": principal.subject,
+        "fields": [Revealable.PHONE],
+        "reason": f"办理工单 {query.number}（{principal.department}）",
+    }
+    with database.writing(context) as uow:
+        row = reads.person(uow.connection, query.person_id)
+        found = callers.kept(uow, query.person_id) if row is None else person_of(row, person_settings().vault)
+        if found is None or found.phone is None:
+            raise NoPhone
+        if row is None:
+            caller_repository.log_reveal(uow.connection, caller_id=query.person_id, **record)
+        else:
+            repository.log_reveal(uow.connection, person_id=query.person_id, **record)
+    metrics.REVEALS.inc()
+    return PhoneRevealed(phone=found.phone)
 
 
 def _is_for_confidential_case(principal: Principal, query: RevealPerson) -> bool:
@@ -197,6 +225,7 @@ QUERIES = (
     answer(GetPerson, person),
     answer(ListPersons, list_persons),
     answer_in_context(RevealPerson, reveal),
+    answer_in_context(RevealPhone, reveal_phone),
     answer(ListReveals, reveals),
     answer(FindCaller, find_caller),
     answer(ListCallers, list_callers),
