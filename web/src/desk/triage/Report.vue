@@ -13,7 +13,12 @@ const text = computed(() => props.item.text || props.opened?.view.text || props.
 /** What was asked, answered and added after the report. */
 const later = computed(() => {
   const { question, answer, additions = [] } = props.opened?.view ?? {}
-  const asked = question ? [[t.question, question], [t.answer, answer ?? t.noAnswer]] : []
+  const asked = question
+    ? [
+        [t.question, question],
+        [t.answer, answer ?? t.noAnswer],
+      ]
+    : []
   return [...asked, ...additions.map(each => [t.addition, each.text])].filter(([, said]) => said)
 })
 const files = computed(() => props.opened?.files.filter(({ url }) => url) ?? [])
