@@ -6,6 +6,7 @@ from typing import NamedTuple, TypeVar
 from uuid import UUID
 
 import msgspec
+from sqlalchemy import Connection
 
 from chassis.cursors import Cursors
 from chassis.data.clock import cell_now
@@ -17,6 +18,7 @@ from contracts.dispatch.queries import GetOrder, ListOrders, ListOrdersOfCase
 from contracts.dispatch.views import OrderPage, OrderView
 from contracts.intake.views.cases import PageOrder
 from contracts.vocabulary import Role
+from services.dispatch import history
 from services.dispatch.responsibility.matrix import SANDBOX
 from services.dispatch.responsibility.repository import department_exists
 from services.dispatch.work_order import reads
@@ -25,7 +27,7 @@ from services.dispatch.work_order.decision import due_of
 from services.dispatch.work_order.errors import UnknownOrder
 from services.dispatch.work_order.lifecycle import OPEN, State
 from services.dispatch.work_order.party import Waiting
-from services.dispatch.work_order.visibility import SEES_DISTRICT, may_see, view_for
+from services.dispatch.work_order.visibility import SEES_DISTRICT, history_for, may_see, view_for
 from services.dispatch.work_order.work_order import WorkOrder
 from services.refusals import UnknownDepartment
 
@@ -53,9 +55,9 @@ def get_order(database: Database, principal: Principal, query: GetOrder) -> Orde
     """Return an order as the caller may see it. Raises: UnknownOrder."""
     with database.reading() as connection:
         found, now = reads.order(connection, query.order_id), cell_now(connection)
-    if found is None or not may_see(principal, found):
-        raise UnknownOrder
-    return _order_view(principal, found, now)
+        if found is None or not may_see(principal, found):
+            raise UnknownOrder
+        return _with_histories(connection, principal, [found], now)[0]
 
 
 def list_orders(database: Database, principal: Principal, query: ListOrders) -> OrderPage:
@@ -94,7 +96,9 @@ def orders_of_case(database: Database, principal: Principal, query: ListOrdersOf
     """Return every order of a case that the caller may see, newest first."""
     with database.reading() as connection:
         found, now = reads.of_case(connection, query.case_id), cell_now(connection)
-    views = tuple(_order_view(principal, each, now) for each in found if may_see(principal, each))
+        views = _with_histories(
+            connection, principal, [each for each in found if may_see(principal, each)], now
+        )
     return OrderPage(items=views, next_cursor=None)
 
 
@@ -115,6 +119,19 @@ def count_waiting(database: Database) -> dict[str, int]:
 def _order_view(principal: Principal, found: reads.OrderDetails, now: datetime) -> OrderView:
     """Return an order as the caller sees it, with the steps that the caller may take."""
     return msgspec.structs.replace(view_for(principal, found), actions=actions_of(found, principal, now=now))
+
+
+def _with_histories(
+    connection: Connection, principal: Principal, found: list[reads.OrderDetails], now: datetime
+) -> tuple[OrderView, ...]:
+    steps = history.steps_of(connection, [each.order.id for each in found])
+    return tuple(
+        msgspec.structs.replace(
+            _order_view(principal, each, now),
+            history=history_for(principal, each.order, steps[each.order.id]),
+        )
+        for each in found
+    )
 
 
 def _department_to_list(principal: Principal, requested: str | None) -> str | None:
