@@ -7,7 +7,7 @@ from uuid import UUID
 import msgspec
 
 from contracts.governance.views.assemblies import AssemblyPage, AssemblyView, WorkOfCases, WorkPage
-from contracts.governance.views.conference import Agenda
+from contracts.governance.views.conference import Agenda, ResolutionTexts
 from contracts.governance.views.elections import Mandates
 from contracts.governance.views.funds import Accounts, Balances, CivicEffects
 from contracts.governance.views.hearings import Draw, HearingActions, HearingPage, HearingView, Registrations
@@ -50,6 +50,13 @@ class GetAgenda(GovernanceQuery[Agenda]):
     """The items that wait for a joint conference, and the conferences."""
 
     method: ClassVar[str] = "agenda"
+
+
+class GetResolutionTexts(GovernanceQuery[ResolutionTexts]):
+    """What the joint conference has resolved, for the timelines of its cases."""
+
+    method: ClassVar[str] = "resolution_texts"
+    resolution_ids: tuple[UUID, ...]
 
 
 class ListSubjects(GovernanceQuery[Subjects]):

@@ -12,7 +12,7 @@ from contracts.intake.views.cases import HeldEvidence
 from contracts.vocabulary import Point
 from gateway.answers import EvidenceFile, EvidenceFiles, MediaPosition
 from gateway.app_services import app_services
-from gateway.auth.access import HANDLERS, PUBLIC
+from gateway.auth.access import HANDLERS, PUBLIC, SIGNED_IN
 from gateway.http.responses import PREFIX, answer
 from gateway.media.links import LIFETIME
 from gateway.media.serving import CACHED_S, SHOWN_TYPES, Variant, send
@@ -25,7 +25,7 @@ from gateway.routing.routes import Routes
 routes = Routes("files", "The files of a case.")
 
 
-@routes.view("GET", f"{CASE}/evidence", READERS, answer=EvidenceFiles, problems=("not_found",))
+@routes.view("GET", f"{CASE}/evidence", SIGNED_IN, answer=EvidenceFiles, problems=("not_found",))
 def case_evidence(case_id: UUID) -> Response:
     """Return the evidence of a case, with links that are valid for ten minutes."""
     listing = evidence.list_for_case(case_id)

@@ -372,10 +372,14 @@ class TimelineEntry(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Timeline(msgspec.Struct, frozen=True, kw_only=True):
-    """The timeline of a case, oldest first."""
+    """The timeline of a case, oldest first.
+
+    `resolutions` has the words of the joint conference by an entry's `resolution_id`; the gateway adds them.
+    """
 
     case_id: UUID
     entries: tuple[TimelineEntry, ...]
+    resolutions: dict[UUID, str] = {}
 
 
 class Supporters(msgspec.Struct, frozen=True, kw_only=True):

@@ -58,9 +58,9 @@ from services.intake.case.lists.department_search import handled_cases
 from services.intake.case.lists.filters import CURSORS, Cursor, Filters, parse_filters
 from services.intake.case.steps.reaching import reporter_to_ring
 from services.intake.case.views import (
-    entry_view,
     excerpt_of,
     merged_report_view,
+    timeline_view,
     view_of,
     visible_evidence,
     visible_evidence_with_stages,
@@ -159,10 +159,9 @@ def evidence_listing(database: Database, principal: Principal, query: ListEviden
 def case_timeline(database: Database, principal: Principal, query: GetTimeline) -> TimelineView:
     """Return a case's whole timeline. Raises: NotFound."""
     with database.reading() as connection:
-        found = _load_visible(connection, principal, query.case_id)
+        case, disclosure = _load_visible(connection, principal, query.case_id, to_departments=True)
         entries = reads.timeline_of(connection, query.case_id)
-    shown = tuple(entry_view(each, found.depth) for each in entries)
-    return TimelineView(case_id=query.case_id, entries=shown)
+    return TimelineView(case_id=query.case_id, entries=timeline_view(case, entries, disclosure))
 
 
 def case_seal(database: Database, principal: Principal, query: GetSeal) -> SealView:

@@ -132,6 +132,7 @@ _ORDER = orders.OrderView(
         at=LATER, text="该路段路灯由供电公司维护", legal_basis="职责清单第三条", suggested="GDS"
     ),
     actions=(orders.OrderAction(step="complete", needs=("text", "contact", "photo")),),
+    history=(orders.OrderEntry(at=AT, step="ask_extension", department="CGJ", detail={"days": "2"}),),
 )
 _EARLIER = notes.EarlierCase(
     case_id=MASTER,
@@ -517,6 +518,7 @@ ANSWERS = {
         _CERTIFIED,
         _MEETING,
         governance.Agenda(waiting=(_ITEM,), meetings=(_MEETING,)),
+        governance.ResolutionTexts(texts={RESOLUTION: "由住建局牵头"}),
         topics.TopicReceipt(
             topic_id=TOPIC,
             state=topics.TopicState.ADMITTED,

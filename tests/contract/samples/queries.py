@@ -124,6 +124,7 @@ QUERIES = (
     dispatch.GetResponsibilityHistory(category="0202"),
     dispatch.CountReferences(),
     governance.GetAgenda(),
+    governance.GetResolutionTexts(resolution_ids=(CASE,)),
     governance.ListSubjects(),
     governance.ListTopics(**_OF_COMMUNITY),
     governance.GetTopic(topic_id=TOPIC),
