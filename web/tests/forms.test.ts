@@ -16,7 +16,8 @@ const FORM: Form = {
 const TEXTS = { needed: 'needed', atLeast: (least: number) => `at least ${least}` }
 
 test('an address takes its ids from the view and from the form', () => {
-  expect(addressOf(FORM, { order_id: 'o1' }, { department: 'a/b' })).toBe('/orders/o1/parts/a%2Fb/excuse')
+  const order = { order_id: 'o1', department: 'lead' }
+  expect(addressOf(FORM, order, { department: 'a/b' })).toBe('/orders/o1/parts/a%2Fb/excuse')
 })
 
 test("a body is trimmed and nested, has the district's time, and omits what is empty or in the path", () => {

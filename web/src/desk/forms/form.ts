@@ -66,6 +66,8 @@ interface OfVote {
   rules: string[]
   /** What the form begins with. */
   given: Answers
+  /** What the form does not ask, because it was chosen on the page. */
+  fixed: Record<string, string>
 }
 
 export type Answer = string | string[] | number | boolean | Point | WorkItem[] | null
@@ -177,7 +179,9 @@ export function faultsOf(
 
 /** Return the address of a step, with the ids of the view and what the form asks for it. */
 export const addressOf = ({ path }: Form, view: View, given: Answers): string =>
-  path.replace(/{(\w+)}/g, (_, name: string) => encodeURIComponent(String(view[name as keyof View] ?? given[name])))
+  path.replace(/{(\w+)}/g, (_, name: string) =>
+    encodeURIComponent(String((name.endsWith('_id') && view[name as keyof View]) || given[name])),
+  )
 
 /** Return the body of a request. What is left out is not sent; a time that is left out is now. */
 export function bodyOf(

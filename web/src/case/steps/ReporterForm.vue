@@ -1,17 +1,17 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { allows } from '../api/actions'
-import { AnswerQuestionLimits } from '../api/lengths'
-import { url, type Target } from '../api/routes'
-import type { CaseView } from '../api/types'
-import { draft } from '../outbox/draft'
-import { entries, keep, type Submission } from '../outbox/outbox'
-import { unready } from '../outbox/photo'
-import Photos from '../ui/Photos.vue'
-import { caseTitle } from '../words/title'
-import { words } from '../words/words'
+import { allows } from '../../api/actions'
+import { AnswerQuestionLimits } from '../../api/lengths'
+import { url, type Target } from '../../api/routes'
+import type { CaseView } from '../../api/types'
+import { draft } from '../../outbox/draft'
+import { entries, keep, type Submission } from '../../outbox/outbox'
+import { unready } from '../../outbox/photo'
+import Photos from '../../ui/Photos.vue'
+import { caseTitle } from '../../words/title'
+import { words } from '../../words/words'
 
-/** What whoever reported a case can say about it now: answer a question, rate the result, dispute it, take it back. */
+/** What whoever reported a case can say about it now: answer a question, rate the result, dispute it. */
 const props = defineProps<{ case: CaseView }>()
 
 const form = draft(`reporter ${props.case.case_id}`, { text: '', solved: null as boolean | null, score: 0 }, [
@@ -30,8 +30,7 @@ const mode = computed(() => {
   if (waits.value) return null
   if (allows(props.case, 'answer_question')) return 'answer'
   if (allows(props.case, 'record_satisfied')) return 'rate'
-  if (allows(props.case, 'reopen')) return 'reopen'
-  return allows(props.case, 'withdraw') ? 'withdraw' : null
+  return allows(props.case, 'reopen') ? 'reopen' : null
 })
 
 const send = <T extends Target<'post'>>(path: T, submission: Pick<Submission<NoInfer<T>>, 'kind' | 'body'>) =>
@@ -66,14 +65,10 @@ function submit() {
     })
   fault.value = mode.value === 'answer' ? words.needsWordsOrPhoto : words.needsWords
 }
-
-const withdraw = () =>
-  confirm(words.reallyWithdraw) && send(url('/cases/{case_id}/withdrawal', props.case), { kind: 'withdraw', body: {} })
 </script>
 
 <template>
-  <p v-if="mode === 'withdraw'" class="take-back"><button type="button" class="button plain" @click="withdraw">{{ words.withdraw }}</button></p>
-  <p v-else-if="mode === 'reopen' && !isBack && !fields.text"><button type="button" class="button again" @click="isBack = true">{{ words.isBack }}</button></p>
+  <p v-if="mode === 'reopen' && !isBack && !fields.text"><button type="button" class="button again" @click="isBack = true">{{ words.isBack }}</button></p>
   <form v-else-if="mode" class="card" novalidate @submit.prevent="submit">
     <template v-if="mode === 'answer'">
       <h2>{{ words.question }}</h2>
@@ -103,9 +98,6 @@ const withdraw = () =>
 </template>
 
 <style scoped>
-.take-back {
-  text-align: right;
-}
 .again {
   width: 100%;
 }

@@ -1,16 +1,17 @@
 <script setup lang="ts">
 import { computed, onMounted, ref } from 'vue'
-import { FailCheckLimits, PassCheckLimits } from '../api/lengths'
-import { url } from '../api/routes'
-import type { CaseView, Point } from '../api/types'
-import { draft } from '../outbox/draft'
-import { keep } from '../outbox/outbox'
-import { unready } from '../outbox/photo'
-import { go } from '../shell/router'
-import Photos from '../ui/Photos.vue'
-import { caseTitle } from '../words/title'
-import { words } from '../words/words'
-import { wayTo, whereAmI } from './place'
+import { FailCheckLimits, PassCheckLimits } from '../../api/lengths'
+import { url } from '../../api/routes'
+import type { CaseView, Point } from '../../api/types'
+import { draft } from '../../outbox/draft'
+import { keep } from '../../outbox/outbox'
+import { unready } from '../../outbox/photo'
+import { go } from '../../shell/router'
+import Photos from '../../ui/Photos.vue'
+import { caseTitle } from '../../words/title'
+import { words } from '../../words/words'
+import { offset, wayTo, whereAmI } from '../../phone/place'
+import { t } from '../words'
 
 /** 核查: the grid worker looks at the place and says whether it has been done. */
 const props = defineProps<{ case: CaseView }>()
@@ -30,6 +31,18 @@ const map = computed(() => {
 })
 onMounted(async () => (here.value = await whereAmI()))
 
+/** How near the system wants a check to be made; it would refuse one from afar only once the phone has a network. */
+const REACH_M = 200
+
+async function isAtThePlace(): Promise<boolean> {
+  const isNear = () => !!here.value && Math.hypot(...offset(here.value, props.case.point!)) <= REACH_M
+  const needsPoint = props.case.actions?.some(({ step, needs }) => step === 'pass_check' && needs?.includes('point'))
+  if (!needsPoint || !props.case.point || isNear()) return true
+  // The page may have been opened on the way there.
+  here.value = (await whereAmI()) ?? here.value
+  return isNear()
+}
+
 async function submit() {
   const { passes, reason, afar } = fields.value
   fault.value = ''
@@ -37,7 +50,11 @@ async function submit() {
   if (!shots.value.evidence!.length) fault.value = words.needsPhoto
   else if (!passes && !reason.trim()) fault.value = words.needsWords
   if (fault.value) return
-  here.value ??= await whereAmI()
+  if (!afar?.trim() && !(await isAtThePlace())) {
+    fields.value.afar ??= ''
+    fault.value = here.value ? t.tooFar : t.noPosition
+    return
+  }
   await keep({
     kind: passes ? 'check' : 'failCheck',
     path: url(passes ? '/cases/{case_id}/checks' : '/cases/{case_id}/checks/failed', props.case),

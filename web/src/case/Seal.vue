@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { ref, watch } from 'vue'
-import { read } from '../../api/answers'
-import { url } from '../../api/routes'
-import { date } from '../times'
+import { read } from '../api/answers'
+import { url } from '../api/routes'
+import { date } from '../desk/times'
 import { t } from './words'
 
 /** The seal of an archived case, computed again here, and how anybody else can check it. */

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { CaseView, TimelineEntry } from '../../api/types'
-import { words } from '../../words/words'
-import { clock, date } from '../times'
+import type { CaseView, TimelineEntry } from '../api/types'
+import { words } from '../words/words'
+import { clock, date } from '../desk/times'
 import { courseOf } from './course'
 import { t } from './words'
 

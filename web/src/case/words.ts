@@ -1,7 +1,6 @@
-import { bilingual } from '../../words/words'
+import { bilingual } from '../words/words'
 
 const zh = {
-  number: (number: string): string => `编号 ${number}`,
   copyLink: '复制链接',
   copied: '链接已复制',
   print: '打印',
@@ -35,7 +34,7 @@ const zh = {
 
   // The six steps
   course: '办理进度',
-  ahead: ['', '4个工作小时内', '部门签收后', '部门办结后', '回访满意后', '结案15天内'],
+  ahead: ['', '4个工作小时内', '部门签收后', '部门办结后', '回访之后', '结案15天内'],
   deeds: {
     mark_confidential: '设为保密',
     lift_confidentiality: '取消保密',
@@ -46,7 +45,7 @@ const zh = {
     classify: '分类',
     ask_reporter: '请上报人补充',
     ask_by_department: '承办单位询问上报人',
-    answer_question: '补充说明',
+    answer_question: '上报人答复',
     confirm_danger: '确认危险',
     dismiss_danger: '排除危险',
     add_evidence: '补充佐证',
@@ -67,16 +66,16 @@ const zh = {
     'work_order.offered': '派给部门',
     'work_order.returned': '部门退回',
     'work_order.recalled': '收回',
-    'work_order.signed': '签收',
+    'work_order.signed': '部门签收',
     'work_order.extended': '准予延期',
     'work_order.suspended': '挂起',
     'work_order.resumed': '恢复办理',
-    'work_order.completed': '办结反馈',
+    'work_order.completed': '部门处理完毕',
     pass_check: '核查通过',
-    fail_check: '核查不通过',
+    fail_check: '核查不通过，重新处理',
     record_attempt: '回访未接通',
-    record_satisfied: '回访满意',
-    record_dissatisfied: '回访不满意',
+    record_satisfied: '上报人评价，结案',
+    record_dissatisfied: '上报人不满意',
     record_unreachable: '三次未联系上',
     reopen: '重新办理',
     archive: '归档',
@@ -102,18 +101,62 @@ const zh = {
     governance: '议事会议',
     system: '自动',
   } as Record<string, string>,
+  orderDeeds: {
+    ask_extension: '申请延期',
+    deny_extension: '不予延期',
+    ask_suspension: '申请挂起',
+    deny_suspension: '不予挂起',
+    complete_part: '协办办结',
+    excuse_part: '免去协办',
+  } as Record<string, string>,
+  story: '办理经过',
   unused: '到达时已不影响办理',
+  facts: {
+    fromCategory: (name: string): string => `原为${name}`,
+    lead: (name: string): string => `主办：${name}`,
+    coHandlers: (names: string[]): string => `协办：${names.join('、')}`,
+    suggested: (name: string): string => `建议由${name}办理`,
+    score: (n: number, name: string): string => `${n}分，${name}`,
+    contacted: (how: string, when: string): string => `${when}联系上报人（${how}）`,
+    days: (n: string): string => `${n}天`,
+    review: (day: string): string => `${day}复查`,
+  },
+  quotes: { legal_basis: '职责依据：', afar_reason: '不在现场的原因：', contact_note: '上报人的意见：' } as Record<
+    string,
+    string
+  >,
+  master: (number: string): string => `主案 ${number}`,
+  splitWith: (number: string): string => `同一上报分出的案件 ${number}`,
+
+  // Why it stands where it does
+  refused: (reason: string): string => `不予受理的原因：${reason}。`,
+  askInstead: (office: string): string => `可以联系：${office}。`,
+  merged: '同一件事已经有人上报，两件合在一起办理。进展请看主案。',
+  openMaster: '查看主案',
+  mergedReports: (n: number): string => `已并入${n}件上报`,
+  cancelled: { withdrawn: '上报人撤回了这件事。', no_answer: '没有按时收到补充，办理已结束。' } as Record<
+    string,
+    string
+  >,
+  closures: {
+    satisfied: '上报人已评价。',
+    anonymous: '匿名上报，核查通过后结案。',
+    conference: '联席会议决定不再办理。',
+    unreachable: '多次没有联系上上报人。',
+    self: '已当场解决。',
+  } as Record<string, string>,
+  noAnswer: '已请上报人补充，还没有回复。',
+  reasonWithheld: '保密件不显示原因。请联系区指导中心，由调度员写入转办稿。',
+  handedOn: '本部门现在看不到这件案件的内容：工单已退回、收回或改派。',
 
   // What was seen
-  stages: { before: '上报时', after: '处置后' } as Record<string, string>,
-  noPictures: '没有照片',
+  stages: { report: '上报时', result: '处置后', check: '核查时' } as Record<string, string>,
+  remove: '删除',
+  removeFile: (n: number): string => `删除上报时的第${n}张`,
   picture: (stage: string, n: number): string => `${stage}，第${n}张`,
   document: '打开文件',
 
   // Where
-  place: '地点',
-  position: '位置',
-  category: '类别',
   reported: '上报',
   channels: {
     app: '手机',
@@ -126,10 +169,6 @@ const zh = {
   } as Record<string, string>,
   anonymous: '匿名',
   supporters: (n: number): string => `另有${n}人附议`,
-  question: '请上报人补充',
-  noAnswer: '还没有回复',
-  master: '查看主案',
-  splitWith: '同一上报分出的案件',
 
   // Orders
   orders: '工单和时限',
@@ -137,18 +176,27 @@ const zh = {
   lead: '主办',
   coHandler: '协办',
   parts: { open: '待办', done: '已办', excused: '免办' } as Record<string, string>,
-  result: '处置结果',
+  youCoHandle: (lead: string): string => `本部门是协办，由${lead}主办。`,
+  leadSignsFirst: '主办部门签收后，本部门就可以办结协办事项。',
+  partsFirst: '协办部门办结后，主办部门才能办结。',
+  asks: {
+    extension: (days: number): string => `申请延期${days}天，等待区指导中心决定。`,
+    suspension: (day: string): string => `申请挂起到${day}，等待区指导中心决定。`,
+  },
+  suspendedUntil: (day: string): string => `挂起，${day}复查`,
+  sandbox: '演练工单',
+  openOrder: '打开工单',
+  completePart: '协办办结',
+  needsResultPhoto: '请拍一张处理后的照片，或拍下书面材料。',
+  needsContact: '请选择怎样联系了上报人。',
+  tooFar: '您离标注的位置较远。请到现场再发送，或在上面写明原因。',
+  noPosition: '没有取得您的位置。请打开定位再发送，或在上面写明原因。',
   deadlines: '时限',
   reasons: { initial: '首次', extension: '延期', resume: '恢复', rework: '返工', reopening: '重新办理' } as Record<
     string,
     string
   >,
   granted: (date: string): string => `${date}定下`,
-  asks: {
-    extension: (days: number): string => `申请延期${days}天`,
-    suspension: (until: string): string => `申请挂起至${until}`,
-  },
-  returned: '退回理由',
 
   // Among the staff
   notes: '内部备注',
@@ -164,7 +212,6 @@ const zh = {
   earlierOfReporter: '同一上报人以前的案件',
 
   // The whole story
-  story: '全部经过',
 
   // The seal
   seal: '封存',
@@ -176,7 +223,6 @@ const zh = {
 }
 
 const en: typeof zh = {
-  number: number => `Number ${number}`,
   copyLink: 'Copy link',
   copied: 'Link copied',
   print: 'Print',
@@ -211,7 +257,7 @@ const en: typeof zh = {
     'Within 4 working hours',
     'Once a department signs',
     'Once the work is done',
-    'Once the reporter is satisfied',
+    'After the return visit',
     'Within 15 days of closing',
   ],
   deeds: {
@@ -251,10 +297,10 @@ const en: typeof zh = {
     'work_order.resumed': 'Resumed',
     'work_order.completed': 'Completed',
     pass_check: 'Passed the check',
-    fail_check: 'Failed the check',
+    fail_check: 'Failed the check, to be redone',
     record_attempt: 'Nobody answered',
-    record_satisfied: 'Satisfied',
-    record_dissatisfied: 'Not satisfied',
+    record_satisfied: 'Rated and closed',
+    record_dissatisfied: 'Reporter not satisfied',
     record_unreachable: 'Could not be reached',
     reopen: 'Reopened',
     archive: 'Archived',
@@ -280,16 +326,54 @@ const en: typeof zh = {
     governance: 'Meeting',
     system: 'Automatic',
   },
+  orderDeeds: {
+    ask_extension: 'Extension requested',
+    deny_extension: 'Extension denied',
+    ask_suspension: 'Suspension requested',
+    deny_suspension: 'Suspension denied',
+    complete_part: 'Co-handler’s part completed',
+    excuse_part: 'Co-handler excused',
+  },
+  story: 'What has happened',
   unused: 'Arrived too late to count',
+  facts: {
+    fromCategory: name => `was ${name}`,
+    lead: name => `lead: ${name}`,
+    coHandlers: names => `co-handlers: ${names.join(', ')}`,
+    suggested: name => `suggests ${name}`,
+    score: (n, name) => `${n} of 5, ${name}`,
+    contacted: (how, when) => `reporter contacted on ${when} (${how})`,
+    days: n => (n === '1' ? '1 day' : `${n} days`),
+    review: day => `review on ${day}`,
+  },
+  quotes: { legal_basis: 'Legal basis: ', afar_reason: 'Not on the spot: ', contact_note: 'The reporter said: ' },
+  master: number => `Main case ${number}`,
+  splitWith: number => `Case ${number}, from the same report`,
 
-  stages: { before: 'When reported', after: 'After the work' },
-  noPictures: 'No pictures',
+  refused: reason => `Why it was refused: ${reason}.`,
+  askInstead: office => `Whom to ask instead: ${office}.`,
+  merged: 'Somebody has reported the same matter, and both are handled together. The main case shows the progress.',
+  openMaster: 'Open the main case',
+  mergedReports: n => (n === 1 ? '1 merged report' : `${n} merged reports`),
+  cancelled: { withdrawn: 'The reporter withdrew it.', no_answer: 'No answer came in time, so the case has ended.' },
+  closures: {
+    satisfied: 'The reporter has rated it.',
+    anonymous: 'An anonymous report, closed after the check.',
+    conference: 'The joint conference decided against further work.',
+    unreachable: 'The reporter could not be reached.',
+    self: 'Settled on the spot.',
+  },
+  noAnswer: 'The reporter has been asked, and has not answered yet.',
+  reasonWithheld: 'A confidential case does not show the reason. Ask the guidance centre to add it to its version.',
+  handedOn: 'Your department cannot read this case now: the order was returned, recalled or redirected.',
+
+  stages: { report: 'When reported', result: 'After the work', check: 'At the check' },
+  remove: 'Remove',
+  removeFile: n => `Remove picture ${n} of the report`,
+
   picture: (stage, n) => `${stage}, picture ${n}`,
   document: 'Open the document',
 
-  place: 'Place',
-  position: 'Position',
-  category: 'Category',
   reported: 'Reported',
   channels: {
     app: 'App',
@@ -302,17 +386,27 @@ const en: typeof zh = {
   },
   anonymous: 'anonymous',
   supporters: n => (n === 1 ? '1 supporter' : `${n} supporters`),
-  question: 'Question to the reporter',
-  noAnswer: 'No answer yet',
-  master: 'Open the main case',
-  splitWith: 'Another case out of the same report',
 
   orders: 'Orders and deadlines',
   cycle: n => `Cycle ${n}`,
   lead: 'Lead',
   coHandler: 'Co-handler',
   parts: { open: 'open', done: 'done', excused: 'excused' },
-  result: 'Result',
+  youCoHandle: lead => `Your department is a co-handler. The lead is: ${lead}.`,
+  leadSignsFirst: 'You can complete your part once the lead has signed.',
+  partsFirst: 'The lead can complete the order once the co-handlers are done.',
+  asks: {
+    extension: days => `Extension of ${days} days requested. The guidance centre decides.`,
+    suspension: day => `Suspension until ${day} requested. The guidance centre decides.`,
+  },
+  suspendedUntil: day => `Suspended, review on ${day}`,
+  sandbox: 'Sandbox order',
+  openOrder: 'Open the order',
+  completePart: 'Complete our part',
+  needsResultPhoto: 'Take a photo of the finished work, or of the written answer.',
+  needsContact: 'Choose how you contacted the reporter.',
+  tooFar: 'You are far from the marked place. Send it from there, or give a reason above.',
+  noPosition: 'Your position is not known. Turn on location and send it again, or give a reason above.',
   deadlines: 'Deadlines',
   reasons: {
     initial: 'First',
@@ -322,11 +416,6 @@ const en: typeof zh = {
     reopening: 'Reopening',
   },
   granted: date => `set on ${date}`,
-  asks: {
-    extension: days => `Asks for ${days} more days`,
-    suspension: until => `Asks for a suspension until ${until}`,
-  },
-  returned: 'Why it was returned',
 
   notes: 'Internal notes',
   notesHow: 'Only the staff of this case see them, not its reporter and not the departments.',
@@ -340,8 +429,6 @@ const en: typeof zh = {
   earlierHere: 'Earlier at this place',
   earlierOfReporter: 'Earlier from this reporter',
 
-  story: 'The whole story',
-
   seal: 'Seal',
   sealHow:
     'When a case is archived, each text, file and step gets a commitment, and the seal is computed from all of them. Any change would give another seal.',
@@ -351,5 +438,5 @@ const en: typeof zh = {
   sealPublic: 'The seal is in the district’s open data too, where anybody can check it with qiaotou-verify.',
 }
 
-/** The texts of a case's page at the desk. */
+/** The texts of a case's page. */
 export const t = bilingual(zh, en)

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { url } from '../api/routes'
-import type { CaseView } from '../api/types'
-import { draft } from '../outbox/draft'
-import { keep } from '../outbox/outbox'
-import { unready } from '../outbox/photo'
-import Photos from '../ui/Photos.vue'
-import { caseTitle } from '../words/title'
-import { words } from '../words/words'
+import { url } from '../../api/routes'
+import type { CaseView } from '../../api/types'
+import { draft } from '../../outbox/draft'
+import { keep } from '../../outbox/outbox'
+import { unready } from '../../outbox/photo'
+import Photos from '../../ui/Photos.vue'
+import { caseTitle } from '../../words/title'
+import { words } from '../../words/words'
 
 /** 补充佐证: photos and videos that follow the step that they belong to. */
 const props = defineProps<{ case: CaseView }>()

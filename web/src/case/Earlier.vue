@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { read } from '../../api/answers'
-import { url } from '../../api/routes'
-import { caseTitle } from '../../words/title'
-import { words } from '../../words/words'
-import { date } from '../times'
+import { read } from '../api/answers'
+import { url } from '../api/routes'
+import { caseTitle } from '../words/title'
+import { words } from '../words/words'
+import { date } from '../desk/times'
 import { t } from './words'
 
 /** What was reported here before and, for those who may know who reports, what the same person reported. */

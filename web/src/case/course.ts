@@ -1,4 +1,4 @@
-import type { CaseView, DeadlineView, TimelineEntry } from '../../api/types'
+import type { CaseView, DeadlineView, OrderView, TimelineEntry } from '../api/types'
 
 /** Which of the six steps a state belongs to. */
 const STEP_OF: Record<string, number> = {
@@ -46,13 +46,16 @@ export function spanOf(view: CaseView, entries: TimelineEntry[], ledger: Deadlin
   return { since: Date.parse(entered?.at ?? view.reported_at), due: Date.parse(view.due_at), reason }
 }
 
-/** Return the entries day by day, the latest first. */
-export function daysOf(entries: TimelineEntry[], dayOf: (at: string) => string): TimelineEntry[][] {
-  const days = new Map<string, TimelineEntry[]>()
-  for (const entry of [...entries].reverse()) days.set(dayOf(entry.at), [...(days.get(dayOf(entry.at)) ?? []), entry])
-  return [...days.values()]
+/** Return from when to when the clock of a department's own part runs; null where it does not. */
+export function spanOfOrder(order: OrderView, ledger: DeadlineView[]): Span | null {
+  if (!order.due_at) return null
+  const due = Date.parse(order.due_at)
+  const granted = ledger.filter(each => each.order_id === order.order_id && Date.parse(each.due_at) === due).pop()
+  return { since: Date.parse(order.offered_at), due, reason: granted?.reason ?? 'initial' }
 }
 
+/** A longer report would push the buttons off the screen: its first sentence is the heading, and all of it follows. */
+export const LONGEST_HEADING = 120
 const LONGEST_TITLE = 48
 
 /** Return the first sentence of a report, if it is short enough for a heading. */
@@ -60,7 +63,3 @@ export function titleOf(text: string): string {
   const first = /^[^。！？!?\n]+[。！？!?]?/.exec(text.trim())?.[0] ?? text
   return first.length > LONGEST_TITLE ? `${first.slice(0, LONGEST_TITLE)}…` : first
 }
-
-/** Return what follows the heading; all of it where the heading is cut off. */
-export const restOf = (text: string, title: string): string =>
-  (text.trim().startsWith(title) ? text.trim().slice(title.length) : text).trim()
