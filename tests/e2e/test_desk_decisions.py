@@ -55,7 +55,7 @@ def test_the_dispatcher_enters_an_answer_given_by_phone_and_reads_it_beside_the_
     dialog = triage.get_by_role("dialog")
     expect(dialog.get_by_text("是哪一盏？")).to_be_visible()
     check(triage)
-    dialog.get_by_role("button", name="补充情况").click()
+    dialog.get_by_role("button", name="代录答复").click()
     dialog.locator("textarea").fill("东门第二盏")
     dialog.locator("form button.main").click()
     choose(triage, case_id)
