@@ -198,6 +198,7 @@ class Scene:
         posted(dispatcher, f"/cases/{case}/question", {"question": "请问是哪一盏路灯?"})
         answer = {"text": self.words[ANSWER].text, "evidence": self._photo(reporter, ANSWER)}
         posted(reporter, f"/cases/{case}/answer", answer)
+        posted(reporter, f"/cases/{case}/additions", {"text": self.words[REPORT].text})
         posted(dispatcher, f"/cases/{case}/classification", {"category": CATEGORY})
         posted(dispatcher, f"/cases/{duplicate}/merge", {"master": case})
         posted(self.readers["supporter"].person, f"/cases/{case}/support", {})

@@ -376,6 +376,11 @@ def followed_by(first: Outcome, then: Callable[[Case], Outcome]) -> Outcome:
     )
 
 
+def ending_detail(case: Case, now: datetime) -> dict[str, str]:
+    """Return the timeline detail by which a step that ends a department's running limit says when."""
+    return {} if case.due_at is None else {"ended_at": now.isoformat()}
+
+
 def next_cycle(case: Case) -> dict[str, object]:
     """Return the field changes that start the case's next cycle."""
     return {

@@ -16,7 +16,7 @@ from services.intake.case.lifecycle import By, State, Step
 _BEGINNINGS = frozenset({Step.REPORT, Step.SETTLE_ON_SPOT, Step.RESOLUTION_CERTIFIED})
 _REWORKS = frozenset({Step.FAIL_CHECK, Step.RECORD_DISSATISFIED, Step.REOPEN, Step.RESOLUTION_ADOPTED})
 _RESTORATIONS = frozenset({Step.UNMERGE, Step.RESTORE})
-_ENDINGS = frozenset({Step.ORDER_RETURNED, Step.ORDER_RECALLED})
+_ENDINGS = frozenset({Step.ORDER_RETURNED, Step.ORDER_RECALLED, Step.MERGE, Step.WITHDRAW})
 _VISITS = frozenset({Step.RECORD_SATISFIED, Step.RECORD_DISSATISFIED})
 _CLOSED = frozenset({State.CLOSED, State.ARCHIVED})
 _INVALID = frozenset({State.MERGED, State.CANCELLED})

@@ -51,6 +51,8 @@ _FACTS: dict[Step, Facts] = {
     },
     Step.ORDER_RETURNED: _ending_fields,
     Step.ORDER_RECALLED: _ending_fields,
+    Step.MERGE: _ending_fields,
+    Step.WITHDRAW: _ending_fields,
     Step.ORDER_EXTENDED: _deadline_fields,
     Step.ORDER_RESUMED: _deadline_fields,
     Step.ORDER_CORRECTED: _deadline_fields,

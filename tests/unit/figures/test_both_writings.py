@@ -38,6 +38,8 @@ _details = {
         {"department": st.sampled_from(DEPARTMENTS)}, optional={"due_h": _hours}
     ),
     Step.ORDER_RETURNED: st.fixed_dictionaries({}, optional={"ended_h": _hours}),
+    Step.MERGE: st.fixed_dictionaries({}, optional={"ended_h": _hours}),
+    Step.WITHDRAW: st.fixed_dictionaries({}, optional={"ended_h": _hours}),
     Step.ORDER_RECALLED: st.fixed_dictionaries({}, optional={"ended_h": _hours}),
     Step.ORDER_EXTENDED: st.fixed_dictionaries({"due_h": _hours}),
     Step.CORRECT_CATEGORY: st.fixed_dictionaries({"category": st.sampled_from(CATEGORIES)}),

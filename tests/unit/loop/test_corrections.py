@@ -9,6 +9,8 @@ from contracts.intake.commands.cases import MergeCase
 from contracts.vocabulary import Urgency
 from services.intake.case.case import Case
 from services.intake.case.lifecycle import State
+from services.intake.case.repository import Timeline
+from services.intake.figures.projection import update_tallies
 from tests.unit.loop.loop import CATEGORY, DISPATCHER, GAS, NEIGHBOUR, PIPES, REPORT, SLOW, Loop, deed
 
 
@@ -124,6 +126,20 @@ def test_an_unmerged_case_gets_a_new_order_in_the_same_cycle() -> None:
     loop.walk("classify")
     assert orders_of(loop) == [("CGJ", "recalled", CATEGORY), ("CGJ", "offered", CATEGORY)]
     assert case_of(loop).cycle == 1
+
+
+@pytest.mark.parametrize(
+    "way", [("merge", "unmerge"), ("withdraw", "undo the withdrawal")], ids=lambda way: way[0]
+)
+def test_a_missed_limit_stays_with_its_department_when_the_case_is_set_aside_and_restored(
+    way: tuple[str, str],
+) -> None:
+    loop = after("report another", "classify")
+    loop.wait(days=7)
+    loop.walk(*way, "classify")
+    entries = [each for each in loop.services["intake"].journals[Timeline] if each.case_id == loop.case_id]
+    (tally,) = update_tallies(entries, {}, {loop.case_id: ("c01", "c01-g01")}).values()
+    assert (tally.misses, due_day(loop)) == (("CGJ",), "06-21")
 
 
 def test_unmerging_ends_the_support_of_every_case_above() -> None:

@@ -9,7 +9,7 @@ import msgspec
 
 from chassis.principal import Principal, own_account
 from contracts.intake.commands.cases import MergeCase, SupportCase
-from services.intake.case.case import Case, Outcome, actor_for, advance
+from services.intake.case.case import Case, Outcome, actor_for, advance, ending_detail
 from services.intake.case.guards import GuardInput
 from services.intake.case.lifecycle import STILL_OPEN, UNRESOLVED, Step, transition
 
@@ -72,7 +72,7 @@ def merge(
         row,
         actor,
         changes={"master_id": command.master_id, "aside_at": now},
-        detail={"master_id": str(command.master_id), "master": master.case.number},
+        detail={"master_id": str(command.master_id), "master": master.case.number} | ending_detail(case, now),
         event_fields={"master_id": command.master_id},
     )
     return MergeOutcome(outcome, _combined_supporters(master, _new_supporters(merged, now), now=now))

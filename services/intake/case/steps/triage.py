@@ -23,6 +23,7 @@ from services.intake.case.case import (
     Stage,
     actor_for,
     advance,
+    ending_detail,
     followed_by,
     new_evidence,
     with_documents,
@@ -48,7 +49,7 @@ def withdraw(
         row,
         actor,
         changes={"cancelled_for": cause, "aside_at": now},
-        detail={"cause": cause},
+        detail={"cause": cause} | ending_detail(case, now),
         event_fields={"cause": cause},
     )
 

@@ -26,6 +26,7 @@ const actions = computed(() => view.value?.actions?.filter(({ step }) => STEPS.i
 
 <style scoped>
 p {
+  margin-bottom: var(--gap-3);
   white-space: pre-wrap;
   overflow-wrap: anywhere;
 }
