@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { readList } from '../api/answers'
 import { url } from '../api/routes'
 import { now } from '../api/time'
@@ -22,6 +22,12 @@ const signed = readList(url('/department/orders', { state: 'signed', order: 'due
 const pages = computed(() => [first.answer.value, search.value ? null : signed.answer.value])
 const orders = computed(() => pages.value.flatMap(page => page?.items ?? []))
 const names = computed(() => Object.assign({}, ...pages.value.map(page => page?.names)))
+for (const { answer, problem } of [signed, first])
+  watch(answer, async page => {
+    // It is no part of the first page's code, and without a network there is nothing to fetch.
+    const day = page && !search.value && !problem.value && (await import('./day').catch(() => null))
+    if (day) void day.keepOrders(page.items)
+  })
 
 type Order = OrderPage['items'][number]
 const isLate = ({ due_at: due }: Order) => !!due && Date.parse(due) < now()

@@ -90,9 +90,9 @@ export function loadAll(): void {
   setTimeout(() => Object.values(PHONE).forEach(load => void load().catch(() => {})), 2000)
 }
 
-export function go(to: string, how: 'pushState' | 'replaceState' = 'pushState'): void {
-  if (isOutdated) return location.assign(to)
-  if (to !== location.pathname + location.hash) history[how](null, '', to)
+export function go(to: string, how: 'pushState' | 'replaceState' = 'pushState', state?: object): void {
+  if (isOutdated && !state) return location.assign(to)
+  if (to !== location.pathname + location.hash) history[how](state ?? null, '', to)
   path.value = location.pathname
   scrollTo(0, 0)
 }

@@ -1,16 +1,16 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { read } from '../../api/answers'
 import Finder from '../../ui/Finder.vue'
 import Sheet from '../../ui/Sheet.vue'
 import { nameOf, words } from '../../words/words'
+import { readHomes } from './stored'
 import { t } from './words'
 
 /** One of the households that somebody looks after; all are at hand without a network. */
 const props = defineProps<{ none?: boolean; label?: string }>()
 const household = defineModel<string | null>({ required: true })
 
-const homes = read(() => '/round/homes')
+const homes = readHomes()
 const isChoosing = ref(false)
 const home = computed(() => homes.answer.value?.items.find(({ code }) => code === household.value))
 const items = computed(() => [

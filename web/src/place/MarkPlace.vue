@@ -4,7 +4,7 @@ import type { Point } from '../api/types'
 import { PlaceMap } from '../map/placeMap'
 import { places } from '../shell/session'
 import { nameOf, words } from '../words/words'
-import { whereAmI } from './place'
+import { whereAmI } from '../phone/place'
 
 /** Move the map until its middle is where something is wrong. */
 const props = defineProps<{ point?: Point | null; grid: string | null }>()
@@ -14,7 +14,7 @@ const here = ref<{ point: Point; grid: string | null }>()
 const start = ref(props.point)
 let moves = 0
 onMounted(async () => {
-  const found = start.value ? null : await whereAmI()
+  const found = start.value ? null : await whereAmI({ roughly: true })
   if (found && moves < 2) start.value = found
 })
 function move(point: Point, grid: string | null) {
