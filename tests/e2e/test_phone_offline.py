@@ -214,8 +214,7 @@ def test_work_in_the_field_is_sent_later_and_a_refusal_is_corrected(
     person.case_when(handled, "checked")
     # Only a wait for the page brings the list of its requests up to date.
     nothing_waits(page)
-    assert len(checks) > 1
-    assert len({request.headers["idempotency-key"] for request in checks}) == 1
+    assert len({request.headers["idempotency-key"] for request in checks}) == 2, "the correction has its own"
     timeline = person.get(f"/cases/{handled}/timeline").json()["entries"]
     [check] = [each for each in timeline if each["step"] == "pass_check"]
     assert is_now(check["at"]), check

@@ -10,6 +10,7 @@ import SearchField from '../ui/SearchField.vue'
 import { moment } from '../words/time'
 import { named, words } from '../words/words'
 import Frame from './Frame.vue'
+import { keepOrders } from './day'
 import Kept from './Kept.vue'
 import Row from './Row.vue'
 
@@ -23,11 +24,7 @@ const pages = computed(() => [first.answer.value, search.value ? null : signed.a
 const orders = computed(() => pages.value.flatMap(page => page?.items ?? []))
 const names = computed(() => Object.assign({}, ...pages.value.map(page => page?.names)))
 for (const { answer, problem } of [signed, first])
-  watch(answer, async page => {
-    // It is no part of the first page's code, and without a network there is nothing to fetch.
-    const day = page && !search.value && !problem.value && (await import('./day').catch(() => null))
-    if (day) void day.keepOrders(page.items)
-  })
+  watch(answer, page => page && !search.value && !problem.value && keepOrders(page.items))
 
 type Order = OrderPage['items'][number]
 const isLate = ({ due_at: due }: Order) => !!due && Date.parse(due) < now()

@@ -19,12 +19,12 @@ import { caseTitle } from '../words/title'
 import { nameOf, words } from '../words/words'
 import Announced from './Announced.vue'
 import Frame from './Frame.vue'
-import Nearby from './Nearby.vue'
 
 const OFFERED = 3
 
 /** What a resident can vote on now; fetched after the form. */
 const Waiting = defineAsyncComponent(() => import('./decide/Waiting.vue'))
+const Nearby = defineAsyncComponent(() => import('./Nearby.vue'))
 const Watches = defineAsyncComponent(() => import('./care/Watches.vue'))
 
 interface Fields extends Place {

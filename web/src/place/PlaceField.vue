@@ -5,7 +5,6 @@ import type { Point } from '../api/types'
 import Finder from '../ui/Finder.vue'
 import Sheet from '../ui/Sheet.vue'
 import { nameOf, words } from '../words/words'
-import MarkPlace from './MarkPlace.vue'
 import { fits, gridIn, offeredPlaces, placeOf, pointOf, type Home, type Place } from './place'
 
 /**
@@ -14,6 +13,7 @@ import { fits, gridIn, offeredPlaces, placeOf, pointOf, type Home, type Place } 
  */
 defineProps<{ hint?: string; simple?: boolean }>()
 const place = defineModel<Place>({ required: true })
+const MarkPlace = defineAsyncComponent(() => import('./MarkPlace.vue'))
 const Households = defineAsyncComponent(() => import('./Households.vue'))
 
 const choosing = ref<'building' | 'household' | 'point' | null>(null)

@@ -16,7 +16,7 @@ import Frame from '../Frame.vue'
 import Choices from './Choices.vue'
 import End from './End.vue'
 import Entries from './Entries.vue'
-import Home from './Home.vue'
+import Household from './Household.vue'
 import Speaker from './Speaker.vue'
 import { lastEntries, readHomes, storedDiary } from './stored'
 import { MET, t } from './words'
@@ -138,7 +138,7 @@ usePageClass('has-sticky-buttons')
         <p v-if="visits" class="soft">{{ visits.about }}</p>
       </header>
       <p v-if="promise" class="card"><label class="tick"><input v-model="fields.isKept" type="checkbox"><span>{{ t.isKept }}<small class="soft">{{ promise.about }}</small></span></label></p>
-      <Home v-if="!household || (isCorrected && !promised)" v-model="fields.household" none @update:model-value="fields.person = null" />
+      <Household v-if="!household || (isCorrected && !promised)" v-model="fields.household" none @update:model-value="fields.person = null" />
       <fieldset v-if="fields.household && !promised" class="field">
         <legend>{{ t.met }}</legend>
         <Choices v-model="fields.met" class="choice" :values="MET" :names="t.metHow" />
