@@ -18,7 +18,7 @@ const props = defineProps<{ case: CaseView }>()
 
 const form = draft(
   `check ${props.case.case_id}`,
-  { passes: null as boolean | null, reason: '', afar: null as string | null },
+  { passes: null as boolean | null, reason: '', afar: null as string | null, madeAt: null as Point | null },
   ['evidence'],
 )
 const { fields, shots } = form
@@ -50,11 +50,14 @@ async function submit() {
   if (!shots.value.evidence!.length) fault.value = words.needsPhoto
   else if (!passes && !reason.trim()) fault.value = words.needsWords
   if (fault.value) return
+  // A check that is edited before it is sent was still made where it was first kept.
+  here.value = fields.value.madeAt ?? here.value
   if (!afar?.trim() && !(await isAtThePlace())) {
     fields.value.afar ??= ''
     fault.value = here.value ? t.tooFar : t.noPosition
     return
   }
+  fields.value.madeAt = here.value
   await keep({
     kind: passes ? 'check' : 'failCheck',
     path: url(passes ? '/cases/{case_id}/checks' : '/cases/{case_id}/checks/failed', props.case),
