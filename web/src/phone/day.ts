@@ -31,7 +31,7 @@ async function fetchCopy<T extends Target<'get'>>(
 ): Promise<Answer<T> | null> {
   const owner = callerId()
   try {
-    const found = await api.get(address)
+    const found = (await api.get<Target<'get'>>(address)) as Answer<T>
     const kept = stored ? await stored(found) : found
     if (owner === callerId()) await keepCopy(address, kept)
     return found
