@@ -37,7 +37,6 @@ KNOWN_GAPS = {
     # Others
     "withdraw_topic",
     "make_export",
-    "find_calls",
 }
 
 SOURCES = [COMMENT.sub("", each.read_text("utf-8")) for each in (*COMPONENTS, *MODULES)]
