@@ -106,6 +106,8 @@ def _apply_correction(
     if not (same_departments or case.state in UNRESOLVED):
         raise Invalid("the department has answered; only the category can change", field="lead")
     detail = {"category": category.code, "from_category": case.category or "", "lead": chosen}
+    if helpers:
+        detail["co_handlers"] = ",".join(helpers)
     return advance(
         case,
         row,
