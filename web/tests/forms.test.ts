@@ -42,6 +42,10 @@ test('a photo stands in for text unless both are needed', () => {
   expect(faults(['text', 'photo'])).toEqual({ text: 'needed' })
 })
 
+test('a time that the step needs may be left out, and is then now', () => {
+  expect(faultsOf(FORM, ['contact.at'], { department: 'd1', 'contact.at': '' }, [], TEXTS)).toEqual({})
+})
+
 test('a refusal is shown at the field that it is about', () => {
   expect(fieldOf(FORM, new Problem(422, 'evidence_missing', '', '', { missing: 'photo' }))).toBe('evidence')
   expect(fieldOf(FORM, new Problem(409, 'conflict', ''))).toBeUndefined()

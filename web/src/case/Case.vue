@@ -154,10 +154,10 @@ const print = () => window.print()
       </div>
       <CallReporter v-if="isPhone && order" :order="order" />
       <slot />
+      <Orders :orders="otherOrders" :ledger="ledger" :names="names" :class="{ card: isPhone }" @done="recorded" />
       <Story v-if="lines.length" :lines="lines" :class="{ card: isPhone }" />
       <PhoneSteps v-if="isPhone" v-model="step" :view="view" :order="order" :title="text" @done="recorded" />
       <Merged v-if="view" :view="view" :names="names" :class="{ card: isPhone }" />
-      <Orders :orders="otherOrders" :ledger="ledger" :names="names" :class="{ card: isPhone }" @done="recorded" />
       <Notes v-if="hasNotes" :of="caseId" :class="{ card: isPhone }" />
       <Seal v-if="layout === 'desk' && view?.seal && !order" :of="caseId" />
     </div>
@@ -176,6 +176,10 @@ aside {
   gap: var(--gap-4);
   grid-template-columns: minmax(0, 1fr);
 }
+/* What is there for screen readers alone must scroll with the page. */
+.case {
+  position: relative;
+}
 .on-desk,
 .on-pane,
 .on-desk .whole,
@@ -185,7 +189,7 @@ aside {
 }
 .on-desk,
 .on-pane {
-  --picture-width: 13rem;
+  --picture-width: 12rem;
 
   padding: var(--gap-6);
 }

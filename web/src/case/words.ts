@@ -117,7 +117,7 @@ const zh = {
     coHandlers: (names: string[]): string => `协办：${names.join('、')}`,
     suggested: (name: string): string => `建议由${name}办理`,
     score: (n: number, name: string): string => `${n}分，${name}`,
-    contacted: (how: string, when: string): string => `${when}联系上报人（${how}）`,
+    contacted: (how: string, when: string): string => `${when} 已联系（${how}）`,
     days: (n: string): string => `${n}天`,
     review: (day: string): string => `${day}复查`,
   },

@@ -137,14 +137,15 @@ const isEmpty = (answer: Answer | undefined): boolean =>
 
 /** Return the names of the fields of which at least one is needed, need by need. */
 export function neededIn(form: Form, needs: string[]): string[][] {
-  const names = form.fields.map(({ name }) => name)
+  // Without a time, it is now.
+  const asked = form.fields.filter(({ kind }) => kind !== 'moment')
+  const names = asked.map(({ name }) => name)
   const asksForFiles = needs.some(need => MEETS[need]?.[0] === 'evidence')
   const met = needs.map(need => {
     const ways = [...(MEETS[need] ?? [need]), ...(need === 'text' && !asksForFiles ? ['evidence'] : [])]
     return ways.filter(name => names.includes(name))
   })
-  // Without a time, it is now.
-  const required = form.fields.filter(({ required, kind }) => required && kind !== 'moment').map(({ name }) => [name])
+  const required = asked.filter(({ required }) => required).map(({ name }) => [name])
   return [...required, ...met].filter(({ length }) => length)
 }
 
