@@ -2,7 +2,7 @@
 
 from gateway.operations import routes as operations
 from gateway.routes import desks, files, filters, live, media, messages, system, uploads
-from gateway.routes.dispatch import department, officer, orders, reaching, responsibility, results
+from gateway.routes.dispatch import department, officer, orders, responsibility, results
 from gateway.routes.governance import (
     assemblies,
     ballots,
@@ -20,10 +20,8 @@ from gateway.routes.governance import (
 )
 from gateway.routes.intake import (
     bulk,
-    calls,
     cases,
     confidentiality,
-    corrections,
     danger,
     exports,
     figures,
@@ -58,7 +56,6 @@ ALL = (
     media.routes,
     uploads.routes,
     cases.routes,
-    calls.routes,
     triage.routes,
     confidentiality.routes,
     danger.routes,
@@ -67,13 +64,11 @@ ALL = (
     follow_up.routes,
     notes.routes,
     reporter.routes,
-    corrections.routes,
     orders.routes,
     files.routes,
     department.routes,
     results.routes,
     officer.routes,
-    reaching.routes,
     desks.routes,
     conference.routes,
     topics.routes,

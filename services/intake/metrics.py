@@ -5,13 +5,11 @@ from collections.abc import Iterable, Sequence
 from prometheus_client import Counter, Gauge, Histogram
 
 from contracts.intake.events import (
-    CaseCategoryCorrected,
     CaseDangerConfirmed,
     CaseDangerDismissed,
     CaseEvent,
     CaseMoved,
     CaseReminded,
-    CaseTextAdded,
 )
 
 _MINUTE, _HOUR, _DAY = 60, 3600, 86400
@@ -30,14 +28,6 @@ _UP_TO_DAYS = (
     7 * _DAY,
     15 * _DAY,
     30 * _DAY,
-)
-_LEAVE_NO_STATE = (
-    CaseReminded,
-    CaseMoved,
-    CaseDangerConfirmed,
-    CaseDangerDismissed,
-    CaseTextAdded,
-    CaseCategoryCorrected,
 )
 
 STEPS = Counter("qiaotou_case_steps_total", "Steps that cases have taken", ["step", "community"])
@@ -62,7 +52,8 @@ def count_steps(events: Sequence[CaseEvent], waited_s: float) -> None:
     for event in events:
         step = step_of(event)
         STEPS.labels(step, event.community).inc()
-        if not isinstance(event, _LEAVE_NO_STATE):
+        # These leave no state.
+        if not isinstance(event, CaseReminded | CaseMoved | CaseDangerConfirmed | CaseDangerDismissed):
             STEP_SECONDS.labels(step).observe(waited_s)
             waited_s = 0.0
 

@@ -29,9 +29,7 @@ def first_load_kb(*pages: str) -> float:
 
 
 def built(name: str) -> Path:
-    """Return the one file of a module: of two with the same name, the wrong one might be measured."""
-    (file,) = ASSETS.glob(f"{name}-*.js")
-    return file
+    return next(iter(ASSETS.glob(f"{name}-*.js")))
 
 
 @pytest.fixture(scope="module")

@@ -311,9 +311,3 @@ class BundlePart(msgspec.Struct, frozen=True, kw_only=True):
     """A part of a bundle's file."""
 
     content: bytes
-
-
-class VoteTitles(msgspec.Struct, frozen=True, kw_only=True):
-    """The titles of votes by their ids."""
-
-    titles: dict[UUID, str]

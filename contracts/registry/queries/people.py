@@ -18,7 +18,6 @@ from contracts.registry.views.people import (
     PersonPage,
     PersonRevealed,
     PersonView,
-    PhoneRevealed,
     Revealable,
     RevealPage,
     RollChanges,
@@ -49,13 +48,6 @@ class FindCaller(RegistryQuery[CallerFound]):
     method: ClassVar[str] = "find_caller"
     phone: str
     name: str | None = None
-
-
-class ListCallers(RegistryQuery[tuple[UUID, ...]]):
-    """The ids of the residents and noted callers who have a phone number; none if it is no phone number."""
-
-    method: ClassVar[str] = "list_callers"
-    phone: str
 
 
 class ListPersons(RegistryQuery[PersonPage]):
@@ -91,14 +83,6 @@ class RevealPerson(RegistryWritingQuery[PersonRevealed]):
     fields: tuple[Revealable, ...]
     reason: str
     confidential: bool = False
-
-
-class RevealPhone(RegistryWritingQuery[PhoneRevealed]):
-    """A reporter's phone number, for whoever handles the case with this `number`. The request is recorded."""
-
-    method: ClassVar[str] = "reveal_phone"
-    person_id: UUID
-    number: str
 
 
 class ListCorrections(RegistryQuery[CorrectionPage]):

@@ -10,8 +10,8 @@ from contracts.intake.views.cases import CaseReceipt
 from services.intake import metrics
 from services.intake.case.case import Case, Outcome
 from services.intake.case.errors import UnknownCaseError
-from services.intake.case.repository import CaseStore, MergedStore, Seals, SupporterStore, Timeline, WaitStore
-from services.intake.case.time_limits import has_time_limit, wait_of
+from services.intake.case.repository import CaseStore, Seals, Timeline, WaitStore
+from services.intake.case.time_limits import LIMITS, wait_of
 
 
 def load_for_command(uow: UnitOfWork, case_id: UUID) -> Case:
@@ -29,11 +29,6 @@ def load_for_event(uow: UnitOfWork, case_id: UUID) -> Case:
         # Without a case there is no timeline to record it in: the message is parked for an operator.
         raise UnknownCaseError(str(case_id))
     return case
-
-
-def is_followed(uow: UnitOfWork, case_id: UUID) -> bool:
-    """Return whether a locked case has merged reports or supporters."""
-    return bool(uow.store(MergedStore).get(case_id) or uow.store(SupporterStore).get(case_id))
 
 
 def save(outcome: Outcome, uow: UnitOfWork) -> CaseReceipt:
@@ -57,12 +52,13 @@ def save(outcome: Outcome, uow: UnitOfWork) -> CaseReceipt:
 
 
 def _update_time_limit(case: Case, uow: UnitOfWork) -> None:
-    """End the old time limit and start the new one when a case changes its state or its owner."""
+    """On a change of state, end the old state's time limit and start the new one's."""
     before = uow.store(CaseStore).get(case.case_id)
-    if before is not None and (before.state, before.returned) == (case.state, case.returned):
+    old_state = None if before is None else before.state
+    if case.state is old_state:
         return
-    if has_time_limit(case):
+    if case.state in LIMITS:
         calendar = uow.store(WorkingYears).calendar
         uow.store(WaitStore).put(case.case_id, wait_of(case, calendar, known_at=uow.now))
-    elif before is not None and has_time_limit(before):
+    elif old_state in LIMITS:
         uow.store(WaitStore).put(case.case_id, None)

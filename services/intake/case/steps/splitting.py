@@ -20,8 +20,6 @@ _SAME = (
     "grid",
     "address",
     "point",
-    "building",
-    "household",
     "occurred_at",
     "channel",
     "reported_by",

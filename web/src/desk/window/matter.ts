@@ -2,7 +2,6 @@ import { api } from '../../api/client'
 import { localDay, now } from '../../api/time'
 import type { CaseReceipt, Doorstep, ReportCase } from '../../api/types'
 import { uuid } from '../../outbox/ids'
-import { fieldsOf, nowhere } from '../../place/place'
 import { goWith } from '../../shell/prefill'
 
 export const blank = () => ({
@@ -12,7 +11,6 @@ export const blank = () => ({
   text: '',
   settled: false,
   confidential: false,
-  place: nowhere(),
 })
 type Matter = ReturnType<typeof blank>
 
@@ -34,7 +32,6 @@ export async function takeMatter(matter: Matter, home: Doorstep): Promise<CaseRe
   else if (kind !== 'errand') {
     const body: ReportCase = {
       grid: home.grid,
-      ...fieldsOf(matter.place),
       caller: person,
       channel: 'counter',
       text,

@@ -2,6 +2,7 @@
 import { computed, ref } from 'vue'
 import { read } from '../../api/answers'
 import { isTooShort } from '../../api/limits'
+import { url } from '../../api/routes'
 import { localDay } from '../../api/time'
 import { PlanVisitsLimits, WriteEntryLimits } from '../../api/lengths'
 import type { WriteEntry } from '../../api/types'
@@ -13,13 +14,12 @@ import { usePageClass } from '../../ui/pageClass'
 import { nameOf } from '../../words/words'
 import Watches from '../care/Watches.vue'
 import Frame from '../Frame.vue'
-import Choices from './Choices.vue'
+import { withoutConfidential } from './confidential'
 import End from './End.vue'
 import Entries from './Entries.vue'
-import Household from './Household.vue'
+import Home from './Home.vue'
 import Speaker from './Speaker.vue'
-import { lastEntries, readHomes, storedDiary } from './stored'
-import { MET, t } from './words'
+import { t } from './words'
 
 /** One entry of the diary: a visit to a household, or what somebody has heard on the way. */
 const PERIODS = [7, 30, 90]
@@ -45,13 +45,13 @@ const form = draft(
   [],
 )
 const { fields } = form
-/** What waits to be sent can be moved to another household, wherever it was begun. */
-const isCorrected = !!history.state?.draft
 const fault = ref('')
 
-const homes = readHomes()
+const homes = read(() => '/round/homes')
 const round = read(() => '/round')
-const earlier = read(() => lastEntries(fields.value.household || null), { stored: storedDiary })
+const earlier = read(() => url('/diary', { limit: 3, household: fields.value.household || null }), {
+  stored: withoutConfidential,
+})
 const home = computed(() => homes.answer.value?.items.find(({ code }) => code === fields.value.household))
 const promise = computed(() => round.answer.value?.items.find(({ commitment_id: each }) => each === promised))
 /** What this page can end: the promise, or the regular visits. */
@@ -65,8 +65,8 @@ function faultOf(reports: boolean): string {
   const { met, heard, isKept, promises, promise: owed, promiseBy, everyDays, why } = fields.value
   if (reports && !heard.trim()) return t.needsReportWords
   if (promises && (isTooShort(owed, WriteEntryLimits.promise) || !promiseBy)) return t.needsPromise
-  if (everyDays && fields.value.household && isTooShort(why, PlanVisitsLimits.about)) return t.needsWhy
-  return (met && fields.value.household) || promises || isKept || heard.trim() ? '' : t.needsSomething
+  if (everyDays && isTooShort(why, PlanVisitsLimits.about)) return t.needsWhy
+  return met || promises || isKept || heard.trim() ? '' : t.needsSomething
 }
 
 async function submit(reports: boolean) {
@@ -92,18 +92,6 @@ async function submit(reports: boolean) {
     times: { done_at: Date.now() },
     isPrivate: confidential,
   }
-  // Without a network the phone does not know of visits that are not due.
-  const plans: Submission<'/round/visits'>[] =
-    everyDays && visited
-      ? [
-          {
-            kind: 'visits',
-            path: '/round/visits',
-            title: [address, why.trim()].join(' · '),
-            body: { household: visited, every_days: everyDays, about: why.trim(), amends: true },
-          },
-        ]
-      : []
   if (reports) {
     const grid = home.value?.grid ?? account.value?.grid ?? null
     await keep({
@@ -115,15 +103,19 @@ async function submit(reports: boolean) {
         text: heard.trim(),
         category: null,
         channel: 'app',
-        ...(home.value && { household: home.value.code, address: home.value.name_zh }),
+        ...(address && { address }),
         ...(confidential && { confidential }),
       },
       isPrivate: confidential,
       times: { occurred_at: Date.now() },
       draft: form,
-      next: [{ ...entry, path: pendingCaseUrl('diary') }, ...plans],
+      next: { ...entry, path: pendingCaseUrl('diary') },
     })
-  } else await keep({ ...entry, path: '/diary', draft: form, next: plans })
+  } else await keep({ ...entry, path: '/diary', draft: form })
+  if (everyDays) {
+    const plan = { household: visited!, every_days: everyDays, about: why.trim() }
+    await keep({ kind: 'visits', path: '/round/visits', title: [address, why.trim()].join(' · '), body: plan })
+  }
   go('/today')
 }
 
@@ -138,10 +130,14 @@ usePageClass('has-sticky-buttons')
         <p v-if="visits" class="soft">{{ visits.about }}</p>
       </header>
       <p v-if="promise" class="card"><label class="tick"><input v-model="fields.isKept" type="checkbox"><span>{{ t.isKept }}<small class="soft">{{ promise.about }}</small></span></label></p>
-      <Household v-if="!household || (isCorrected && !promised)" v-model="fields.household" none @update:model-value="fields.person = null" />
+      <Home v-if="!household" v-model="fields.household" none @update:model-value="fields.person = null" />
       <fieldset v-if="fields.household && !promised" class="field">
         <legend>{{ t.met }}</legend>
-        <Choices v-model="fields.met" class="choice" :values="MET" :names="t.metHow" />
+        <div class="choice">
+          <label v-for="(name, code) in t.metHow" :key="code">
+            <input v-model="fields.met" class="unseen" type="radio" name="met" :value="code"><span class="button">{{ name }}</span>
+          </label>
+        </div>
       </fieldset>
       <div class="field">
         <label for="heard">{{ t.heard }}</label>
@@ -161,7 +157,11 @@ usePageClass('has-sticky-buttons')
       </div>
       <fieldset v-if="fields.household && !home?.visits && !promised" class="field">
         <legend>{{ t.visitAgain }}</legend>
-        <Choices v-model="fields.everyDays" class="periods" :values="PERIODS" :names="t.everyDays" />
+        <div class="periods">
+          <label v-for="days in PERIODS" :key="days">
+            <input v-model="fields.everyDays" class="unseen" type="radio" name="every" :value="days"><span class="button">{{ t.everyDays[days] }}</span>
+          </label>
+        </div>
         <input v-if="fields.everyDays" v-model="fields.why" class="input" v-bind="PlanVisitsLimits.about" :aria-label="t.why" :placeholder="t.whyHow">
         <p v-if="fields.everyDays && isConfidential" class="soft">{{ t.whyIsOpen }}</p>
       </fieldset>
@@ -197,7 +197,7 @@ form {
 .periods {
   grid-template-columns: repeat(auto-fit, minmax(6rem, 1fr));
 }
-.periods :deep(.button) {
+.periods .button {
   width: 100%;
 }
 .last {

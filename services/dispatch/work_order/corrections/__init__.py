@@ -1,1 +1,0 @@
-"""What becomes of an order when its case is corrected, withdrawn or restored."""
