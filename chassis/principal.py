@@ -14,6 +14,8 @@ SHARED_PHONE = {"phone": "shared"}
 FURTHER_GRIDS = "further_grids"
 # In the scope of a community's staff: the dissolved units whose heir it is, in the same format.
 INHERITED = "inherited"
+# The department that stands for the community of a case.
+COMMUNITY_WORK = "COM"
 
 
 class Principal(msgspec.Struct, frozen=True, kw_only=True):
@@ -45,6 +47,23 @@ class Principal(msgspec.Struct, frozen=True, kw_only=True):
     def is_proven(self) -> bool:
         """Whether the identity is certain: False after a sign-in by a shared phone without further proof."""
         return not SHARED_PHONE.items() <= self.scope.items()
+
+    @property
+    def working_community(self) -> str | None:
+        """The community whose own orders the caller handles, as its clerk or committee."""
+        is_staff = self.has("clerk", "committee") and not self.has("department")
+        return self.scope.get("community") if is_staff else None
+
+    @property
+    def department(self) -> str | None:
+        """The department for which the caller handles orders; see also `working_community`."""
+        if self.has("department"):
+            return self.scope.get("department")
+        return None if self.working_community is None else COMMUNITY_WORK
+
+    def department_at(self, community: str | None) -> str | None:
+        """Return the department for which the caller handles an order in this community, or None."""
+        return self.department if self.working_community in (None, community) else None
 
     def has(self, *roles: str) -> bool:
         """Return whether the caller has any of `roles`."""

@@ -31,6 +31,7 @@ class Change(StrEnum):
     SUSPENSION_DENIED = "suspension_denied"  # 不予挂起
     RESUMED = "resumed"  # 恢复
     PART_EXCUSED = "part_excused"  # 协办免办
+    CORRECTED = "corrected"  # 更正类别
 
 
 class OrderOffered(msgspec.Struct, frozen=True, kw_only=True):

@@ -256,6 +256,21 @@ CODES: dict[str, Problem] = {
     "reporter_unknown": Problem(
         409, "This report is anonymous, so nobody can be asked", "这是匿名上报，无法联系上报人"
     ),
+    "not_in_hand": Problem(
+        409,
+        "The reporter's number is shown from signing the order until your part is done",
+        "签收工单之后、办结之前，才能查看上报人电话",
+    ),
+    "phone_withheld": Problem(
+        403,
+        "This reporter's number is not given out; ask your question through the case",
+        "这位上报人的电话不能提供，请通过案件询问上报人",
+    ),
+    "no_phone": Problem(
+        404,
+        "There is no number for this reporter; ask your question through the case",
+        "没有这位上报人的电话，请通过案件询问上报人",
+    ),
     "master_not_open": Problem(
         409, "The main case is no longer open, so nothing can be merged into it", "主案已不在办理中，不能并案"
     ),
@@ -544,6 +559,16 @@ CODES: dict[str, Problem] = {
         409,
         "A danger cannot be merged into an ordinary case. Confirm or dismiss the danger first",
         "险情不能并入普通案件。确有危险请单独确认派遣；没有危险请先排除，再并案",
+    ),
+    "others_follow": Problem(
+        409,
+        "Others have reported the same matter, so it cannot be withdrawn. Add details instead",
+        "还有其他人反映同一件事，不能撤回。情况有变化，请补充说明",
+    ),
+    "nothing_changed": Problem(
+        422,
+        "The case has this category and these departments already; choose others",
+        "类别和部门与现在的相同，请另选",
     ),
     "unreadable_rule": Problem(
         422, "A line of the rules cannot be read; correct it", "规则里有一行写法不对，请修改"

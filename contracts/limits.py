@@ -42,6 +42,8 @@ def one_of(*values: str) -> Meta:
 
 
 # Of a report, an answer, a reason or a result.
+# How much of a report a list shows.
+EXCERPT_CHARACTERS = 80
 LONGEST_TEXT = 5_000
 # Of the place of a case.
 LONGEST_PLACE = 200

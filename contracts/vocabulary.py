@@ -5,6 +5,11 @@ from uuid import UUID
 
 import msgspec
 
+# The lowest score, of 1 to 5, that means satisfied 满意.
+SATISFIED_FROM = 4
+# 检举控告: the category whose cases are always confidential.
+WRONGDOING = "0702"
+
 
 class Kind(StrEnum):
     """The kind of a category."""
@@ -113,6 +118,7 @@ class DeadlineReason(StrEnum):
     RESUME = "resume"  # 恢复
     REWORK = "rework"  # 返工
     REOPENING = "reopening"  # 重新办理
+    CORRECTION = "correction"  # 更正类别
 
 
 class Name(msgspec.Struct, frozen=True, kw_only=True):
@@ -135,3 +141,23 @@ class Point(msgspec.Struct, frozen=True, kw_only=True):
 
     longitude_deg: float
     latitude_deg: float
+
+
+class Building(msgspec.Struct, frozen=True, kw_only=True):
+    """A building 楼栋, with the name that it had when it was chosen."""
+
+    code: str
+    name: Name
+
+
+class ChosenPlace(msgspec.Struct, frozen=True, kw_only=True):
+    """A building, or a doorway or household in it, that somebody has chosen as the place of a case.
+
+    `name` is the Chinese name of what was chosen, for an address. `point` is the building's position.
+    """
+
+    grid: str
+    building: Building
+    name: str
+    household: str | None = None
+    point: Point | None = None

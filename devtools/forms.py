@@ -53,7 +53,9 @@ _KINDS = {
     "co_handlers": "departments",
     "departments": "departments",
     "grid": "grid",
+    "building": "building",
     "master": "case",
+    "media": "media",
     "place": "place",
     "topic_id": "topic",
     "registration_id": "seat",
@@ -76,6 +78,7 @@ _ORDER = (
     *("registration_id", "opens_at", "closes_at", "extended_until", "studied_on", "place"),
     *("title", "seats", "held_at", "venue", "registration_until", "held_on", "members", "present"),
     *("category", "lead", "co_handlers", "department", "master", "resolved", "score", "days", "review_on"),
+    "building",
     *("address", "grid", "reason", "text", "question", "legal_basis", "suggested", "evidence", "point"),
 )
 # Any channel is accepted; these are offered.

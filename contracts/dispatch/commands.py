@@ -148,7 +148,7 @@ class RedirectOrder(OrderCommand):
     """改派: create a new order for another department.
 
     After the second return, the new order is designated, which means that it cannot be returned. The returned
-    or recalled order is left unchanged.
+    or recalled order is left unchanged. A department that has had the case in this cycle keeps its due time.
     """
 
     method: ClassVar[str] = "redirect_order"

@@ -88,6 +88,14 @@ class WorkOrderExtended(WorkOrderEvent, frozen=True, kw_only=True):
     provisional: bool = False
 
 
+class WorkOrderCorrected(WorkOrderEvent, frozen=True, kw_only=True):
+    """调整时限: the order has the corrected category of its case; `due_at` is the lead's due time now."""
+
+    type: ClassVar[str] = "dispatch.work_order.corrected.v1"
+    due_at: datetime
+    provisional: bool = False
+
+
 class WorkOrderExtensionDenied(WorkOrderEvent, frozen=True, kw_only=True):
     """不予延期: the due time does not change."""
 
@@ -174,6 +182,7 @@ ALL = (
     WorkOrderRecalled,
     WorkOrderExtensionAsked,
     WorkOrderExtended,
+    WorkOrderCorrected,
     WorkOrderExtensionDenied,
     WorkOrderSuspensionAsked,
     WorkOrderSuspended,

@@ -133,12 +133,25 @@ class Responsibilities(msgspec.Struct, frozen=True, kw_only=True):
 class OrderAction(msgspec.Struct, frozen=True, kw_only=True):
     """A step that the caller may take now, named as in `/reference/terms`, and the input that it needs.
 
-    `needs` can have `text` (1 to 5,000 characters), `contact`, `photo`, `document`, `legal_basis`,
-    `department`, `days`, `reason` and `review_on`.
+    `needs` can have `text` (1 to 5,000 characters), `contact`, `photo`, `document` (a PDF or a photo),
+    `legal_basis`, `department`, `days`, `reason` and `review_on`.
     """
 
     step: str
     needs: tuple[str, ...] = ()
+
+
+class OrderEntry(msgspec.Struct, frozen=True, kw_only=True):
+    """A step of an order in which somebody gave a reason or a result.
+
+    `department` asked, was answered, completed or was excused. `detail` can have `text`, `days`, `cause` (of
+    a suspension), `review_on`, `contact_channel`, `contact_at` and `contact_note`.
+    """
+
+    at: datetime
+    step: str
+    department: str
+    detail: dict[str, str]
 
 
 class OrderView(msgspec.Struct, frozen=True, kw_only=True):
@@ -148,10 +161,12 @@ class OrderView(msgspec.Struct, frozen=True, kw_only=True):
     the clock is stopped. `asked` is a pending request to the dispatcher. `denied_text` says why the last
     request was denied. `ending` says why the order was returned or recalled. If `sandbox` is true, the order
     has no case. `actions` are the steps that the caller may take now. If `danger` is true, a life may be in
-    danger.
+    danger. `history` has the requests, denials and results that the caller may read, oldest first; it is
+    empty in lists of several cases.
 
     The gateway adds the case's `excerpt`, `address`, `picture` and `preview`, as in a list of cases. These
-    fields are None if the caller may not see the case now.
+    fields are None if the caller may not see the case now. `redirect_by` is when the dispatcher must have
+    redirected a case whose order is returned or recalled.
     """
 
     order_id: UUID
@@ -190,6 +205,8 @@ class OrderView(msgspec.Struct, frozen=True, kw_only=True):
     address: str | None = None
     picture: UUID | None = None
     preview: str | None = None
+    redirect_by: datetime | None = None
+    history: tuple[OrderEntry, ...] = ()
 
 
 class OrderPage(msgspec.Struct, frozen=True, kw_only=True):

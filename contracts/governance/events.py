@@ -41,7 +41,8 @@ class ResolutionDeclined(msgspec.Struct, frozen=True, kw_only=True):
 class ResolutionCertified(msgspec.Struct, frozen=True, kw_only=True):
     """A resolution with an action for a department, which becomes the case `case_id`.
 
-    `owner_id` is the account that is responsible for the resolution and is asked about the result.
+    `owner_id` is the account that is responsible for the resolution and is asked about the result. `due_on`
+    is the day by which the work is to be done, if the resolution names one.
     """
 
     type: ClassVar[str] = "governance.resolution.certified.v1"
@@ -52,6 +53,7 @@ class ResolutionCertified(msgspec.Struct, frozen=True, kw_only=True):
     category: str
     owner_id: UUID
     at: datetime
+    due_on: date | None = None
 
 
 class RollRequested(msgspec.Struct, frozen=True, kw_only=True):

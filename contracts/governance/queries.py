@@ -6,8 +6,8 @@ from uuid import UUID
 
 import msgspec
 
-from contracts.governance.views.assemblies import AssemblyPage, AssemblyView, WorkPage
-from contracts.governance.views.conference import Agenda
+from contracts.governance.views.assemblies import AssemblyPage, AssemblyView, WorkOfCases, WorkPage
+from contracts.governance.views.conference import Agenda, ResolutionTexts
 from contracts.governance.views.elections import Mandates
 from contracts.governance.views.funds import Accounts, Balances, CivicEffects
 from contracts.governance.views.hearings import Draw, HearingActions, HearingPage, HearingView, Registrations
@@ -24,6 +24,7 @@ from contracts.governance.views.votes import (
     Objections,
     VoteActions,
     VotePage,
+    VoteTitles,
     VoteView,
 )
 from contracts.limits import Code, Cursor, PageSize, limited
@@ -49,6 +50,13 @@ class GetAgenda(GovernanceQuery[Agenda]):
     """The items that wait for a joint conference, and the conferences."""
 
     method: ClassVar[str] = "agenda"
+
+
+class GetResolutionTexts(GovernanceQuery[ResolutionTexts]):
+    """What the joint conference has resolved, for the timelines of its cases."""
+
+    method: ClassVar[str] = "resolution_texts"
+    resolution_ids: tuple[UUID, ...]
 
 
 class ListSubjects(GovernanceQuery[Subjects]):
@@ -158,6 +166,20 @@ class ListDecidedWork(CommunityList[WorkPage]):
     """The work assigned as a result of decisions."""
 
     method: ClassVar[str] = "decided_work"
+
+
+class GetWorkOfCases(GovernanceQuery[WorkOfCases]):
+    """The decided work behind those of these cases that come from a decision."""
+
+    method: ClassVar[str] = "work_of_cases"
+    case_ids: tuple[UUID, ...]
+
+
+class GetVoteTitles(GovernanceQuery[VoteTitles]):
+    """The titles of votes, for the messages about them."""
+
+    method: ClassVar[str] = "vote_titles"
+    vote_ids: tuple[UUID, ...]
 
 
 class ListDecisionRules(GovernanceQuery[DecisionRules]):

@@ -9,8 +9,9 @@ from typing import ClassVar
 from uuid import UUID
 
 import msgspec
+from msgspec import UNSET, UnsetType
 
-from contracts.vocabulary import Card, Evidence, Kind, LawfulChannel, RefusalReason, Urgency
+from contracts.vocabulary import Building, Card, Evidence, Kind, LawfulChannel, RefusalReason, Urgency
 
 
 class Classifier(StrEnum):
@@ -50,6 +51,7 @@ class CaseEvent(msgspec.Struct, frozen=True, kw_only=True):
 
     `reporter_id` is the account of the reporter, None for an anonymous report. `cycle` counts from 1.
     `at` is the time of the step by the cell's clock. With `danger`, somebody's life may be in danger.
+    `building` is absent if none was chosen, and for a confidential case.
     """
 
     type: ClassVar[str]
@@ -61,6 +63,7 @@ class CaseEvent(msgspec.Struct, frozen=True, kw_only=True):
     reporter_id: UUID | None
     at: datetime
     danger: bool = False
+    building: Building | UnsetType = UNSET
 
 
 class OpenCaseEvent(CaseEvent, frozen=True, kw_only=True):
@@ -95,10 +98,41 @@ class CaseReporterAsked(OpenCaseEvent, frozen=True, kw_only=True):
 
 
 class CaseReporterAnswered(OpenCaseEvent, frozen=True, kw_only=True):
-    """The reporter has answered; the case waits for its classification again."""
+    """The reporter has answered; a case without a `lead` waits for its classification again."""
 
     type: ClassVar[str] = "intake.case.reporter_answered.v1"
     evidence: tuple[Evidence, ...] = ()
+    lead: str | None = None
+    co_handlers: tuple[str, ...] = ()
+    confidential: bool = False
+
+
+class CaseDepartmentAsked(OpenCaseEvent, frozen=True, kw_only=True):
+    """询问上报人: a department has asked the reporter a question; the state does not change.
+
+    If `relayed`, staff took the report for somebody, who may have no way to read the question.
+    """
+
+    type: ClassVar[str] = "intake.case.department_asked.v1"
+    relayed: bool = False
+
+
+class CaseTriageResumed(OpenCaseEvent, frozen=True, kw_only=True):
+    """不再等待答复: the case waits for its classification again, although the reporter has not answered."""
+
+    type: ClassVar[str] = "intake.case.triage_resumed.v1"
+
+
+class CaseTextAdded(OpenCaseEvent, frozen=True, kw_only=True):
+    """补充说明: words were added to the report; `state` is unchanged.
+
+    `suspected` is true if the new words suggest a danger to life.
+    """
+
+    type: ClassVar[str] = "intake.case.text_added.v1"
+    state: str
+    lead: str | None = None
+    suspected: bool = False
 
 
 class CaseDangerConfirmed(OpenCaseEvent, frozen=True, kw_only=True):
@@ -135,6 +169,24 @@ class CaseMerged(OpenCaseEvent, frozen=True, kw_only=True):
 
     type: ClassVar[str] = "intake.case.merged.v1"
     master_id: UUID
+
+
+class EndedSupport(msgspec.Struct, frozen=True, kw_only=True):
+    """An account that no longer supports a case."""
+
+    case_id: UUID
+    account_id: UUID
+
+
+class CaseRestored(OpenCaseEvent, frozen=True, kw_only=True):
+    """撤销并案, 恢复受理: a merged, refused or cancelled case waits for its classification again.
+
+    `ended` lists those who supported another case only through the merge.
+    """
+
+    type: ClassVar[str] = "intake.case.restored.v1"
+    from_state: str
+    ended: tuple[EndedSupport, ...] = ()
 
 
 class CaseSplit(OpenCaseEvent, frozen=True, kw_only=True):
@@ -237,13 +289,25 @@ class CaseSettled(AcceptedCaseEvent, frozen=True, kw_only=True):
 
 
 class CaseClassified(AcceptedCaseEvent, frozen=True, kw_only=True):
-    """分类: the case was accepted and given a category, an urgency and one lead department 主办."""
+    """分类: the case was accepted and given a category, an urgency and one lead department 主办.
+
+    `due_on` is the day by which a meeting has decided that the work is to be done.
+    """
 
     type: ClassVar[str] = "intake.case.classified.v1"
     lead: str
     co_handlers: tuple[str, ...] = ()
     designated: bool = False
     by: Classifier
+    due_on: date | None = None
+
+
+class CaseCategoryCorrected(AcceptedCaseEvent, frozen=True, kw_only=True):
+    """更正类别: the case has another category, or is to go to other departments."""
+
+    type: ClassVar[str] = "intake.case.category_corrected.v1"
+    lead: str
+    co_handlers: tuple[str, ...] = ()
 
 
 class CaseStarted(AcceptedCaseEvent, frozen=True, kw_only=True):
@@ -342,10 +406,14 @@ ALL = (
     CaseReported,
     CaseReporterAsked,
     CaseReporterAnswered,
+    CaseTriageResumed,
+    CaseTextAdded,
+    CaseDepartmentAsked,
     CaseDangerConfirmed,
     CaseDangerDismissed,
     CaseCancelled,
     CaseMerged,
+    CaseRestored,
     CaseSplit,
     CaseRefused,
     CaseReminded,
@@ -357,6 +425,7 @@ ALL = (
     CaseHandedOver,
     CaseSettled,
     CaseClassified,
+    CaseCategoryCorrected,
     CaseStarted,
     CaseStopped,
     CaseSuspended,

@@ -85,6 +85,17 @@ class ListCases(IntakeQuery[CasePage]):
     to_redact: Annotated[bool, described("Confidential, with a department, and not redacted yet.")] = False
 
 
+class FindCalls(IntakeQuery[CasePage]):
+    """The latest fifty cases of the hotline that contain the words `q`, or that one of `callers` reported.
+
+    A confidential case is not found by its caller.
+    """
+
+    method: ClassVar[str] = "find_calls"
+    q: Search
+    callers: tuple[UUID, ...] = ()
+
+
 class ListOwnReports(IntakeQuery[OwnReports]):
     """A page of up to a hundred of the caller's reports, with their full text."""
 
@@ -205,6 +216,17 @@ class GetReporterToCall(IntakeQuery[ReporterToCall]):
     case_id: UUID
 
 
+class GetReporterForDepartment(IntakeQuery[ReporterToCall]):
+    """The reporter of a case that the caller's department handles.
+
+    `department_name` is the department's Chinese name, by which a complaint about it is recognised.
+    """
+
+    method: ClassVar[str] = "reporter_for_department"
+    case_id: UUID
+    department_name: str
+
+
 class GetCaseForDepartment(IntakeQuery[CaseView]):
     """A case, for the lead department and the co-handlers."""
 
@@ -274,9 +296,10 @@ class RankCommunities(IntakeQuery[Ranking]):
 
 
 class GetWorkload(IntakeQuery[Workload]):
-    """How many cases were reported and closed in a period, and how many are open and late now.
+    """How many cases were reported and closed in a period, and how many were open and late at its end.
 
-    For each community and each department.
+    For each community and each department. For a period that is still running, open and late ones are those
+    of now.
     """
 
     method: ClassVar[str] = "workload"

@@ -22,6 +22,7 @@ _MOVING_STEPS = {
     "reported": {
         "withdraw": "cancelled",
         "ask_reporter": "awaiting_reporter",
+        "answer_question": "reported",
         "merge": "merged",
         "split": "reported",
         "refuse": "refused",
@@ -32,11 +33,14 @@ _MOVING_STEPS = {
         "classify": "classified",
         "withdraw": "cancelled",
         "give_up": "cancelled",
+        "resume_triage": "reported",
     },
     "classified": {
         "answer_question": "classified",
         "merge": "merged",
         "split": "classified",
+        "withdraw": "cancelled",
+        "work_order.corrected": "classified",
         "work_order.offered": "classified",
         "work_order.returned": "classified",
         "work_order.recalled": "classified",
@@ -44,12 +48,18 @@ _MOVING_STEPS = {
     },
     "in_progress": {
         "answer_question": "in_progress",
+        "ask_by_department": "in_progress",
         "work_order.recalled": "classified",
         "work_order.extended": "in_progress",
+        "work_order.corrected": "in_progress",
         "work_order.suspended": "suspended",
         "work_order.completed": "answered",
     },
-    "suspended": {"answer_question": "suspended", "work_order.resumed": "in_progress"},
+    "suspended": {
+        "answer_question": "suspended",
+        "ask_by_department": "suspended",
+        "work_order.resumed": "in_progress",
+    },
     "answered": {"pass_check": "checked or closed", "fail_check": "classified"},
     "checked": {
         "record_attempt": "checked",
@@ -60,9 +70,11 @@ _MOVING_STEPS = {
     "awaiting_conference": {"resolution.adopted": "classified", "resolution.declined": "closed"},
     "closed": {"reopen": "classified or awaiting_conference", "archive": "archived"},
 }
-# Others join a case once it is classified.
+# Others join a case once it is classified, and its category can be corrected.
 _JOINED = {
-    state: {"support": state} for state in _MOVING_STEPS if state not in ("", "reported", "awaiting_reporter")
+    state: {"support": state, "correct_category": state}
+    for state in _MOVING_STEPS
+    if state not in ("", "reported", "awaiting_reporter")
 }
 _OPEN = {
     state: {"correct_place": state} | _JOINED.get(state, {}) for state in _MOVING_STEPS if state != "closed"
@@ -72,12 +84,21 @@ _DANGER = {
     state: {"confirm_danger": state, "dismiss_danger": state}
     for state in ("reported", "awaiting_reporter", "classified", "in_progress", "suspended")
 }
-# The target of each step from each state. Evidence may be added until a case is archived.
+_AMENDMENTS = ("add_text", "remove_evidence")
+_RESTORATIONS = ("unmerge", "restore")
+# The target of each step from each state. A report may be added to and corrected until it is archived.
 TRANSITIONS = {
     state: steps
     if not state
-    else steps | {"add_evidence": state} | _OPEN.get(state, {}) | _DANGER.get(state, {})
+    else steps
+    | dict.fromkeys(("add_evidence", *_AMENDMENTS), state)
+    | _OPEN.get(state, {})
+    | _DANGER.get(state, {})
     for state, steps in _MOVING_STEPS.items()
+} | {
+    "merged": {"unmerge": "reported", **dict.fromkeys(_AMENDMENTS, "merged")},
+    "refused": {"restore": "reported", **dict.fromkeys(_AMENDMENTS, "refused")},
+    "cancelled": {"restore": "reported", "remove_evidence": "cancelled"},
 }
 # A reminder is a line of the timeline that changes no state.
 _REMINDER = "remind"
@@ -138,9 +159,12 @@ def _begins_cycle(line: Line) -> bool:
 
 def _check_outcomes(case: FinalCase) -> Iterator[Violation]:
     """Yield a violation if a case has different outcomes; a repeated outcome counts as a repeated step."""
-    ends = dict.fromkeys(
-        line.step for line in case.life if line.state in TERMINAL and not line.late and line.step != _REMINDER
-    )
+    ends: dict[str, None] = {}
+    for line in case.life:
+        if line.step in _RESTORATIONS:
+            ends.clear()
+        elif line.state in TERMINAL and not line.late and line.step not in (_REMINDER, *_AMENDMENTS):
+            ends[line.step] = None
     if len(ends) > 1:
         yield Violation(Kind.DOUBLED, f"case {case.case_id} has {len(ends)} outcomes: {' and '.join(ends)}")
 

@@ -25,6 +25,8 @@ PUBLIC = Access(signed_in=False)
 SIGNED_IN = Access(signed_in=True)
 DISPATCHER = only(Role.DISPATCHER)
 DEPARTMENT = only(Role.DEPARTMENT)
+# Those who handle orders: departments, and for a community's own work its staff.
+HANDLERS = only(Role.DEPARTMENT, Role.CLERK, Role.COMMITTEE)
 COMMITTEE = only(Role.COMMITTEE)
 CLERK = only(Role.CLERK)
 RESIDENT = only(Role.RESIDENT)

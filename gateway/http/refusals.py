@@ -125,3 +125,15 @@ def invalid(detail: str, fields: Mapping[str, Field]) -> Invalid:
     refusal = Invalid(detail)
     refusal.fields = dict(fields)
     return refusal
+
+
+class UnknownOrder(Refusal):
+    """The order is not one that the caller handles."""
+
+    code: ClassVar[str] = "unknown_order"
+
+
+class NotInHand(Refusal):
+    """The order is not signed yet, or the caller's part in it is over."""
+
+    code: ClassVar[str] = "not_in_hand"

@@ -2,7 +2,7 @@
 
 from gateway.operations import routes as operations
 from gateway.routes import desks, files, filters, live, media, messages, system, uploads
-from gateway.routes.dispatch import department, officer, orders, responsibility, results
+from gateway.routes.dispatch import department, officer, orders, reaching, responsibility, results
 from gateway.routes.governance import (
     assemblies,
     ballots,
@@ -20,8 +20,10 @@ from gateway.routes.governance import (
 )
 from gateway.routes.intake import (
     bulk,
+    calls,
     cases,
     confidentiality,
+    corrections,
     danger,
     exports,
     figures,
@@ -56,6 +58,7 @@ ALL = (
     media.routes,
     uploads.routes,
     cases.routes,
+    calls.routes,
     triage.routes,
     confidentiality.routes,
     danger.routes,
@@ -64,11 +67,13 @@ ALL = (
     follow_up.routes,
     notes.routes,
     reporter.routes,
+    corrections.routes,
     orders.routes,
     files.routes,
     department.routes,
     results.routes,
     officer.routes,
+    reaching.routes,
     desks.routes,
     conference.routes,
     topics.routes,

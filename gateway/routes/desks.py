@@ -43,7 +43,7 @@ _COUNTS = (
         intake.CountDesks,
         tuple(role for role in Role if role not in (Role.RESIDENT, Role.DEPARTMENT, Role.HOTLINE)),
     ),
-    _DeskQuery(dispatch.CountDesks, (Role.DISPATCHER, Role.DEPARTMENT)),
+    _DeskQuery(dispatch.CountDesks, (Role.DISPATCHER, Role.DEPARTMENT, Role.CLERK, Role.COMMITTEE)),
 )
 _OWN_PLACE = query_of(ListCases, without=(*_FIXED, "community", "grid"))
 

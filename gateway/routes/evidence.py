@@ -55,16 +55,16 @@ def for_department(order: OrderView) -> EvidenceListing:
 def _with_results(listing: EvidenceListing, orders: Sequence[OrderView]) -> EvidenceListing:
     """Add the evidence of the orders' results to a listing.
 
-    Intake's listing only has the evidence of accepted results.
+    Intake's listing only has the evidence of the lead's accepted results.
     """
     known = {each.media_id for each in listing.items}
-    more = tuple(
-        HeldEvidence(**msgspec.structs.asdict(piece), stage="result", cycle=order.cycle)
+    more = {
+        piece.media_id: HeldEvidence(**msgspec.structs.asdict(piece), stage="result", cycle=order.cycle)
         for order in orders
-        for piece in order.evidence
+        for piece in (*order.evidence, *(each for part in order.parts for each in part.evidence))
         if piece.media_id not in known
-    )
-    return msgspec.structs.replace(listing, items=(*listing.items, *more))
+    }
+    return msgspec.structs.replace(listing, items=(*listing.items, *more.values()))
 
 
 def find_upload(reference: Evidence) -> Upload | None:

@@ -8,38 +8,37 @@ import msgspec
 from flask import Response
 
 from chassis.refusal import Forbidden, NotFound
-from contracts.dispatch.queries import GetOrder
 from contracts.intake.views.cases import HeldEvidence
 from contracts.vocabulary import Point
 from gateway.answers import EvidenceFile, EvidenceFiles, MediaPosition
-from gateway.app_services import app_services, send_query
-from gateway.auth.access import DEPARTMENT, PUBLIC
+from gateway.app_services import app_services
+from gateway.auth.access import HANDLERS, PUBLIC, SIGNED_IN
 from gateway.http.responses import PREFIX, answer
 from gateway.media.links import LIFETIME
 from gateway.media.serving import CACHED_S, SHOWN_TYPES, Variant, send
 from gateway.routes import evidence
 from gateway.routes.common import CASE
-from gateway.routes.dispatch.department import ORDER
+from gateway.routes.dispatch.department import ORDER, own_order
 from gateway.routes.intake.cases import READERS
 from gateway.routing.routes import Routes
 
 routes = Routes("files", "The files of a case.")
 
 
-@routes.view("GET", f"{CASE}/evidence", READERS, answer=EvidenceFiles, problems=("not_found",))
+@routes.view("GET", f"{CASE}/evidence", SIGNED_IN, answer=EvidenceFiles, problems=("not_found",))
 def case_evidence(case_id: UUID) -> Response:
     """Return the evidence of a case, with links that are valid for ten minutes."""
     listing = evidence.list_for_case(case_id)
     return answer(EvidenceFiles(items=_to_evidence_files(listing.items), exactly=listing.exactly))
 
 
-@routes.view("GET", f"{ORDER}/evidence", DEPARTMENT, answer=EvidenceFiles, problems=("unknown_order",))
+@routes.view("GET", f"{ORDER}/evidence", HANDLERS, answer=EvidenceFiles, problems=("unknown_order",))
 def order_evidence(order_id: UUID) -> Response:
     """Return the evidence of one of your orders, from its case and its result, with links.
 
     Once the case has gone to another department, only the result's evidence is returned.
     """
-    order = send_query(GetOrder(order_id=order_id))
+    order = own_order(order_id)
     listing = evidence.for_department(order)
     return answer(EvidenceFiles(items=_to_evidence_files(listing.items), exactly=listing.exactly))
 

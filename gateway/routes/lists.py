@@ -22,6 +22,7 @@ from contracts.intake.views.danger import OpenDangers
 from contracts.vocabulary import Name
 from gateway.app_services import app_services, principal, send_query
 from gateway.media.preview import data_url
+from gateway.routes import decided
 
 # A list of orders is useful without excerpts.
 _EXCERPTS_TIMEOUT_S = 1.0
@@ -33,7 +34,9 @@ Summary = TypeVar("Summary", bound=CaseSummary)
 def cases(page: CasePage) -> CasePage:
     """Return a page of cases with previews and with the names of its codes."""
     return msgspec.structs.replace(
-        page, items=_with_previews(page.items), names=_names_by_code(_codes_of_cases(page.items))
+        page,
+        items=_with_previews(decided.excerpts(page.items)),
+        names=_names_by_code(_codes_of_cases(page.items)),
     )
 
 
@@ -50,7 +53,7 @@ def triage(page: TriagePage) -> TriagePage:
 
 def dangers(found: OpenDangers) -> OpenDangers:
     """Return open dangers with the names of their places and departments."""
-    codes = (code for each in found.items for code in (each.community, each.grid, each.lead))
+    codes = (code for each in found.items for code in (each.community, each.grid, each.lead, each.moves_to))
     return msgspec.structs.replace(found, names=_names_by_code(codes))
 
 
@@ -116,7 +119,7 @@ def _fetch_excerpts(case_ids: set[UUID]) -> dict[UUID, CaseExcerpt]:
         found = send_query(ListExcerpts(case_ids=tuple(case_ids)), timeout_s=_EXCERPTS_TIMEOUT_S)
     except (RemoteRefusal, ServiceUnavailable, NoAnswer):
         return {}
-    return {each.case_id: each for each in found.items}
+    return {each.case_id: each for each in decided.excerpts(found.items)}
 
 
 def _preview_urls(pictures: Iterable[UUID | None]) -> dict[UUID, str]:

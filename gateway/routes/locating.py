@@ -1,32 +1,49 @@
-"""Determines the grid of a report that does not name one."""
+"""Looks up the place of a report: its grid if it names none, and the building that was chosen."""
 
 from collections.abc import Iterable, Mapping
 from typing import Any
 
+from chassis.rpc_client import NoAnswer, ServiceUnavailable
 from contracts.registry.queries.reference import FindGrid
+from contracts.registry.views.reference import GridFound
 from contracts.vocabulary import Evidence, Point, Role
 from gateway.app_services import app_services, principal, send_query
 
 
-def grid_of_report(report: Mapping[str, Any]) -> dict[str, Any]:
-    """Return a report's grid as a field for its command, or no field if it cannot be determined.
+def place_of_report(report: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the fields of a report's command that are looked up: its grid, and the chosen place.
 
     A grid worker reports in their own grid. Registry finds the grid for workers with several, and for other
     callers.
     """
-    if report.get("grid"):
-        return {}
     own = principal().grids if principal().has(Role.GRID_WORKER) else ()
-    if len(own) == 1:
-        return {"found_grid": own[0]}
+    known = report.get("grid") or (own[0] if len(own) == 1 else None)
+    found = _find(report, is_grid_known=bool(known))
+    grid = known or (own[0] if own and found.grid not in own else found.grid)
+    fields = {"found_grid": None if report.get("grid") else grid, "found_place": found.place}
+    return {name: value for name, value in fields.items() if value}
+
+
+def place_of_correction(correction: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the building that a correction names as a field for its command."""
+    code = correction.get("building")
+    return {"found_place": send_query(FindGrid(building=code)).place} if code else {}
+
+
+def _find(report: Mapping[str, Any], *, is_grid_known: bool) -> GridFound:
+    """Ask registry about the place of a report, unless there is nothing to find."""
+    if chosen := report.get("household") or report.get("building"):
+        try:
+            return send_query(FindGrid(building=chosen))
+        except (ServiceUnavailable, NoAnswer):
+            # It may be an emergency: with a grid it goes on, and has only the address that it came with.
+            if not is_grid_known:
+                raise
+    if is_grid_known:
+        return GridFound(grid=None)
     points = [report["point"]] if report.get("point") else []
-    query = FindGrid(
-        points=(*points, *_positions(report["evidence"])), building=report.get("building") or None
-    )
-    grid = send_query(query).grid
-    if own and grid not in own:
-        grid = own[0]
-    return {} if grid is None else {"found_grid": grid}
+    files = (each for name in ("evidence", "before", "after") for each in report.get(name, ()))
+    return send_query(FindGrid(points=(*points, *_positions(files))))
 
 
 def _positions(evidence: Iterable[Evidence]) -> Iterable[Point]:

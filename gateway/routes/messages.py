@@ -10,12 +10,13 @@ from contracts.notify.queries import GetNotifications, ListMessages, PreviewText
 from gateway.app_services import principal, send_command
 from gateway.auth.access import OPERATOR, SIGNED_IN
 from gateway.http.headers import derived_id
+from gateway.routes import decided
 from gateway.routing.routes import Routes
 from gateway.schemas.fields import Nothing
 
 routes = Routes("messages", "Your messages.")
 
-routes.query("/messages", ListMessages, SIGNED_IN, problems=("malformed_cursor",))
+routes.query("/messages", ListMessages, SIGNED_IN, finish=decided.messages, problems=("malformed_cursor",))
 routes.query("/me/notifications", GetNotifications, SIGNED_IN)
 routes.query("/operations/texts", PreviewTexts, OPERATOR)
 routes.command(

@@ -129,6 +129,12 @@ class PhoneNumber(CodeRequest):
     name = Text(load_default=None, allow_none=True, load_only=True, validate=_length_validator(1, 64))
 
 
+class CallSearch(Strict):
+    """A case's number or its last digits, words of its text or address, or the phone of whoever called."""
+
+    q = Text(required=True, load_only=True, validate=_length_validator(2, 40))
+
+
 class PersonSearch(Strict):
     """The search term for a person: a name, a phone or an identity number."""
 

@@ -5,11 +5,13 @@ from collections.abc import Iterable, Sequence
 from prometheus_client import Counter, Gauge, Histogram
 
 from contracts.intake.events import (
+    CaseCategoryCorrected,
     CaseDangerConfirmed,
     CaseDangerDismissed,
     CaseEvent,
     CaseMoved,
     CaseReminded,
+    CaseTextAdded,
 )
 
 _MINUTE, _HOUR, _DAY = 60, 3600, 86400
@@ -28,6 +30,14 @@ _UP_TO_DAYS = (
     7 * _DAY,
     15 * _DAY,
     30 * _DAY,
+)
+_LEAVE_NO_STATE = (
+    CaseReminded,
+    CaseMoved,
+    CaseDangerConfirmed,
+    CaseDangerDismissed,
+    CaseTextAdded,
+    CaseCategoryCorrected,
 )
 
 STEPS = Counter("qiaotou_case_steps_total", "Steps that cases have taken", ["step", "community"])
@@ -52,8 +62,7 @@ def count_steps(events: Sequence[CaseEvent], waited_s: float) -> None:
     for event in events:
         step = step_of(event)
         STEPS.labels(step, event.community).inc()
-        # These leave no state.
-        if not isinstance(event, CaseReminded | CaseMoved | CaseDangerConfirmed | CaseDangerDismissed):
+        if not isinstance(event, _LEAVE_NO_STATE):
             STEP_SECONDS.labels(step).observe(waited_s)
             waited_s = 0.0
 

@@ -155,6 +155,11 @@ class IntakeService:
         """Publish last week's summary."""
         workload.publish_weekly_summary(self.database)
 
+    @every(seconds=600.0, first_only=True)
+    def adopt_orphans(self) -> None:
+        """Give an owner and a due time to the cases that earlier releases left without."""
+        timers.adopt_all_orphans(self.database)
+
     @every(seconds=60.0)
     def drop_expired_exports(self) -> None:
         """Delete exports that are more than a day old."""

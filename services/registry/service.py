@@ -53,8 +53,8 @@ from services.registry.messaging.delivery.dependency import DeliverySettingsDepe
 from services.registry.messaging.delivery.message import Channel
 from services.registry.messaging.delivery.settings import any_configured, configured
 from services.registry.messaging.notices import handlers as notices
+from services.registry.places import locating
 from services.registry.places.calendar import queries as calendar
-from services.registry.places.organisation import locating
 from services.registry.places.organisation import queries as organisation
 from services.registry.places.outlines import queries as outlines
 from services.registry.places.reference import handlers as reference

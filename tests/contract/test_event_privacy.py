@@ -9,6 +9,7 @@ import pytest
 from contracts import department
 from contracts.envelope import Payload
 from contracts.events import ALL
+from contracts.vocabulary import Building
 
 CODES = {
     "category",
@@ -22,6 +23,7 @@ CODES = {
     "founded",
     "from_community",
     "from_grid",
+    "from_state",
     "further_grids",
     "giver",
     "grid",
@@ -52,7 +54,8 @@ PUBLIC_NAMES = {
     ("registry.category.defined.v1", "name_zh"),
     ("registry.category.defined.v1", "name_en"),
     ("registry.working_hours.defined.v1", "hours"),
-    # Texts of the catalogue, which name a case by its number.
+    # Texts of the catalogue, which name a case by building and category, or by its number.
+    ("notify.notices.due.v1", "subject_zh"),
     ("notify.notices.due.v1", "text_zh"),
     ("notify.notices.due.v1", "text_en"),
 }
@@ -65,7 +68,8 @@ def _strings(struct: type[Any]) -> Iterator[str]:
     for field in info.fields:
         for kind in _flat(field.type):
             if isinstance(kind, msgspec.inspect.StructType):
-                yield from _strings(kind.cls)
+                # A building's code and name are public reference data, which only registry fills in.
+                yield from () if kind.cls is Building else _strings(kind.cls)
             elif isinstance(kind, msgspec.inspect.StrType):
                 yield field.name
             else:

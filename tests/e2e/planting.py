@@ -146,7 +146,9 @@ class Scene:
         """The body of each POST that only reads."""
         reason = {"reason": "本人到窗口申请, 已核对身份证"}
         return {
+            f"{API}/calls/search": {"q": self.words[REPORT].name},
             f"{API}/decision-rules/<code>/outcome": {"counts": {}},
+            f"{API}/department/orders/<uuid:order_id>/contact": {},
             f"{API}/homes/search": {"address": ADDRESS},
             f"{API}/people/search": {"name": self.words[REPORT].name},
             f"{API}/people/<uuid:person_id>/data": reason,
@@ -196,6 +198,7 @@ class Scene:
         posted(dispatcher, f"/cases/{case}/question", {"question": "请问是哪一盏路灯?"})
         answer = {"text": self.words[ANSWER].text, "evidence": self._photo(reporter, ANSWER)}
         posted(reporter, f"/cases/{case}/answer", answer)
+        posted(reporter, f"/cases/{case}/additions", {"text": self.words[REPORT].text})
         posted(dispatcher, f"/cases/{case}/classification", {"category": CATEGORY})
         posted(dispatcher, f"/cases/{duplicate}/merge", {"master": case})
         posted(self.readers["supporter"].person, f"/cases/{case}/support", {})

@@ -180,11 +180,12 @@ def test_the_page_of_an_archived_case_tells_it_whole_and_checks_its_seal(
     assert done.status_code == 200, done.text
     page = opened(CLERK, case_id)
     picture(page, "case")
-    page.get_by_role("button", name="上报人满意").click()
+    page.get_by_role("button", name="记录评价，结案").click()
     page.get_by_text("是", exact=True).click()
-    page.get_by_text("很满意", exact=True).click()
-    page.locator("form").get_by_role("button", name="上报人满意").click()
-    page.get_by_text("回访满意", exact=True).first.wait_for()
+    page.get_by_text("很不满意", exact=True).click()
+    page.locator("form").get_by_role("button", name="记录评价，结案").click()
+    page.get_by_text("解决了 · 1分，很不满意").first.wait_for()
+    assert "满意" not in page.locator("article.case").inner_text().replace("不满意", "")
     assert district.person("archivist").post(f"/cases/{case_id}/archive", {}).status_code == 200
     # Nobody reloads: the page hears of it.
     page.get_by_text("已在本机重新计算，封存值相符。").wait_for()

@@ -1,20 +1,21 @@
 """The hotline and the window report for people who call, so that the return visit has somebody to call."""
 
 from collections.abc import Iterator
+from uuid import uuid4
 
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from tests.e2e.conftest import District
 from tests.e2e.desk import DESK, check, open_desk
-from tests.e2e.district import CLERK
+from tests.e2e.district import CLERK, a_word
 from tests.e2e.phone import SIZE, resize, show_as
 from tests.e2e.walking import Trail
 
 pytestmark = pytest.mark.slow
 
 STRANGER, RESIDENT = "120-8765 0003", "12000000000"
-GRID = "c01-g01"
+GRID = "桥头第一网格"
 
 
 @pytest.fixture(scope="module")
@@ -35,9 +36,9 @@ def report(desk: Page) -> str:
     return str(reported["case_id"])
 
 
-def choose(desk: Page, button: str, code: str) -> None:
+def choose(desk: Page, button: str, typed: str) -> None:
     desk.locator(button).click()
-    desk.get_by_role("combobox").fill(code)
+    desk.get_by_role("combobox").fill(typed)
     desk.keyboard.press("Enter")
 
 
@@ -71,6 +72,34 @@ def test_a_resident_who_calls_has_the_case_as_their_own(district: District, desk
     desk.get_by_label("不是本人").uncheck()
     case = district.person("dispatcher").get(f"/cases/{report(desk)}").json()
     assert case["grid"].startswith("c02-")
+
+
+def test_a_caller_who_rings_again_is_told_what_became_of_the_report(desk: Page) -> None:
+    phone, word = f"120{uuid4().int % 10**8:08}", a_word()
+    addresses: list[str] = []
+    desk.on("request", lambda request: addresses.append(request.url))
+    desk.get_by_label("对方的电话").fill(phone)
+    desk.get_by_label("反映什么问题").fill(f"{word}楼门口的台阶裂了。")
+    choose(desk, "#place", "桥头一区2号楼")
+    desk.get_by_role("link", name="查找", exact=True).click()
+    desk.get_by_role("heading", name="查找来电").last.wait_for()
+    desk.get_by_role("link", name="来电登记").click()
+    expect(desk.get_by_label("反映什么问题")).to_have_value(f"{word}楼门口的台阶裂了。")
+    expect(desk.get_by_label("对方的电话")).to_have_value(phone)
+    case_id = report(desk)
+
+    desk.get_by_role("link", name="查找", exact=True).click()
+    for typed in (word, phone):
+        with desk.expect_response(lambda answer, typed=typed: typed in str(answer.request.post_data_json)):
+            desk.get_by_role("searchbox").fill(typed)
+        expect(desk.get_by_role("main").get_by_role("listitem")).to_contain_text(["桥头一区2号楼"])
+        expect(desk.get_by_role("main").get_by_role("listitem")).to_have_count(1)
+    check(desk)
+    desk.locator(f'a[href="/cases/{case_id}"]').click()
+    desk.get_by_role("searchbox").wait_for(state="detached")
+    desk.get_by_text(f"{word}楼门口的台阶裂了。").first.wait_for()
+    assert [each for each in addresses if phone in each] == []
+    desk.get_by_role("link", name="来电登记").click()
 
 
 def test_the_page_fits_a_phone_and_both_languages(desk: Page) -> None:

@@ -1,11 +1,13 @@
 """What a dispatcher decides about several reports at once, and what the system refuses."""
 
+from uuid import uuid4
+
 import pytest
 from playwright.sync_api import Page, expect
 
 from tests.e2e.conftest import District, SitDown
 from tests.e2e.desk import check
-from tests.e2e.district import eventually
+from tests.e2e.district import a_report, eventually
 from tests.e2e.sorting import GRIDS, choose, report
 
 pytestmark = pytest.mark.slow
@@ -22,7 +24,7 @@ def states(district: District, ids: list[str]) -> set[str]:
     return {district.person("dispatcher").get(f"/cases/{each}").json()["state"] for each in ids}
 
 
-def test_several_reports_are_merged_into_the_earliest_with_one_key(
+def test_several_reports_are_merged_into_the_earliest_after_a_warning_of_another_community(
     district: District, sit_down: SitDown
 ) -> None:
     ids = report(district, 3)
@@ -30,12 +32,35 @@ def test_several_reports_are_merged_into_the_earliest_with_one_key(
     select(triage, ids)
     check(triage)
     triage.keyboard.press("m")
+    expect(triage.get_by_role("dialog").get_by_text("两件不在同一个社区")).to_be_visible()
+    triage.get_by_role("button", name="是同一件事，并案").click()
     dispatcher = district.person("dispatcher")
     found = eventually(
         lambda: sorted(dispatcher.get(f"/cases/{each}").json()["state"] for each in ids),
         lambda states: states.count("merged") == 2,
     )
     assert found == ["merged", "merged", "reported"]
+
+
+def test_the_dispatcher_enters_an_answer_given_by_phone_and_reads_it_beside_the_report(
+    district: District, sit_down: SitDown
+) -> None:
+    dispatcher, mark = district.person("dispatcher"), uuid4().hex[:8]
+    made = district.person("resident").post("/cases", a_report(category=None, text=f"路灯不亮 {mark}"))
+    case_id = made.json()["case_id"]
+    assert dispatcher.post(f"/cases/{case_id}/question", {"question": "是哪一盏？"}).ok
+    triage = sit_down("dispatcher", "/desk/triage")
+    triage.locator("summary", has_text="等待答复").click()
+    triage.get_by_role("button", name=mark).click()
+    dialog = triage.get_by_role("dialog")
+    expect(dialog.get_by_text("是哪一盏？")).to_be_visible()
+    check(triage)
+    dialog.get_by_role("button", name="代录答复").click()
+    dialog.locator("textarea").fill("东门第二盏")
+    dialog.locator("form button.main").click()
+    choose(triage, case_id)
+    expect(triage.locator("article[data-case]").get_by_text("东门第二盏")).to_be_visible()
+    assert dispatcher.post(f"/cases/{case_id}/classification", {"category": "0202"}).ok
 
 
 def test_several_reports_are_classified_at_once(district: District, sit_down: SitDown) -> None:

@@ -13,7 +13,7 @@ from playwright.sync_api import Page, expect
 
 from tests.e2e.conftest import District, SitDown
 from tests.e2e.desk import check, picture
-from tests.e2e.district import CLERK, WORKER
+from tests.e2e.district import CLERK, WORKER, a_word
 from tests.e2e.walking import DISPATCHER, PHONE, REASON, RESIDENT, Trail
 
 pytestmark = pytest.mark.slow
@@ -167,6 +167,25 @@ def test_an_officer_begins_with_the_open_orders_and_keys_lead_through_them_and_i
     expect(lines.nth(1)).to_have_attribute("aria-current", "true")
     desk.keyboard.press("/")
     expect(desk.get_by_role("searchbox", name="编号、内容或地址")).to_be_focused()
+
+
+def test_a_search_leaves_no_buttons_of_an_order_that_it_has_not_found(
+    trail: Trail, sit_down: SitDown
+) -> None:
+    first, second = a_word(), a_word()
+    for word in (first, second):
+        trail.signed(trail.report(text=f"{word}楼下的路灯不亮。"))
+    desk = sit_down("officer-cgj", "/desk/orders")
+    search = desk.get_by_role("searchbox")
+    search.fill(first)
+    desk.locator("article h2", has_text=first).wait_for()
+    desk.get_by_role("button", name="申请挂起").click()
+    search.fill(second)
+    desk.locator("article h2", has_text=second).wait_for()
+    expect(desk.locator("article form")).to_have_count(0)
+    search.fill(a_word())
+    desk.get_by_text("没有找到").wait_for()
+    expect(desk.locator("article")).to_have_count(0)
 
 
 def test_a_department_saves_what_it_looks_for(sit_down: SitDown) -> None:

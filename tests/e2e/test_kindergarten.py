@@ -258,6 +258,12 @@ def test_residents_raise_their_hands_for_a_kindergarten_in_the_articles_year(
     seen = people.residents[0].get(assembly).json()
     assert (seen["rule"], seen["agenda"][0]["decided_by"]) == ("CN-1990.residents", "2y > p: 322 > 187")
     assert people.residents[0].get(topic).json()["state"] == "decided"
+    work = next(each for each in people.work_of(point["point_id"]) if each["category"] == PRESCHOOL)
+    order_id = people.order_of(work["case_id"])["order_id"]
+    order = people.district.person("officer-jyj").get(f"/department/orders/{order_id}").json()
+    assert (order["excerpt"], order["case"]["text"]) == (ACTIONS[0]["text"], ACTIONS[0]["text"])
+    assert order["due_at"][:10] == order["case"]["decision"]["due_on"] == owned["due_on"]
+    assert order["case"]["decision"]["path"] == f"/public{assembly}"
     people.followed(hearing, point["point_id"])
 
 

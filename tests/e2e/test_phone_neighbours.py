@@ -1,6 +1,7 @@
 """What concerns several people is reported once, and more can be shown of it later."""
 
 import pytest
+from playwright.sync_api import expect
 
 from tests.e2e.conftest import District
 from tests.e2e.district import WORKER, a_report, eventually
@@ -30,7 +31,9 @@ def test_a_resident_joins_what_a_neighbour_has_reported(district: District, phon
     assert counted["number"] == 1
     page = phone.open()
     page.get_by_role("heading", name="看到了什么").wait_for()
-    assert page.input_value("#text") == ""
+    expect(page.locator("#text")).to_have_value("健身广场的路灯不亮了。")
+    page.get_by_role("button", name="清空").click()
+    expect(page.locator("#text")).to_have_value("")
 
 
 def test_a_photo_and_a_video_follow_a_report(district: District, phone: Handset) -> None:

@@ -13,7 +13,7 @@ from fault.proxy import proxied
 from ops.servers.servers import Servers
 from tests.e2e.conftest import District
 from tests.e2e.district import WORKER, a_report, a_word, eventually
-from tests.e2e.phone import Handset, KillablePhone, add_photos, found, handset, report, write
+from tests.e2e.phone import PLACE, Handset, KillablePhone, add_photos, found, handset, report, write
 from tests.support.videos import a_video
 
 pytestmark = pytest.mark.slow
@@ -178,6 +178,16 @@ def test_work_in_the_field_is_sent_later_and_a_refusal_is_corrected(
     district: District, worker: Handset, handled: str
 ) -> None:
     """The phone's clock is set an hour ahead meanwhile: what counts is when it was done."""
+
+    def move_to(point: dict[str, float]) -> None:
+        assert (
+            district.person("dispatcher")
+            .post(f"/cases/{handled}/place", {"point": point, "reason": "更正"})
+            .ok
+        )
+
+    far = district.person(WORKER).get(f"/cases/{handled}").json()["point"]
+    move_to({"longitude_deg": PLACE["longitude"], "latitude_deg": PLACE["latitude"]})
     page = worker.open(f"/cases/{handled}")
     page.get_by_text("现场处理好了吗").wait_for()
     checks = posts(worker, "/checks")
@@ -190,11 +200,13 @@ def test_work_in_the_field_is_sent_later_and_a_refusal_is_corrected(
         page.locator("nav a").first.click()
         settle(page, text, district.photo)
         page.get_by_text(WAITS).nth(1).wait_for()
+        move_to(far)
 
-    # The case lies three kilometres away: the worker has to say why, and keeps the photo.
+    # The case now lies three kilometres away: the worker has to say why, and keeps the photo.
     page.get_by_role("button", name="修改后再发").click()
     page.locator(".shot").wait_for()
-    page.get_by_role("button", name="位置标错了").click()
+    page.get_by_role("button", name="发送").click()
+    page.get_by_text("您离标注的位置较远").wait_for()
     page.fill("#afar", "上报时位置标错了，路灯在小区东门。")
     page.get_by_role("button", name="发送").click()
 
@@ -202,8 +214,7 @@ def test_work_in_the_field_is_sent_later_and_a_refusal_is_corrected(
     person.case_when(handled, "checked")
     # Only a wait for the page brings the list of its requests up to date.
     nothing_waits(page)
-    assert len(checks) > 1
-    assert len({request.headers["idempotency-key"] for request in checks}) == 1
+    assert len({request.headers["idempotency-key"] for request in checks}) == 2, "the correction has its own"
     timeline = person.get(f"/cases/{handled}/timeline").json()["entries"]
     [check] = [each for each in timeline if each["step"] == "pass_check"]
     assert is_now(check["at"]), check

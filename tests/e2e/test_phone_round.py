@@ -156,11 +156,11 @@ def visits_without_a_network(district, phone):
     person = district.person(WORKER)
     visits = {"household": HOME, "every_days": 30, "about": "独居，腿脚不便"}
     assert person.post("/round/visits", visits).status_code == 201
-    page = phone.open("/diary/new")
-    page.get_by_role("button", name="选择住户").wait_for()
-    with page.expect_response(lambda answer: answer.url.endswith("/round/people")):
-        page.get_by_role("link", name="今天").click()
+    page = phone.open("/today")
     page.get_by_role("link", name=ADDRESS).wait_for()
+    head = str(person_id_of(HOME, Relation.HEAD))
+    stored = eventually(lambda: page.evaluate(STORED), lambda stored: head in stored)
+    assert str(person_id_of("c02-g01-s01-d2-h102", Relation.HEAD)) not in stored
 
     with phone.offline():
         before = taps(page)
@@ -175,8 +175,8 @@ def visits_without_a_network(district, phone):
 
         page.get_by_role("link", name="写日志").click()
         page.get_by_role("button", name="选择住户").click()
-        page.get_by_role("combobox").fill("2单元102")
-        page.get_by_role("option", name="四矿小区1号楼2单元102").click()
+        page.get_by_role("combobox").fill("2单元201")
+        page.get_by_role("option", name="四矿小区1号楼2单元201").click()
         page.get_by_text("见到了").click()
         page.get_by_label("听到什么，做了什么").fill(DARK)
         page.get_by_text("每季度").click()
@@ -185,11 +185,18 @@ def visits_without_a_network(district, phone):
         page.get_by_placeholder("带药上门").fill("带手电筒上门")
         page.get_by_role("button", name="保存并上报").click()
 
+        page.get_by_role("listitem").filter(has_text=DARK).get_by_role("button", name="修改").click()
+        page.get_by_role("button", name="2单元201").click()
+        page.get_by_role("option", name="四矿小区1号楼2单元102").click()
+        page.get_by_role("button", name="保存并上报").click()
+        page.get_by_text(f"2单元102 · {DARK}").wait_for()
+
     written = eventually(lambda: entries(person), lambda found: {HEARD, DARK} <= found.keys())
     assert (written[HEARD]["met"], written[HEARD]["household"]) == ("spoke", HOME)
     assert written[HEARD]["speaker"]["person_id"] == str(person_id_of(HOME, Relation.HEAD))
     case = person.get(f"/cases/{written[DARK]['case_id']}").json()
-    assert (case["text"], case["grid"]) == (DARK, "c02-g01")
+    assert (case["text"], case["grid"], case["address"]) == (DARK, "c02-g01", "四矿小区1号楼2单元102")
+    assert case["household"] == written[DARK]["household"] == "c02-g01-s01-d2-h102"
 
     page.get_by_role("link", name="带手电筒上门").click()
     page.get_by_role("button", name="保存", exact=True).click()
@@ -252,10 +259,17 @@ def test_a_confidence_is_written_without_a_network_and_corrected_and_leaves_the_
     card.get_by_text("查看原来的内容").click()
     expect(card).to_contain_text(re.compile(f"保密.*{retold}.*反映人.*{told}"))
     looks_well(page, "diary")
-    stored = page.evaluate(STORED)
-    assert (HEARD in stored, "挨打" in stored) == (True, False)
+    eventually(lambda: page.evaluate(STORED), lambda stored: HEARD not in stored and "挨打" not in stored)
     case_id = entries(district.person(WORKER))[retold]["case_id"]
     assert "挨打" not in district.person("clerk-c02").get(f"/cases/{case_id}").text
+    card = page.get_by_role("listitem").filter(has_text=HEARD)
+    card.get_by_text("更正", exact=True).click()
+    card.get_by_role("button", name=ADDRESS).click()
+    page.get_by_role("option", name="四矿小区1号楼2单元202").click()
+    card.get_by_role("button", name="取消选择").click()
+    card.get_by_role("button", name="保存").click()
+    card.get_by_text("查看原来的内容").click()
+    expect(card).to_contain_text(re.compile(f"2单元202{HEARD}.*原来记在：{ADDRESS}见到了"))
     exported = district.person(WORKER).get("/diary/file").text
     assert (HEARD in exported, "挨打" in exported) == (True, False)
 
@@ -401,7 +415,7 @@ def test_the_pages_have_no_barriers_in_english_and_large_letters(phone, sit_down
 
 def test_a_transferred_workers_phone_drops_the_diary_of_the_former_grid(district, phone):
     worker = district.person(WORKER)
-    assert worker.post("/diary", {"household": HOME, "heard": DARK}).ok
+    assert worker.post("/diary", {"heard": DARK}).ok
     page = phone.open("/diary")
     eventually(lambda: page.evaluate(STORED), lambda stored: DARK in stored)
     account_id = worker.get("/me").json()["account"]["account_id"]

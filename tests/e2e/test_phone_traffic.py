@@ -81,12 +81,13 @@ class Traffic:
 def test_a_page_with_20_records_is_cheap(
     district: District, cases: list[str], browser: Browser, login: str, path: str
 ) -> None:
-    """The phone is started anew, with what its service worker keeps."""
+    """The phone is started anew, with what its service worker keeps and the day's work."""
     orders = {"state": "offered", "limit": RECORDS}
     officer = district.person(OFFICER)
     eventually(lambda: len(officer.get("/department/orders", **orders).json()["items"]), RECORDS.__eq__)
     with handset(browser, district.base) as phone:
         phone.signed_in(phone.sign_in(login))
+        phone.has_stored()
         page = phone.context.new_page()
         traffic = Traffic(page)
         page.goto(f"{district.base}{path}")

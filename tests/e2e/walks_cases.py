@@ -1,6 +1,8 @@
 """Walks of cases: reporting, sorting, checking, visiting, closing, the conference."""
 
-from tests.e2e.district import CLERK, WORKER
+from functools import partial
+
+from tests.e2e.district import CLERK, WORKER, eventually
 from tests.e2e.neighbours import heads_of, signed_in
 from tests.e2e.walking import DISPATCHER, REASON, RESIDENT, Trail, walks
 
@@ -120,6 +122,9 @@ def not_done_at_all(trail: Trail) -> None:
         awaiting_conference command add_evidence awaiting_conference
         awaiting_conference command correct_place awaiting_conference
         awaiting_conference command support awaiting_conference
+        awaiting_conference command add_text awaiting_conference
+        awaiting_conference command remove_evidence awaiting_conference
+        awaiting_conference command correct_category awaiting_conference
         awaiting_conference fact resolution.adopted classified
         awaiting_conference fact resolution.declined closed
         closed command reopen awaiting_conference
@@ -136,6 +141,7 @@ def before_the_conference_and_again(trail: Trail) -> None:
     trail.checked(case_id, "case.reopened")
     trail.take(RESIDENT, case_id, "visits/dissatisfied", UNSATISFIED)
     _add(trail, case_id, 8)
+    _recategorise(trail, case_id, "0201")
     trail.take(WORKER, case_id, "support")
     _decide(trail, case_id, "adopt", {"lead": "ZJJ", "due_on": str(trail.day(30)), "text": REASON})
     trail.case_when(case_id, "classified")
@@ -163,6 +169,24 @@ def before_the_conference_and_again(trail: Trail) -> None:
         checked command add_evidence checked
         checked command correct_place checked
         closed command add_evidence closed
+        reported command add_text reported
+        reported command remove_evidence reported
+        awaiting_reporter command add_text awaiting_reporter
+        awaiting_reporter command remove_evidence awaiting_reporter
+        classified command add_text classified
+        classified command remove_evidence classified
+        in_progress command add_text in_progress
+        in_progress command remove_evidence in_progress
+        suspended command add_text suspended
+        suspended command remove_evidence suspended
+        answered command add_text answered
+        answered command remove_evidence answered
+        checked command add_text checked
+        checked command remove_evidence checked
+        closed command add_text closed
+        closed command remove_evidence closed
+        answered command correct_category answered
+        checked command correct_category checked
     """
 )
 def added_to_on_the_way(trail: Trail) -> None:
@@ -187,14 +211,96 @@ def added_to_on_the_way(trail: Trail) -> None:
     trail.by_hand(order_id, "signed command complete completed", "completion", trail.result(officer))
     trail.case_when(case_id, "answered")
     _add(trail, case_id, 6)
+    _recategorise(trail, case_id, "0201")
     trail.take(WORKER, case_id, "checks", {"evidence": [trail.person(WORKER).photo()]})
     _add(trail, case_id, 7)
+    _recategorise(trail, case_id, "0202")
     trail.take(RESIDENT, case_id, "visits/satisfied", SATISFIED)
     trail.take(WORKER, case_id, "evidence", {"evidence": [trail.person(WORKER).photo()]})
+    _amend(trail, case_id)
+
+
+def _amend(trail: Trail, case_id: str) -> None:
+    """Add words with a photo to a report, and remove the photo again."""
+    photo = trail.person(RESIDENT).photo()
+    trail.take(RESIDENT, case_id, "additions", {"text": REASON, "evidence": [photo]})
+    trail.take(RESIDENT, case_id, "evidence-removal", {"media": photo})
+
+
+def _recategorise(trail: Trail, case_id: str, category: str, **more: str) -> None:
+    trail.take(DISPATCHER, case_id, "category", {"category": category, "reason": REASON, **more})
+
+
+@walks(
+    cases="""
+        classified command correct_category classified
+        classified fact work_order.corrected classified
+        in_progress command correct_category in_progress
+        in_progress fact work_order.corrected in_progress
+        suspended command correct_category suspended
+    """,
+    orders="""
+        offered fact case.category_corrected offered
+        signed fact case.category_corrected signed
+    """,
+)
+def given_another_category(trail: Trail) -> None:
+    case_id = trail.report()
+    order_id = trail.offered(case_id, "case.classified")
+    lead = trail.order(order_id)["department"]
+    correct = partial(_recategorise, trail, case_id, lead=lead)
+    trail.moved(order_id, "offered fact case.category_corrected offered", lambda: correct("0201"))
+    trail.signed(case_id)
+    trail.moved(order_id, "signed fact case.category_corrected signed", lambda: correct("0202"))
+    until = {"review_on": str(trail.day(10))}
+    asked = {"reason": "third_party", **until}
+    trail.by_hand(order_id, "signed command ask_suspension signed", "suspension", asked)
+    trail.decide(order_id, "signed command grant_suspension suspended", "suspension/grant", until)
+    trail.case_when(case_id, "suspended")
+    correct("0201", lead="GDS")
+    eventually(lambda: trail.case(case_id)["lead"], lambda now: now == "GDS")
+    assert trail.order(order_id)["state"] == "recalled"
+
+
+@walks(
+    cases="""
+        awaiting_reporter command resume_triage reported
+        reported command answer_question reported
+        merged command add_text merged
+        merged command remove_evidence merged
+        merged command unmerge reported
+        refused command add_text refused
+        refused command remove_evidence refused
+        refused command restore reported
+        classified command withdraw cancelled
+        cancelled command remove_evidence cancelled
+        cancelled command restore reported
+    """
+)
+def set_aside_and_restored(trail: Trail) -> None:
+    photo, why = trail.person(RESIDENT).photo(), {"reason": REASON}
+    case_id = trail.report(category=None, evidence=[photo])
+    trail.take(DISPATCHER, case_id, "question", {"question": REASON})
+    trail.take(DISPATCHER, case_id, "triage-resumption", why)
+    trail.take(DISPATCHER, case_id, "answer", {"text": REASON})
+    trail.take(DISPATCHER, case_id, "merge", {"master": trail.report()})
+    _amend(trail, case_id)
+    trail.take(DISPATCHER, case_id, "separation", why)
+    trail.take(DISPATCHER, case_id, "refusal", {"reason": "other_district", "channel": "hotline_12345"})
+    _amend(trail, case_id)
+    trail.take(DISPATCHER, case_id, "restoration", why)
+    trail.take(DISPATCHER, case_id, "classification", {"category": "0202"})
+    order_id = trail.offered(case_id, "case.classified")
+    trail.take(RESIDENT, case_id, "withdrawal")
+    eventually(lambda: trail.order(order_id)["state"], lambda state: state == "recalled")
+    trail.take(RESIDENT, case_id, "evidence-removal", {"media": photo})
+    trail.take(RESIDENT, case_id, "restoration", why)
+    trail.take(RESIDENT, case_id, "withdrawal")
 
 
 def _add(trail: Trail, case_id: str, number: int) -> None:
-    """Add a file to a case, and correct its address."""
+    """Add a file and words to a case, and correct its address."""
+    _amend(trail, case_id)
     trail.take(WORKER, case_id, "evidence", {"evidence": [trail.person(WORKER).photo()]})
     trail.take(DISPATCHER, case_id, "place", {"reason": REASON, "address": f"桥头街{number}号"})
 

@@ -89,6 +89,8 @@ def extended_and_not(trail: Trail) -> None:
         in_progress fact work_order.suspended suspended
         suspended fact work_order.resumed in_progress
         suspended command support suspended
+        suspended command ask_by_department suspended
+        in_progress command ask_by_department in_progress
     """,
     orders="""
         signed command ask_suspension signed
@@ -116,8 +118,10 @@ def suspended_and_not(trail: Trail) -> None:
     trail.decide(order_id, "signed command grant_suspension suspended", "suspension/grant", until)
     trail.case_when(case_id, "suspended")
     trail.take(WORKER, case_id, "support")
+    trail.take("officer-cgj", case_id, "department-question", {"question": REASON})
     trail.decide(order_id, "suspended command resume signed", "resumption")
     trail.case_when(case_id, "in_progress")
+    trail.take("officer-cgj", case_id, "department-question", {"question": REASON})
 
 
 @walks(

@@ -11,6 +11,7 @@ from tests.support import clock
 @walks(
     cases="""
         awaiting_reporter timer give_up cancelled
+        awaiting_reporter timer resume_triage reported
         checked command record_unreachable closed
         closed timer archive archived
     """,
@@ -22,6 +23,9 @@ from tests.support import clock
 def sixteen_days(trail: Trail) -> None:
     unanswered = trail.report(category=None)
     trail.take(DISPATCHER, unanswered, "question", {"question": REASON})
+    main = trail.report(category=None)
+    trail.take(DISPATCHER, trail.report(category=None), "merge", {"master": main})
+    trail.take(DISPATCHER, main, "question", {"question": REASON})
     closed = trail.report()
     trail.checked(closed)
     trail.take(RESIDENT, closed, "visits/satisfied", {"resolved": True, "score": 4, "channel": "phone"})
@@ -38,6 +42,8 @@ def sixteen_days(trail: Trail) -> None:
 
     clock.advance(trail.district, timedelta(days=16))
     trail.case_when(unanswered, "cancelled")
+    trail.case_when(main, "reported")
+    trail.take(DISPATCHER, main, "classification", {"category": "0202"})
     trail.case_when(closed, "archived")
     for _ in range(2):
         _call(trail, away)

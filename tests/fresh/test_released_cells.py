@@ -86,15 +86,19 @@ def close(district: District, case_id: str) -> None:
 
 
 def without_additions(path, answer, before):
-    """An upgrade adds categories for emergencies and a step; all others have to be as they were."""
+    """An upgrade adds categories for emergencies and steps; all others have to be as they were."""
     if path.startswith("/reference/categories"):
         added = NEW_CATEGORIES - {each["code"] for each in before["items"]}
         return answer | {"items": [each for each in answer["items"] if each["code"] not in added]}
     if path.startswith("/cases/") and "actions" in answer:
-        return answer | {
-            "actions": [each for each in answer["actions"] if each["step"] != "mark_confidential"]
-        }
+        return without_step(answer, "mark_confidential")
+    if path.startswith("/department/orders/") and answer["case"] is not None:
+        return answer | {"case": without_step(answer["case"], "ask_by_department")}
     return answer
+
+
+def without_step(case, step):
+    return case | {"actions": [each for each in case["actions"] if each["step"] != step]}
 
 
 def test_the_api_answers_what_it_answered(district: District, released: Baseline) -> None:

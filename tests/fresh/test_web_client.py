@@ -29,7 +29,9 @@ def first_load_kb(*pages: str) -> float:
 
 
 def built(name: str) -> Path:
-    return next(iter(ASSETS.glob(f"{name}-*.js")))
+    """Return the one file of a module: of two with the same name, the wrong one might be measured."""
+    (file,) = ASSETS.glob(f"{name}-*.js")
+    return file
 
 
 @pytest.fixture(scope="module")

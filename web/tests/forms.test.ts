@@ -16,7 +16,8 @@ const FORM: Form = {
 const TEXTS = { needed: 'needed', atLeast: (least: number) => `at least ${least}` }
 
 test('an address takes its ids from the view and from the form', () => {
-  expect(addressOf(FORM, { order_id: 'o1' }, { department: 'a/b' })).toBe('/orders/o1/parts/a%2Fb/excuse')
+  const order = { order_id: 'o1', department: 'lead' }
+  expect(addressOf(FORM, order, { department: 'a/b' })).toBe('/orders/o1/parts/a%2Fb/excuse')
 })
 
 test("a body is trimmed and nested, has the district's time, and omits what is empty or in the path", () => {
@@ -39,6 +40,10 @@ test('a photo stands in for text unless both are needed', () => {
   const faults = (needs: string[]) => faultsOf(FORM, needs, { department: 'd1', text: '' }, ['evidence'], TEXTS)
   expect(faults(['text'])).toEqual({})
   expect(faults(['text', 'photo'])).toEqual({ text: 'needed' })
+})
+
+test('a time that the step needs may be left out, and is then now', () => {
+  expect(faultsOf(FORM, ['contact.at'], { department: 'd1', 'contact.at': '' }, [], TEXTS)).toEqual({})
 })
 
 test('a refusal is shown at the field that it is about', () => {

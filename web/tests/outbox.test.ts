@@ -16,7 +16,7 @@ async function openPage(account = 'anna') {
   vi.resetModules()
   const outbox = await import('../src/outbox/outbox')
   const store = await import('../src/outbox/store')
-  const { draft } = await import('../src/outbox/draft')
+  const { draft, reopen } = await import('../src/outbox/draft')
   ;(await import('../src/api/call')).callAs(account)
   await outbox.attend(account)
   await outbox.send()
@@ -24,6 +24,16 @@ async function openPage(account = 'anna') {
     ...outbox,
     store,
     draft: () => effectScope().run(() => draft('report', { text: '' }, []))!,
+    /** Open the form of the newest entry, as its button for corrections does. */
+    async edit() {
+      const entry = outbox.entries.value.find(({ form }) => form)!
+      await outbox.hold(entry)
+      history.replaceState(await reopen(entry.form!, entry.key), '')
+      const form = effectScope().run(() => draft('report', { text: '' }, []))!
+      history.replaceState(null, '')
+      await idle()
+      return form
+    },
     states: () => outbox.entries.value.map(({ state }) => state),
     /** Keep a report, and wait for the one try that this starts. */
     async report(text: string, more: Partial<Parameters<typeof outbox.keep<'/cases'>>[0]> = {}) {
@@ -51,6 +61,7 @@ beforeEach(() => {
   // Pages of earlier tests must not hear this one.
   vi.stubGlobal('self', {})
   localStorage.clear()
+  history.replaceState(null, '', '/form')
 })
 afterEach(() => void vi.useRealTimers())
 
@@ -202,4 +213,117 @@ test('a draft that an earlier release stored opens with its text and its key', a
   const form = page.draft()
   await idle()
   expect([form.fields.value, form.key()]).toEqual([{ text: 'half a sentence' }, 'k1'])
+})
+
+type Page = Awaited<ReturnType<typeof openPage>>
+
+async function write(page: Page, text: string, form = page.draft(), more = {}): Promise<void> {
+  await idle()
+  form.fields.value.text = text
+  await page.report(text, { draft: form, ...more })
+}
+
+/** Answer as the system does: a key stands for what was first carried out under it. */
+function keyed() {
+  const done = new Map<string | null, string>()
+  return (request: Received) => {
+    const body = JSON.stringify(request.body)
+    if (!done.has(request.key)) done.set(request.key, body)
+    return done.get(request.key) === body ? accept(request) : refusal(422, 'key_reused')
+  }
+}
+
+test('a correction goes through although a part of what was refused has used up its key', async () => {
+  const system = keyed()
+  const server = fakeServer(request => (system(request), refusal(422, 'evidence_missing')))
+  const page = await openPage()
+  await write(page, 'without a photo')
+  server.handler = system
+  await write(page, 'with a photo', await page.edit())
+  expect(page.entries.value).toMatchObject([{ state: 'arrived', title: 'with a photo' }])
+})
+
+test('what is being edited is not sent, and then arrives once, with the time at which it was first kept', async () => {
+  const server = fakeServer(offline)
+  const page = await openPage()
+  const at = Date.now()
+  await write(page, 'a lake', page.draft(), { times: { occurred_at: at } })
+  const form = await page.edit()
+  expect(form.fields.value.text).toBe('a lake')
+  ;[server.handler, server.received] = [accept, []]
+  await wait(600)
+  expect(server.received).toEqual([])
+  await write(page, 'a leak', form, { times: { occurred_at: Date.now() } })
+  const sent = server.received.map(({ body }) => body as { text: string; occurred_at: string })
+  expect(sent.map(({ text }) => text)).toEqual(['a leak'])
+  expect(Date.parse(sent[0]!.occurred_at) - at).toBeLessThan(1000)
+})
+
+test('what was held back can be sent unchanged', async () => {
+  const server = fakeServer(offline)
+  const page = await openPage()
+  await write(page, 'a leak')
+  await page.edit()
+  server.handler = accept
+  await page.release(page.entries.value[0]!)
+  await idle()
+  expect(page.states()).toEqual(['arrived'])
+})
+
+test('an edit of what had arrived without an answer makes no second case, and stays on the phone', async () => {
+  const system = keyed()
+  const server = fakeServer(request => (system(request), offline()))
+  const page = await openPage()
+  await write(page, 'a lake')
+  const form = await page.edit()
+  server.handler = system
+  await write(page, 'a leak', form)
+  expect(new Set(server.received.map(({ key }) => key)).size).toBe(1)
+  expect(page.states().sort()).toEqual(['arrived', 'refused'])
+  expect(page.refused.value[0]!.form!.said).toEqual({ text: 'a leak' })
+})
+
+test('editing or deleting an entry leaves alone the next one that is being written in its form', async () => {
+  fakeServer(offline)
+  const page = await openPage()
+  await write(page, 'the first')
+  const next = page.draft()
+  await idle()
+  next.fields.value.text = 'half of the second'
+  await idle()
+  expect((await page.edit()).fields.value.text).toBe('the first')
+  await page.discard(page.entries.value[0]!)
+  const again = page.draft()
+  await idle()
+  expect([page.states(), again.fields.value.text]).toEqual([[], 'half of the second'])
+})
+
+test('what was to follow an entry is replaced with it', async () => {
+  const server = fakeServer(offline)
+  const page = await openPage()
+  const visitsAt = (household: string) => ({
+    next: [{ kind: 'visits', path: '/round/visits', title: household, body: { household } }],
+  })
+  await write(page, 'heard', page.draft(), visitsAt('wrong'))
+  await write(page, 'heard', await page.edit(), visitsAt('right'))
+  server.handler = accept
+  await page.send()
+  const plans = server.received.filter(({ path }) => path === '/round/visits')
+  expect(plans.map(({ body }) => body)).toEqual([{ household: 'right' }])
+  expect(JSON.stringify(page.entries.value.filter(({ kind }) => kind === 'visits'))).not.toContain('right')
+})
+
+test('what is typed in the moment of leaving a page is in its draft', async () => {
+  fakeServer(accept)
+  const page = await openPage()
+  const { draft } = await import('../src/outbox/draft')
+  const scope = effectScope()
+  const form = scope.run(() => draft('report', { text: '' }, []))!
+  await idle()
+  form.fields.value.text = 'last words'
+  scope.stop()
+  await idle()
+  const again = page.draft()
+  await idle()
+  expect(again.fields.value.text).toBe('last words')
 })

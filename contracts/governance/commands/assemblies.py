@@ -27,7 +27,8 @@ class PlainAssemblyStep(StrEnum):
 class Action(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
     """Work that a decision assigns, in one grid, to the department responsible for the category.
 
-    `due_on` is the date that was decided; the department's own limit depends on the category.
+    `due_on` is the decided date, which becomes the department's limit. Without it, the date of an assembly's
+    resolution applies, or else the category's limit.
     """
 
     grid: Code

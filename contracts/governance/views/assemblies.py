@@ -119,6 +119,13 @@ class WorkView(msgspec.Struct, frozen=True, kw_only=True):
     done: bool
 
 
+class WorkOfCases(msgspec.Struct, frozen=True, kw_only=True):
+    """The decided work behind cases. `assemblies` has the assembly of each origin that is an agenda point."""
+
+    items: tuple[WorkView, ...]
+    assemblies: dict[UUID, UUID] = {}
+
+
 class WorkPage(msgspec.Struct, frozen=True, kw_only=True):
     """A page of decided work, newest first."""
 

@@ -90,3 +90,9 @@ class Agenda(msgspec.Struct, frozen=True, kw_only=True):
 
     waiting: tuple[AgendaItem, ...]
     meetings: tuple[MeetingView, ...]
+
+
+class ResolutionTexts(msgspec.Struct, frozen=True, kw_only=True):
+    """The words of resolutions by their ids."""
+
+    texts: dict[UUID, str]

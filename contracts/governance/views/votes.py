@@ -311,3 +311,9 @@ class BundlePart(msgspec.Struct, frozen=True, kw_only=True):
     """A part of a bundle's file."""
 
     content: bytes
+
+
+class VoteTitles(msgspec.Struct, frozen=True, kw_only=True):
+    """The titles of votes by their ids."""
+
+    titles: dict[UUID, str]

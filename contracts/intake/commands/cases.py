@@ -19,7 +19,7 @@ from contracts.limits import (
     words,
 )
 from contracts.rpc import A, Command
-from contracts.vocabulary import Evidence, LawfulChannel, Point, RefusalReason
+from contracts.vocabulary import ChosenPlace, Evidence, LawfulChannel, Point, RefusalReason
 
 _PersonsChannel = Annotated[Channel, one_of(*(each for each in Channel if each is not Channel.MEETING))]
 _Words = Annotated[str, words(1, LONGEST_TEXT)]
@@ -45,12 +45,13 @@ class CaseCommand(IntakeCommand[CaseReceipt]):
 class ReportCase(CaseCommand):
     """上报: report a case. With a category it is classified at once, unless a life is in danger.
 
-    Without a `grid`, the grid is taken from the first of these that is available: the `building` (`GET
-    /reference/places`), the `point`, the position in a photo, your home.
+    Without a `grid`, the grid is taken from the first of these that is available: the `household` or
+    `building` (`GET /reference/places`), the `point`, the position in a photo, your home. A household or
+    building is stored and named in the address, and replaces a `point` that is more than 300 m away.
     """
 
     method: ClassVar[str] = "report_case"
-    worked_out: ClassVar[tuple[str, ...]] = ("found_grid",)
+    worked_out: ClassVar[tuple[str, ...]] = ("found_grid", "found_place")
     grid: Code | UnsetType | None = UNSET
     text: Annotated[
         str, words(0, LONGEST_TEXT, more="; a danger needs none, nor does a photo or video with a category")
@@ -101,6 +102,9 @@ class ReportCase(CaseCommand):
         | None
     ) = UNSET
 
+    household: Code | UnsetType | None = UNSET
+    found_place: ChosenPlace | UnsetType = UNSET
+
     @property
     def grid_code(self) -> str | None:
         """The grid that the reporter named, or else the one that was looked up."""
@@ -110,11 +114,13 @@ class ReportCase(CaseCommand):
 class SettleOnSpot(CaseCommand):
     """当场解决: report a small matter and settle it at once; it is counted separately.
 
-    If its category has `photos`, photos from before and after are required.
+    If its category has `photos`, photos from before and after are required. Its place is found as for a
+    report.
     """
 
     method: ClassVar[str] = "settle_on_spot"
-    grid: Code
+    worked_out: ClassVar[tuple[str, ...]] = ("found_grid", "found_place")
+    grid: Code | UnsetType = UNSET
     category: Code
     text: Annotated[str, words(0, LONGEST_TEXT, more="; with a photo, none are needed")] = ""
     occurred_at: datetime
@@ -123,10 +129,22 @@ class SettleOnSpot(CaseCommand):
     confirmed: Annotated[bool, described("Whether the resident confirms that it is settled.")]
     point: Point | None = None
     address: _Address = ""
+    building: Code | UnsetType | None = UNSET
+    household: Code | UnsetType | None = UNSET
+    found_grid: Code | UnsetType = UNSET
+    found_place: ChosenPlace | UnsetType = UNSET
+
+    @property
+    def grid_code(self) -> str | None:
+        """The grid that the worker named, or else the one that was looked up."""
+        return self.grid or self.found_grid or None
 
 
 class WithdrawCase(CaseCommand):
-    """撤回: withdraw your report before it is classified."""
+    """撤回: withdraw your report, unless a department has signed for it or others follow it.
+
+    The hotline or the clerk who took a report can withdraw it for the caller.
+    """
 
     method: ClassVar[str] = "withdraw_case"
     expected_version: Version | None = None
@@ -140,8 +158,19 @@ class AskReporter(CaseCommand):
     expected_version: Version | None = None
 
 
+class AskByDepartment(CaseCommand):
+    """询问上报人: ask the reporter a question about a signed order. The clock keeps running."""
+
+    method: ClassVar[str] = "ask_by_department"
+    question: _Words
+    expected_version: Version | None = None
+
+
 class AnswerQuestion(CaseCommand):
-    """Answer the question that you were asked, with text, photos or both."""
+    """Answer the question that you were asked, with text, photos or both.
+
+    A dispatcher, and the hotline or the clerk who took the report, enter the answer that a caller gives.
+    """
 
     method: ClassVar[str] = "answer_question"
     text: Annotated[str, words(0, LONGEST_TEXT, more="; with an attachment, none are needed")] = ""
@@ -162,14 +191,26 @@ class AddEvidence(CaseCommand):
 
 
 class CorrectPlace(CaseCommand):
-    """更正地点: correct the point, address or grid of an open case; omitted fields are left unchanged."""
+    """更正地点: correct the point, address, grid or building of an open case.
+
+    Omitted fields are left unchanged, except that they follow a new `building`. The former building is
+    dropped if the grid changes, or if the new address does not name it.
+    """
 
     method: ClassVar[str] = "correct_place"
+    worked_out: ClassVar[tuple[str, ...]] = ("found_place",)
     reason: _Words
     point: Point | None = None
     address: _Address | None = None
     grid: Code | None = None
     expected_version: Version | None = None
+    building: Code | UnsetType | None = UNSET
+    found_place: ChosenPlace | UnsetType = UNSET
+
+    @property
+    def grid_code(self) -> str | None:
+        """The grid that was named, or else that of the new building."""
+        return self.grid or (self.found_place.grid if self.found_place else None)
 
 
 class SupportCase(CaseCommand):

@@ -1,13 +1,16 @@
 """Views of cases."""
 
-from datetime import datetime
+from datetime import date, datetime
 from enum import StrEnum
 from uuid import UUID
 
 import msgspec
 from msgspec import UNSET, UnsetType
 
-from contracts.vocabulary import Evidence, Name, Point
+from contracts.vocabulary import Building, Evidence, Name, Point
+
+# How the stored text of a case begins that a meeting has decided.
+DECIDED_WORK = "会议决议交办："
 
 
 class Channel(StrEnum):
@@ -99,12 +102,16 @@ class CaseSummary(CaseBase, frozen=True, kw_only=True):
 
 
 class CaseExcerpt(msgspec.Struct, frozen=True, kw_only=True):
-    """The part of a case shown in other lists, such as that of work orders; see `CaseSummary`."""
+    """The part of a case shown in other lists, such as that of work orders; see `CaseSummary`.
+
+    `redirect_by` is the dispatcher's due time while the case's order is returned or recalled.
+    """
 
     case_id: UUID
     excerpt: str
     address: str | None
     picture: UUID | None
+    redirect_by: datetime | None = None
 
 
 class CaseExcerpts(msgspec.Struct, frozen=True, kw_only=True):
@@ -164,6 +171,8 @@ class SimilarCase(msgspec.Struct, frozen=True, kw_only=True):
     number: str
     excerpt: str
     distance_m: int | None
+    community: str = ""
+    category: str | None = None
 
 
 class TriageItem(CaseSummary, frozen=True, kw_only=True):
@@ -206,27 +215,62 @@ class Redaction(msgspec.Struct, frozen=True, kw_only=True):
     files: tuple[UUID, ...] = ()
 
 
+class Addition(msgspec.Struct, frozen=True, kw_only=True):
+    """补充说明: words added to a report; `role` is `reporter`, or that of the staff who entered them."""
+
+    at: datetime
+    role: str
+    text: str
+
+
+class MergedReport(msgspec.Struct, frozen=True, kw_only=True):
+    """A report that was merged into a main case; `excerpt` and `address` are as in `CaseSummary`."""
+
+    case_id: UUID
+    number: str
+    community: str
+    grid: str
+    category: str | None
+    reported_at: datetime
+    excerpt: str
+    address: str | None
+
+
 class CaseAction(msgspec.Struct, frozen=True, kw_only=True):
     """A step that the caller may take now, named as in `/reference/terms`, and the input that it needs.
 
     `needs` can have `text` (1 to 5,000 characters), `photo`, `file`, `point`, `place`, `category`, `score`,
-    `master` and `at`. A reason can replace the `point`, and a file the `text` of an answer.
+    `master`, `media` and `at`. A reason can replace the `point`, and a file the `text` of an answer.
     """
 
     step: str
     needs: tuple[str, ...] = ()
 
 
+class CaseDecision(msgspec.Struct, frozen=True, kw_only=True):
+    """The decision from which a case comes: a `conference`, `hearing`, `assembly` or `vote`.
+
+    `due_on` is the decided date. `path` is the decision's page on the public site; a conference has none.
+    """
+
+    origin: str
+    origin_id: UUID
+    due_on: date | None
+    path: str | None
+
+
 class CaseView(CaseBase, frozen=True, kw_only=True):
     """A case, limited to the fields that the caller may see.
 
-    `address` and `point` are None if the caller may not know the exact place. `mine` says whether the caller
-    reported the case. `question` is the last question to the reporter and `answer` is the reply; both are
-    None if the caller may not read them.
+    `address`, `point`, `building` and `household` are None if the caller may not know the exact place. The
+    address begins with the name of a chosen building or household.
+
+    `mine` says whether the caller reported the case. `question` is the last question to the reporter and
+    `answer` is the reply; both are None if the caller may not read them.
 
     `master_id` is the case into which this case was merged. `split_with` lists the other cases that were
     split from the same report. `supporters` is the number of reporters whose cases were merged into this
-    case.
+    case. `merged_count` is the number of merged reports, and `merged` lists those that the caller may see.
 
     For a refused case, `refusal` is the reason and `lawful_channel` is the responsible office. For a
     cancelled case, `cancelled_for` is the reason. `tried` lists the attempts at a return visit. A closed case
@@ -235,6 +279,8 @@ class CaseView(CaseBase, frozen=True, kw_only=True):
     For departments, phone and identity numbers are masked. If `withheld` is true, `text` is empty for a
     supporter, and holds the dispatcher's redacted version for departments and staff. Callers who may read a
     confidential report also get the redacted version, in `redaction`.
+
+    For decided work, `text` is that of the resolution, and the gateway adds the `decision`.
     """
 
     kind: str | None
@@ -263,12 +309,18 @@ class CaseView(CaseBase, frozen=True, kw_only=True):
     tried: tuple[Attempt, ...] = ()
     reopen_until: datetime | None = None
     actions: tuple[CaseAction, ...] = ()
+    building: Building | None = None
+    household: str | None = None
     withheld: bool = False
     redaction: Redaction | None = None
+    additions: tuple[Addition, ...] = ()
+    merged_count: int = 0
+    merged: tuple[MergedReport, ...] = ()
+    decision: CaseDecision | None = None
 
 
 class ReporterToCall(msgspec.Struct, frozen=True, kw_only=True):
-    """The account of the reporter, for the return visit to the case with this number."""
+    """The account of the reporter, who may be called about the case with this number."""
 
     account_id: UUID
     number: str
@@ -320,10 +372,14 @@ class TimelineEntry(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Timeline(msgspec.Struct, frozen=True, kw_only=True):
-    """The timeline of a case, oldest first."""
+    """The timeline of a case, oldest first.
+
+    `resolutions` has the words of the joint conference by an entry's `resolution_id`; the gateway adds them.
+    """
 
     case_id: UUID
     entries: tuple[TimelineEntry, ...]
+    resolutions: dict[UUID, str] = {}
 
 
 class Supporters(msgspec.Struct, frozen=True, kw_only=True):
@@ -389,6 +445,7 @@ class OwnReport(msgspec.Struct, frozen=True, kw_only=True):
     resolved: bool | None
     files: tuple[UUID, ...]
     confidential: bool = False
+    additions: tuple[Addition, ...] = ()
 
 
 class JoinedReport(msgspec.Struct, frozen=True, kw_only=True):

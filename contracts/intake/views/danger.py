@@ -31,7 +31,8 @@ class OpenDanger(msgspec.Struct, frozen=True, kw_only=True):
     danger. `rule` is the rule that the words match; None if they only resemble the examples. `confirms_at` is
     when the danger is confirmed automatically. `lead` is the department that has the case or, until the case
     is classified, the department that would get it. If `withheld` is true, the report is confidential, and
-    the department cannot read it until it is redacted.
+    the department cannot read it until it is redacted. `moves_to` is the department that a confirmation would
+    take a classified case to.
     """
 
     case_id: UUID
@@ -49,6 +50,7 @@ class OpenDanger(msgspec.Struct, frozen=True, kw_only=True):
     rule: str | None
     words: str | None
     lead: str | None
+    moves_to: str | None = None
 
 
 class OpenDangers(msgspec.Struct, frozen=True, kw_only=True):

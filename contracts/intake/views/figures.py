@@ -85,8 +85,8 @@ class GroupWork(msgspec.Struct, frozen=True, kw_only=True):
     """The workload of a community or a department.
 
     `reported` and `closed` count the cases reported and closed in the period. `open` counts the cases that
-    are open now, and `late` counts the overdue cases among them. A department's counts cover the cases that
-    it leads; its `open` count covers only the cases that are currently with it.
+    are open at `at`, and `late` counts the overdue cases among them. A department's counts cover the cases
+    that it leads; its `open` count covers only the cases that are with it then.
     """
 
     group: str
@@ -96,14 +96,30 @@ class GroupWork(msgspec.Struct, frozen=True, kw_only=True):
     late: int
 
 
+class LateCase(msgspec.Struct, frozen=True, kw_only=True):
+    """A case that was overdue with `department` at the end of a period."""
+
+    case_id: UUID
+    number: str
+    community: str
+    category: str | None
+    department: str | None
+    due_at: datetime
+
+
 class Workload(msgspec.Struct, frozen=True, kw_only=True):
-    """The cases reported and closed from `since` up to, not including, `until`, and those open at `at`."""
+    """The cases reported and closed from `since` up to, not including, `until`, and those open at `at`.
+
+    `at` is the end of the period if that is over, or else now. A period that is over has `late_cases`: the
+    hundred that had been overdue with a department the longest.
+    """
 
     since: date
     until: date
     at: datetime
     communities: tuple[GroupWork, ...]
     departments: tuple[GroupWork, ...]
+    late_cases: tuple[LateCase, ...] | None = None
 
 
 class LogHead(msgspec.Struct, frozen=True, kw_only=True):

@@ -31,6 +31,12 @@ class PlanVisits(RegistryCommand[CommitmentReceipt]):
     every_days: Annotated[int, limited(minimum=1, maximum=180)]
     about: Annotated[str, words(2, 200), described("Why, for whoever goes there next.")]
     first_on: date | None = None
+    amends: (
+        Annotated[
+            bool, described("If the household has regular visits, change them instead of being refused.")
+        ]
+        | UnsetType
+    ) = UNSET
 
 
 class TakeErrand(RegistryCommand[CommitmentReceipt]):
@@ -114,7 +120,8 @@ class WriteEntryOfCase(WriteEntry):
 class CorrectEntry(RegistryCommand[DiaryReceipt]):
     """更正日志: correct an entry of your own grid, or one that you wrote in a grid that you still look after.
 
-    Omitted fields are left unchanged. The earlier version is kept.
+    Omitted fields are left unchanged. The earlier version is kept. An entry that moves to another
+    `household` takes its promise and its visit along, and no longer names who spoke unless you say so.
     """
 
     method: ClassVar[str] = "correct_entry"
@@ -123,3 +130,5 @@ class CorrectEntry(RegistryCommand[DiaryReceipt]):
     heard: Annotated[str, words(1, 5_000)] | UnsetType = UNSET
     person_id: _Speaker | UnsetType | None = UNSET
     confidential: _Confidential | UnsetType = UNSET
+    household: _Household | UnsetType | None = UNSET
+    met: Met | UnsetType | None = UNSET

@@ -18,6 +18,7 @@ from contracts.registry.views.people import (
     PersonPage,
     PersonRevealed,
     PersonView,
+    PhoneRevealed,
     Revealable,
     RevealPage,
     RollChanges,
@@ -48,6 +49,13 @@ class FindCaller(RegistryQuery[CallerFound]):
     method: ClassVar[str] = "find_caller"
     phone: str
     name: str | None = None
+
+
+class ListCallers(RegistryQuery[tuple[UUID, ...]]):
+    """The ids of the residents and noted callers who have a phone number; none if it is no phone number."""
+
+    method: ClassVar[str] = "list_callers"
+    phone: str
 
 
 class ListPersons(RegistryQuery[PersonPage]):
@@ -83,6 +91,14 @@ class RevealPerson(RegistryWritingQuery[PersonRevealed]):
     fields: tuple[Revealable, ...]
     reason: str
     confidential: bool = False
+
+
+class RevealPhone(RegistryWritingQuery[PhoneRevealed]):
+    """A reporter's phone number, for whoever handles the case with this `number`. The request is recorded."""
+
+    method: ClassVar[str] = "reveal_phone"
+    person_id: UUID
+    number: str
 
 
 class ListCorrections(RegistryQuery[CorrectionPage]):

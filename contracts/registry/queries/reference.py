@@ -44,8 +44,8 @@ class ListOutlines(RegistryQuery[Outlines]):
 class FindGrid(RegistryQuery[GridFound]):
     """Find the grid for a report that does not name one.
 
-    It is the grid of `building`; or else of the first of `points` within 300 m of a known building or grid;
-    or else of the caller's home.
+    It is the grid of `building`, which may also be a doorway or a household; or else of the first of `points`
+    that lies in a grid's outline, or within 300 m of a building or grid; or else of the caller's home.
     """
 
     method: ClassVar[str] = "find_grid"

@@ -146,6 +146,12 @@ class PersonRevealed(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=Tr
     address: str | None = None
 
 
+class PhoneRevealed(msgspec.Struct, frozen=True, kw_only=True):
+    """A reporter's phone number. The disclosure is logged."""
+
+    phone: str
+
+
 class CallerFound(msgspec.Struct, frozen=True, kw_only=True):
     """The resident with a phone number: their account, masked name and home grid."""
 

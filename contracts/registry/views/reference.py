@@ -4,6 +4,9 @@ from datetime import date
 from enum import StrEnum
 
 import msgspec
+from msgspec import UNSET, UnsetType
+
+from contracts.vocabulary import ChosenPlace
 
 
 class EarlierName(msgspec.Struct, frozen=True, kw_only=True):
@@ -37,9 +40,10 @@ class PlaceView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class GridFound(msgspec.Struct, frozen=True, kw_only=True):
-    """The grid that was found, or None."""
+    """The grid that was found, or None; with `place` if it was found by a building or a part of one."""
 
     grid: str | None
+    place: ChosenPlace | UnsetType = UNSET
 
 
 class CategoryView(msgspec.Struct, frozen=True, kw_only=True):

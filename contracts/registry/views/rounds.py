@@ -116,6 +116,7 @@ class Doorstep(msgspec.Struct, frozen=True, kw_only=True):
     name_en: str
     grid: str
     visits: UUID | None = None
+    building: str | None = None
 
 
 class Doorsteps(msgspec.Struct, frozen=True, kw_only=True):
@@ -134,13 +135,18 @@ class Dweller(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class EntryVersionView(msgspec.Struct, frozen=True, kw_only=True):
-    """An entry's content before a correction, and the name of the person who corrected it."""
+    """An entry's content before a correction, and the name of the person who corrected it.
+
+    `address` and `met` are given only where the correction changed them.
+    """
 
     heard: str
     speaker: Dweller | None
     confidential: bool
     corrected_at: datetime
     corrected_by: str
+    address: Name | None = None
+    met: Met | None = None
 
 
 class DiaryEntryView(msgspec.Struct, frozen=True, kw_only=True):

@@ -15,11 +15,12 @@ from contracts.intake.queries import FindHandledCases, GetCaseForDepartment
 from contracts.intake.views.cases import CaseView
 from contracts.limits import Search
 from gateway.answers import DepartmentOrder
-from gateway.app_services import send_query
-from gateway.auth.access import DEPARTMENT
+from gateway.app_services import principal, send_query
+from gateway.auth.access import DEPARTMENT, HANDLERS
+from gateway.http.refusals import UnknownOrder
 from gateway.http.responses import answer
 from gateway.media.serving import SHOWN_TYPES
-from gateway.routes import evidence, lists
+from gateway.routes import decided, evidence, lists
 from gateway.routes.sandbox import example_case
 from gateway.routing.forwarding import query_view
 from gateway.routing.routes import Routes
@@ -54,13 +55,13 @@ routes.command(
 @routes.view(
     "GET",
     "/department/orders",
-    DEPARTMENT,
+    HANDLERS,
     answer=OrderPage,
     query=query_of(OrdersAsked, without=("department", "waiting", "case_ids")),
     problems=("invalid", "malformed_cursor"),
 )
 def list_orders(query: dict[str, Any]) -> Response:
-    """List your department's orders, led or co-handled.
+    """List your department's orders, led or co-handled; for a community's staff, its own work.
 
     `q` finds the orders of the newest thousand cases that contain the words. If `state` is that of an open
     order, only open cases are searched.
@@ -71,10 +72,10 @@ def list_orders(query: dict[str, Any]) -> Response:
     return _list(query)
 
 
-@routes.view("GET", ORDER, DEPARTMENT, answer=DepartmentOrder, problems=("unknown_order",))
+@routes.view("GET", ORDER, HANDLERS, answer=DepartmentOrder, problems=("unknown_order",))
 def get_order(order_id: UUID) -> Response:
     """Return one of your orders with its case; a sandbox order has an example case."""
-    order = lists.order(_get_order(order_id))
+    order = lists.order(own_order(order_id))
     case = example_case(order) if order.sandbox else _get_case(order.case_id)
     return answer(DepartmentOrder(**msgspec.structs.asdict(order), case=case))
 
@@ -82,13 +83,13 @@ def get_order(order_id: UUID) -> Response:
 @routes.view(
     "GET",
     f"{ORDER}/media/<uuid:media_id>",
-    DEPARTMENT,
+    HANDLERS,
     binary=SHOWN_TYPES,
     problems=("unknown_order", "not_found"),
 )
 def order_media(order_id: UUID, media_id: UUID) -> Response:
     """Return a file of one of your orders: of its case, or of its result."""
-    order = _get_order(order_id)
+    order = own_order(order_id)
     held = next((each for each in order.evidence if each.media_id == media_id), None)
     held = held or evidence.of_case(order.case_id, media_id)
     if held is None:
@@ -105,14 +106,19 @@ def get_answer(message_id: UUID) -> Response:
     return answer(send_query(GetAnswer(message_id=message_id)))
 
 
-def _get_order(order_id: UUID) -> views.OrderView:
-    return send_query(GetOrder(order_id=order_id))
+def own_order(order_id: UUID) -> views.OrderView:
+    """Return an order that the caller handles. A community's staff may see others too, but not here."""
+    order = send_query(GetOrder(order_id=order_id))
+    is_own = principal().department_at(order.community) in (order.department, *order.co_handlers)
+    if principal().working_community is not None and not is_own:
+        raise UnknownOrder
+    return order
 
 
 def _get_case(case_id: UUID) -> CaseView | None:
     """Return the case of an order, None once another department has it."""
     try:
-        return send_query(GetCaseForDepartment(case_id=case_id))
+        return decided.case(send_query(GetCaseForDepartment(case_id=case_id)))
     except RemoteRefusal as refusal:
         if refusal.code != NotFound.code:
             raise

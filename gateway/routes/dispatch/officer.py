@@ -15,7 +15,7 @@ from contracts.dispatch import commands
 from contracts.dispatch.commands import StatementKind
 from contracts.dispatch.views import OrderReceipt
 from gateway.app_services import principal, send_command
-from gateway.auth.access import DEPARTMENT
+from gateway.auth.access import HANDLERS
 from gateway.http.headers import command_id, derived_id, expected_version
 from gateway.http.responses import answer
 from gateway.routes import evidence
@@ -95,7 +95,7 @@ def _declare_step(
     routes.view(
         "POST",
         f"{ORDER}/{step}",
-        DEPARTMENT,
+        HANDLERS,
         body=body,
         answer=OrderReceipt,
         versioned=True,
@@ -107,7 +107,7 @@ def _declare_step(
 routes.command(
     f"{ORDER}/signature",
     commands.SignOrder,
-    DEPARTMENT,
+    HANDLERS,
     problems=_LEADS,
     example={"done_at": "2026-03-03T10:15:00+08:00"},
 )

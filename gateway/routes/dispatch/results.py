@@ -1,7 +1,7 @@
 """Results and statements of departments. Messages on the bus refer to them by id and hash."""
 
 from contracts.dispatch import commands
-from gateway.auth.access import DEPARTMENT
+from gateway.auth.access import HANDLERS
 from gateway.routes.common import PHOTO, WORDS
 from gateway.routes.dispatch.department import ORDER
 from gateway.routing.routes import Routes
@@ -18,7 +18,7 @@ _PROBLEMS = ("unknown_order", "illegal_transition", *WORDS, "key_reused", "confl
 routes.command(
     f"{ORDER}/results",
     commands.HandInResult,
-    DEPARTMENT,
+    HANDLERS,
     makes="result",
     status=201,
     problems=(*_PROBLEMS, "unknown_media"),
@@ -27,7 +27,7 @@ routes.command(
 routes.command(
     f"{ORDER}/statements",
     commands.HandInStatement,
-    DEPARTMENT,
+    HANDLERS,
     makes="statement",
     status=201,
     problems=_PROBLEMS,

@@ -25,9 +25,10 @@ from gateway.caches.places import check_report
 from gateway.http.headers import client_has_version, etag
 from gateway.http.responses import answer
 from gateway.media.serving import SHOWN_TYPES
-from gateway.routes import evidence, lists
+from gateway.routes import decided, evidence, lists
 from gateway.routes.common import CASE, PHOTO, WORDS
-from gateway.routes.locating import grid_of_report
+from gateway.routes.intake.timeline import with_resolutions
+from gateway.routes.locating import place_of_report
 from gateway.routing.routes import Routes
 from gateway.schemas.derived import query_of
 from gateway.server.postponing import can_postpone, postponed, waiting_thread
@@ -62,7 +63,7 @@ routes.command(
     status=201,
     location="/cases/{case_id}",
     check=_check_grid,
-    work_out=grid_of_report,
+    work_out=place_of_report,
     problems=(*_REPORTED, "place_unclear"),
     example={
         "grid": "c01-g01",
@@ -81,6 +82,7 @@ routes.command(
     status=201,
     location="/cases/{case_id}",
     check=_check_grid,
+    work_out=place_of_report,
     problems=(*_REPORTED, "not_small", "not_confirmed"),
     example={
         "grid": "c01-g01",
@@ -100,7 +102,7 @@ routes.command(
     only(Role.RESIDENT, Role.GRID_WORKER),
     problems=("not_found", "illegal_transition", "stale_version", "key_reused", "foreign_grid"),
 )
-routes.query(f"{CASE}/timeline", GetTimeline, READERS, problems=("not_found",))
+routes.query(f"{CASE}/timeline", GetTimeline, SIGNED_IN, finish=with_resolutions, problems=("not_found",))
 routes.query(f"{CASE}/seal", GetSeal, READERS, problems=("not_found",))
 routes.query(f"{CASE}/supporters", CountSupporters, READERS, problems=("not_found",))
 
@@ -123,10 +125,10 @@ def get_case(query: dict[str, Any], case_id: UUID) -> Response:
         return postponed()
     if client_has_version(view.version):
         return Response(status=304, headers={"ETag": etag(view.version)})
-    return answer(view)
+    return answer(decided.case(view))
 
 
-@routes.view("GET", f"{CASE}/orders", READERS, answer=OrderPage, problems=("not_found",))
+@routes.view("GET", f"{CASE}/orders", SIGNED_IN, answer=OrderPage, problems=("not_found",))
 def orders(case_id: UUID) -> Response:
     """Return the work orders of a case with the departments' results, newest first."""
     # Intake checks whether the caller may see the case.
@@ -134,7 +136,7 @@ def orders(case_id: UUID) -> Response:
     return answer(lists.orders(send_query(ListOrdersOfCase(case_id=case_id))))
 
 
-@routes.view("GET", f"{CASE}/deadlines", READERS, answer=Ledger, problems=("not_found",))
+@routes.view("GET", f"{CASE}/deadlines", SIGNED_IN, answer=Ledger, problems=("not_found",))
 def deadlines(case_id: UUID) -> Response:
     """Return every deadline that a case has had, oldest first. Entries of this ledger never change."""
     send_query(GetCase(case_id=case_id))

@@ -19,7 +19,7 @@ REPORTING = (
 )
 REPORTERS = only(*REPORTING)
 
-routes.command(f"{CASE}/withdrawal", commands.WithdrawCase, REPORTERS, problems=STEP)
+routes.command(f"{CASE}/withdrawal", commands.WithdrawCase, REPORTERS, problems=(*STEP, "others_follow"))
 routes.command(
     f"{CASE}/answer",
     commands.AnswerQuestion,

@@ -77,7 +77,7 @@ routes.command(
     "/diary/<uuid:entry_id>/corrections",
     rounds.CorrectEntry,
     _CARERS,
-    problems=("not_found", *WORDS),
+    problems=("not_found", *_ENTRY),
     example={"heard": "膝盖不好，下楼买菜不方便。"},
 )
 routes.command(

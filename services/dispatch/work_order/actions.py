@@ -13,7 +13,7 @@ from services.dispatch.work_order.handling import part_of
 from services.dispatch.work_order.lifecycle import ORDER, By, Step
 from services.dispatch.work_order.party import PartState
 from services.dispatch.work_order.reads import OrderDetails
-from services.dispatch.work_order.work_order import WorkOrder
+from services.dispatch.work_order.work_order import WorkOrder, department_in
 from services.refusals import EvidenceMissing, TextTooShort
 
 # What has to be handed in where a condition refuses a step without it.
@@ -45,7 +45,7 @@ def _action_if_allowed(
         by = caller_of(principal, step)
     except Forbidden:
         return None
-    if not _may_act_on(found.order, by):
+    if not _may_act_on(found.order, by, principal):
         return None
     refusals = ORDER.refusals(found.order.state, step, _guard_input(found, by, now))
     if refusals is None:
@@ -57,13 +57,13 @@ def _action_if_allowed(
     return OrderAction(step=step, needs=tuple(dict.fromkeys(every)))
 
 
-def _may_act_on(order: WorkOrder, by: Caller) -> bool:
+def _may_act_on(order: WorkOrder, by: Caller, principal: Principal) -> bool:
     """Return whether the caller may act on an order.
 
     A department must be a party to the order. The guidance centre may act on any order except a sandbox
     order.
     """
-    return by.department in order.departments if by.role is By.DEPARTMENT else not order.sandbox
+    return department_in(principal, order) is not None if by.role is By.DEPARTMENT else not order.sandbox
 
 
 def _missing_inputs(refusal: Refusal) -> tuple[str, ...]:

@@ -24,15 +24,15 @@ INTAKE, CENTRE, SYSTEM = Caller(By.INTAKE), Caller(By.DISPATCHER), Caller(By.SYS
 
 def caller_of(principal: Principal, step: Step) -> Caller:
     """Authorize the principal for a step and return it as a caller. Raises: Forbidden."""
-    department = principal.scope.get("department", "") if principal.has(By.DEPARTMENT) else ""
+    department = principal.department or ""
     for role in sorted(roles_of(step, None)):
-        if principal.has(role) and (department or role is not By.DEPARTMENT):
+        if department if role is By.DEPARTMENT else principal.has(role):
             return Caller(role, department)
     raise Forbidden(f"you may not take the step {step}")
 
 
 def department_of(principal: Principal) -> str:
-    """Return the code of the caller's department. Raises: Forbidden."""
+    """Return the code of the caller's department; a community's staff have none. Raises: Forbidden."""
     code = principal.scope.get("department")
     if code is None or not principal.has(By.DEPARTMENT):
         raise Forbidden("only a department may do this")

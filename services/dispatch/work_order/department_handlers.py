@@ -19,7 +19,6 @@ from services.dispatch.deadline.clock import clock_of
 from services.dispatch.responsibility.matrix import SANDBOX
 from services.dispatch.responsibility.repository import Departments
 from services.dispatch.work_order import handling, requests, result
-from services.dispatch.work_order.callers import department_of
 from services.dispatch.work_order.errors import ResultConflict, StatementConflict, UnknownOrder
 from services.dispatch.work_order.lifecycle import Step
 from services.dispatch.work_order.persistence import load_for_step, save_outcome
@@ -107,8 +106,7 @@ def complete_order(command: CompleteOrder, uow: UnitOfWork) -> OrderReceipt:
 
 def hand_in_result(command: HandInResult, uow: UnitOfWork) -> ResultReceipt:
     """Save a department's result and return its hash. Repeating the same result is harmless."""
-    department = department_of(uow.principal)
-    order = require_party(uow.store(Orders).get(command.order_id), department)
+    order, department = require_party(uow.store(Orders).get(command.order_id), uow.principal)
     results = uow.store(Results)
     new = result.hand_in(command, department=department, by=uow.principal.account, now=uow.now)
     existing = results.get(new.id)
@@ -123,8 +121,7 @@ def hand_in_result(command: HandInResult, uow: UnitOfWork) -> ResultReceipt:
 
 def hand_in_statement(command: HandInStatement, uow: UnitOfWork) -> StatementReceipt:
     """Save a lead's statement and return its hash. Repeating the same statement is harmless."""
-    department = department_of(uow.principal)
-    order = require_party(uow.store(Orders).get(command.order_id), department)
+    order, department = require_party(uow.store(Orders).get(command.order_id), uow.principal)
     statements = uow.store(Statements)
     new = result.hand_in_statement(command, department=department, by=uow.principal.account, now=uow.now)
     existing = statements.get(new.id)

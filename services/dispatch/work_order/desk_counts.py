@@ -22,6 +22,9 @@ _ORDERS = """
 SELECT count(*), min(offered_at), count(*) FILTER (WHERE runs_to < (SELECT cell_now()))
 FROM work_order_part WHERE department = %(department)s AND open
 """
+_OF_COMMUNITY = f"""{_ORDERS}
+AND EXISTS (SELECT FROM work_order WHERE id = order_id AND community = %(community)s)
+"""
 _OF_GRIDS = (
     "SELECT grid, count(*) FROM work_order WHERE state IN ('offered', 'signed', 'suspended') GROUP BY grid"
 )
@@ -33,8 +36,9 @@ def desk_counts(database: Database, principal: Principal, _query: CountDesks) ->
     statements: dict[Desk, tuple[str, dict[str, Any]]] = {}
     if principal.has(Role.DISPATCHER):
         statements[Desk.APPROVALS] = (_APPROVALS, {"waits": _DECIDED_BY_THE_CENTRE})
-    if principal.has(Role.DEPARTMENT):
-        statements[Desk.ORDERS] = (_ORDERS, {"department": principal.scope.get("department")})
+    if principal.department is not None:
+        own = {"department": principal.department, "community": principal.working_community}
+        statements[Desk.ORDERS] = (_ORDERS if own["community"] is None else _OF_COMMUNITY, own)
     with database.reading() as connection:
         counted = direct.rows_of_each(connection, list(statements.values()))
     return DeskCounts(

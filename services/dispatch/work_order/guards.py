@@ -212,8 +212,8 @@ def result_handed_in(facts: GuardInput) -> None:
 
 
 def evidence_suffices(facts: GuardInput) -> None:
-    """Kinds E and C need a photo, kinds S and D a document. Raises: EvidenceMissing."""
+    """Kinds E and C need a photo, kinds S and D a document or a photo of it. Raises: EvidenceMissing."""
     needed = NEEDED_EVIDENCE[facts.kind]
     given = () if facts.result is None else facts.result.evidence
-    if all(piece.kind is not needed for piece in given):
+    if all(piece.kind not in (needed, MediaKind.PHOTO) for piece in given):
         raise EvidenceMissing(missing=needed.value)

@@ -10,6 +10,8 @@ from chassis.local_time import local_day
 from chassis.processing.events import EventRoute, on
 from contracts.intake.events import (
     AcceptedCaseEvent,
+    CaseCancelled,
+    CaseCategoryCorrected,
     CaseClassified,
     CaseDangerConfirmed,
     CaseDangerDismissed,
@@ -25,6 +27,7 @@ from services.dispatch.responsibility.matrix import limit_on, responsible_on
 from services.dispatch.responsibility.repository import Responsibilities
 from services.dispatch.work_order import offering
 from services.dispatch.work_order.callers import INTAKE
+from services.dispatch.work_order.corrections import handlers as corrections
 from services.dispatch.work_order.lifecycle import Step
 from services.dispatch.work_order.offering import Handlers, Terms
 from services.dispatch.work_order.persistence import StepInfo, record_late_fact, save_order, save_outcome
@@ -34,8 +37,12 @@ from services.dispatch.work_order.work_order import CaseRecord, order_id_of
 
 def case_classified(event: CaseClassified, uow: UnitOfWork) -> None:
     """派遣: offer a case's first order to the lead named in the event."""
+    record = uow.store(Cases).get(event.case_id)
+    if record is not None and record.merged:
+        corrections.classified_again(event, record, uow)
+        return
     handlers = Handlers(event.lead, event.co_handlers, event.designated)
-    terms = Terms(_original_limit(event, uow), DeadlineReason.INITIAL)
+    terms = Terms(_original_limit(event, uow), DeadlineReason.INITIAL, event.due_on)
     _start_cycle(event, uow, step=Step.CASE_CLASSIFIED, handlers=handlers, terms=terms)
 
 
@@ -164,6 +171,8 @@ EVENTS: tuple[EventRoute, ...] = (
     on(CaseReworked, case_reworked, loads=_LOADS),
     on(CaseReopened, case_reopened, loads=_LOADS),
     on(CaseMerged, case_merged, loads=((Cases, lambda event: event.case_id),)),
+    on(CaseCancelled, corrections.case_withdrawn, loads=((Cases, lambda event: event.case_id),)),
+    on(CaseCategoryCorrected, corrections.category_corrected, loads=_LOADS),
     on(CaseDangerConfirmed, danger_answered, loads=((Cases, lambda event: event.case_id),)),
     on(CaseDangerDismissed, danger_answered, loads=((Cases, lambda event: event.case_id),)),
     on(CaseMoved, case_moved, loads=((Cases, lambda event: event.case_id),)),

@@ -120,7 +120,7 @@ def excuse_part(order: WorkOrder, *, department: str, reason: str, by: Caller, n
         excused,
         event(WorkOrderPartExcused, excused, at=now, party=department),
         messages=change_messages(excused, Change.PART_EXCUSED, department, excused.lead),
-        detail={"party": department},
+        detail={"party": department, "text": reason},
     )
 
 

@@ -28,6 +28,7 @@ class Step(StrEnum):
     CASE_REWORKED = "case.reworked"  # 返工
     CASE_REOPENED = "case.reopened"  # 重新办理
     CASE_MERGED = "case.merged"  # 并案
+    CASE_CORRECTED = "case.category_corrected"  # 更正类别
     SIGN = "sign"  # 签收
     OFFER_AGAIN = "offer_again"  # 催签
     RETURN = "return"  # 退回
@@ -90,6 +91,9 @@ TABLE: tuple[Row, ...] = (
     _fact(State.SIGNED, Step.CASE_MERGED, State.RECALLED, emits=events.WorkOrderRecalled),
     _fact(State.SUSPENDED, Step.CASE_MERGED, State.RECALLED, emits=events.WorkOrderRecalled),
     _fact(State.RETURNED, Step.CASE_MERGED, State.RECALLED, emits=events.WorkOrderRecalled),
+    # 更正类别 another category with its limit; for other departments the order is recalled and redirected
+    _fact(State.OFFERED, Step.CASE_CORRECTED, State.OFFERED, emits=events.WorkOrderCorrected),
+    _fact(State.SIGNED, Step.CASE_CORRECTED, State.SIGNED, emits=events.WorkOrderCorrected),
     # 延期 extending
     _department(State.SIGNED, Step.ASK_EXTENSION, State.SIGNED,
                 guard=(guards.by_the_lead, guards.not_urgent, guards.no_extension_asked,

@@ -120,6 +120,7 @@ work_order_case = sa.Table(
     sa.Column("designated", sa.Boolean, nullable=False),
     sa.Column("returned_by", JSONB, nullable=False),
     sa.Column("merged", sa.Boolean, nullable=False),
+    sa.Column("former_leads", JSONB, nullable=False),
 )
 
 # The number of events that all orders of a case have had; it gives the next one its sequence.

@@ -12,7 +12,7 @@ from contracts.department import Change, Part
 from contracts.dispatch.events import WorkOrderOffered, WorkOrderOfferedAgain, WorkOrderRecalled
 from contracts.intake.events import AcceptedCaseEvent
 from contracts.vocabulary import DeadlineReason
-from services.dispatch.deadline.deadline import Clock, new_due_time, new_term, sign_by
+from services.dispatch.deadline.deadline import Clock, Term, new_due_time, new_term, sign_by
 from services.dispatch.work_order.callers import INTAKE, SYSTEM, Caller
 from services.dispatch.work_order.decision import (
     StepOutcome,
@@ -26,7 +26,7 @@ from services.dispatch.work_order.decision import (
 )
 from services.dispatch.work_order.guards import GuardInput
 from services.dispatch.work_order.lifecycle import By, Row, Step, transition
-from services.dispatch.work_order.party import Ending, Party
+from services.dispatch.work_order.party import Ending, FormerLead, Party
 from services.dispatch.work_order.work_order import CaseRecord, WorkOrder, order_id_of
 
 RETURNS_BEFORE_DESIGNATION = 2
@@ -143,12 +143,21 @@ class RedirectOutcome(NamedTuple):
 
 
 def redirect(
-    order: WorkOrder, record: CaseRecord, *, to: str, is_known: bool, by: Caller, clock: Clock
+    order: WorkOrder,
+    record: CaseRecord,
+    *,
+    to: str,
+    co_handlers: tuple[str, ...] | None = None,
+    starts_afresh: bool = False,
+    is_known: bool,
+    by: Caller,
+    clock: Clock,
 ) -> RedirectOutcome:
     """改派: offer a returned or recalled order to the department `to`, as a new order.
 
-    The new department gets the full time limit; total duration is measured on the case. After the second
-    return the lead is designated and cannot return the order. Parts that were done or excused stay so.
+    A new department gets the full time limit; one that has led the case in this cycle keeps its due time.
+    After the second return the lead is designated and cannot return the order. Parts that were done or
+    excused stay so. With `starts_afresh`, only due times that were missed are kept.
     Raises: IllegalTransition, CaseIsMerged, NotCurrent, UnknownDepartment.
     """
     row = check_step(
@@ -161,10 +170,13 @@ def redirect(
         is_current=record.order_id == order.id,
         is_merged=record.merged,
     )
-    handlers = Handlers(to, order.co_handlers, len(record.returned_by) >= RETURNS_BEFORE_DESIGNATION)
+    helpers = order.co_handlers if co_handlers is None else co_handlers
+    handlers = Handlers(to, helpers, len(record.returned_by) >= RETURNS_BEFORE_DESIGNATION)
     terms = Terms(record.limit, record.reason, record.due_on)
     due = terms.due(clock)
-    parties = _carry_over_parts(order, parties_of(handlers, terms, due=due, clock=clock))
+    former_leads = _former_leads(order, record, only_missed=starts_afresh)
+    former = former_leads.get(to)
+    parties = _carry_over_parts(order, parties_of(handlers, terms, due=due, clock=clock), former)
     new = new_order(
         order,
         row,
@@ -174,11 +186,12 @@ def redirect(
         clock=clock,
         redirect=record.redirects + 1,
     )
+    new = msgspec.structs.replace(new, extension_asked=former is not None and former.extension_asked)
     concerned = tuple(party for party in parties if party.is_open)
     return RedirectOutcome(
         old=mark_followed(order),
         new=_offer_outcome(new, concerned, due=due, reason=terms.reason, clock=clock),
-        memory=_record_redirect(record, new),
+        memory=_record_redirect(record, new, tuple(former_leads.values())),
     )
 
 
@@ -267,7 +280,22 @@ def new_order(
     )
 
 
-def _record_redirect(record: CaseRecord, order: WorkOrder) -> CaseRecord:
+def _former_leads(ended: WorkOrder, record: CaseRecord, *, only_missed: bool) -> dict[str, FormerLead]:
+    """Return the leads of this cycle by their codes, including that of the order that has just ended."""
+    last = FormerLead(
+        department=ended.lead, term=ended.parties[0].term, extension_asked=ended.extension_asked
+    )
+    leads = {each.department: each for each in (*record.former_leads, last)}
+    return {code: each for code, each in leads.items() if not only_missed or _was_missed(each.term, ended)}
+
+
+def _was_missed(term: Term, ended: WorkOrder) -> bool:
+    return ended.ended_at is not None and term.due_at < ended.ended_at
+
+
+def _record_redirect(
+    record: CaseRecord, order: WorkOrder, former_leads: tuple[FormerLead, ...]
+) -> CaseRecord:
     return msgspec.structs.replace(
         record,
         order_id=order.id,
@@ -275,6 +303,7 @@ def _record_redirect(record: CaseRecord, order: WorkOrder) -> CaseRecord:
         lead=order.lead,
         co_handlers=order.co_handlers,
         designated=order.designated,
+        former_leads=former_leads,
     )
 
 
@@ -283,27 +312,45 @@ def _offer_outcome(
 ) -> StepOutcome:
     """Return the outcome of offering a new order.
 
-    Each party in `concerned` gets a deadline and a message.
+    Each party in `concerned` gets a row in the ledger, with the calendar version of `due`, and a message.
     """
+
+    def granted(party: Party) -> Due:
+        return Due(party.term.due_at, party.term.provisional, due.calendar_version)
+
+    lead = order.parties[0].term
     events = event(
         WorkOrderOffered,
         order,
         at=clock.now,
         co_handlers=order.co_handlers,
-        due_at=due.at,
-        provisional=due.provisional,
+        due_at=lead.due_at,
+        provisional=lead.provisional,
         designated=order.designated,
     )
     return StepOutcome(
         order,
         events,
-        deadlines=tuple(grant(order, party, due=due, reason=reason, clock=clock) for party in concerned),
+        deadlines=tuple(
+            grant(order, party, due=granted(party), reason=reason, clock=clock) for party in concerned
+        ),
         messages=tuple(offer_message(order, party.department) for party in concerned),
     )
 
 
-def _carry_over_parts(order: WorkOrder, parties: tuple[Party, ...]) -> tuple[Party, ...]:
-    """Carry over the parts that were done or excused in the previous order; the lead starts afresh."""
-    settled = {party.department: party for party in order.parties if not party.is_open}
-    lead, *others = parties
-    return (lead, *(settled.get(party.department, party) for party in others))
+def _carry_over_parts(
+    ended: WorkOrder, fresh: tuple[Party, ...], former: FormerLead | None
+) -> tuple[Party, ...]:
+    """Return the parties of the order that replaces `ended`; `former` is its lead's earlier deadline.
+
+    A co-handler gets more time only together with a new lead, and only if it was not overdue.
+    """
+    kept = {
+        party.department: party
+        for party in ended.parties[1:]
+        if former is not None or not party.is_open or _was_missed(party.term, ended)
+    }
+    lead, *others = fresh
+    if former is not None:
+        lead = msgspec.structs.replace(lead, term=former.term)
+    return (lead, *(kept.get(party.department, party) for party in others))

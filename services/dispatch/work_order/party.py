@@ -34,6 +34,14 @@ class Party(msgspec.Struct, frozen=True, kw_only=True):
         return self.state is PartState.OPEN
 
 
+class FormerLead(msgspec.Struct, frozen=True, kw_only=True):
+    """A department that has led the case in this cycle, with the deadline that it had at the end."""
+
+    department: str
+    term: Term
+    extension_asked: bool
+
+
 class RequestKind(StrEnum):
     """The kind of request that a lead can make to the dispatcher."""
 

@@ -49,7 +49,7 @@ def load_for_step(command: StepCommand, step: Step, uow: UnitOfWork) -> tuple[Wo
     by = caller_of(uow.principal, step)
     order = uow.store(Orders).get(command.order_id)
     if by.role is By.DEPARTMENT:
-        order = require_party(order, by.department)
+        order, _ = require_party(order, uow.principal)
     if order is None:
         raise UnknownOrder
     if order.sandbox and by.role is not By.DEPARTMENT:

@@ -6,17 +6,19 @@ from typing import NamedTuple, TypeVar
 from uuid import UUID
 
 import msgspec
+from sqlalchemy import Connection
 
 from chassis.cursors import Cursors
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
-from chassis.principal import Principal
+from chassis.principal import COMMUNITY_WORK, Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden, Invalid
 from contracts.dispatch.queries import GetOrder, ListOrders, ListOrdersOfCase
 from contracts.dispatch.views import OrderPage, OrderView
 from contracts.intake.views.cases import PageOrder
 from contracts.vocabulary import Role
+from services.dispatch import history
 from services.dispatch.responsibility.matrix import SANDBOX
 from services.dispatch.responsibility.repository import department_exists
 from services.dispatch.work_order import reads
@@ -25,7 +27,7 @@ from services.dispatch.work_order.decision import due_of
 from services.dispatch.work_order.errors import UnknownOrder
 from services.dispatch.work_order.lifecycle import OPEN, State
 from services.dispatch.work_order.party import Waiting
-from services.dispatch.work_order.visibility import SEES_DISTRICT, may_see, view_for
+from services.dispatch.work_order.visibility import SEES_DISTRICT, history_for, may_see, view_for
 from services.dispatch.work_order.work_order import WorkOrder
 from services.refusals import UnknownDepartment
 
@@ -53,16 +55,16 @@ def get_order(database: Database, principal: Principal, query: GetOrder) -> Orde
     """Return an order as the caller may see it. Raises: UnknownOrder."""
     with database.reading() as connection:
         found, now = reads.order(connection, query.order_id), cell_now(connection)
-    if found is None or not may_see(principal, found):
-        raise UnknownOrder
-    return _order_view(principal, found, now)
+        if found is None or not may_see(principal, found):
+            raise UnknownOrder
+        return _with_histories(connection, principal, [found], now)[0]
 
 
 def list_orders(database: Database, principal: Principal, query: ListOrders) -> OrderPage:
     """Return a page of orders.
 
-    A department sees the orders that it leads or co-handles; district staff see all orders. Raises:
-    Forbidden, Invalid, MalformedCursor, UnknownDepartment.
+    A department sees the orders that it leads or co-handles, a community's staff the community's own, and
+    district staff all. Raises: Forbidden, Invalid, MalformedCursor, UnknownDepartment.
     """
     department = _department_to_list(principal, query.department)
     behind = _CURSORS.decode(query.cursor)
@@ -73,7 +75,7 @@ def list_orders(database: Database, principal: Principal, query: ListOrders) -> 
         waiting=_parse_enum(Waiting, query.waiting, field="waiting"),
         overdue=query.overdue,
         due_before=_checked_time(query.due_before),
-        case=_case_filters(query),
+        case=_case_filters(query) | _own_community(principal, query),
         case_ids=query.case_ids,
         drills=department == SANDBOX and principal.has(Role.DISPATCHER, Role.DEPARTMENT),
         order=order,
@@ -81,8 +83,10 @@ def list_orders(database: Database, principal: Principal, query: ListOrders) -> 
         limit=_checked_page_size(query.limit),
     )
     with database.reading() as connection:
-        if filters.department is not None and not department_exists(connection, filters.department):
-            raise UnknownDepartment(department=filters.department)
+        # A district need not leave any work to its communities.
+        is_named = department is not None and department != COMMUNITY_WORK
+        if is_named and not department_exists(connection, str(department)):
+            raise UnknownDepartment(department=department)
         found, now = reads.page(connection, filters), cell_now(connection)
     page, next_cursor = _CURSORS.page(found, filters.limit, lambda last: _cursor_after(last.order, filters))
     return OrderPage(items=tuple(_order_view(principal, each, now) for each in page), next_cursor=next_cursor)
@@ -92,7 +96,9 @@ def orders_of_case(database: Database, principal: Principal, query: ListOrdersOf
     """Return every order of a case that the caller may see, newest first."""
     with database.reading() as connection:
         found, now = reads.of_case(connection, query.case_id), cell_now(connection)
-    views = tuple(_order_view(principal, each, now) for each in found if may_see(principal, each))
+        views = _with_histories(
+            connection, principal, [each for each in found if may_see(principal, each)], now
+        )
     return OrderPage(items=views, next_cursor=None)
 
 
@@ -115,14 +121,35 @@ def _order_view(principal: Principal, found: reads.OrderDetails, now: datetime) 
     return msgspec.structs.replace(view_for(principal, found), actions=actions_of(found, principal, now=now))
 
 
+def _with_histories(
+    connection: Connection, principal: Principal, found: list[reads.OrderDetails], now: datetime
+) -> tuple[OrderView, ...]:
+    steps = history.steps_of(connection, [each.order.id for each in found])
+    return tuple(
+        msgspec.structs.replace(
+            _order_view(principal, each, now),
+            history=history_for(principal, each.order, steps[each.order.id]),
+        )
+        for each in found
+    )
+
+
 def _department_to_list(principal: Principal, requested: str | None) -> str | None:
     """Return the department whose orders to list, or None for all. Raises: Forbidden."""
     if principal.has(*SEES_DISTRICT):
         return requested
-    own = principal.scope.get("department") if principal.has(Role.DEPARTMENT) else None
+    own = principal.department
     if own is None or requested not in (None, own):
         raise Forbidden("a department can only list its own orders")
     return own
+
+
+def _own_community(principal: Principal, query: ListOrders) -> dict[str, object]:
+    """Return the filter that keeps a community's staff to their community. Raises: Forbidden."""
+    own = None if principal.has(*SEES_DISTRICT) else principal.working_community
+    if own is not None and query.community not in (None, own):
+        raise Forbidden("a department can only list its own orders")
+    return {} if own is None else {"community": own}
 
 
 def _parse_enum(words: type[E], text: str | None, *, field: str) -> E | None:

@@ -64,7 +64,7 @@ def ask_extension(
     request = Request(kind=RequestKind.EXTENSION, asked_at=now, days=days, statement_id=named.id)
     updated = apply_row(order, row, request=request, extension_asked=True, denied_text=None)
     events = event(WorkOrderExtensionAsked, updated, at=now, days=days)
-    return StepOutcome(updated, events, detail={"days": str(days)})
+    return StepOutcome(updated, events, detail={"days": str(days)} | _statement_detail(named))
 
 
 def grant_extension(order: WorkOrder, *, by: Caller, clock: Clock) -> StepOutcome:
@@ -99,7 +99,8 @@ def deny_extension(order: WorkOrder, *, reason: str, by: Caller, now: datetime) 
     """
     denied = _apply_denial(order, Step.DENY_EXTENSION, reason=reason, by=by, now=now)
     events = event(WorkOrderExtensionDenied, denied, at=now)
-    return StepOutcome(denied, events, messages=change_messages(denied, Change.EXTENSION_DENIED, denied.lead))
+    messages = change_messages(denied, Change.EXTENSION_DENIED, denied.lead)
+    return StepOutcome(denied, events, messages=messages, detail={"text": reason})
 
 
 def ask_suspension(
@@ -137,7 +138,8 @@ def ask_suspension(
     )
     updated = apply_row(order, row, request=request, denied_text=None)
     events = event(WorkOrderSuspensionAsked, updated, at=clock.now, reason=reason)
-    return StepOutcome(updated, events, detail={"reason": reason.value, "review_on": review_on.isoformat()})
+    detail = {"reason": reason.value, "review_on": review_on.isoformat()}
+    return StepOutcome(updated, events, detail=detail | _statement_detail(named))
 
 
 def grant_suspension(order: WorkOrder, *, review_on: date, by: Caller, clock: Clock) -> StepOutcome:
@@ -177,9 +179,8 @@ def deny_suspension(order: WorkOrder, *, reason: str, by: Caller, now: datetime)
     """
     denied = _apply_denial(order, Step.DENY_SUSPENSION, reason=reason, by=by, now=now)
     events = event(WorkOrderSuspensionDenied, denied, at=now)
-    return StepOutcome(
-        denied, events, messages=change_messages(denied, Change.SUSPENSION_DENIED, denied.lead)
-    )
+    messages = change_messages(denied, Change.SUSPENSION_DENIED, denied.lead)
+    return StepOutcome(denied, events, messages=messages, detail={"text": reason})
 
 
 def resume(order: WorkOrder, *, by: Caller, clock: Clock) -> StepOutcome:
@@ -214,6 +215,10 @@ def _apply_resume(order: WorkOrder, row: Row, clock: Clock) -> StepOutcome:
 def _apply_denial(order: WorkOrder, step: Step, *, reason: str, by: Caller, now: datetime) -> WorkOrder:
     row = check_step(order, step, by=by, now=now, reason=reason)
     return apply_row(order, row, request=None, denied_text=reason)
+
+
+def _statement_detail(named: NamedStatement) -> dict[str, str]:
+    return {} if named.id is None else {"statement_id": str(named.id)}
 
 
 def _open_departments(order: WorkOrder) -> tuple[str, ...]:

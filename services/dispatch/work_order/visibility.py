@@ -1,15 +1,18 @@
 """Which orders a caller may see, and how much of each. Pure."""
 
+from collections.abc import Iterable
+
 import msgspec
 
 from chassis.principal import Principal
-from contracts.dispatch.views import EndingView, OrderView, PartView, RequestView
+from contracts.dispatch.views import EndingView, OrderEntry, OrderView, PartView, RequestView
 from contracts.vocabulary import Role
 from services.dispatch.responsibility.matrix import SANDBOX
 from services.dispatch.work_order.decision import due_of
+from services.dispatch.work_order.lifecycle import Step
 from services.dispatch.work_order.party import Party
 from services.dispatch.work_order.reads import OrderDetails
-from services.dispatch.work_order.work_order import WorkOrder
+from services.dispatch.work_order.work_order import WorkOrder, department_in
 
 SEES_DISTRICT = (Role.DISPATCHER, Role.ARCHIVIST, Role.INSPECTOR, Role.OPERATOR)
 _SEES_COMMUNITY = (Role.CLERK, Role.COMMITTEE)
@@ -29,16 +32,10 @@ def may_see(principal: Principal, found: OrderDetails) -> bool:
     )
 
 
-def department_in(principal: Principal, order: WorkOrder) -> str | None:
-    """Return the caller's department if it is a party to the order, or None."""
-    code = principal.scope.get("department") if principal.has(Role.DEPARTMENT) else None
-    return code if code in order.departments else None
-
-
 def sees_party(principal: Principal, order: WorkOrder, party: str) -> bool:
     """Return whether the caller may see a party's part; a co-handler sees only its own."""
     own = department_in(principal, order)
-    return own in (None, order.lead, party) or principal.has(*SEES_DISTRICT)
+    return own in (None, order.lead, party) or principal.has(*SEES_DISTRICT, *_SEES_COMMUNITY)
 
 
 def view_for(principal: Principal, found: OrderDetails) -> OrderView:
@@ -61,6 +58,32 @@ def view_for(principal: Principal, found: OrderDetails) -> OrderView:
         denied_text=order.denied_text if inside else None,
         ending=_ending_view(found) if inside else None,
     )
+
+
+def history_for(
+    principal: Principal, order: WorkOrder, entries: Iterable[OrderEntry]
+) -> tuple[OrderEntry, ...]:
+    """Return the entries of an order's history that the caller may read.
+
+    Results are for everybody who sees the part, and how the reporter was contacted for its department and
+    the staff. Requests and decisions are for the department concerned, the lead and district staff.
+    """
+    own = department_in(principal, order)
+    if own == order.lead or principal.has(*SEES_DISTRICT):
+        return tuple(entries)
+    is_staff = principal.has(*_SEES_COMMUNITY, Role.GRID_WORKER)
+    return tuple(
+        each if is_staff or each.department == own else _without_contact(each)
+        for each in entries
+        if each.department == own
+        or each.step == Step.COMPLETE
+        or (each.step == Step.COMPLETE_PART and own is None)
+    )
+
+
+def _without_contact(entry: OrderEntry) -> OrderEntry:
+    detail = {name: value for name, value in entry.detail.items() if not name.startswith("contact_")}
+    return msgspec.structs.replace(entry, detail=detail)
 
 
 def _common_view(found: OrderDetails) -> OrderView:

@@ -5,13 +5,14 @@ from uuid import UUID, uuid5
 
 import msgspec
 
-from chassis.refusal import StaleVersion
+from chassis.principal import Principal
+from chassis.refusal import Forbidden, StaleVersion
 from chassis.working_time import Limit
 from contracts.dispatch.views import OrderReceipt
 from contracts.vocabulary import DeadlineReason, Kind, Urgency
 from services.dispatch.work_order.errors import UnknownOrder
 from services.dispatch.work_order.lifecycle import State
-from services.dispatch.work_order.party import Ending, Party, Request, Waiting
+from services.dispatch.work_order.party import Ending, FormerLead, Party, Request, Waiting
 
 
 class WorkOrder(msgspec.Struct, frozen=True, kw_only=True):
@@ -113,7 +114,8 @@ class CaseRecord(msgspec.Struct, frozen=True, kw_only=True):
 
     `redirects` counts the redirects of this cycle; `reason` and `due_on` describe its first deadline.
     `returned_by` lists the departments that returned the case in any cycle. `reporter_id` lets the reporter
-    read the result, and is never shown to a department.
+    read the result, and is never shown to a department. `merged` is true while the case is merged or
+    withdrawn. `former_leads` are those of this cycle's earlier orders.
     """
 
     case_id: UUID
@@ -133,6 +135,7 @@ class CaseRecord(msgspec.Struct, frozen=True, kw_only=True):
     designated: bool
     returned_by: tuple[str, ...] = ()
     merged: bool = False
+    former_leads: tuple[FormerLead, ...] = ()
 
 
 def order_id_of(case_id: UUID, cycle: int, redirect: int = 0) -> UUID:
@@ -141,11 +144,19 @@ def order_id_of(case_id: UUID, cycle: int, redirect: int = 0) -> UUID:
     return uuid5(case_id, f"{name}, redirect {redirect}" if redirect else name)
 
 
-def require_party(order: WorkOrder | None, department: str) -> WorkOrder:
-    """Return the order if `department` is a party to it. Raises: UnknownOrder."""
-    if order is None or department not in order.departments:
+def department_in(principal: Principal, order: WorkOrder) -> str | None:
+    """Return the caller's department if it is a party to the order, or None."""
+    code = principal.department_at(order.community)
+    return code if code in order.departments else None
+
+
+def require_party(order: WorkOrder | None, principal: Principal) -> tuple[WorkOrder, str]:
+    """Return the order and the party for which the caller acts. Raises: Forbidden, UnknownOrder."""
+    if principal.department is None:
+        raise Forbidden("only a department may do this")
+    if order is None or (department := department_in(principal, order)) is None:
         raise UnknownOrder
-    return order
+    return order, department
 
 
 def check_version(order: WorkOrder, expected: int | None) -> None:

@@ -3,6 +3,8 @@
 from operator import attrgetter
 from uuid import UUID
 
+from msgspec.structs import replace
+
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.commands import CommandRoute, command
 from contracts.governance.commands import assemblies as commands
@@ -129,7 +131,9 @@ def dispatch_point(message: commands.DispatchPoint, uow: UnitOfWork) -> Assembly
         assembly, message.point_id, len(message.actions), by=by, now=uow.now, further=message.further
     )
     source = Source(Origin.ASSEMBLY, message.point_id, assembly.community, by.account_id, uow.now)
-    commission_all(message.actions, source, uow, added_by=message.command_id if message.further else None)
+    decided_on = next(each.due_on for each in assembly.agenda if each.id == message.point_id)
+    actions = [replace(each, due_on=each.due_on or decided_on) for each in message.actions]
+    commission_all(actions, source, uow, added_by=message.command_id if message.further else None)
     return save(dispatched, uow, step=Step.DISPATCH, by=by)
 
 

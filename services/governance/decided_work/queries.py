@@ -1,9 +1,9 @@
-"""The public query for decided work."""
+"""The public queries for decided work."""
 
 from chassis.data.engine import Database
 from chassis.processing.queries import answer_anyone
-from contracts.governance.queries import ListDecidedWork
-from contracts.governance.views.assemblies import WorkPage
+from contracts.governance.queries import GetWorkOfCases, ListDecidedWork
+from contracts.governance.views.assemblies import WorkOfCases, WorkPage
 from services.governance import paging
 from services.governance.decided_work import reads
 
@@ -15,4 +15,10 @@ def decided_work(database: Database, query: ListDecidedWork) -> WorkPage:
         return reads.page(connection, community=query.community, behind=behind, limit=limit)
 
 
-QUERIES = (answer_anyone(ListDecidedWork, decided_work),)
+def work_of_cases(database: Database, query: GetWorkOfCases) -> WorkOfCases:
+    """Return the decided work behind cases."""
+    with database.reading() as connection:
+        return reads.for_cases(connection, query.case_ids)
+
+
+QUERIES = (answer_anyone(ListDecidedWork, decided_work), answer_anyone(GetWorkOfCases, work_of_cases))

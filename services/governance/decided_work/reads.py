@@ -5,13 +5,18 @@ from uuid import UUID
 
 from sqlalchemy import Connection
 
-from contracts.governance.views.assemblies import WorkPage, WorkView
+from chassis.data import direct
+from contracts.governance.views.assemblies import WorkOfCases, WorkPage, WorkView
 from services.governance.decided_work.repository import WorkItems
-from services.governance.decided_work.work import WorkItem
+from services.governance.decided_work.work import Origin, WorkItem
 from services.governance.paging import CURSORS, Cursor, page_clause, parameters
 
 _PAGE = f"WHERE {page_clause('certified_at', 'case_id')}"
 _OF = "WHERE origin_id = ANY(%(origins)s) ORDER BY certified_at, case_id"
+_ASSEMBLIES = """
+SELECT point.id, assembly.id FROM assembly, jsonb_to_recordset(agenda) AS point (id uuid)
+WHERE point.id = ANY(%(points)s)
+"""
 
 
 def page(connection: Connection, *, community: str | None, behind: Cursor | None, limit: int) -> WorkPage:
@@ -24,6 +29,14 @@ def page(connection: Connection, *, community: str | None, behind: Cursor | None
 def for_decisions(connection: Connection, origins: Sequence[UUID]) -> tuple[WorkView, ...]:
     """Return the work that resulted from these decisions, oldest first."""
     return tuple(map(view_of, WorkItems.read(connection, _OF, {"origins": list(origins)})))
+
+
+def for_cases(connection: Connection, case_ids: Sequence[UUID]) -> WorkOfCases:
+    """Return the work behind those of these cases that have any."""
+    items = WorkItems.find(connection, case_ids).values()
+    points = [each.origin_id for each in items if each.origin is Origin.ASSEMBLY]
+    assemblies = direct.rows(connection, _ASSEMBLIES, {"points": points}) if points else []
+    return WorkOfCases(items=tuple(map(view_of, items)), assemblies=dict(assemblies))
 
 
 def view_of(item: WorkItem) -> WorkView:

@@ -30,6 +30,8 @@ STATE_AFTER: dict[type[CaseEvent], str] = {
     events.CaseReported: "reported",
     events.CaseReporterAsked: "awaiting_reporter",
     events.CaseReporterAnswered: "reported",
+    events.CaseTriageResumed: "reported",
+    events.CaseRestored: "reported",
     events.CaseCancelled: "cancelled",
     events.CaseMerged: "merged",
     events.CaseRefused: "refused",
@@ -53,7 +55,7 @@ class WorkItem(msgspec.Struct, frozen=True, kw_only=True):
     """One action of a decision, and the progress of the case created for it.
 
     `number` and `case_state` are None until intake's first event about the case. `owner_id` is the
-    responsible account. `due_on` is the date in the decision, not the department's deadline.
+    responsible account. `due_on` is the date in the decision, which becomes the department's deadline.
     """
 
     case_id: UUID
@@ -122,13 +124,15 @@ def commission(action: Action, source: Source, *, number: int, added_by: UUID | 
         category=item.category,
         owner_id=item.owner_id,
         at=source.at,
+        due_on=item.due_on,
     )
     return NewWork(item, event)
 
 
 def with_case_event(item: WorkItem, event: CaseEvent) -> WorkItem:
     """Return a work item updated from an event of its case."""
-    state = STATE_AFTER[type(event)]
+    is_at_work = isinstance(event, events.CaseReporterAnswered) and event.lead is not None
+    state = item.case_state if is_at_work else STATE_AFTER[type(event)]
     return msgspec.structs.replace(item, number=event.number, case_state=state, moved_at=event.at)
 
 

@@ -65,5 +65,6 @@ def certify(
         category=certification.category,
         owner_id=by,
         at=now,
+        due_on=certification.due_on,
     )
     return CertificationOutcome(certification, event)

@@ -4,8 +4,8 @@ from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden
-from contracts.governance.queries import GetAgenda
-from contracts.governance.views.conference import Agenda
+from contracts.governance.queries import GetAgenda, GetResolutionTexts
+from contracts.governance.views.conference import Agenda, ResolutionTexts
 from contracts.vocabulary import Role
 from services.governance.meeting import reads
 from services.governance.meeting.lifecycle import OPEN
@@ -23,6 +23,12 @@ def agenda(database: Database, principal: Principal, _query: GetAgenda) -> Agend
         return reads.agenda(connection, items=MOST_WAITING, meetings=NEWEST_MEETINGS)
 
 
+def resolution_texts(database: Database, _principal: Principal, query: GetResolutionTexts) -> ResolutionTexts:
+    """Return the words of resolutions. The gateway takes their ids from a timeline."""
+    with database.reading() as connection:
+        return ResolutionTexts(texts=reads.texts_of(connection, query.resolution_ids))
+
+
 def count_open(database: Database) -> dict[str, int]:
     """Return how many items are in each open state."""
     with database.reading() as connection:
@@ -30,4 +36,4 @@ def count_open(database: Database) -> dict[str, int]:
     return {state.value: counts.get(state.value, 0) for state in OPEN}
 
 
-QUERIES = (answer(GetAgenda, agenda),)
+QUERIES = (answer(GetAgenda, agenda), answer(GetResolutionTexts, resolution_texts))

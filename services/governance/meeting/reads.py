@@ -1,6 +1,7 @@
 """Read-only queries about the agenda of the joint conference."""
 
 from collections import defaultdict
+from collections.abc import Sequence
 from typing import Any, TypeVar
 from uuid import UUID
 
@@ -19,6 +20,7 @@ SELECT i.id AS item_id, i.case_id, i.number, i.category, i.community, i.escalate
        r.outcome, i.resolution_id, r.lead, r.due_on, r.text
 FROM agenda_item i LEFT JOIN resolution r ON r.id = i.resolution_id
 """
+_TEXTS = sa.text("SELECT id, text FROM resolution WHERE id = ANY(:ids)")
 _WAITING = f"{_ITEM} WHERE i.state = 'waiting' ORDER BY i.escalated_at, i.id LIMIT %(limit)s"
 _MEETINGS = sa.text(
     "SELECT id, held_on, title FROM meeting ORDER BY held_on DESC, convened_at DESC LIMIT :limit"
@@ -69,6 +71,11 @@ def _attendance_fields(attendance: Attendance | None) -> dict[str, Any]:
         "quorum": has_quorum(attendance),
         "departments": attendance.departments,
     }
+
+
+def texts_of(connection: Connection, resolution_ids: Sequence[UUID]) -> dict[UUID, str]:
+    """Return the words of resolutions by their ids."""
+    return {row.id: row.text for row in connection.execute(_TEXTS, {"ids": list(resolution_ids)})}
 
 
 def count_open(connection: Connection) -> dict[str, int]:

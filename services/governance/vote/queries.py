@@ -14,6 +14,7 @@ from chassis.refusal import Invalid
 from contracts.governance.commands.elections import Candidate
 from contracts.governance.queries import (
     GetVote,
+    GetVoteTitles,
     ListEntitlements,
     ListObjections,
     ListOwnVotes,
@@ -31,6 +32,7 @@ from contracts.governance.views.votes import (
     VoteActions,
     VoteItem,
     VotePage,
+    VoteTitles,
     VoteView,
 )
 from contracts.vocabulary import Role
@@ -77,6 +79,7 @@ _SAME = (
 _ANSWERS_OBJECTIONS = (Role.COMMITTEE,)
 _READS_OBJECTIONS = (Role.DISPATCHER, Role.INSPECTOR)
 # An open ballot is told once its vote is counted, as to the other owners. Nothing leads to a secret one.
+_TITLES = "SELECT id, title FROM vote WHERE id = ANY(%(ids)s)"
 _VOTES = """
 SELECT v.id AS vote_id, v.title, v.community, v.mode, v.state, v.opens_at, v.closes_at, e.entitlement_id,
        p.vote_id IS NOT NULL AS used, CASE WHEN v.counted_at IS NOT NULL THEN b.choice END AS choice
@@ -220,7 +223,14 @@ def own_votes(database: Database, principal: Principal, _query: ListOwnVotes) ->
         return OwnVotes(items=tuple(direct.values(connection, OwnVote, _VOTES, given)))
 
 
+def vote_titles(database: Database, _principal: Principal, query: GetVoteTitles) -> VoteTitles:
+    """Return the titles of votes. No route asks this: the ids are those of the caller's own messages."""
+    with database.reading() as connection:
+        return VoteTitles(titles=dict(direct.rows(connection, _TITLES, {"ids": list(query.vote_ids)})))
+
+
 QUERIES = (
+    answer(GetVoteTitles, vote_titles),
     answer_anyone(ListVotes, list_votes),
     answer(ListVotesForCaller, votes_for_caller),
     answer_anyone(GetVote, get_vote),

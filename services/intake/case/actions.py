@@ -4,9 +4,9 @@ from datetime import datetime
 
 from chassis.principal import Principal
 from chassis.refusal import Invalid, Refusal
+from contracts.intake.events import CancelCause
 from contracts.intake.views.cases import CaseAction
 from contracts.intake.views.danger import DangerStatus
-from services.intake.case.authority import authorize
 from services.intake.case.case import Case
 from services.intake.case.errors import MasterNotOpen
 from services.intake.case.guards import GuardInput
@@ -23,23 +23,30 @@ _NEEDS: dict[type[Refusal], str] = {
 }
 
 
-def actions_of(case: Case, principal: Principal, *, follows: bool, now: datetime) -> tuple[CaseAction, ...]:
+def actions_of(
+    case: Case, principal: Principal, *, follows: bool, followed: bool = False, now: datetime
+) -> tuple[CaseAction, ...]:
     """Return the steps that the caller may take on a case, in the order of the life-cycle table.
 
     `follows` is true if the caller reported or already supports the case; 附议 (support) is then left out.
+    `followed` is true if the case has merged reports or supporters.
     """
     steps = (step for step in CASE.commands_in(case.state) if not (follows and step is Step.SUPPORT))
-    found = (_action_if_allowed(case, step, principal, now) for step in steps)
+    found = (_action_if_allowed(case, step, principal, followed=followed, now=now) for step in steps)
     return (*(each for each in found if each is not None), *confidentiality.actions_of(case, principal))
 
 
-def _action_if_allowed(case: Case, step: Step, principal: Principal, now: datetime) -> CaseAction | None:
+def _action_if_allowed(
+    case: Case, step: Step, principal: Principal, *, followed: bool, now: datetime
+) -> CaseAction | None:
     """Return a step with the inputs that it needs, or None if the caller cannot take it now."""
     try:
-        by = authorize(principal, case.roles_for(step), case.access_scope)
+        by = case.role_of(principal, step)
     except Refusal:
         return None
-    refusals = CASE.refusals(case.state, step, _guard_input(case, by, principal, now))
+    refusals = CASE.refusals(
+        case.state, step, _guard_input(case, step, by, principal, followed=followed, now=now)
+    )
     if refusals is None:
         return None
     needs = [_missing_input(each) for each in refusals]
@@ -57,7 +64,9 @@ def _missing_input(refusal: Refusal) -> str | None:
     return _NEEDS.get(type(refusal))
 
 
-def _guard_input(case: Case, by: By, principal: Principal, now: datetime) -> GuardInput:
+def _guard_input(
+    case: Case, step: Step, by: By, principal: Principal, *, followed: bool, now: datetime
+) -> GuardInput:
     """Return the guards' input for a command whose own fields are still empty."""
     return GuardInput(
         by=by,
@@ -65,7 +74,7 @@ def _guard_input(case: Case, by: By, principal: Principal, now: datetime) -> Gua
         account=principal.account,
         kind=case.kind,
         urgency=case.urgency,
-        files=len(case.documents) + 1,
+        files=len(case.documents) + (step is Step.ADD_EVIDENCE),
         waits_since=case.state_since,
         attempts=tuple(each.at for each in case.attempts),
         place=case.point,
@@ -79,4 +88,9 @@ def _guard_input(case: Case, by: By, principal: Principal, now: datetime) -> Gua
         closure=case.closure,
         closed_at=case.closed_at,
         documents_present=True,
+        followed=followed,
+        unsigned=case.unsigned,
+        withdrawn=case.cancelled_for is CancelCause.WITHDRAWN,
+        additions=len(case.additions),
+        report_files=len(case.report_files),
     )

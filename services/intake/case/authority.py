@@ -18,20 +18,35 @@ _READS_CONFIDENTIAL = (Role.DISPATCHER, Role.INSPECTOR)
 _RETURN_VISIT = frozenset(
     {Step.RECORD_ATTEMPT, Step.RECORD_SATISFIED, Step.RECORD_DISSATISFIED, Step.RECORD_UNREACHABLE}
 )
+# The reporter's steps, which staff can take for a caller.
+REPORTERS_STEPS = frozenset(
+    {Step.ANSWER_QUESTION, Step.ADD_TEXT, Step.REMOVE_EVIDENCE, Step.WITHDRAW, Step.RESTORE}
+)
+_TAKE_CALLS = frozenset({By.HOTLINE, By.CLERK})
 
 
 class AccessScope(msgspec.Struct, frozen=True, kw_only=True):
-    """The fields of a case that authorization depends on; `grid` is None if it is unknown."""
+    """The fields of a case that authorization depends on; `grid` is None if it is unknown.
+
+    `is_call` is true if the hotline took the report.
+    """
 
     grid: str | None
     community: str | None
     reporter_id: UUID | None = None
     departments: tuple[str, ...] = ()
+    is_call: bool = False
 
 
-def roles_for(step: Step, state: State, *, confidential: bool) -> frozenset[By]:
-    """Return the roles that may take a step; clerks make no return visit for a confidential case."""
+def roles_for(step: Step, state: State, *, confidential: bool, reported_by: By) -> frozenset[By]:
+    """Return the roles that may take a step.
+
+    The hotline and clerks act for a caller only if their role took the report. They do not for a confidential
+    case, and clerks make no return visit for one.
+    """
     roles = roles_of(step, state)
+    if step in REPORTERS_STEPS:
+        return roles - (_TAKE_CALLS if confidential else _TAKE_CALLS - {reported_by})
     if step not in _RETURN_VISIT:
         return roles
     return roles - {By.CLERK if confidential else By.DISPATCHER}
@@ -55,7 +70,7 @@ def _has_role(principal: Principal, role: By, at: AccessScope) -> bool:
     if role is By.REPORTER:
         return at.reporter_id is not None and principal.account == at.reporter_id
     if role is By.DEPARTMENT:
-        return department_of(principal) in at.departments
+        return principal.department_at(at.community) in at.departments
     return principal.has(role)
 
 
@@ -76,7 +91,7 @@ class Visibility(msgspec.Struct, frozen=True, kw_only=True):
     `district` grants all cases. `community` and `grids` grant the cases in those places. `reporter_id` grants
     the cases that this account has reported or supports. `department` grants the cases that this department
     leads, without their reporters. `inherited` lists the dissolved communities whose closed cases have passed
-    to `community`.
+    to `community`. `calls` grants the cases that the hotline has taken.
 
     `confidential` is true if the caller may also read confidential reports.
     """
@@ -88,6 +103,7 @@ class Visibility(msgspec.Struct, frozen=True, kw_only=True):
     department: str | None
     inherited: tuple[str, ...] = ()
     confidential: bool = False
+    calls: bool = False
 
     def sees(self, at: AccessScope) -> bool:
         """Return whether a case is visible."""
@@ -96,6 +112,7 @@ class Visibility(msgspec.Struct, frozen=True, kw_only=True):
             or (self.community is not None and self.community == at.community)
             or at.community in self.inherited
             or at.grid in self.grids
+            or (self.calls and at.is_call)
             or (self.reporter_id is not None and self.reporter_id == at.reporter_id)
         )
 
@@ -110,18 +127,19 @@ def visibility_of(principal: Principal) -> Visibility:
         department=department_of(principal),
         inherited=principal.communities[1:] if principal.has(*_SEES_COMMUNITY) else (),
         confidential=principal.has(*_READS_CONFIDENTIAL),
+        calls=principal.has(Role.HOTLINE),
     )
 
 
 def is_staff_for(principal: Principal, at: AccessScope) -> bool:
-    """Return whether the caller sees a case as a member of staff, rather than as its reporter."""
-    return msgspec.structs.replace(visibility_of(principal), reporter_id=None).sees(at)
+    """Return whether the caller sees a case as a member of staff, rather than as or for its reporter."""
+    return msgspec.structs.replace(visibility_of(principal), reporter_id=None, calls=False).sees(at)
 
 
 def own_cases_only(visibility: Visibility) -> Visibility:
     """Narrow a visibility to the cases that the caller has reported or supports."""
     return msgspec.structs.replace(
-        visibility, district=False, community=None, grids=(), department=None, inherited=()
+        visibility, district=False, community=None, grids=(), department=None, inherited=(), calls=False
     )
 
 
@@ -139,6 +157,7 @@ def location_visibility(principal: Principal) -> Visibility:
         reporter_id=principal.account,
         department=None,
         inherited=principal.communities[1:] if principal.has(Role.CLERK) else (),
+        calls=principal.has(Role.HOTLINE),
     )
 
 

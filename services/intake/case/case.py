@@ -1,30 +1,37 @@
 """The immutable case value, and the functions that apply a step to it. Pure."""
 
 from collections.abc import Callable, Iterable, Mapping
-from datetime import datetime
+from datetime import date, datetime
 from enum import StrEnum
 from typing import NamedTuple, NewType, cast
 from uuid import UUID
 
 import msgspec
-from msgspec import UnsetType
+from msgspec import UNSET, UnsetType
 
 from chassis.lifecycle import Trigger
 from chassis.principal import Principal
 from chassis.refusal import StaleVersion
 from contracts.envelope import Payload
 from contracts.intake.events import CancelCause, CaseEvent, Closure
-from contracts.intake.views.cases import Attempt, CaseReceipt, Channel, Redaction, TimelineEntry
+from contracts.intake.views.cases import Addition, Attempt, CaseReceipt, Channel, Redaction, TimelineEntry
 from contracts.intake.views.danger import DangerStatus
-from contracts.vocabulary import Evidence, Kind, LawfulChannel, Point, RefusalReason, Urgency
-from services.intake.case.authority import AccessScope, authorize, roles_for
+from contracts.vocabulary import (
+    WRONGDOING,
+    Building,
+    Evidence,
+    Kind,
+    LawfulChannel,
+    Point,
+    RefusalReason,
+    Urgency,
+)
+from services.intake.case.authority import REPORTERS_STEPS, AccessScope, authorize, roles_for
 from services.intake.case.lifecycle import By, Row, State, Step
 from services.intake.case.seal import Seal
 from services.offline import counted_at
 
 CaseId = NewType("CaseId", UUID)
-# 检举控告: its cases are always confidential.
-WRONGDOING = "0702"
 
 
 class Stage(StrEnum):
@@ -42,6 +49,13 @@ class Document(Evidence, frozen=True, kw_only=True):
     cycle: int
 
 
+class Routing(msgspec.Struct, frozen=True, kw_only=True):
+    """A category and the department that leads; without a `lead`, the category's own."""
+
+    category: str
+    lead: str | None = None
+
+
 class Case(msgspec.Struct, frozen=True, kw_only=True):
     """A case 案件, from its report to its archiving.
 
@@ -55,7 +69,10 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
 
     `confidential_by` is the role that marked the case confidential, and `redaction` the dispatcher's version
     for those who may not read the original. A danger that is still unanswered at `danger_due_at` counts as
-    confirmed.
+    confirmed. `before_danger` is where the case was going before a confirmed danger sent it elsewhere.
+
+    `signed` is true once any department has signed for the case, and `returned` while its order is back with
+    the dispatcher. `review_on` is the last day of its latest suspension.
     """
 
     case_id: CaseId
@@ -66,6 +83,8 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
     text: str
     address: str
     point: Point | None
+    building: Building | None = None
+    household: str | None = None
     occurred_at: datetime
     channel: Channel
     reported_by: By
@@ -109,6 +128,11 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
     former_places: tuple[str, ...] = ()
     confidential_by: By | None = None
     redaction: Redaction | None = None
+    additions: tuple[Addition, ...] = ()
+    before_danger: Routing | None = None
+    signed: bool = False
+    returned: bool = False
+    review_on: date | None = None
 
     @property
     def longitude_deg(self) -> float | None:
@@ -124,6 +148,16 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
     def question_open(self) -> bool:
         """Whether the reporter has not answered the last question."""
         return self.question is not None and self.answer is None
+
+    @property
+    def unsigned(self) -> bool:
+        """Whether the case is a person's report, not a resolution's work, and nobody has signed for it."""
+        return not self.signed and self.cycle == 1 and self.reported_by is not By.GOVERNANCE
+
+    @property
+    def report_files(self) -> tuple[Document, ...]:
+        """The files that belong to the report, not to a result or a check."""
+        return tuple(each for each in self.documents if each.stage is Stage.REPORT)
 
     @property
     def anonymous(self) -> bool:
@@ -143,6 +177,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
             community=self.community,
             reporter_id=self.reporter_id,
             departments=self.departments,
+            is_call=self.reported_by is By.HOTLINE,
         )
 
     @property
@@ -152,7 +187,17 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
 
     def roles_for(self, step: Step) -> frozenset[By]:
         """Return the roles that may take a step on this case."""
-        return roles_for(step, self.state, confidential=self.confidential)
+        return roles_for(step, self.state, confidential=self.confidential, reported_by=self.reported_by)
+
+    def role_of(self, principal: Principal, step: Step) -> By:
+        """Return the role in which the caller takes a step; staff act as the reporter of their own reports.
+
+        Raises: ForeignGrid, Forbidden.
+        """
+        roles = self.roles_for(step)
+        if step in REPORTERS_STEPS and By.REPORTER in roles and self.is_reported_by(principal.account):
+            return By.REPORTER
+        return authorize(principal, roles, self.access_scope)
 
     def is_reported_by(self, account: UUID | None) -> bool:
         """Return whether the account reported this case."""
@@ -263,7 +308,7 @@ def actor_for(
 
     Raises: ForeignGrid, Forbidden, StaleVersion.
     """
-    by = authorize(principal, case.roles_for(step), case.access_scope)
+    by = case.role_of(principal, step)
     if expected_version is not None and expected_version != case.version:
         raise StaleVersion(expected=expected_version, actual=case.version)
     return Actor(by, now, principal.account).since(done_at, case)
@@ -329,6 +374,11 @@ def followed_by(first: Outcome, then: Callable[[Case], Outcome]) -> Outcome:
         entries=first.entries + second.entries,
         waited_s=first.waited_s,
     )
+
+
+def ending_detail(case: Case, now: datetime) -> dict[str, str]:
+    """Return the timeline detail by which a step that ends a department's running limit says when."""
+    return {} if case.due_at is None else {"ended_at": now.isoformat()}
 
 
 def next_cycle(case: Case) -> dict[str, object]:
@@ -397,5 +447,6 @@ def event_of(emits: type[Payload], case: Case, at: datetime, event_fields: Value
         reporter_id=case.reporter_id,
         at=at,
         danger=case.danger,
+        building=UNSET if case.confidential else case.building or UNSET,
         **event_fields,
     )

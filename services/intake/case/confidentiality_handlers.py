@@ -21,13 +21,13 @@ def mark(command: MarkConfidential, uow: UnitOfWork) -> CaseReceipt:
     case = load_for_command(uow, command.case_id)
     outcome = confidentiality.mark(case, command, uow.principal, now=uow.now)
     mark_split_cases(outcome.case, uow)
-    return _save(outcome, uow)
+    return save_reassigned(outcome, uow)
 
 
 def lift(command: LiftConfidentiality, uow: UnitOfWork) -> CaseReceipt:
     """取消保密: lift the confidentiality of a case."""
     case = load_for_command(uow, command.case_id)
-    return _save(confidentiality.lift(case, command, uow.principal, now=uow.now), uow)
+    return save_reassigned(confidentiality.lift(case, command, uow.principal, now=uow.now), uow)
 
 
 def redact(command: RedactCase, uow: UnitOfWork) -> CaseReceipt:
@@ -44,10 +44,10 @@ def mark_split_cases(case: Case, uow: UnitOfWork) -> None:
         other = load_for_command(uow, pending.pop())
         done.add(other.case_id)
         pending += [each for each in other.split_with if each not in done]
-        _save(confidentiality.apply_mark(other, actor), uow)
+        save_reassigned(confidentiality.apply_mark(other, actor), uow)
 
 
-def _save(outcome: Outcome, uow: UnitOfWork) -> CaseReceipt:
+def save_reassigned(outcome: Outcome, uow: UnitOfWork) -> CaseReceipt:
     """Save an outcome, and reassign a pending return visit between clerk and dispatcher."""
     case, waits = outcome.case, uow.store(WaitStore)
     wait = waits.get(case.case_id)

@@ -49,7 +49,7 @@ def confirm(confirmation: ConfirmDanger, uow: UnitOfWork) -> CaseReceipt:
 def dismiss(dismissal: DismissDanger, uow: UnitOfWork) -> CaseReceipt:
     """排除危险: dismiss a danger."""
     case = load_for_command(uow, dismissal.case_id)
-    named = category_of(uow, case.category)
+    named = category_of(uow, case.category if case.before_danger is None else case.before_danger.category)
     return save(danger.dismiss(case, dismissal, uow.principal, named, now=uow.now), uow)
 
 
@@ -93,7 +93,11 @@ def _load_candidate_categories(uow: UnitOfWork, case: Case) -> DangerCategories:
 
 
 def _recognise_danger(case: Case, recogniser: Recogniser) -> Recognition | None:
-    return recogniser.recognise(case.text, case.address, case.answer or "")
+    return recogniser.recognise(case.text, case.address, *_later_words(case))
+
+
+def _later_words(case: Case) -> tuple[str, ...]:
+    return (case.answer or "", *(each.text for each in case.additions))
 
 
 def _candidate_categories(
@@ -107,14 +111,15 @@ def _candidate_categories(
 def _danger_view(case: Case, recogniser: Recogniser, categories: dict[str, Category]) -> OpenDanger:
     assert case.danger_status is not None, "only cases with a danger are listed"
     found = _recognise_danger(case, recogniser)
-    destination = _candidate_categories(case, found, recogniser, categories.get).first
+    candidates = _candidate_categories(case, found, recogniser, categories.get)
+    destination, elsewhere = candidates.first, danger.reroute_to(case, candidates)
     return OpenDanger(
         case_id=case.case_id,
         number=case.number,
         version=case.version,
         state=case.state,
         status=case.danger_status,
-        text="\n".join(filter(None, (case.text, case.answer))),
+        text="\n".join(filter(None, (case.text, *_later_words(case)))),
         address=case.address,
         withheld=case.confidential and case.redaction is None,
         community=case.community,
@@ -124,6 +129,7 @@ def _danger_view(case: Case, recogniser: Recogniser, categories: dict[str, Categ
         rule=None if found is None else found.rule,
         words=None if found is None else found.words,
         lead=destination.department if destination and danger.can_be_dispatched(case) else case.lead,
+        moves_to=None if elsewhere is None else elsewhere.department,
     )
 
 

@@ -8,7 +8,7 @@ import msgspec
 from chassis.principal import Principal
 from contracts.intake.views.danger import DangerStatus
 from contracts.vocabulary import Urgency
-from services.intake.case.authority import department_of, may_see_location, visibility_of
+from services.intake.case.authority import may_see_location, visibility_of
 from services.intake.case.case import Case, Stage
 from services.intake.case.masking import masked
 
@@ -59,7 +59,7 @@ def disclosure_for(principal: Principal, case: Case) -> Disclosure | None:
 
 def department_disclosure(principal: Principal, case: Case) -> Disclosure | None:
     """Return how much of a case a department may see; None unless it handles the case."""
-    department = department_of(principal)
+    department = principal.department_at(case.community)
     if department is None or not case.handled_by(department):
         return None
     if case.confidential:
@@ -70,7 +70,7 @@ def department_disclosure(principal: Principal, case: Case) -> Disclosure | None
 def visible_copy(case: Case, disclosure: Disclosure) -> Case:
     """Return a copy of a case without the fields that the caller may not read."""
     if not disclosure.exactly:
-        case = msgspec.structs.replace(case, address="", point=None)
+        case = msgspec.structs.replace(case, address="", point=None, building=None, household=None)
     match disclosure.access:
         case Access.ORIGINAL:
             return case
@@ -81,6 +81,9 @@ def visible_copy(case: Case, disclosure: Disclosure) -> Case:
                 address=masked(case.address),
                 question=case.question and masked(case.question),
                 answer=case.answer and masked(case.answer),
+                additions=tuple(
+                    msgspec.structs.replace(each, text=masked(each.text)) for each in case.additions
+                ),
             )
         case Access.REDACTED:
             return _redacted_copy(case)
@@ -103,7 +106,7 @@ def _redacted_copy(case: Case) -> Case:
 
 
 def _without_text(case: Case) -> Case:
-    return msgspec.structs.replace(case, text="", question=None, answer=None, redaction=None)
+    return msgspec.structs.replace(case, text="", question=None, answer=None, additions=(), redaction=None)
 
 
 def _is_location_shared(case: Case) -> bool:

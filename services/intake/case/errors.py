@@ -45,6 +45,12 @@ class ReporterUnknown(Refusal):
     code = "reporter_unknown"
 
 
+class PhoneWithheld(Refusal):
+    """The report is confidential, or about the department that asks for the reporter's number."""
+
+    code = "phone_withheld"
+
+
 class SameCase(Refusal):
     """A case cannot be merged into itself."""
 
@@ -55,6 +61,18 @@ class MasterNotOpen(Refusal):
     """The case to merge into is not open, or does not exist."""
 
     code = "master_not_open"
+
+
+class OthersFollow(Refusal):
+    """A case with merged reports or supporters cannot be withdrawn."""
+
+    code = "others_follow"
+
+
+class NothingChanged(Refusal):
+    """A correction names the category and the departments that the case has."""
+
+    code = "nothing_changed"
 
 
 class TooFewAttempts(Refusal):

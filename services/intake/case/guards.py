@@ -6,7 +6,7 @@ from uuid import UUID
 import msgspec
 
 from chassis.local_time import local_day
-from chassis.refusal import Invalid, NotFound
+from chassis.refusal import Forbidden, Invalid, NotFound
 from contracts.intake.events import Closure
 from contracts.limits import LONGEST_TEXT
 from contracts.vocabulary import Evidence, Kind, MediaKind, Point, Role, Urgency
@@ -16,7 +16,9 @@ from services.intake.case.errors import (
     HandlerMayNotCheck,
     MasterNotOpen,
     NotConfirmed,
+    NothingChanged,
     NotSmall,
+    OthersFollow,
     PlaceUnclear,
     ReporterUnknown,
     SameCase,
@@ -37,6 +39,7 @@ from services.refusals import (
 
 SCORE_MIN, SCORE_MAX = 1, 5
 FILES_MAX = 100
+ADDITIONS_MAX = 100
 DISSATISFACTIONS_BEFORE_CONFERENCE = 2
 ATTEMPTS, ATTEMPT_DAYS = 3, 2
 REOPENING_PERIOD = timedelta(days=15)
@@ -58,6 +61,10 @@ class GuardInput(msgspec.Struct, frozen=True, kw_only=True):
     `before` holds the files taken before the work, and `evidence` holds the files taken after it. `files` is
     the number of files that the case would have after the step. `corrected` names the location fields that
     would change. `waits_since` and `due_at` are the start and the deadline of the current state.
+
+    `followed` is true if the case has merged reports or supporters, and `unsigned` if it is somebody's own
+    report for which no department has signed. `additions` counts the additions that it has, and
+    `report_files` the files of its report.
     """
 
     by: str
@@ -96,6 +103,12 @@ class GuardInput(msgspec.Struct, frozen=True, kw_only=True):
     closure: Closure | None = None
     closed_at: datetime | None = None
     documents_present: bool = False
+    followed: bool = False
+    unsigned: bool = False
+    withdrawn: bool = False
+    unchanged: bool = False
+    additions: int = 0
+    report_files: int = 0
 
 
 def reporter_known(facts: GuardInput) -> bool:
@@ -121,6 +134,68 @@ def due_for_the_conference(facts: GuardInput) -> bool:
 def limit_passed(facts: GuardInput) -> bool:
     """The time limit of the state has passed."""
     return facts.due_at is not None and facts.now > facts.due_at
+
+
+def lapses(facts: GuardInput) -> bool:
+    """The limit has passed, nobody else follows the case, and it is no danger."""
+    return limit_passed(facts) and not (facts.followed or facts.danger)
+
+
+def goes_on_unanswered(facts: GuardInput) -> bool:
+    """The limit has passed, but others follow the case or it is a danger."""
+    return limit_passed(facts) and not lapses(facts)
+
+
+def unsigned(facts: GuardInput) -> bool:
+    """No department has signed for the report, and it is not the work of a resolution."""
+    return facts.unsigned
+
+
+def has_report_files(facts: GuardInput) -> bool:
+    """The report has a file."""
+    return facts.report_files > 0
+
+
+def nobody_follows(facts: GuardInput) -> None:
+    """The case has no merged reports and no supporters. Raises: OthersFollow."""
+    if facts.followed:
+        raise OthersFollow
+
+
+def withdrawal_respected(facts: GuardInput) -> None:
+    """A dispatcher does not undo the reporter's withdrawal. Raises: Forbidden."""
+    if facts.withdrawn and facts.by == Role.DISPATCHER:
+        raise Forbidden("only the reporter can undo a withdrawal")
+
+
+def reason_if_staff(facts: GuardInput) -> None:
+    """Staff give a reason; the reporter need not. Raises: TextTooShort, TextTooLong."""
+    if facts.text or facts.by != "reporter":
+        check_length(facts.text)
+
+
+def reason_unless_by_rule(facts: GuardInput) -> None:
+    """A person gives a reason. Raises: TextTooShort, TextTooLong."""
+    if facts.by != "rule":
+        check_length(facts.text)
+
+
+def classification_changed(facts: GuardInput) -> None:
+    """The category or a department changes. Raises: NothingChanged."""
+    if facts.unchanged:
+        raise NothingChanged
+
+
+def within_addition_limit(facts: GuardInput) -> None:
+    """A case has at most 100 additions. Raises: Invalid."""
+    if facts.additions >= ADDITIONS_MAX:
+        raise Invalid(field="text", reason="too_many")
+
+
+def report_file_named(facts: GuardInput) -> None:
+    """The file belongs to the report. Raises: Invalid."""
+    if not facts.evidence:
+        raise Invalid(field="media")
 
 
 def in_danger(facts: GuardInput) -> bool:

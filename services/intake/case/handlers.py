@@ -16,16 +16,18 @@ from chassis.processing.events import on
 from chassis.refusal import Conflict
 from contracts.governance.events import ResolutionAdopted, ResolutionCertified, ResolutionDeclined
 from contracts.intake.commands import cases as commands
+from contracts.intake.commands.corrections import RemoveEvidence, RestoreCase, ResumeTriage
 from contracts.intake.views.cases import CaseReceipt
 from contracts.limits import LONGEST_TEXT
 from contracts.registry.events import WatchEscalated
-from services.intake.case import confidentiality_handlers
+from services.intake.case import confidentiality_handlers, correction_handlers
 from services.intake.case.case import Outcome
 from services.intake.case.errors import UnknownPlaceError
 from services.intake.case.lifecycle import State
 from services.intake.case.persistence import load_for_command, load_for_event, save
 from services.intake.case.repository import (
     CaseStore,
+    MergedStore,
     NumberStore,
     StoredTimelines,
     SupporterStore,
@@ -39,7 +41,9 @@ from services.intake.case.steps import (
     corrections,
     external_events,
     merging,
+    reaching,
     reporting,
+    restoring,
     return_visit,
     splitting,
     triage,
@@ -74,7 +78,7 @@ def report(command: commands.ReportCase, uow: UnitOfWork) -> CaseReceipt:
 def settle_on_spot(command: commands.SettleOnSpot, uow: UnitOfWork) -> CaseReceipt:
     """当场解决: create and close a case that a grid worker has settled on the spot."""
     _check_id_unused(uow, command.case_id)
-    context = _report_context(uow, command.grid, command.category)
+    context = _report_context(uow, command.grid_code, command.category)
     return save(reporting.settle_on_spot(command, uow.principal, context, now=uow.now), uow)
 
 
@@ -95,7 +99,7 @@ def answer_question(command: commands.AnswerQuestion, uow: UnitOfWork) -> CaseRe
 def correct_place(command: commands.CorrectPlace, uow: UnitOfWork) -> CaseReceipt:
     """更正地点: correct the point, address or grid of a case."""
     case = load_for_command(uow, command.case_id)
-    grid = None if command.grid is None else grid_of(uow, command.grid)
+    grid = None if command.grid_code is None else grid_of(uow, command.grid_code)
     return save(corrections.correct_place(case, command, uow.principal, grid, now=uow.now), uow)
 
 
@@ -123,6 +127,8 @@ def merge(command: commands.MergeCase, uow: UnitOfWork) -> CaseReceipt:
         now=uow.now,
     )
     supporters.put(command.master_id, outcome.supporters)
+    merged = uow.store(MergedStore)
+    merged.put(command.master_id, (*(merged.get(command.master_id) or ()), command.case_id))
     return save(outcome.decided, uow)
 
 
@@ -234,13 +240,16 @@ def _department_codes(command: commands.ClassifyCase) -> list[str]:
 
 
 _OF_CASE = (CaseStore, attrgetter("case_id"))
-_PLACE = (PlaceStore, lambda command: well_formed_codes(command.grid))
+_PLACE = (PlaceStore, lambda command: well_formed_codes(command.grid_code))
 _CATEGORY = (CategoryStore, lambda command: well_formed_codes(command.category))
-_NEW = (_OF_CASE, _PLACE, _CATEGORY)
-_REPORT = (_OF_CASE, (PlaceStore, lambda command: well_formed_codes(command.grid_code)), _CATEGORY)
+_NEW = (_OF_CASE, (PlaceStore, lambda fact: well_formed_codes(fact.grid)), _CATEGORY)
+_REPORT = (_OF_CASE, _PLACE, _CATEGORY)
 _DECISIONS: dict[type[commands.CaseCommand], Callable[..., Outcome]] = {
-    commands.WithdrawCase: triage.withdraw,
+    ResumeTriage: triage.resume_triage,
+    RestoreCase: restoring.restore,
+    RemoveEvidence: corrections.remove_evidence,
     commands.AddEvidence: corrections.add_evidence,
+    commands.AskByDepartment: reaching.ask,
     commands.RefuseCase: triage.refuse,
     commands.PassCheck: checking.pass_check,
     commands.FailCheck: checking.fail_check,
@@ -252,7 +261,7 @@ _DECISIONS: dict[type[commands.CaseCommand], Callable[..., Outcome]] = {
 }
 COMMANDS = (
     command(commands.ReportCase, report, loads=_REPORT),
-    command(commands.SettleOnSpot, settle_on_spot, loads=_NEW),
+    command(commands.SettleOnSpot, settle_on_spot, loads=_REPORT),
     command(commands.AskReporter, ask_reporter, loads=(_OF_CASE,)),
     command(commands.AnswerQuestion, answer_question, loads=(_OF_CASE,)),
     command(commands.SupportCase, support, loads=(_OF_CASE, (SupporterStore, attrgetter("case_id")))),
@@ -284,6 +293,7 @@ COMMANDS = (
         ),
     ),
     *confidentiality_handlers.COMMANDS,
+    *correction_handlers.COMMANDS,
     command(commands.ArchiveCase, archive, loads=(_OF_CASE, (StoredTimelines, attrgetter("case_id")))),
     *(
         command(command_type, _command_handler(decision), loads=(_OF_CASE,))

@@ -39,29 +39,37 @@ class Step(StrEnum):
     RESOLUTION_CERTIFIED = "resolution.certified"  # 决议交办
     WITHDRAW = "withdraw"  # 撤回
     ASK_REPORTER = "ask_reporter"  # 请上报人补充
+    ASK_BY_DEPARTMENT = "ask_by_department"  # 询问上报人
     ANSWER_QUESTION = "answer_question"  # 上报人补充
     ADD_EVIDENCE = "add_evidence"  # 补充佐证
+    ADD_TEXT = "add_text"  # 补充说明
+    REMOVE_EVIDENCE = "remove_evidence"  # 删除照片
     SUPPORT = "support"  # 附议
     CORRECT_PLACE = "correct_place"  # 更正地点
     CONFIRM_DANGER = "confirm_danger"  # 确认危险
     DISMISS_DANGER = "dismiss_danger"  # 排除危险
     GIVE_UP = "give_up"  # 逾期未补充
+    RESUME_TRIAGE = "resume_triage"  # 不再等待答复
     MERGE = "merge"  # 并案
+    UNMERGE = "unmerge"  # 撤销并案
     SPLIT = "split"  # 分件
     REFUSE = "refuse"  # 不予受理
+    RESTORE = "restore"  # 恢复受理
     CLASSIFY = "classify"  # 分类
+    CORRECT_CATEGORY = "correct_category"  # 更正类别
     ORDER_OFFERED = "work_order.offered"  # 派遣
     ORDER_RETURNED = "work_order.returned"  # 退回
     ORDER_RECALLED = "work_order.recalled"  # 收回
     ORDER_SIGNED = "work_order.signed"  # 签收
     ORDER_EXTENDED = "work_order.extended"  # 延期
+    ORDER_CORRECTED = "work_order.corrected"  # 调整时限
     ORDER_SUSPENDED = "work_order.suspended"  # 挂起
     ORDER_RESUMED = "work_order.resumed"  # 恢复
     ORDER_COMPLETED = "work_order.completed"  # 办结反馈
     PASS_CHECK = "pass_check"  # 核查通过  # noqa: S105 - a check is passed
     FAIL_CHECK = "fail_check"  # 核查不通过
     RECORD_ATTEMPT = "record_attempt"  # 未接通
-    RECORD_SATISFIED = "record_satisfied"  # 回访满意
+    RECORD_SATISFIED = "record_satisfied"  # 已回访评价
     RECORD_UNREACHABLE = "record_unreachable"  # 三次未联系上
     RECORD_DISSATISFIED = "record_dissatisfied"  # 回访不满意
     RESOLUTION_ADOPTED = "resolution.adopted"  # 联席会议决议
@@ -103,6 +111,9 @@ _REPORTERS = frozenset({By.GRID_WORKER, By.RESIDENT, By.CLERK, By.HOTLINE})
 _NEIGHBOURS = frozenset({By.GRID_WORKER, By.RESIDENT})
 _REPORTER = frozenset({By.REPORTER})
 _DISPATCHER = frozenset({By.DISPATCHER})
+# The hotline and clerks act for a caller whose report they took (`authority.roles_for`).
+_REPORTING_SIDE = frozenset({By.REPORTER, By.HOTLINE, By.CLERK})
+_SPEAKERS = _REPORTING_SIDE | _DISPATCHER
 _CLASSIFIERS = frozenset({By.DISPATCHER, By.RULE})
 _GRID_WORKER = frozenset({By.GRID_WORKER})
 _AT_THE_PLACE = frozenset({By.GRID_WORKER, By.DISPATCHER})
@@ -117,6 +128,8 @@ _SYSTEM = frozenset({By.SYSTEM})
 _MERGE_GUARD = (guards.another_case, guards.master_open, guards.danger_preserved)
 _CHECK_GUARD = (guards.not_the_handler, guards.within_reach)
 _CHECK_LIMIT = "1wd (urgent 4h)"
+# It runs only while a returned or recalled case waits for the dispatcher.
+_REDIRECT_LIMIT = "4wh (urgent 30min)"
 _ON_THE_WAY = (
     State.REPORTED,
     State.AWAITING_REPORTER,
@@ -127,6 +140,7 @@ _ON_THE_WAY = (
     State.CHECKED,
     State.AWAITING_CONFERENCE,
 )
+_AMENDABLE: tuple[State, ...] = (*_ON_THE_WAY, State.CLOSED, State.MERGED, State.REFUSED)
 # Before that nobody knows whether a case concerns others.
 _CLASSIFIED: tuple[State, ...] = _ON_THE_WAY[2:]
 # Until a department has answered, the danger of a case can be confirmed or dismissed.
@@ -143,14 +157,20 @@ TABLE: tuple[Row, ...] = (
             evidence=(guards.matter_described, guards.photos_before_and_after, guards.resident_confirmed),
             emits=events.CaseSettled),
     fact(None, Step.RESOLUTION_CERTIFIED, State.REPORTED, _GOVERNANCE, emits=events.CaseReported),
-    command(State.REPORTED, Step.WITHDRAW, State.CANCELLED, _REPORTER, emits=events.CaseCancelled),
+    *(command(state, Step.WITHDRAW, State.CANCELLED, _REPORTING_SIDE, guard=(guards.nobody_follows,),
+              emits=events.CaseCancelled) for state in _ON_THE_WAY[:2]),
+    command(State.CLASSIFIED, Step.WITHDRAW, State.CANCELLED, _REPORTING_SIDE, when=guards.unsigned,
+            guard=(guards.nobody_follows,), emits=events.CaseCancelled),
     command(State.REPORTED, Step.ASK_REPORTER, State.AWAITING_REPORTER, _DISPATCHER,
             guard=(guards.reporter_to_ask,), evidence=(guards.text_length,), emits=events.CaseReporterAsked),
-    command(State.AWAITING_REPORTER, Step.ANSWER_QUESTION, State.REPORTED, _REPORTER, limit="2wd",
+    command(State.AWAITING_REPORTER, Step.ANSWER_QUESTION, State.REPORTED, _SPEAKERS, limit="2wd",
             evidence=(guards.text_or_evidence,), emits=events.CaseReporterAnswered),
-    command(State.AWAITING_REPORTER, Step.WITHDRAW, State.CANCELLED, _REPORTER, emits=events.CaseCancelled),
-    timer(State.AWAITING_REPORTER, Step.GIVE_UP, State.CANCELLED, _SYSTEM, when=guards.limit_passed,
+    timer(State.AWAITING_REPORTER, Step.GIVE_UP, State.CANCELLED, _SYSTEM, when=guards.lapses,
           limit="2wd", emits=events.CaseCancelled),
+    timer(State.AWAITING_REPORTER, Step.RESUME_TRIAGE, State.REPORTED, _SYSTEM,
+          when=guards.goes_on_unanswered, limit="2wd", emits=events.CaseTriageResumed),
+    command(State.AWAITING_REPORTER, Step.RESUME_TRIAGE, State.REPORTED, _DISPATCHER,
+            evidence=(guards.text_length,), emits=events.CaseTriageResumed),
     # 2 分类 classify, 并案 merge, 分件 split, 不予受理 refuse
     command(State.REPORTED, Step.MERGE, State.MERGED, _DISPATCHER, guard=_MERGE_GUARD,
             emits=events.CaseMerged),
@@ -166,10 +186,10 @@ TABLE: tuple[Row, ...] = (
     command(State.AWAITING_REPORTER, Step.CLASSIFY, State.CLASSIFIED, _CLASSIFIERS, when=guards.in_danger,
             guard=(guards.departments_known,), evidence=(guards.category_known,),
             emits=events.CaseClassified),
-    *(command(state, Step.ANSWER_QUESTION, state, _REPORTER, when=guards.question_open,
+    *(command(state, Step.ANSWER_QUESTION, state, _SPEAKERS, when=guards.question_open,
               evidence=(guards.text_or_evidence,), emits=events.CaseReporterAnswered)
-      for state in UNRESOLVED[2:]),
-    fact(State.CLASSIFIED, Step.ORDER_OFFERED, State.CLASSIFIED, _DISPATCH),
+      for state in (State.REPORTED, *UNRESOLVED[2:])),
+    fact(State.CLASSIFIED, Step.ORDER_OFFERED, State.CLASSIFIED, _DISPATCH, limit=_REDIRECT_LIMIT),
     fact(State.CLASSIFIED, Step.ORDER_RETURNED, State.CLASSIFIED, _DISPATCH),
     fact(State.CLASSIFIED, Step.ORDER_RECALLED, State.CLASSIFIED, _DISPATCH),
     # 3 处置 handle
@@ -178,6 +198,9 @@ TABLE: tuple[Row, ...] = (
     fact(State.IN_PROGRESS, Step.ORDER_EXTENDED, State.IN_PROGRESS, _DISPATCH),
     fact(State.IN_PROGRESS, Step.ORDER_SUSPENDED, State.SUSPENDED, _DISPATCH, emits=events.CaseSuspended),
     fact(State.SUSPENDED, Step.ORDER_RESUMED, State.IN_PROGRESS, _DISPATCH, emits=events.CaseResumed),
+    *(command(state, Step.ASK_BY_DEPARTMENT, state, frozenset({By.DEPARTMENT}),
+              guard=(guards.reporter_to_ask,), evidence=(guards.text_length,),
+              emits=events.CaseDepartmentAsked) for state in (State.IN_PROGRESS, State.SUSPENDED)),
     # 4 反馈 answer, 核查 check, 回访 return visit, 联席会议 conference
     fact(State.IN_PROGRESS, Step.ORDER_COMPLETED, State.ANSWERED, _DISPATCH, emits=events.CaseAnswered),
     command(State.ANSWERED, Step.PASS_CHECK, State.CHECKED, _GRID_WORKER, when=guards.reporter_known,
@@ -194,14 +217,14 @@ TABLE: tuple[Row, ...] = (
             when=guards.below_the_conference, evidence=(guards.text_length,), emits=events.CaseReopened),
     command(State.CHECKED, Step.RECORD_DISSATISFIED, State.AWAITING_CONFERENCE, _VISITORS, limit="3wd",
             when=guards.due_for_the_conference, evidence=(guards.text_length,), emits=events.CaseEscalated),
-    fact(State.AWAITING_CONFERENCE, Step.RESOLUTION_ADOPTED, State.CLASSIFIED, _GOVERNANCE,
+    fact(State.AWAITING_CONFERENCE, Step.RESOLUTION_ADOPTED, State.CLASSIFIED, _GOVERNANCE, limit="10wd",
          emits=events.CaseReopened),
     # 5 结案 close, 重新办理 reopen
     command(State.CHECKED, Step.RECORD_SATISFIED, State.CLOSED, _VISITORS, limit="3wd",
             evidence=(guards.valid_score,), emits=events.CaseClosed),
     command(State.CHECKED, Step.RECORD_UNREACHABLE, State.CLOSED, _CALLERS, limit="3wd",
             guard=(guards.enough_attempts,), emits=events.CaseClosed),
-    fact(State.AWAITING_CONFERENCE, Step.RESOLUTION_DECLINED, State.CLOSED, _GOVERNANCE,
+    fact(State.AWAITING_CONFERENCE, Step.RESOLUTION_DECLINED, State.CLOSED, _GOVERNANCE, limit="10wd",
          emits=events.CaseClosed),
     command(State.CLOSED, Step.REOPEN, State.CLASSIFIED, _REOPENERS, when=guards.below_the_conference,
             guard=(guards.closed_recently,), evidence=(guards.text_length,), emits=events.CaseReopened),
@@ -211,6 +234,27 @@ TABLE: tuple[Row, ...] = (
     # 补充佐证 evidence that follows: a video takes longer to arrive than the step that it belongs to
     *(command(state, Step.ADD_EVIDENCE, state, _TAKING_PART, guard=(guards.within_file_limit,),
               evidence=(guards.new_file,)) for state in (*_ON_THE_WAY, State.CLOSED)),
+    # 补充说明 add words, 删除照片 remove a wrong file
+    *(command(state, Step.ADD_TEXT, state, _SPEAKERS,
+              guard=(guards.within_addition_limit, guards.within_file_limit), evidence=(guards.text_length,),
+              emits=events.CaseTextAdded) for state in _AMENDABLE),
+    *(command(state, Step.REMOVE_EVIDENCE, state, _REPORTER | _DISPATCHER, when=guards.has_report_files,
+              evidence=(guards.report_file_named, guards.reason_if_staff))
+      for state in (*_AMENDABLE, State.CANCELLED)),
+    # 更正类别 correct the category; dispatch then corrects the order or replaces it
+    *(command(state, Step.CORRECT_CATEGORY, state, _CLASSIFIERS,
+              guard=(guards.departments_known, guards.classification_changed),
+              evidence=(guards.category_known, guards.reason_unless_by_rule),
+              emits=events.CaseCategoryCorrected) for state in _CLASSIFIED),
+    fact(State.CLASSIFIED, Step.ORDER_CORRECTED, State.CLASSIFIED, _DISPATCH),
+    fact(State.IN_PROGRESS, Step.ORDER_CORRECTED, State.IN_PROGRESS, _DISPATCH),
+    # 撤销并案 undo a merge, 恢复受理 undo a refusal, a lapse or a withdrawal
+    command(State.MERGED, Step.UNMERGE, State.REPORTED, _DISPATCHER, evidence=(guards.text_length,),
+            emits=events.CaseRestored),
+    command(State.REFUSED, Step.RESTORE, State.REPORTED, _DISPATCHER, evidence=(guards.text_length,),
+            emits=events.CaseRestored),
+    command(State.CANCELLED, Step.RESTORE, State.REPORTED, _SPEAKERS, guard=(guards.withdrawal_respected,),
+            evidence=(guards.text_length,), emits=events.CaseRestored),
     # 附议 support
     *(command(state, Step.SUPPORT, state, _NEIGHBOURS, guard=(guards.public_matter,),
               emits=events.CaseSupported) for state in _CLASSIFIED),

@@ -31,6 +31,8 @@ cases = sa.Table(
     sa.Column("address", sa.Text, nullable=False),
     sa.Column("longitude_deg", DOUBLE_PRECISION),
     sa.Column("latitude_deg", DOUBLE_PRECISION),
+    sa.Column("building", JSONB),
+    sa.Column("household", sa.Text),
     sa.Column("occurred_at", _TIME, nullable=False),
     sa.Column("channel", sa.Text, nullable=False),
     sa.Column("reported_by", sa.Text, nullable=False),
@@ -74,6 +76,11 @@ cases = sa.Table(
     sa.Column("former_places", JSONB, nullable=False),
     sa.Column("confidential_by", sa.Text),
     sa.Column("redaction", JSONB),
+    sa.Column("additions", JSONB, nullable=False),
+    sa.Column("before_danger", JSONB),
+    sa.Column("signed", sa.Boolean, nullable=False),
+    sa.Column("returned", sa.Boolean, nullable=False),
+    sa.Column("review_on", sa.Date),
 )
 
 # Search keys, stored apart from the case so that steps neither copy them nor update their index.

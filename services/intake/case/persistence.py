@@ -10,8 +10,8 @@ from contracts.intake.views.cases import CaseReceipt
 from services.intake import metrics
 from services.intake.case.case import Case, Outcome
 from services.intake.case.errors import UnknownCaseError
-from services.intake.case.repository import CaseStore, Seals, Timeline, WaitStore
-from services.intake.case.time_limits import LIMITS, wait_of
+from services.intake.case.repository import CaseStore, MergedStore, Seals, SupporterStore, Timeline, WaitStore
+from services.intake.case.time_limits import has_time_limit, wait_of
 
 
 def load_for_command(uow: UnitOfWork, case_id: UUID) -> Case:
@@ -29,6 +29,11 @@ def load_for_event(uow: UnitOfWork, case_id: UUID) -> Case:
         # Without a case there is no timeline to record it in: the message is parked for an operator.
         raise UnknownCaseError(str(case_id))
     return case
+
+
+def is_followed(uow: UnitOfWork, case_id: UUID) -> bool:
+    """Return whether a locked case has merged reports or supporters."""
+    return bool(uow.store(MergedStore).get(case_id) or uow.store(SupporterStore).get(case_id))
 
 
 def save(outcome: Outcome, uow: UnitOfWork) -> CaseReceipt:
@@ -52,13 +57,12 @@ def save(outcome: Outcome, uow: UnitOfWork) -> CaseReceipt:
 
 
 def _update_time_limit(case: Case, uow: UnitOfWork) -> None:
-    """On a change of state, end the old state's time limit and start the new one's."""
+    """End the old time limit and start the new one when a case changes its state or its owner."""
     before = uow.store(CaseStore).get(case.case_id)
-    old_state = None if before is None else before.state
-    if case.state is old_state:
+    if before is not None and (before.state, before.returned) == (case.state, case.returned):
         return
-    if case.state in LIMITS:
+    if has_time_limit(case):
         calendar = uow.store(WorkingYears).calendar
         uow.store(WaitStore).put(case.case_id, wait_of(case, calendar, known_at=uow.now))
-    elif old_state in LIMITS:
+    elif before is not None and has_time_limit(before):
         uow.store(WaitStore).put(case.case_id, None)

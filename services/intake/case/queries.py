@@ -11,13 +11,15 @@ from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer
-from chassis.refusal import IllegalTransition, Invalid, NotFound
+from chassis.refusal import Forbidden, IllegalTransition, Invalid, NotFound
 from contracts.intake.queries import (
     CountSupporters,
+    FindCalls,
     FindHandledCases,
     GetCase,
     GetCaseForDepartment,
     GetEvidence,
+    GetReporterForDepartment,
     GetReporterToCall,
     GetSeal,
     GetTimeline,
@@ -37,7 +39,7 @@ from contracts.intake.views.cases import (
     Supporters,
 )
 from contracts.intake.views.cases import Timeline as TimelineView
-from contracts.vocabulary import Evidence
+from contracts.vocabulary import Evidence, Role
 from services.intake.case import reads
 from services.intake.case.actions import actions_of
 from services.intake.case.authority import authorize, location_visibility, visibility_of
@@ -53,18 +55,22 @@ from services.intake.case.lifecycle import CASE, Step
 from services.intake.case.lists import reads as list_reads
 from services.intake.case.lists.conditions import Listing
 from services.intake.case.lists.department_search import handled_cases
-from services.intake.case.lists.filters import CURSORS, Cursor, parse_filters
+from services.intake.case.lists.filters import CURSORS, Cursor, Filters, parse_filters
+from services.intake.case.steps.reaching import reporter_to_ring
 from services.intake.case.views import (
-    entry_view,
     excerpt_of,
+    merged_report_view,
+    timeline_view,
     view_of,
     visible_evidence,
     visible_evidence_with_stages,
 )
+from services.intake.reference.repository import CategoryStore
 
 WAIT_S = 2.0
 _LOOK_AGAIN_S = 0.03
 LIMIT_MAX = 100
+MOST_CALLS = 50
 
 
 class VisibleCase(NamedTuple):
@@ -98,6 +104,23 @@ def reporter_to_call(database: Database, principal: Principal, query: GetReporte
     if case.reporter_id is None:
         raise ReporterUnknown
     return ReporterToCall(account_id=case.reporter_id, number=case.number, confidential=case.confidential)
+
+
+def reporter_for_department(
+    database: Database, principal: Principal, query: GetReporterForDepartment
+) -> ReporterToCall:
+    """Return the reporter's account to a department that may ring them.
+
+    Raises: NotFound, ReporterUnknown, PhoneWithheld.
+    """
+    with database.reading() as connection:
+        case = reads.case_of(connection, query.case_id)
+        if case is None or department_disclosure(principal, case) is None:
+            raise NotFound
+        categories = CategoryStore.find(connection, [case.category or ""]).values()
+    is_responsible = any(each.department == principal.department for each in categories)
+    account = reporter_to_ring(case, department_name=query.department_name, is_responsible=is_responsible)
+    return ReporterToCall(account_id=account, number=case.number)
 
 
 def case_for_department(database: Database, principal: Principal, query: GetCaseForDepartment) -> CaseView:
@@ -136,10 +159,9 @@ def evidence_listing(database: Database, principal: Principal, query: ListEviden
 def case_timeline(database: Database, principal: Principal, query: GetTimeline) -> TimelineView:
     """Return a case's whole timeline. Raises: NotFound."""
     with database.reading() as connection:
-        found = _load_visible(connection, principal, query.case_id)
+        case, disclosure = _load_visible(connection, principal, query.case_id, to_departments=True)
         entries = reads.timeline_of(connection, query.case_id)
-    shown = tuple(entry_view(each, found.depth) for each in entries)
-    return TimelineView(case_id=query.case_id, entries=shown)
+    return TimelineView(case_id=query.case_id, entries=timeline_view(case, entries, disclosure))
 
 
 def case_seal(database: Database, principal: Principal, query: GetSeal) -> SealView:
@@ -170,17 +192,45 @@ def list_cases(database: Database, principal: Principal, query: ListCases) -> Ca
         raise Invalid(field="limit")
     filters = parse_filters(principal, query, mine=query.mine)
     cursor = CURSORS.decode(query.cursor)
+    return _page(database, principal, filters, _page_order(query.order, cursor), cursor=cursor, limit=limit)
+
+
+def find_calls(database: Database, principal: Principal, query: FindCalls) -> CasePage:
+    """Return the hotline's cases by number, words or caller, newest first. Raises: Forbidden, Invalid."""
+    if not principal.has(Role.HOTLINE):
+        raise Forbidden
+    searches = [parse_filters(principal, ListCases(q=query.q))]
+    if query.callers:
+        # Who has made a confidential report is part of what it keeps secret.
+        searches.append(Filters(callers=query.callers, confidential=False))
+    pages = (
+        _page(database, principal, each, PageOrder.NEWEST, cursor=None, limit=MOST_CALLS) for each in searches
+    )
+    found = {each.case_id: each for page in pages for each in page.items}
+    newest = sorted(found.values(), key=lambda each: each.reported_at, reverse=True)
+    return CasePage(items=tuple(newest[:MOST_CALLS]), next_cursor=None)
+
+
+def _page(
+    database: Database,
+    principal: Principal,
+    filters: Filters,
+    order: PageOrder,
+    *,
+    cursor: Cursor | None,
+    limit: int,
+) -> CasePage:
     listing = Listing(
         visibility=visibility_of(principal),
         places=location_visibility(principal),
         filters=filters,
-        order=_page_order(query.order, cursor),
+        order=order,
     )
     with database.reading() as connection:
         found = list_reads.read_page(connection, listing, behind=cursor, limit=limit + 1)
         cases = reads.cases_of(connection, (line.summary.case_id for line in found))
     summaries = [_with_excerpt(line.summary, cases[line.summary.case_id], principal) for line in found]
-    items, next_cursor = CURSORS.page(summaries, query.limit, lambda last: Cursor.of(last, listing.order))
+    items, next_cursor = CURSORS.page(summaries, limit, lambda last: Cursor.of(last, listing.order))
     return CasePage(items=items, next_cursor=next_cursor)
 
 
@@ -191,10 +241,13 @@ def case_excerpts(database: Database, principal: Principal, query: ListExcerpts)
     with database.reading() as connection:
         cases = reads.cases_of(connection, query.case_ids).values()
         supported = reads.supported_by(connection, principal.account, query.case_ids)
+        due = reads.redirect_due_times(connection, cases)
     seen = ((case, _disclosure_by_role(principal, case)) for case in cases)
     return CaseExcerpts(
         items=tuple(
-            excerpt_of(case, disclosure or OF_OTHER_RESIDENTS)
+            msgspec.structs.replace(
+                excerpt_of(case, disclosure or OF_OTHER_RESIDENTS), redirect_by=due.get(case.case_id)
+            )
             for case, disclosure in seen
             if disclosure is not None or case.case_id in supported
         )
@@ -245,7 +298,9 @@ def _with_excerpt(summary: CaseSummary, case: Case, principal: Principal) -> Cas
     excerpt = excerpt_of(case, _disclosure_by_role(principal, case) or OF_OTHER_RESIDENTS)
     return msgspec.structs.replace(
         summary,
-        **msgspec.structs.asdict(excerpt),
+        excerpt=excerpt.excerpt,
+        address=excerpt.address,
+        picture=excerpt.picture,
         mine=case.is_reported_by(principal.account),
         confidential=case.confidential,
     )
@@ -262,7 +317,15 @@ def _case_view(connection: Connection, found: VisibleCase, principal: Principal)
     extras = reads.extras_of(connection, found.case.case_id, principal.account)
     view = view_of(found.case, principal, found.depth, extras)
     follows, now = view.mine or extras.supported, cell_now(connection)
-    return msgspec.structs.replace(view, actions=actions_of(found.case, principal, follows=follows, now=now))
+    merged = reads.merged_into(connection, found.case.case_id)
+    followed = bool(merged or extras.supporters)
+    seen = ((each, disclosure_for(principal, each)) for each in merged)
+    return msgspec.structs.replace(
+        view,
+        actions=actions_of(found.case, principal, follows=follows, followed=followed, now=now),
+        merged_count=len(merged),
+        merged=tuple(merged_report_view(each, disclosure) for each, disclosure in seen if disclosure),
+    )
 
 
 def _page_order(requested: PageOrder | None, cursor: Cursor | None) -> PageOrder:
@@ -277,11 +340,13 @@ def _page_order(requested: PageOrder | None, cursor: Cursor | None) -> PageOrder
 QUERIES = (
     answer(GetCase, get_case),
     answer(ListCases, list_cases),
+    answer(FindCalls, find_calls),
     answer(ListExcerpts, case_excerpts),
     answer(GetTimeline, case_timeline),
     answer(GetSeal, case_seal),
     answer(CountSupporters, supporters),
     answer(GetReporterToCall, reporter_to_call),
+    answer(GetReporterForDepartment, reporter_for_department),
     answer(GetCaseForDepartment, case_for_department),
     answer(FindHandledCases, handled_cases),
     answer(GetEvidence, evidence_of),

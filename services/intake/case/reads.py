@@ -39,6 +39,7 @@ WHERE closed_at IS NULL AND aside_at IS NULL AND reported_at > %(since)s AND kin
     OR (longitude_deg BETWEEN %(west)s AND %(east)s AND latitude_deg BETWEEN %(south)s AND %(north)s)
 ) ORDER BY reported_at DESC LIMIT 200
 """
+_MERGED = "WHERE master_id = %(id)s ORDER BY aside_at, case_id"
 _SUPPORTED = sa.text(
     "SELECT case_id FROM case_supporter WHERE account_id = :account_id AND case_id = ANY(:ids)"
 )
@@ -75,6 +76,18 @@ def extras_of(connection: Connection, case_id: UUID, account_id: UUID | None) ->
         support_of(connection, case_id, account_id),
     )
     return CaseExtras(wait=wait, supporters=support.number, supported=support.own)
+
+
+def merged_into(connection: Connection, case_id: UUID) -> list[Case]:
+    """Return the cases that were merged into a case, the earliest merge first."""
+    return CaseStore.read(connection, _MERGED, {"id": case_id})
+
+
+def redirect_due_times(connection: Connection, cases: Iterable[Case]) -> dict[UUID, datetime]:
+    """Return the dispatcher's due time for each of the cases whose order is returned or recalled."""
+    ids = [case.case_id for case in cases if case.returned]
+    waits = WaitStore.find(connection, ids) if ids else {}
+    return {case_id: wait.due_at for case_id, wait in waits.items() if wait is not None}
 
 
 def supported_by(connection: Connection, account_id: UUID | None, case_ids: Iterable[UUID]) -> set[UUID]:

@@ -28,6 +28,17 @@ WHERE closed_at IS NULL AND aside_at IS NULL AND community = ANY(%(communities)s
 AND (community, grid) IN (SELECT * FROM unnest(%(communities)s::text[], %(grids)s::text[]))
 LIMIT %(limit)s FOR UPDATE SKIP LOCKED
 """
+_WITHOUT_TIME_LIMIT = """
+WHERE closed_at IS NULL AND aside_at IS NULL
+AND (state IN ('suspended', 'awaiting_conference') OR (state = 'classified' AND returned))
+AND NOT EXISTS (SELECT FROM case_wait AS w WHERE w.case_id = cases.case_id AND w.state = cases.state)
+LIMIT %(limit)s FOR UPDATE SKIP LOCKED
+"""
+_MERGED_INTO_CANCELLED = """
+WHERE master_id IS NOT NULL
+AND (SELECT master.state FROM cases AS master WHERE master.case_id = cases.master_id) = 'cancelled'
+LIMIT %(limit)s FOR UPDATE SKIP LOCKED
+"""
 _TIMELINES = "WHERE case_id = ANY(%(ids)s) ORDER BY case_id, position"
 # Locks the day's row and reads it, whether it stood there or not.
 _COUNT_ON = (
@@ -38,6 +49,11 @@ _SUPPORTERS = (
     "SELECT case_id, account_id, since, from_case FROM case_supporter WHERE case_id = ANY(%(ids)s) "
     "ORDER BY case_id, since, account_id"
 )
+_DELETE_SUPPORTERS = (
+    "DELETE FROM case_supporter "
+    "WHERE (case_id, account_id) IN (SELECT * FROM unnest(%(cases)s::uuid[], %(accounts)s::uuid[]))"
+)
+_MERGED = "SELECT master_id, case_id FROM cases WHERE master_id = ANY(%(ids)s) ORDER BY aside_at, case_id"
 # The same expression as in the index: a yellow card is due first, then a red one, then none.
 _REMINDERS_DUE = sa.text(
     "SELECT case_id FROM case_wait "
@@ -80,6 +96,14 @@ class CaseStore(TableStore[UUID, Case], table=cases, lock="UPDATE"):
         """Lock and read open cases by community and grid; skip those locked elsewhere."""
         params = {"communities": [each for each, _ in places], "grids": [each for _, each in places]}
         return self.lock_where(_OPEN_AT, {**params, "limit": limit})
+
+    def lock_without_time_limit(self, *, limit: int) -> list[Case]:
+        """Lock and read returned, suspended and escalated cases that have no time limit."""
+        return self.lock_where(_WITHOUT_TIME_LIMIT, {"limit": limit})
+
+    def lock_merged_into_cancelled(self, *, limit: int) -> list[Case]:
+        """Lock and read cases whose main case is cancelled."""
+        return self.lock_where(_MERGED_INTO_CANCELLED, {"limit": limit})
 
     def lock_unlocked(self, ids: list[UUID]) -> list[Case]:
         """Lock and read cases by id, skipping any case that another transaction has locked."""
@@ -153,7 +177,7 @@ class Seals(TableJournal[Seal], table=seals):
 
 
 class SupporterStore(Store[UUID, Supporters]):
-    """The supporters of cases: append-only, and protected by the lock on the case."""
+    """The supporters of cases, protected by the lock on the case."""
 
     def load_many(self, keys: list[UUID]) -> dict[UUID, Supporters]:
         """Read supporters, the earliest first."""
@@ -164,7 +188,13 @@ class SupporterStore(Store[UUID, Supporters]):
         return found
 
     def save_many(self, changes: list[Change[UUID, Supporters]]) -> None:
-        """Write the new supporters."""
+        """Delete the supporters who have left, and write the new ones."""
+        left = [
+            (change.key, each) for change in changes for each in change.old or () if each not in change.new
+        ]
+        if left:
+            keys = {"cases": [key for key, _ in left], "accounts": [each.account_id for _, each in left]}
+            direct.execute(self.connection, _DELETE_SUPPORTERS, keys)
         added = [
             {"case_id": change.key} | msgspec.structs.asdict(each)
             for change in changes
@@ -172,6 +202,20 @@ class SupporterStore(Store[UUID, Supporters]):
             if each not in (change.old or ())
         ]
         bulk.insert(self.connection, supporters, added)
+
+
+class MergedStore(Store[UUID, tuple[UUID, ...]]):
+    """The ids of the reports merged into each main case, protected by the lock on that case."""
+
+    def load_many(self, keys: list[UUID]) -> dict[UUID, tuple[UUID, ...]]:
+        """Read the ids, the earliest merge first."""
+        found: dict[UUID, tuple[UUID, ...]] = {}
+        for master_id, case_id in direct.rows(self.connection, _MERGED, {"ids": keys}):
+            found[master_id] = (*found.get(master_id, ()), case_id)
+        return found
+
+    def save_many(self, changes: list[Change[UUID, tuple[UUID, ...]]]) -> None:
+        """Write nothing: each merged case stores the id of its main case."""
 
 
 class WaitStore(TableStore[UUID, Wait | None], table=waits, upsert=True):

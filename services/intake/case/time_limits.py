@@ -6,6 +6,7 @@ from uuid import UUID
 
 import msgspec
 
+from chassis.local_time import local_day
 from chassis.working_calendar import Calendar
 from chassis.working_time import Due, Limit, due, yellow_at
 from contracts.intake.events import CaseReminded
@@ -16,8 +17,11 @@ from services.intake.case.lifecycle import TABLE, By, State, Step
 _WAITS_FOR = {
     State.REPORTED: By.DISPATCHER,
     State.AWAITING_REPORTER: By.REPORTER,
+    State.CLASSIFIED: By.DISPATCHER,  # while its order is returned or recalled
+    State.SUSPENDED: By.DISPATCHER,
     State.ANSWERED: By.GRID_WORKER,
     State.CHECKED: By.CLERK,
+    State.AWAITING_CONFERENCE: By.DISPATCHER,
 }
 # Those whose due time is the department's; a suspended case is with it too, but its clock stands still.
 DUE_BY_DEPARTMENT = (State.CLASSIFIED, State.IN_PROGRESS)
@@ -63,8 +67,13 @@ def _limits_by_state() -> dict[State, tuple[Limit, Limit]]:
 LIMITS = _limits_by_state()
 
 
+def has_time_limit(case: Case) -> bool:
+    """Return whether intake sets the case's due time; otherwise dispatch does, or the case has ended."""
+    return case.returned if case.state is State.CLASSIFIED else case.state in _WAITS_FOR
+
+
 def limit_of(state: State, urgency: Urgency | None) -> Limit | None:
-    """Return the time limit of a state; None if the state has no limit or dispatch sets the deadline."""
+    """Return the time limit that the life-cycle table gives a state, or None."""
     usual, urgent = LIMITS.get(state, (None, None))
     return urgent if urgency is Urgency.URGENT else usual
 
@@ -85,21 +94,28 @@ def wait_of(case: Case, calendar: Calendar, *, known_at: datetime | None = None)
 
     If the change was synchronised late, the limit runs from `known_at`, so the next role gets the full time.
     """
-    limit = limit_of(case.state, case.urgency)
-    if limit is None:
+    if not has_time_limit(case):
         return None
     since = max(case.state_since, known_at or case.state_since)
-    ends = due(since, limit, calendar)
+    limit = limit_of(case.state, Urgency.URGENT if case.danger and case.returned else case.urgency)
+    ends = _review_due(case, calendar) if limit is None else due(since, limit, calendar)
     return Wait(
         case_id=case.case_id,
         state=case.state,
         waits_for=responsible_role(case),
         since=since,
         due_at=ends.at,
-        yellow_at=yellow_at(since, ends.at, limit, calendar),
+        yellow_at=ends.at if limit is None else yellow_at(since, ends.at, limit, calendar),
         provisional=ends.provisional,
         calendar_version=ends.calendar_version,
     )
+
+
+def _review_due(case: Case, calendar: Calendar) -> Due:
+    """Return the end of a suspended case's review day; dispatch resumes the order when that day begins."""
+    day = case.review_on or local_day(case.state_since)
+    end = calendar.moment(day.toordinal(), calendar.hours.closing)
+    return Due(end, provisional=False, calendar_version=calendar.version)
 
 
 def current_deadline(
@@ -109,10 +125,8 @@ def current_deadline(
 
     `due_at` is the department's deadline, which no longer applies once the department has answered.
     """
-    if state in LIMITS:
-        # The state may have changed between the two queries.
-        if wait is None or wait.state is not state:
-            return CurrentDeadline()
+    # The state may have changed between the two queries.
+    if wait is not None and wait.state is state:
         return CurrentDeadline(wait.due_at, wait.provisional, wait.waits_for, wait.card)
     return CurrentDeadline(due_at, provisional) if state in DUE_BY_DEPARTMENT else CurrentDeadline()
 

@@ -8,16 +8,19 @@ import structlog
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
+from chassis.data.working_years import WorkingYears
 from chassis.principal import the_system
 from chassis.refusal import Refusal
 from contracts.envelope import uuid7
 from services.intake.case.case import Case
+from services.intake.case.correction_handlers import leave_master
 from services.intake.case.guards import REOPENING_PERIOD
-from services.intake.case.persistence import save
+from services.intake.case.lifecycle import State
+from services.intake.case.persistence import is_followed, save
 from services.intake.case.repository import CaseStore, StoredTimelines, Timeline, WaitStore
 from services.intake.case.seal import SALT_BYTES
-from services.intake.case.steps import archiving, triage
-from services.intake.case.time_limits import card_due, remind
+from services.intake.case.steps import archiving, restoring, triage
+from services.intake.case.time_limits import card_due, remind, wait_of
 
 log = structlog.get_logger()
 _BATCH = 100
@@ -50,7 +53,26 @@ def enforce_limits(database: Database) -> int:
         waiting = uow.store(CaseStore).lock_unlocked(waits.reminders_due(limit=_BATCH))
         # The time limits can change until the cases are locked.
         waits.prefetch(case.case_id for case in waiting)
-        return sum(_remind_or_cancel(case, uow) for case in waiting)
+        return sum(enforce_limit(case, uow) for case in waiting)
+
+
+def adopt_all_orphans(database: Database) -> None:
+    """Give an owner and a due time to the cases that earlier releases left without, in batches."""
+    while _adopt_orphans(database) == _BATCH:
+        pass
+
+
+def _adopt_orphans(database: Database) -> int:
+    with database.writing(_system_context()) as uow:
+        cases, waits = uow.store(CaseStore), uow.store(WaitStore)
+        untimed = cases.lock_without_time_limit(limit=_BATCH)
+        for case in untimed:
+            waits.put(case.case_id, wait_of(case, uow.store(WorkingYears).calendar, known_at=uow.now))
+        stranded = cases.lock_merged_into_cancelled(limit=_BATCH)
+        for case in stranded:
+            number, ended = leave_master(case, uow)
+            save(restoring.release(case, master_number=number, ended=ended, now=uow.now), uow)
+        return max(len(untimed), len(stranded))
 
 
 def _system_context() -> Context:
@@ -70,12 +92,14 @@ def _try_archive(case: Case, uow: UnitOfWork) -> bool:
     return outcome is not None
 
 
-def _remind_or_cancel(case: Case, uow: UnitOfWork) -> bool:
+def enforce_limit(case: Case, uow: UnitOfWork) -> bool:
+    """Issue a locked case's due card, or stop waiting for its reporter; return whether it changed."""
     waits = uow.store(WaitStore)
     wait = waits.get(case.case_id)
     if wait is None:
         return False
-    given_up = triage.give_up(case, wait, now=uow.now)
+    followed = case.state is State.AWAITING_REPORTER and is_followed(uow, case.case_id)
+    given_up = triage.give_up(case, wait, followed=followed, now=uow.now)
     if given_up is not None:
         save(given_up, uow)
         return True

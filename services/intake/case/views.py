@@ -1,22 +1,26 @@
 """Builds the views of a case that a caller may see. Pure."""
 
+from collections.abc import Sequence
 from typing import NamedTuple
 
 import msgspec
 
 from chassis.principal import Principal
-from contracts.intake.views.cases import CaseExcerpt, CaseView, HeldEvidence, TimelineEntry
+from contracts.intake.views.cases import CaseExcerpt, CaseView, HeldEvidence, MergedReport, TimelineEntry
+from contracts.limits import EXCERPT_CHARACTERS
 from contracts.vocabulary import Evidence, MediaKind
 from services.intake.case.case import Case, Document, Entry
 from services.intake.case.disclosure import Access, Disclosure, visible_copy
 from services.intake.case.guards import REOPENING_PERIOD
-from services.intake.case.lifecycle import SIX_STEPS, State
+from services.intake.case.lifecycle import SIX_STEPS, By, State, Step
+from services.intake.case.masking import masked
 from services.intake.case.time_limits import Wait, current_deadline
 
-EXCERPT_CHARACTERS = 80
 _PICTURES = frozenset({MediaKind.PHOTO, MediaKind.VIDEO})
 # Details of timeline entries that contain what people wrote.
 _FREE_TEXT = frozenset({"reason", "afar_reason", "question", "answer", "text"})
+# Details that anybody may read in the published cases too.
+_PUBLIC = frozenset({"department"})
 
 
 # Fields that a view takes from the case; some of them are shown to certain callers only.
@@ -64,6 +68,21 @@ def excerpt_of(case: Case, disclosure: Disclosure) -> CaseExcerpt:
     )
 
 
+def merged_report_view(case: Case, disclosure: Disclosure) -> MergedReport:
+    """Return a merged case as its main case lists it."""
+    excerpt = excerpt_of(case, disclosure)
+    return MergedReport(
+        case_id=case.case_id,
+        number=case.number,
+        community=case.community,
+        grid=case.grid,
+        category=case.category,
+        reported_at=case.reported_at,
+        excerpt=excerpt.excerpt,
+        address=excerpt.address,
+    )
+
+
 def visible_evidence(case: Case, disclosure: Disclosure) -> tuple[Evidence, ...]:
     """Return the evidence that the caller may see, in the order it was added."""
     return _evidence_references(visible_copy(case, disclosure).documents)
@@ -76,15 +95,44 @@ def visible_evidence_with_stages(case: Case, disclosure: Disclosure) -> tuple[He
     )
 
 
+def timeline_view(case: Case, entries: Sequence[Entry], disclosure: Disclosure) -> tuple[TimelineEntry, ...]:
+    """Return a case's timeline without the details that the caller may not read.
+
+    Those who read the redaction of a confidential report also read what a grid worker found at a check, if
+    that worker had no more than the redaction either.
+    """
+    if disclosure.access is not Access.REDACTED or not _was_never_open(case, entries):
+        return tuple(entry_view(each, disclosure) for each in entries)
+    of_checks = disclosure._replace(access=Access.MASKED)
+    return tuple(
+        entry_view(each, of_checks if _is_check_by_another(case, each) else disclosure) for each in entries
+    )
+
+
 def entry_view(entry: Entry, disclosure: Disclosure) -> TimelineEntry:
     """Return a timeline entry without the details that the caller may not read."""
-    shown = entry.shown()
-    if disclosure.access is Access.ORIGINAL:
-        return shown
-    details = () if disclosure.access is Access.PROGRESS else shown.detail.items()
-    return msgspec.structs.replace(
-        shown, detail={name: value for name, value in details if name not in _FREE_TEXT}
-    )
+    detail = entry.detail
+    match disclosure.access:
+        case Access.ORIGINAL:
+            pass
+        case Access.MASKED:
+            detail = {name: masked(value) if name in _FREE_TEXT else value for name, value in detail.items()}
+        case Access.REDACTED:
+            detail = {name: value for name, value in detail.items() if name not in _FREE_TEXT}
+        case Access.PROGRESS:
+            detail = {name: value for name, value in detail.items() if name in _PUBLIC}
+    return msgspec.structs.replace(entry.shown(), detail=detail)
+
+
+def _was_never_open(case: Case, entries: Sequence[Entry]) -> bool:
+    """Return whether a report has been confidential since it was made."""
+    marks = {Step.MARK_CONFIDENTIAL, Step.LIFT_CONFIDENTIALITY}
+    was_asked_for = case.confidential_by is By.REPORTER and not case.split_with
+    return was_asked_for and not any(each.step in marks for each in entries)
+
+
+def _is_check_by_another(case: Case, entry: Entry) -> bool:
+    return entry.step in {Step.PASS_CHECK, Step.FAIL_CHECK} and not case.is_reported_by(entry.actor)
 
 
 def _evidence_references(documents: tuple[Document, ...]) -> tuple[Evidence, ...]:

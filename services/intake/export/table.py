@@ -9,6 +9,7 @@ from chassis.spreadsheet import cell
 from contracts.intake.commands.exports import Language
 from contracts.intake.views.cases import CaseSummary
 from contracts.intake.views.exports import Encoding
+from contracts.vocabulary import SATISFIED_FROM
 
 # What stands beside a line of a list.
 FURTHER = ("closed_at", "closure", "score")
@@ -28,6 +29,8 @@ _COLUMNS = {
     "closure": "结案方式",
     "score": "评分",
 }
+# In place of the closure `satisfied`, which stands for any score.
+_RATED = "rated"
 _MARK = "\ufeff"
 
 
@@ -48,6 +51,8 @@ def body(
 
 def _csv_row(summary: CaseSummary, further: Sequence[Any]) -> list[object]:
     values = dict(zip(FURTHER, further, strict=True))
+    if values["score"] is not None and values["score"] < SATISFIED_FROM:
+        values["closure"] = _RATED
     return [values[name] if name in values else getattr(summary, name) for name in _COLUMNS]
 
 

@@ -21,6 +21,8 @@ cases = sa.Table(
     sa.Column("runs", sa.Boolean, nullable=False),
     *(sa.Column(name, sa.SmallInteger, nullable=False) for name in COUNTERS),
     sa.Column("tally", JSONB, nullable=False),
+    # The departments that missed their limit and lost the case. The counters of the row leave that out.
+    sa.Column("missed_by", JSONB, nullable=False),
 )
 
 

@@ -16,7 +16,7 @@ from services.intake.case.case import Entry
 from services.intake.case.timeline_feed import Window, changed_case_ids
 from services.intake.figures import repository
 from services.intake.figures.repository import Cell
-from services.intake.figures.tally import Tally, counters_of, groups_of
+from services.intake.figures.tally import Tally, contributions_of
 
 _BATCH = 5_000
 
@@ -75,8 +75,7 @@ def deltas(before: dict[UUID, Tally], after: dict[UUID, Tally]) -> Deltas:
         for sign, each in ((-1, before.get(case_id)), (1, tally)):
             if each is None:
                 continue
-            counters = counters_of(each)
-            for scope, group in groups_of(each):
+            for scope, group, counters in contributions_of(each):
                 cell = found[scope, group, each.day]
                 for name, amount in counters.items():
                     cell[name] += sign * amount

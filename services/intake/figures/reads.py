@@ -8,7 +8,7 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 
 from services.intake.figures.formulas import OVERDUE, Formula
-from services.intake.figures.tally import COUNTERS, WHOLE_DISTRICT, Scope
+from services.intake.figures.tally import COUNTERS, MISSED, WHOLE_DISTRICT, Scope
 from services.intake.reference.changes import community_on
 from services.intake.reference.repository import grid_changes
 
@@ -93,11 +93,12 @@ def sums(connection: Connection, scope: Scope, period: Period) -> dict[str, dict
 
 
 def overdue(connection: Connection, scope: Scope, period: Period, now: datetime) -> dict[str, int]:
-    """Return how many open cases of each group are past their due time."""
+    """Return how many open cases of each group are past their due time, and not yet counted as missed."""
+    once = "" if scope is Scope.DEPARTMENT else "AND missed_by = '[]' "
     found = connection.execute(
         sa.text(
             f"SELECT {_COLUMN[scope]} AS grp, count(*) FROM figure_case "  # noqa: S608
-            "WHERE runs AND due_at < :now AND day >= :since AND day < :until GROUP BY 1"
+            f"WHERE runs AND due_at < :now {once}AND day >= :since AND day < :until GROUP BY 1"
         ),
         {"now": now, **period._asdict()},
     )
@@ -127,12 +128,17 @@ def counted_cases(
     """Return the cases counted in one group's figure, ordered by day and id."""
     scope, group = place
     above, below = _sum_expression(formula.numerator), _sum_expression(formula.denominator)
+    member = "true" if scope is Scope.DISTRICT else f"f.{_COLUMN[scope]} = :group"
+    if OVERDUE in formula.denominator:
+        missed = "f.missed_by ? :group" if scope is Scope.DEPARTMENT else "f.missed_by <> '[]'"
+        above = f"CASE WHEN {missed} THEN {MISSED['on_time']} ELSE {above} END"
+        below = f"CASE WHEN {missed} THEN {MISSED['fell_due']} ELSE {below} END"
+        member = f"({member} OR {missed})" if scope is Scope.DEPARTMENT else member
     further = "" if after is None else "AND (f.day, f.case_id) > (:after_day, :after_id) "
-    where = "" if scope is Scope.DISTRICT else f"AND f.{_COLUMN[scope]} = :group "
     statement = sa.text(
         f"SELECT f.case_id, c.number, f.day, {above}, {below} FROM figure_case f "  # noqa: S608
         "JOIN cases c ON c.case_id = f.case_id WHERE f.day >= :since AND f.day < :until "
-        f"{where}{further}AND ({above} > 0 OR {below} > 0) ORDER BY f.day, f.case_id LIMIT :limit"
+        f"AND {member} {further}AND ({above} > 0 OR {below} > 0) ORDER BY f.day, f.case_id LIMIT :limit"
     )
     params = {"group": group, "now": now, "limit": limit, **period._asdict()}
     if after is not None:

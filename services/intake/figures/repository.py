@@ -99,4 +99,5 @@ def _tally_row(tally: Tally) -> dict[str, object]:
         "runs": tally.runs,
         **{name: counters.get(name, 0) for name in COUNTERS},
         "tally": tally,
+        "missed_by": tally.misses,
     }

@@ -9,15 +9,17 @@ from uuid import UUID
 import msgspec
 
 from chassis.local_time import local_day
+from contracts.vocabulary import SATISFIED_FROM
 from services.intake.case.case import Entry
 from services.intake.case.lifecycle import By, State, Step
 
 _BEGINNINGS = frozenset({Step.REPORT, Step.SETTLE_ON_SPOT, Step.RESOLUTION_CERTIFIED})
 _REWORKS = frozenset({Step.FAIL_CHECK, Step.RECORD_DISSATISFIED, Step.REOPEN, Step.RESOLUTION_ADOPTED})
+_RESTORATIONS = frozenset({Step.UNMERGE, Step.RESTORE})
+_ENDINGS = frozenset({Step.ORDER_RETURNED, Step.ORDER_RECALLED, Step.MERGE, Step.WITHDRAW})
 _VISITS = frozenset({Step.RECORD_SATISFIED, Step.RECORD_DISSATISFIED})
 _CLOSED = frozenset({State.CLOSED, State.ARCHIVED})
 _INVALID = frozenset({State.MERGED, State.CANCELLED})
-_SATISFIED_FROM = 4
 
 
 class Cohort(StrEnum):
@@ -34,7 +36,10 @@ _GROUPS_APART = {"06": Cohort.DISPUTE, "07": Cohort.PETITION}
 
 
 class Tally(msgspec.Struct, frozen=True, kw_only=True):
-    """The state of one case for the figures; `position` is the last timeline entry counted."""
+    """The state of one case for the figures; `position` is the last timeline entry counted.
+
+    `missed_by` lists the departments that were overdue when they returned the case or it was recalled.
+    """
 
     case_id: UUID
     day: date
@@ -58,6 +63,7 @@ class Tally(msgspec.Struct, frozen=True, kw_only=True):
     visits: int = 0
     resolved: int = 0
     satisfied: int = 0
+    missed_by: tuple[str, ...] = ()
 
     @classmethod
     def begun(cls, entry: Entry, *, community: str, grid: str) -> Self:
@@ -78,7 +84,7 @@ class Tally(msgspec.Struct, frozen=True, kw_only=True):
 
     def _changes_for(self, entry: Entry) -> dict[str, object]:
         """Return the changes that a timeline entry makes to the tally's fields."""
-        due_at = self.due_at if entry.cycle == self.cycle else None
+        due_at = self.due_at if entry.cycle == self.cycle and entry.step not in _RESTORATIONS else None
         new_due = entry.detail.get("due_at") if entry.step in _TELL_DUE else None
         due_at = due_at if new_due is None else datetime.fromisoformat(new_due)
         changes: dict[str, object] = {
@@ -87,7 +93,7 @@ class Tally(msgspec.Struct, frozen=True, kw_only=True):
             "reworked": self.reworked or entry.step in _REWORKS,
             "unreachable": self.unreachable or entry.step is Step.RECORD_UNREACHABLE,
         }
-        if entry.step in _BEGINNINGS:
+        if entry.step in _BEGINNINGS or entry.step is Step.CORRECT_CATEGORY:
             changes["category"] = entry.detail.get("category")
         elif entry.step is Step.CLASSIFY:
             named = {name: entry.detail[name] for name in ("category", "lead")}
@@ -98,7 +104,14 @@ class Tally(msgspec.Struct, frozen=True, kw_only=True):
             changes |= _answer_changes(entry, due_at)
         elif entry.step in _VISITS:
             changes |= self._visit_changes(entry)
+        elif entry.step in _ENDINGS and self._was_overdue(entry.detail.get("ended_at"), due_at):
+            changes["missed_by"] = tuple(dict.fromkeys((*self.missed_by, self.lead)))
         return changes
+
+    def _was_overdue(self, ended_at: str | None, due_at: datetime | None) -> bool:
+        """Return whether the lead had missed its limit when its order ended; older entries do not say."""
+        is_running = self.lead is not None and self.state is not State.SUSPENDED
+        return is_running and ended_at is not None and not _in_time(ended_at, due_at)
 
     def _visit_changes(self, entry: Entry) -> dict[str, object]:
         """Return the changes that a return visit makes to the tally's fields."""
@@ -106,7 +119,7 @@ class Tally(msgspec.Struct, frozen=True, kw_only=True):
         return {
             "visits": self.visits + 1,
             "resolved": self.resolved + (good and entry.detail["resolved"] == "true"),
-            "satisfied": self.satisfied + (good and int(entry.detail["score"]) >= _SATISFIED_FROM),
+            "satisfied": self.satisfied + (good and int(entry.detail["score"]) >= SATISFIED_FROM),
         }
 
     @property
@@ -131,12 +144,22 @@ class Tally(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def runs(self) -> bool:
-        """Whether the case has a running deadline, and so can become overdue."""
-        common = self.valid and self.count in (Cohort.HEADLINE, Cohort.OTHERS)
-        return common and not self.closed and self.due_at is not None and self.state is not State.SUSPENDED
+        """Whether the lead has a running deadline that can make it overdue for the first time."""
+        is_running = not self.closed and self.due_at is not None and self.state is not State.SUSPENDED
+        return self.is_timed and is_running and self.lead not in self.missed_by
+
+    @property
+    def is_timed(self) -> bool:
+        """Whether the case counts in the on-time rate."""
+        return self.valid and self.count in (Cohort.HEADLINE, Cohort.OTHERS)
+
+    @property
+    def misses(self) -> tuple[str, ...]:
+        """The departments whose missed limit counts in the on-time rate."""
+        return self.missed_by if self.is_timed else ()
 
 
-_TELL_DUE = frozenset({Step.ORDER_OFFERED, Step.ORDER_EXTENDED, Step.ORDER_RESUMED})
+_TELL_DUE = frozenset({Step.ORDER_OFFERED, Step.ORDER_EXTENDED, Step.ORDER_CORRECTED, Step.ORDER_RESUMED})
 
 
 def _answer_changes(entry: Entry, due_at: datetime | None) -> dict[str, object]:
@@ -178,7 +201,7 @@ COUNTERS = (
 
 
 def counters_of(tally: Tally | None) -> dict[str, int]:
-    """Return what a case adds to each counter; nothing if it is merged or cancelled."""
+    """Return what a case adds to each counter, missed limits apart; nothing if it is merged or cancelled."""
     if tally is None or not tally.valid:
         return {}
     closed = int(tally.closed)
@@ -225,7 +248,23 @@ class Scope(StrEnum):
 WHOLE_DISTRICT = "*"
 
 
-def groups_of(tally: Tally) -> Iterator[tuple[Scope, str]]:
+MISSED = {"fell_due": 1, "on_time": 0}
+
+
+def contributions_of(tally: Tally) -> Iterator[tuple[Scope, str, dict[str, int]]]:
+    """Yield what a case adds to the counters of each group.
+
+    A missed limit counts for the department that missed it, and for the case's places and category. A
+    department that takes the case over is judged by its own limit.
+    """
+    counters, misses = counters_of(tally), tally.misses
+    for scope, group in _groups_of(tally):
+        is_missed = group in misses if scope is Scope.DEPARTMENT else bool(misses)
+        yield scope, group, counters | MISSED if is_missed else counters
+    yield from ((Scope.DEPARTMENT, each, MISSED) for each in misses if each != tally.lead)
+
+
+def _groups_of(tally: Tally) -> Iterator[tuple[Scope, str]]:
     """Yield every group that a case belongs to."""
     yield Scope.DISTRICT, WHOLE_DISTRICT
     yield Scope.COMMUNITY, tally.community

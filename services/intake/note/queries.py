@@ -11,6 +11,7 @@ from chassis.processing.queries import answer
 from chassis.refusal import Forbidden, NotFound
 from contracts.intake.queries import ListEarlierCases, ListNotes
 from contracts.intake.views import notes as views
+from contracts.limits import EXCERPT_CHARACTERS
 from services.distance import square
 from services.intake.case import reads
 from services.intake.case.authority import authorize, is_staff_for
@@ -18,7 +19,6 @@ from services.intake.case.case import Case
 from services.intake.case.disclosure import may_read
 from services.intake.case.lifecycle import Step
 from services.intake.case.repository import CaseStore
-from services.intake.case.views import EXCERPT_CHARACTERS
 from services.intake.note.repository import notes_on
 
 MOST = 5

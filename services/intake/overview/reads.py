@@ -9,9 +9,9 @@ from sqlalchemy import Connection
 from chassis.data import direct
 from contracts.intake.queries import ListCurrentCases
 from contracts.intake.views.figures import CurrentCase, Movement
+from contracts.limits import EXCERPT_CHARACTERS
 from services.intake.case.lifecycle import SIX_STEPS, STILL_OPEN, State, Step
 from services.intake.case.lists.conditions import IS_CONFIDENTIAL
-from services.intake.case.views import EXCERPT_CHARACTERS
 from services.intake.figures.tally import WHOLE_DISTRICT, Scope
 
 # Cases that are alike are counted first, and added up by each of the four: one pass, and few rows to fetch.

@@ -35,6 +35,10 @@ def _deadline_fields(detail: Mapping[str, str], _: Origin) -> Line:
     return {"due_at": _format_optional_time(detail.get("due_at"))}
 
 
+def _ending_fields(detail: Mapping[str, str], _: Origin) -> Line:
+    return {"ended_at": _format_optional_time(detail["ended_at"])} if "ended_at" in detail else {}
+
+
 # The steps whose detail says something that a figure rests on; nothing else of a detail is told.
 _FACTS: dict[Step, Facts] = {
     Step.REPORT: _report_fields,
@@ -45,8 +49,17 @@ _FACTS: dict[Step, Facts] = {
         "lead": detail["department"],
         "due_at": _format_optional_time(detail.get("due_at")),
     },
+    Step.ORDER_RETURNED: _ending_fields,
+    Step.ORDER_RECALLED: _ending_fields,
+    Step.MERGE: _ending_fields,
+    Step.WITHDRAW: _ending_fields,
     Step.ORDER_EXTENDED: _deadline_fields,
     Step.ORDER_RESUMED: _deadline_fields,
+    Step.ORDER_CORRECTED: _deadline_fields,
+    Step.CORRECT_CATEGORY: lambda detail, _: {"category": detail["category"]},
+    # A restored case has no order, and so no department's due time.
+    Step.UNMERGE: _deadline_fields,
+    Step.RESTORE: _deadline_fields,
     Step.ORDER_COMPLETED: lambda detail, _: {
         "answered_at": _format_optional_time(detail["answered_at"]),
         "contacted_at": _format_optional_time(detail.get("contacted_at")),

@@ -22,7 +22,8 @@ from services.intake.figures.tally import Scope
 from services.intake.publication import lines, reading
 from services.intake.publication.lines import Line
 
-FORMAT = "qiaotou-publication/1"
+# A verifier that knows only the first format would count missed limits differently, and report wrong figures.
+FORMAT, FORMAT_WITH_MISSED_LIMITS = "qiaotou-publication/1", "qiaotou-publication/2"
 MARK = b"\x02"
 SOURCE = "intake"
 # A year of a large district is read in one statement.
@@ -105,7 +106,7 @@ def _write_publication(
         ),
     }
     manifest: Line = {
-        "format": FORMAT,
+        "format": FORMAT_WITH_MISSED_LIMITS if reading.has_missed_limits(connection, period) else FORMAT,
         "district": key.district,
         "from": period.since.isoformat(),
         "to": period.until.isoformat(),

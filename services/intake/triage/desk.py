@@ -4,7 +4,6 @@ from datetime import datetime
 from typing import Any, NamedTuple
 from uuid import UUID
 
-import msgspec
 from sqlalchemy import Connection
 
 from chassis.cursors import Cursors
@@ -143,10 +142,12 @@ def _page_ids(
 def _item_fields(case: Case, principal: Principal, wait: Wait | None) -> dict[str, Any]:
     """Return the summary fields of a case, plus its full text."""
     due = current_deadline(case.state, wait, due_at=case.due_at, provisional=case.due_provisional)
+    excerpt = excerpt_of(case, Disclosure(exactly=True))
     return {
         **{name: getattr(case, name) for name in _ALIKE},
         **due._asdict(),
-        **msgspec.structs.asdict(excerpt_of(case, Disclosure(exactly=True))),
+        "case_id": case.case_id,
+        **{name: getattr(excerpt, name) for name in ("excerpt", "address", "picture")},
         "text": case.text,
         "step": SIX_STEPS[case.state],
         "attempts": len(case.attempts),

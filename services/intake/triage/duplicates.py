@@ -10,12 +10,12 @@ from sqlalchemy import Connection
 
 from chassis.data import direct
 from contracts.intake.views.cases import SimilarCase
+from contracts.limits import EXCERPT_CHARACTERS
 from contracts.vocabulary import Point
 from services.distance import square
 from services.intake.case.case import Case
 from services.intake.case.search.similarity import LATELY, NEAR_M, DraftReport, Match, best_matches
 from services.intake.case.search.terms import pairs_of
-from services.intake.case.views import EXCERPT_CHARACTERS
 
 _MOST = 3
 # Of the same community: its open cases have an index.
@@ -61,15 +61,18 @@ def find_duplicates(
 
 def _duplicates_of(report: Case, nearby: list[OpenCase], now: datetime) -> tuple[SimilarCase, ...]:
     draft = DraftReport(None, report.point, report.grid, pairs_of(report.text))
-    return tuple(map(_similar_case_view, best_matches(nearby, draft, now=now, most=_MOST)))
+    matches = best_matches(nearby, draft, now=now, most=_MOST)
+    return tuple(_similar_case_view(each, report.community) for each in matches)
 
 
-def _similar_case_view(found: Match[OpenCase]) -> SimilarCase:
+def _similar_case_view(found: Match[OpenCase], community: str) -> SimilarCase:
     return SimilarCase(
         case_id=found.case.case_id,
         number=found.case.number,
         excerpt=found.case.text[:EXCERPT_CHARACTERS],
         distance_m=None if found.distance_m is None else round(found.distance_m),
+        community=community,
+        category=found.case.category,
     )
 
 

@@ -45,7 +45,7 @@ def _classified_texts(connection: Connection, window: Window) -> dict[str, list[
     """Return the texts of the cases that people classified within a window, by category."""
     params = {
         **window._asdict(),
-        "steps": [Step.CLASSIFY, Step.SETTLE_ON_SPOT],
+        "steps": [Step.CLASSIFY, Step.CORRECT_CATEGORY, Step.SETTLE_ON_SPOT],
         "rule": By.RULE,
         "staff": list(_STAFF),
     }

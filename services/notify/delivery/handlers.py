@@ -18,11 +18,13 @@ from contracts.vocabulary import DeliveryChannel
 from services.notify.delivery import repository
 from services.notify.delivery.repository import DueDelivery, Reaches
 from services.notify.message.kinds import KINDS, Kind
+from services.notify.message.repository import subjects_of
 from services.notify.message.timing import channels_for, sent_at
 from services.notify.reference.repository import Category, names
 from services.notify.texts.community import PATHS, CommunityTemplate
 from services.notify.texts.keys import AnyTemplate, template_of
-from services.notify.texts.rendering import text_of
+from services.notify.texts.rendering import name_of_case, text_of
+from services.notify.texts.subject import CaseSubject
 
 AT_ONCE = 500
 _IDS = UUID("5c1f6f0a-3a52-4b8e-9d63-0f0c8a8f2f10")
@@ -68,7 +70,9 @@ def _process_due(due: list[DueDelivery], uow: UnitOfWork) -> list[Notice]:
     repository.postpone(uow.connection, later)
     repository.finish(uow.connection, done)
     categories = names(uow.connection, sorted({each.category for each in done if each.category}))
-    return list(_build_notices([each for each in done if _channels_to_try(each)], categories))
+    sent = [each for each in done if _channels_to_try(each)]
+    subjects = subjects_of(uow.connection, {each.case_id for each in sent if each.number})
+    return list(_build_notices(sent, subjects, categories))
 
 
 def _message_kind(due: DueDelivery) -> Kind:
@@ -82,12 +86,14 @@ def _channels_to_try(due: DueDelivery) -> tuple[DeliveryChannel, ...]:
     return channels_for(_message_kind(due), due.preference, due.reached_by)
 
 
-def _build_notices(due: list[DueDelivery], categories: Mapping[str, Category]) -> Iterator[Notice]:
+def _build_notices(
+    due: list[DueDelivery], subjects: Mapping[UUID, CaseSubject], categories: Mapping[str, Category]
+) -> Iterator[Notice]:
     """Yield a notice for each delivery, combining those that belong in a daily digest."""
     daily: dict[UUID, list[Notice]] = defaultdict(list)
     for each in due:
         kind = _message_kind(each)
-        notice = _build_notice(each, kind, categories)
+        notice = _build_notice(each, kind, subjects.get(each.case_id), categories.get(each.category or ""))
         if kind is Kind.OPTIONAL and each.preference.daily:
             daily[each.person].append(notice)
         else:
@@ -96,21 +102,19 @@ def _build_notices(due: list[DueDelivery], categories: Mapping[str, Category]) -
         yield notices[0] if len(notices) == 1 else _daily_digest(notices)
 
 
-def _build_notice(due: DueDelivery, kind: Kind, categories: Mapping[str, Category]) -> Notice:
+def _build_notice(
+    due: DueDelivery, kind: Kind, subject: CaseSubject | None, category: Category | None
+) -> Notice:
     template = template_of(due.template or "")
-    text = text_of(
-        template,
-        number=due.number,
-        code=due.category,
-        category=categories.get(due.category or ""),
-        figures=due.figures,
-    )
+    name = name_of_case(template, subject, category)
+    text = text_of(template, number=due.number, name=name, figures=due.figures)
     return Notice(
         notice_id=uuid5(_IDS, f"{due.event_id} {due.person}"),
         person_id=due.person,
         template=template.value,
         channels=_channels_to_try(due),
         number=due.number,
+        subject_zh="" if name is None else name.zh,
         text_zh=text.zh,
         text_en=text.en,
         path=_link_path(due, template),
@@ -135,6 +139,7 @@ def _daily_digest(notices: list[Notice]) -> Notice:
         notices[0],
         template=DAILY,
         number=str(len(notices)),
+        subject_zh="",
         text_zh="\n".join(each.text_zh for each in notices),
         text_en="\n".join(each.text_en for each in notices),
         path="/messages",

@@ -20,6 +20,10 @@ class CaseFollowers(msgspec.Struct, frozen=True):
         new = tuple(dict.fromkeys(each for each in came if each not in (self.reporter, *self.supporters)))
         return CaseFollowers(self.reporter, self.supporters + new)
 
+    def without(self, account: UUID) -> "CaseFollowers":
+        """Return these followers without one supporter."""
+        return CaseFollowers(self.reporter, tuple(each for each in self.supporters if each != account))
+
 
 NOBODY = CaseFollowers()
 BEGINNINGS = (intake.CaseReported, intake.CaseSettled)

@@ -6,7 +6,7 @@ from uuid import UUID
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.commands import command
 from chassis.processing.events import on
-from contracts.intake.events import CaseEvent, CaseMerged, CaseSupported
+from contracts.intake.events import CaseEvent, CaseMerged, CaseRestored, CaseSupported
 from contracts.notify.commands import MarkRead
 from contracts.notify.views import ReadReceipt
 from contracts.registry.events import PersonDeleted
@@ -19,10 +19,12 @@ from services.notify.message.repository import (
     NewMessage,
     Outgoing,
     ReceivedStore,
+    Subjects,
 )
 from services.notify.message.rules import RULES, NotifiedEvent, needs_followers, required_relations
 from services.notify.reference.relations import Relation
 from services.notify.reference.repository import Addressees
+from services.notify.texts.subject import subject_after
 
 MOST_AT_ONCE = 100
 
@@ -36,6 +38,8 @@ def notify_recipients(event: NotifiedEvent, uow: UnitOfWork) -> None:
     def people(relation: Relation) -> tuple[UUID, ...]:
         return addressees.get(relation) or ()
 
+    if isinstance(event, CaseEvent) and (subject := subject_after(event)) is not None:
+        uow.store(Subjects).append(subject)
     outgoing = uow.store(Outgoing)
     messages = [NewMessage(event_id, note) for note in notes(event, people, _update_followers(event, uow))]
     for message in messages:
@@ -59,6 +63,8 @@ def _update_followers(event: NotifiedEvent, uow: UnitOfWork) -> CaseFollowers:
     if isinstance(event, CaseMerged):
         master = followers.get(event.master_id) or NOBODY
         followers.put(event.master_id, master.joined_by(own))
+    for ended in event.ended if isinstance(event, CaseRestored) else ():
+        followers.put(ended.case_id, (followers.get(ended.case_id) or NOBODY).without(ended.account_id))
     return own
 
 
@@ -66,6 +72,8 @@ def _follower_keys(event: NotifiedEvent) -> list[UUID]:
     """Return the ids of the cases whose followers must be loaded to handle an event."""
     if isinstance(event, CaseMerged):
         return [event.case_id, event.master_id]
+    if isinstance(event, CaseRestored):
+        return [event.case_id, *(each.case_id for each in event.ended)]
     return [event.case_id] if needs_followers(event) or isinstance(event, BEGINNINGS) else []
 
 

@@ -1,6 +1,7 @@
 """Queries for the caller's messages, and the operator's preview of all texts."""
 
 from collections import defaultdict
+from uuid import UUID
 
 from chassis.data.engine import Database
 from chassis.principal import Principal
@@ -15,9 +16,11 @@ from services.notify.message.message import UnfitNumber, reader_of
 from services.notify.message.repository import CURSORS, About, Cursor, MessageRow
 from services.notify.reference.repository import Category, names
 from services.notify.texts.keys import TEMPLATES
-from services.notify.texts.rendering import text_of
+from services.notify.texts.rendering import name_of_case, text_of
+from services.notify.texts.subject import CaseSubject
 
 LARGEST_PAGE = 100
+_NO_CASE = (UUID(int=0), "000000-00000000-000000", "")
 
 
 def list_messages(database: Database, principal: Principal, query: ListMessages) -> MessagePage:
@@ -41,9 +44,12 @@ def list_messages(database: Database, principal: Principal, query: ListMessages)
         )
         lines, further = CURSORS.page(found, limit, lambda last: Cursor(last.at, last.position))
         categories = names(connection, sorted({line.category for line in lines if line.category}))
+        subjects = repository.subjects_of(connection, {line.case_id for line in lines if line.number})
         unread = repository.count_unread(connection, person, about=_requested_kinds(query))
     return MessagePage(
-        items=tuple(view(line, categories.get(line.category or "")) for line in lines),
+        items=tuple(
+            view(line, subjects.get(line.case_id), categories.get(line.category or "")) for line in lines
+        ),
         next_cursor=further,
         unread=unread,
     )
@@ -61,20 +67,24 @@ def preview_texts(database: Database, principal: Principal, _query: PreviewTexts
     if not principal.has(Role.OPERATOR):
         raise Forbidden
     with database.reading() as connection:
-        number, code = repository.latest_case(connection) or ("000000-00000000-000000", None)
-        category = names(connection, [code]).get(code) if code else None
+        case_id, number, code = repository.latest_case(connection) or _NO_CASE
+        category = names(connection, [code]).get(code)
+        subject = repository.subjects_of(connection, [case_id]).get(case_id)
+    # An operator may not know the exact place of a case.
+    subject = subject and CaseSubject(case_id, None, subject.confidential)
     items = []
     for each in sorted(TEMPLATES, key=lambda each: [*Kind, None].index(KINDS.get(each))):
-        zh, en = text_of(each, number=number, code=code, category=category, figures=defaultdict(int))
+        zh, en = text_of(
+            each, number=number, name=name_of_case(each, subject, category), figures=defaultdict(int)
+        )
         items.append(TextPreview(template=each.value, kind=KINDS.get(each), text_zh=zh, text_en=en))
     return TextPreviews(items=tuple(items))
 
 
-def view(line: MessageRow, category: Category | None) -> MessageView:
+def view(line: MessageRow, subject: CaseSubject | None, category: Category | None) -> MessageView:
     """Return the view of a message, with its rendered text."""
-    text = text_of(
-        line.template, number=line.number, code=line.category, category=category, figures=line.figures
-    )
+    name = name_of_case(line.template, subject, category)
+    text = text_of(line.template, number=line.number, name=name, figures=line.figures)
     return MessageView(
         message_id=line.message_id,
         template=line.template.value,

@@ -1,5 +1,6 @@
 """Messages in PostgreSQL."""
 
+from collections.abc import Collection
 from datetime import UTC, datetime
 from enum import StrEnum
 from typing import Annotated, ClassVar, NamedTuple
@@ -20,6 +21,7 @@ from services.notify.message.kinds import KINDS, Kind
 from services.notify.message.message import Note, Received
 from services.notify.message.timing import PAUSE
 from services.notify.texts.keys import AnyTemplate, template_of
+from services.notify.texts.subject import CaseSubject
 
 metadata = sa.MetaData()
 _TIME = TIMESTAMP(timezone=True)
@@ -52,6 +54,23 @@ circles = sa.Table(
     sa.Column("supporters", JSONB, nullable=False),
 )
 
+# Read when a message is shown, so that marking a case confidential also covers its earlier messages.
+subjects = sa.Table(
+    "case_subject",
+    metadata,
+    sa.Column("case_id", sa.UUID, primary_key=True),
+    sa.Column("building", JSONB),
+    sa.Column("confidential", sa.Boolean),
+)
+
+_NAME = """
+INSERT INTO case_subject (case_id, building, confidential)
+SELECT case_id, building, confidential
+FROM json_to_recordset(%(rows)s::json) AS given (case_id uuid, building jsonb, confidential boolean)
+ON CONFLICT (case_id) DO UPDATE
+SET building = EXCLUDED.building, confidential = coalesce(EXCLUDED.confidential, case_subject.confidential)
+"""
+_SUBJECTS = "SELECT case_id, building, confidential FROM case_subject WHERE case_id = ANY(%(ids)s)"
 _PAGE = (
     "SELECT message_id, template, case_id, number, category, at, read_at, position, vote_id, figures "
     "FROM message WHERE person = :person{unread}{about}{below} ORDER BY at DESC, position DESC LIMIT :limit"
@@ -89,7 +108,8 @@ _URGENT = [template.value for template, kind in KINDS.items() if kind is Kind.UR
 # Before everything else that is due.
 _FIRST = datetime(2000, 1, 1, tzinfo=UTC)
 _LATEST = sa.text(
-    "SELECT number, category FROM message WHERE category IS NOT NULL ORDER BY message_id DESC LIMIT 1"
+    "SELECT case_id, number, category FROM message WHERE category IS NOT NULL "
+    "ORDER BY message_id DESC LIMIT 1"
 )
 
 
@@ -148,6 +168,28 @@ class FollowerStore(TableStore[UUID, CaseFollowers], table=circles, lock="UPDATE
     """The followers of each case."""
 
 
+class Subjects(Journal[CaseSubject]):
+    """What this unit of work has learnt about the subjects of cases."""
+
+    def write_many(self, rows: list[CaseSubject]) -> None:
+        """Insert or update each case's subject."""
+        # One statement can change a row only once.
+        latest: dict[UUID, CaseSubject] = {}
+        for row in rows:
+            known = (
+                latest.get(row.case_id, row).confidential if row.confidential is None else row.confidential
+            )
+            latest[row.case_id] = CaseSubject(row.case_id, row.building, known)
+        given = msgspec.json.encode([latest[key] for key in sorted(latest)]).decode()
+        direct.execute(self.connection, _NAME, {"rows": given})
+
+
+def subjects_of(connection: Connection, case_ids: Collection[UUID]) -> dict[UUID, CaseSubject]:
+    """Return the subjects of those cases that have one."""
+    found = direct.values(connection, CaseSubject, _SUBJECTS, {"ids": list(case_ids)}) if case_ids else []
+    return {each.case_id: each for each in found}
+
+
 class MessageRow(NamedTuple):
     """A stored message, as read for a page."""
 
@@ -185,7 +227,7 @@ def count_unread(connection: Connection, person: UUID, *, about: About) -> int:
     return int(connection.scalar(sa.text(sql), {"person": person}) or 0)
 
 
-def latest_case(connection: Connection) -> tuple[str, str] | None:
-    """Return the number and category of the last classified case that caused a message."""
+def latest_case(connection: Connection) -> tuple[UUID, str, str] | None:
+    """Return the id, number and category of the last classified case that caused a message."""
     row = connection.execute(_LATEST).one_or_none()
-    return None if row is None else (row.number, row.category)
+    return None if row is None else (row.case_id, row.number, row.category)

@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterator
 from enum import StrEnum
 from typing import NamedTuple
 
+from chassis.principal import COMMUNITY_WORK
 from contracts.dispatch import events as dispatch
 from contracts.dispatch.events import WorkOrderEvent
 from contracts.intake import events as intake
@@ -15,6 +16,7 @@ from services.notify.texts.templates import Template
 NotifiedEvent = CaseEvent | WorkOrderEvent
 CARDS = (intake.CaseReminded, dispatch.WorkOrderCardShown)
 DANGER_ANSWERS = (intake.CaseDangerConfirmed, intake.CaseDangerDismissed)
+WITH_CO_HANDLERS = (dispatch.WorkOrderOffered, intake.CaseReporterAnswered)
 PARTIES = (dispatch.WorkOrderCardShown, dispatch.WorkOrderPartExcused)
 
 
@@ -63,6 +65,14 @@ def _needs_redaction(event: NotifiedEvent) -> bool:
     return _is_confidential(event) and getattr(event, "category", None) is not None
 
 
+def _waits_for_triage(event: NotifiedEvent) -> bool:
+    return isinstance(event, intake.CaseReporterAnswered) and event.lead is None
+
+
+def _is_relayed(event: NotifiedEvent) -> bool:
+    return isinstance(event, intake.CaseDepartmentAsked) and event.relayed
+
+
 def _danger_in_force(event: NotifiedEvent) -> bool:
     """Return whether a report's danger applies at once, without a dispatcher's confirmation."""
     return isinstance(event, intake.CaseReported) and event.danger and not event.suspected
@@ -87,6 +97,15 @@ def _is_cancelled_for_no_answer(event: NotifiedEvent) -> bool:
 
 def _moves_to_another_grid(event: NotifiedEvent) -> bool:
     return isinstance(event, intake.CasePlaceCorrected) and event.from_grid is not None
+
+
+def _adds_a_danger(event: NotifiedEvent) -> bool:
+    return isinstance(event, intake.CaseTextAdded) and event.suspected
+
+
+def _added_during(*states: str) -> Callable[[NotifiedEvent], bool]:
+    """Return the condition that words were added to a case in one of these states."""
+    return lambda event: isinstance(event, intake.CaseTextAdded) and event.state in states
 
 
 def _is_yellow_card(event: NotifiedEvent) -> bool:
@@ -114,7 +133,37 @@ RULES: dict[type[NotifiedEvent], tuple[Rule, ...]] = {
     intake.CaseReporterAsked: (Rule(To.REPORTER, Template.ASKED),),
     intake.CaseReporterAnswered: (
         Rule(To.DISPATCHER, Template.DANGER, _is_danger),
-        Rule(To.DISPATCHER, Template.REPORTER_ANSWERED),
+        Rule(To.DISPATCHER, Template.REPORTER_ANSWERED, _waits_for_triage),
+        Rule(To.DISPATCHER, Template.ANSWER_TO_RELAY, _is_confidential),
+        Rule(To.LEAD, Template.QUESTION_ANSWERED, _is_not_confidential),
+        Rule(To.CO_HANDLERS, Template.QUESTION_ANSWERED, _is_not_confidential),
+    ),
+    intake.CaseDepartmentAsked: (
+        Rule(To.DISPATCHER, Template.QUESTION_TO_RELAY, _is_relayed),
+        Rule(To.REPORTER, Template.ASKED_BY_DEPARTMENT),
+    ),
+    intake.CaseTriageResumed: (Rule(To.DISPATCHER, Template.BACK_IN_TRIAGE),),
+    intake.CaseTextAdded: (
+        Rule(To.DISPATCHER, Template.DANGER, _adds_a_danger),
+        Rule(To.LEAD, Template.ORDER_TEXT_ADDED, _added_during("classified", "in_progress", "suspended")),
+        Rule(To.GRID_WORKER, Template.TEXT_ADDED, _added_during("answered")),
+        Rule(
+            To.DISPATCHER,
+            Template.TEXT_ADDED,
+            _added_during(
+                "awaiting_reporter", "checked", "awaiting_conference", "closed", "merged", "refused"
+            ),
+        ),
+    ),
+    intake.CaseRestored: (
+        Rule(To.REPORTER, Template.RESTORED),
+        Rule(To.DISPATCHER, Template.DANGER, _is_danger),
+        Rule(To.DISPATCHER, Template.BACK_IN_TRIAGE),
+        Rule(To.SUPPORTERS, Template.SUPPORTED_REOPENED),
+    ),
+    intake.CaseCategoryCorrected: (
+        Rule(To.LEAD, Template.DANGER_ORDER, _is_danger),
+        Rule(To.REPORTER, Template.CATEGORY_CORRECTED),
     ),
     intake.CaseDangerConfirmed: (
         Rule(To.GRID_WORKER, Template.DANGER, _was_not_alerted),
@@ -196,6 +245,7 @@ RULES: dict[type[NotifiedEvent], tuple[Rule, ...]] = {
         Rule(To.LEAD, Template.ORDER_EXTENDED),
         Rule(To.REPORTER, Template.EXTENDED),
     ),
+    dispatch.WorkOrderCorrected: (Rule(To.LEAD, Template.ORDER_CORRECTED),),
     dispatch.WorkOrderExtensionDenied: (Rule(To.LEAD, Template.EXTENSION_DENIED),),
     dispatch.WorkOrderSuspensionAsked: (Rule(To.DISPATCHER, Template.SUSPENSION_ASKED),),
     dispatch.WorkOrderSuspended: (Rule(To.LEAD, Template.ORDER_SUSPENDED),),
@@ -235,24 +285,27 @@ def relations(to: To, event: NotifiedEvent) -> tuple[Relation, ...]:
         case To.ARCHIVIST:
             return (Relation(Role.ARCHIVIST),)
         case To.LEAD | To.CO_HANDLERS | To.PARTY:
-            return tuple(Relation(Role.DEPARTMENT, code) for code in _recipient_departments(to, event))
+            codes = _recipient_departments(to, event)
+            staff = (Role.CLERK, Role.COMMITTEE) if COMMUNITY_WORK in codes else ()
+            officers = (Relation(Role.DEPARTMENT, code) for code in codes)
+            return (*officers, *(Relation(role, event.community) for role in staff))
         case _:
             return ()
 
 
 def _recipient_departments(to: To, event: NotifiedEvent) -> tuple[str, ...]:
     """Return the codes of the departments that the recipient `to` stands for in an event."""
-    if isinstance(event, intake.CaseClassified):
+    if isinstance(event, intake.CaseClassified | intake.CaseCategoryCorrected):
         return (event.lead,)
-    if isinstance(event, DANGER_ANSWERS):
+    if to is To.CO_HANDLERS:
+        return event.co_handlers if isinstance(event, WITH_CO_HANDLERS) else ()
+    if isinstance(event, (*DANGER_ANSWERS, intake.CaseReporterAnswered, intake.CaseTextAdded)):
         return () if event.lead is None else (event.lead,)
     if not isinstance(event, WorkOrderEvent):
         return ()
     if to is To.LEAD:
         return (event.department,)
-    if to is To.PARTY:
-        return (event.party,) if isinstance(event, PARTIES) else ()
-    return event.co_handlers if isinstance(event, dispatch.WorkOrderOffered) else ()
+    return (event.party,) if isinstance(event, PARTIES) else ()
 
 
 def required_relations(event: NotifiedEvent) -> list[Relation]:

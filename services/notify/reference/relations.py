@@ -30,6 +30,7 @@ class Account(msgspec.Struct, frozen=True, kw_only=True):
         places = {
             Role.GRID_WORKER: self.grid,
             Role.CLERK: self.community,
+            Role.COMMITTEE: self.community,
             Role.DEPARTMENT: self.department,
             Role.DISPATCHER: "",
             Role.ARCHIVIST: "",

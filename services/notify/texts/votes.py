@@ -1,4 +1,4 @@
-"""The texts about votes, Chinese first. They do not name the vote: its title stays in governance."""
+"""The texts about votes, Chinese first. The gateway puts the title of the vote in front of them."""
 
 from enum import StrEnum
 
@@ -23,48 +23,48 @@ class VoteTemplate(StrEnum):
 VOTE_TEXTS: dict[VoteTemplate, Text] = {
     VoteTemplate.ROLL_OBJECTION_UPHELD: Text(
         "您对投票名册提出的异议成立，将重新编制名册，或宣告该次投票无效。",
-        "Your objection to the roll of a vote was upheld. "
+        "Your objection to the roll of the vote was upheld. "
         "A new roll will be made, or the vote declared void.",
     ),
     VoteTemplate.ROLL_OBJECTION_DISMISSED: Text(
         "您对投票名册提出的异议不成立，理由已随该次投票公布。",
-        "Your objection to the roll of a vote was not upheld. The reason is published with the vote.",
+        "Your objection to the roll of the vote was not upheld. The reason is published with the vote.",
     ),
     VoteTemplate.RESULT_OBJECTION_UPHELD: Text(
         "您对投票结果提出的异议成立，将重新计票，或宣告该次投票无效。",
-        "Your objection to the result of a vote was upheld. "
+        "Your objection to the result of the vote was upheld. "
         "The votes will be counted again, or the vote declared void.",
     ),
     VoteTemplate.RESULT_OBJECTION_DISMISSED: Text(
         "您对投票结果提出的异议不成立，理由已随该次投票公布。",
-        "Your objection to the result of a vote was not upheld. The reason is published with the vote.",
+        "Your objection to the result of the vote was not upheld. The reason is published with the vote.",
     ),
     VoteTemplate.NOT_COUNTED: Text(
-        "本社区有一次投票已结束一天，还没有开始计票。请开始计票，之后才能公示结果。",
-        "A vote in your community ended a day ago, and nobody has begun the count. "
+        "投票已结束一天，还没有开始计票。请开始计票，之后才能公示结果。",
+        "The vote ended a day ago, and nobody has begun the count. "
         "Please begin it, so that the result can be published.",
     ),
     VoteTemplate.ANNOUNCED: Text(
-        "您可以参加的一次投票已公告，请查看起止时间，按时投票。",
-        "A vote that you may take part in was announced. Please see when it opens and ends.",
+        "投票已公告，您可以参加。请查看起止时间，按时投票。",
+        "The vote was announced, and you may take part. Please see when it opens and ends.",
     ),
     VoteTemplate.NOTICE_CORRECTED: Text(
-        "您可以参加的一次投票更正了公告，请重新查看内容和起止时间。",
-        "The notice of a vote that you may take part in was corrected. "
+        "投票公告已更正，请重新查看内容和起止时间。",
+        "The notice of the vote was corrected. "
         "Please read again what it is about, and when it opens and ends.",
     ),
     VoteTemplate.NOTICE_VOIDED: Text(
-        "您可以参加的一次投票因名册需要更正，原公告作废。名册编好后会重新公告。",
-        "The notice of a vote that you may take part in is void, because its roll has to be corrected. "
+        "因名册需要更正，原投票公告作废。名册编好后会重新公告。",
+        "The notice of the vote is void, because its roll has to be corrected. "
         "The vote will be announced again.",
     ),
     VoteTemplate.VOIDED: Text(
-        "您可以参加的一次投票已宣告无效，原因已公布。",
-        "A vote that you may take part in was declared void. The reason is published.",
+        "投票已宣告无效，原因已公布。",
+        "The vote was declared void. The reason is published.",
     ),
     VoteTemplate.RESULT_PUBLISHED: Text(
-        "您可以参加的一次投票正在公示结果。如有异议，请在公示期内提出。",
-        "The result of a vote on whose roll you are is published. "
+        "投票结果正在公示。如有异议，请在公示期内提出。",
+        "The result of the vote is published. "
         "If you object to it, please do so during the days of publication.",
     ),
 }

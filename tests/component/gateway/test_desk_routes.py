@@ -127,7 +127,13 @@ def test_the_desks_of_somebody_are_counted_by_both_services(cell: Cell) -> None:
 
 
 @pytest.mark.parametrize(
-    ("role", "services"), [("clerk", ["intake"]), ("department", ["dispatch"]), ("resident", [])]
+    ("role", "services"),
+    [
+        ("archivist", ["intake"]),
+        ("clerk", ["intake", "dispatch"]),
+        ("department", ["dispatch"]),
+        ("resident", []),
+    ],
 )
 def test_only_services_where_somebody_has_desks_are_asked(cell: Cell, role: str, services: list[str]) -> None:
     for service in ("intake", "dispatch"):

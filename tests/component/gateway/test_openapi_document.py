@@ -79,6 +79,7 @@ def test_whatever_changes_something_names_its_key(document: dict[str, Any]) -> N
         ("POST", "/api/v1/people/search"),
         ("POST", "/api/v1/homes/search"),
         ("POST", "/api/v1/cases/{case_id}/contact"),
+        ("POST", "/api/v1/department/orders/{order_id}/contact"),
         ("POST", "/api/v1/decision-rules/{code}/outcome"),
         # Nothing of a ballot is kept beside it, not even under which key it came.
         ("POST", "/api/v1/votes/{vote_id}/ballots"),

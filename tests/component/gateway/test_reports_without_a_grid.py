@@ -4,10 +4,17 @@ import pytest
 
 from chassis.rpc_client import ServiceUnavailable
 from contracts.registry.views.reference import GridFound
+from contracts.vocabulary import Building, ChosenPlace, Name
 from tests.component.gateway.cell import Cell, a_receipt, a_report, code_of
 from tests.component.gateway.pictures import a_photo, a_photo_that_knows_where
 
 POINT = {"longitude_deg": 113.57, "latitude_deg": 37.87}
+FLAT = ChosenPlace(
+    grid="c01-g01",
+    building=Building(code="c01-g01-b01", name=Name(zh="1号楼", en="Building 1")),
+    name="1号楼1单元101",
+    household="c01-g01-b01-d1-h101",
+)
 
 
 @pytest.fixture
@@ -81,3 +88,27 @@ def test_intake_decides_on_a_report_that_leads_to_no_grid(district: Cell) -> Non
     district.rpc.tell("registry", "find_grid", GridFound(grid=None))
     report(district, district.token("resident"), grid=None)
     assert district.rpc.last().command.grid_code is None
+
+
+def test_a_chosen_household_is_looked_up_even_if_the_grid_is_known(district: Cell) -> None:
+    district.rpc.tell("registry", "find_grid", GridFound(grid=FLAT.grid, place=FLAT))
+    report(district, district.worker(), building=FLAT.building.code, household=FLAT.household)
+    assert asked_of_registry(district) == {"building": FLAT.household}
+    assert district.rpc.last().command.found_place == FLAT
+
+
+def test_a_report_with_its_grid_does_not_wait_for_the_name_of_its_building(district: Cell) -> None:
+    district.rpc.tell("registry", "find_grid", ServiceUnavailable())
+    report(district, district.token("resident"), building=FLAT.building.code)
+    assert district.rpc.last().command.grid_code == "c01-g01"
+
+
+def test_what_is_settled_on_the_spot_finds_its_grid_as_a_report_does(district: Cell) -> None:
+    district.rpc.tell("intake", "settle_on_spot", a_receipt())
+    body = {"category": "0101", "occurred_at": a_report()["occurred_at"], "confirmed": True, "point": POINT}
+    token = district.worker_of("c01-g01", "c01-g03")
+    assert (
+        district.post("/cases/on-the-spot", {**body, "before": [], "after": []}, token=token).status_code
+        == 201
+    )
+    assert district.rpc.last().command.grid_code == "c01-g03"

@@ -6,6 +6,7 @@ from contracts.dispatch import views as dispatch
 from contracts.dispatch import views as orders
 from contracts.governance.views import assemblies, rules, topics
 from contracts.governance.views import conference as governance
+from contracts.governance.views.votes import VoteTitles
 from contracts.intake.views import cases as case_views
 from contracts.intake.views import cases as intake
 from contracts.intake.views import exports, notes
@@ -131,6 +132,7 @@ _ORDER = orders.OrderView(
         at=LATER, text="该路段路灯由供电公司维护", legal_basis="职责清单第三条", suggested="GDS"
     ),
     actions=(orders.OrderAction(step="complete", needs=("text", "contact", "photo")),),
+    history=(orders.OrderEntry(at=AT, step="ask_extension", department="CGJ", detail={"days": "2"}),),
 )
 _EARLIER = notes.EarlierCase(
     case_id=MASTER,
@@ -516,6 +518,7 @@ ANSWERS = {
         _CERTIFIED,
         _MEETING,
         governance.Agenda(waiting=(_ITEM,), meetings=(_MEETING,)),
+        governance.ResolutionTexts(texts={RESOLUTION: "由住建局牵头"}),
         topics.TopicReceipt(
             topic_id=TOPIC,
             state=topics.TopicState.ADMITTED,
@@ -528,6 +531,8 @@ ANSWERS = {
         _SUBJECT,
         topics.Subjects(items=(_SUBJECT,)),
         _WORK,
+        assemblies.WorkOfCases(items=(_WORK,), assemblies={CASE: CASE}),
+        VoteTitles(titles={CASE: "是否加装电梯"}),
         assemblies.WorkPage(items=(_WORK,), next_cursor="MQ"),
         rules.DecisionRules(on=DAY, items=(rules.RuleView(rule=_RULE, rule_hash=HASH),)),
         rules.Verdict(

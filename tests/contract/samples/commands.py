@@ -4,7 +4,7 @@ from contracts.dispatch import commands as dispatch
 from contracts.governance.commands import conference as governance
 from contracts.governance.commands import topics
 from contracts.intake.commands import cases as intake
-from contracts.intake.commands import exports, notes
+from contracts.intake.commands import corrections, exports, notes
 from contracts.intake.views.cases import Channel
 from contracts.intake.views.exports import Encoding
 from contracts.notify import commands as notify
@@ -119,7 +119,16 @@ COMMANDS = {
             point=POINT,
         ),
         intake.WithdrawCase(**_CASE, expected_version=1),
+        corrections.CorrectCategory(
+            **_CASE, category="0101", reason="是垃圾, 不是路灯。", co_handlers=("GDS",)
+        ),
+        corrections.UnmergeCase(**_CASE, reason="不是同一盏路灯。"),
+        corrections.RestoreCase(**_CASE, reason="此事没有进入诉讼。"),
+        corrections.ResumeTriage(**_CASE, reason="网格员已到现场看过。"),
+        corrections.AddText(**_CASE, text="旁边那一盏也不亮了。"),
+        corrections.RemoveEvidence(**_CASE, media=EVIDENCE[0].media_id),
         intake.AskReporter(**_CASE, question="请说明是哪一盏路灯, 附近有何标志?"),
+        intake.AskByDepartment(**_CASE, question="明天上午家里有人吗?"),
         intake.AnswerQuestion(**_CASE, text="三号楼东侧第二盏, 旁边是公交站", evidence=EVIDENCE),
         intake.AddEvidence(**_CASE, evidence=EVIDENCE),
         intake.CorrectPlace(**_CASE, reason="地图上的位置偏了五百多米", point=POINT, grid="c01-g02"),

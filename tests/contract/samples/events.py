@@ -121,9 +121,16 @@ REGISTRY: tuple[Payload, ...] = (
 INTAKE: tuple[Payload, ...] = (
     intake.CaseReported(**_CASE, channel="app", reported_by=Role.RESIDENT, occurred_at=AT, evidence=EVIDENCE),
     intake.CaseReporterAsked(**_CASE, due_at=LATER),
+    intake.CaseDepartmentAsked(**_CASE, relayed=True),
     intake.CaseReporterAnswered(**_CASE, evidence=EVIDENCE),
     intake.CaseCancelled(**_CASE, cause=intake.CancelCause.WITHDRAWN),
     intake.CaseMerged(**_CASE, master_id=MASTER),
+    intake.CaseRestored(
+        **_CASE, from_state="merged", ended=(intake.EndedSupport(case_id=MASTER, account_id=RESIDENT),)
+    ),
+    intake.CaseTriageResumed(**_CASE),
+    intake.CaseTextAdded(**_CASE, state="in_progress", lead="CGJ"),
+    intake.CaseCategoryCorrected(**_CASE, lead="ZJJ", co_handlers=("GDS",)),
     intake.CaseDangerConfirmed(**_CASE, lead="RQS", alerted=False),
     intake.CaseDangerDismissed(**_CASE, lead=None, alerted=True),
     intake.CaseSplit(**_CASE, other_id=MASTER),
@@ -167,6 +174,7 @@ DISPATCH: tuple[Payload, ...] = (
     dispatch.WorkOrderRecalled(**_ORDER),
     dispatch.WorkOrderExtensionAsked(**_ORDER, days=2),
     dispatch.WorkOrderExtended(**_ORDER, due_at=LATER),
+    dispatch.WorkOrderCorrected(**_ORDER, due_at=LATER),
     dispatch.WorkOrderExtensionDenied(**_ORDER),
     dispatch.WorkOrderSuspensionAsked(**_ORDER, reason=SuspensionReason.SEASON),
     dispatch.WorkOrderSuspended(**_ORDER, review_on=DAY),

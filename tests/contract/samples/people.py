@@ -118,6 +118,7 @@ ANSWERS = (
     people.PersonPage(items=(_VIEW,), next_cursor=None),
     people.CallerFound(account_id=PERSON, name="张*", grid="c02-g01"),
     people.PersonRevealed(person_id=PERSON, phone="19900000001"),
+    people.PhoneRevealed(phone="19900000001"),
     _REVEAL,
     people.RevealPage(items=(_REVEAL,)),
     _UNIT,

@@ -38,6 +38,7 @@ _PERIOD = {"since": DAY, "until": DAY}
 
 QUERIES = (
     intake.GetCase(case_id=CASE, min_version=7),
+    intake.FindCalls(q="路灯", callers=(WORKER,)),
     intake.ListCases(
         ever_in="o01",
         state="answered",
@@ -65,6 +66,7 @@ QUERIES = (
     intake.GetSeal(case_id=CASE),
     intake.CountSupporters(case_id=CASE),
     intake.GetReporterToCall(case_id=CASE),
+    intake.GetReporterForDepartment(case_id=CASE, department_name="城市管理局"),
     intake.ListNotes(case_id=CASE),
     intake.ListReplies(),
     intake.ListEarlierCases(case_id=CASE),
@@ -122,6 +124,7 @@ QUERIES = (
     dispatch.GetResponsibilityHistory(category="0202"),
     dispatch.CountReferences(),
     governance.GetAgenda(),
+    governance.GetResolutionTexts(resolution_ids=(CASE,)),
     governance.ListSubjects(),
     governance.ListTopics(**_OF_COMMUNITY),
     governance.GetTopic(topic_id=TOPIC),
@@ -136,6 +139,8 @@ QUERIES = (
     governance.GetEntryList(),
     governance.ListTasks(department="SFJ", **_OF_COMMUNITY),
     governance.ListDecidedWork(**_OF_COMMUNITY),
+    governance.GetWorkOfCases(case_ids=(CASE,)),
+    governance.GetVoteTitles(vote_ids=(CASE,)),
     governance.ListDecisionRules(on=DAY),
     governance.JudgeCounts(code="CN-2026.residents", counts=Counts(n=560, p=374, y=188)),
     governance.ListVotes(state="open", **_OF_COMMUNITY),
@@ -159,6 +164,7 @@ QUERIES = (
     *reference.QUERIES,
     ListPlaces(on=DAY, parent="c01", tier=Tier.GRID, ended=True),
     registry.FindCaller(phone="12000000000", name="王小花"),
+    registry.ListCallers(phone="12000000000"),
     ListOutlines(),
     FindGrid(points=(POINT,), building="c01-g03-b01"),
     GetTime(),
@@ -168,6 +174,7 @@ QUERIES = (
     GetCalendarYear(year=2012),
     registry.GetPerson(person_id=WORKER),
     registry.ListPersons(place="c01-g03", **_PAGE),
+    registry.RevealPhone(person_id=WORKER, number="140303-20260302-000001"),
     registry.RevealPerson(
         person_id=WORKER, fields=(Revealable.PHONE,), reason="电话回访, 核实漏水情况", confidential=True
     ),

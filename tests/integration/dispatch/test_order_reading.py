@@ -129,8 +129,11 @@ def test_a_list_can_be_narrowed_to_a_state_and_by_the_district_to_a_department(d
     for unknown in ("XXX", "\0"):
         with pytest.raises(UnknownDepartment):
             listed(database, department=unknown)
-    with pytest.raises(Forbidden):
-        listed(database, somebody("clerk", "clerk", community="c01"))
+    clerk = somebody("clerk", "clerk", community="c01")
+    assert listed(database, clerk) == []
+    for foreign in ({"department": CO_HANDLER}, {"community": "c02"}):
+        with pytest.raises(Forbidden):
+            listed(database, clerk, **foreign)
 
 
 def test_the_open_orders_are_counted_by_state(database: Database) -> None:

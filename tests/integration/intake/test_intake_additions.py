@@ -13,7 +13,7 @@ from contracts.intake.commands.cases import AddEvidence, SplitCase, SupportCase
 from contracts.intake.events import CasePlaceCorrected
 from contracts.intake.queries import GetCase, GetTimeline, ListCases, ListEvidence, ListNearbyCases
 from contracts.intake.views.cases import NearbyCase
-from contracts.vocabulary import Evidence, MediaKind, Point
+from contracts.vocabulary import Building, ChosenPlace, Evidence, MediaKind, Name, Point
 from services.intake.case import queries
 from services.intake.figures.projection import project_all
 from services.intake.triage.nearby import nearby_cases
@@ -60,6 +60,17 @@ def test_files_that_follow_belong_to_the_case_and_stand_on_its_timeline(intake: 
         ("add_evidence", role, "1") for role in ("reporter", "grid_worker", "department")
     ]
     assert kinds(intake, case) == told
+
+
+def test_a_chosen_building_is_stored_and_found_by_its_name(intake: Intake) -> None:
+    case = answered(intake)
+    building = Building(code="c02-g01-s05", name=Name(zh="四矿小区5号楼", en="Mine 4, building 5"))
+    place = ChosenPlace(grid="c02-g01", building=building, name=building.name.zh)
+    intake.ask((a_correction(case, building=building.code, found_place=place), DISPATCHER))
+    view = queries.get_case(intake.database, DISPATCHER, GetCase(case_id=case.case_id))
+    assert (view.grid, view.building) == ("c02-g01", building)
+    found = queries.list_cases(intake.database, DISPATCHER, ListCases(q="四矿小区5号楼")).items
+    assert [each.case_id for each in found] == [case.case_id]
 
 
 def test_a_case_that_was_put_right_is_found_by_its_new_place_and_by_whoever_works_there(

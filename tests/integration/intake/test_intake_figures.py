@@ -1,5 +1,6 @@
 """The projection, the archive's log and a publication, over a real database."""
 
+import json
 import threading
 from datetime import UTC, date, datetime, timedelta
 from pathlib import Path
@@ -15,7 +16,7 @@ from chassis.crypto.signing import SigningKey
 from chassis.local_time import local_day
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, Invalid, MalformedCursor, NotFound
-from contracts.dispatch.events import WorkOrderOffered
+from contracts.dispatch.events import WorkOrderOffered, WorkOrderRecalled
 from contracts.intake.commands.cases import ArchiveCase
 from contracts.intake.queries import GetFigures, ListFigureCases, ListLogLeaves, RankCommunities
 from contracts.intake.views.figures import Figures
@@ -141,6 +142,38 @@ def test_a_department_that_a_case_has_left_is_no_group_any_more(intake: Intake) 
     intake.tell("dispatch", an_order(WorkOrderOffered, case, uuid4(), department="ZJJ"))
     groups = {group for group, _ in found(intake, "department")}
     assert groups == {"ZJJ"}
+
+
+def test_a_limit_that_was_missed_before_a_recall_is_counted_listed_and_published(
+    intake: Intake, tmp_path: Path
+) -> None:
+    def published(name: str) -> str:
+        append_all_seals(intake.database, KEY)
+        publish(intake.database, KEY, PERIOD, tmp_path / name, minimum_volume=1)
+        assert verify(tmp_path / name, key=KEY.public).findings == []
+        return json.loads((tmp_path / name / "manifest.json").read_text())["format"]
+
+    def behind(scope: str, group: str) -> list[tuple[int, int]]:
+        query = ListFigureCases(scope=scope, group=group, figure="on_time", **PERIOD._asdict())
+        items = queries.figure_cases(intake.database, DISPATCHER, query).items
+        return sorted((each.numerator, each.denominator) for each in items)
+
+    archived(intake)
+    case, order, past = reported(intake, by=WORKER), uuid4(), datetime.now(UTC) - timedelta(hours=1)
+    intake.tell("dispatch", an_order(WorkOrderOffered, case, order, due_at=past))
+    assert found(intake, "department")["CGJ", "on_time"] == (1, 2)
+    assert published("before") == "qiaotou-publication/1"
+
+    intake.tell(
+        "dispatch",
+        an_order(WorkOrderRecalled, case, order),
+        an_order(WorkOrderOffered, case, uuid4(), department="ZJJ", due_at=past),
+    )
+    departments = found(intake, "department")
+    assert (departments["CGJ", "on_time"], behind("department", "CGJ")) == ((1, 2), [(0, 1), (1, 1)])
+    assert (departments["ZJJ", "on_time"], behind("department", "ZJJ")) == ((0, 1), [(0, 1)])
+    assert (found(intake)["*", "on_time"], behind("district", "*")) == ((1, 2), [(0, 1), (1, 1)])
+    assert published("after") == "qiaotou-publication/2"
 
 
 def test_whole_months_count_what_their_days_do(intake: Intake) -> None:

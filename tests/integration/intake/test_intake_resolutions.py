@@ -8,7 +8,7 @@ from chassis.principal import Principal
 from contracts.dispatch.events import WorkOrderOffered, WorkOrderSigned
 from contracts.governance.events import ResolutionCertified
 from contracts.intake.queries import GetCase, GetTimeline
-from contracts.intake.views.cases import CaseReceipt
+from contracts.intake.views.cases import DECIDED_WORK, CaseReceipt
 from services.intake.case import queries
 from tests.integration.intake.district import (
     DISPATCHER,
@@ -46,7 +46,7 @@ def test_a_certified_resolution_becomes_a_case_once(intake: Intake) -> None:
         "meeting",
         "000001",
     )
-    assert str(fact.resolution_id) in view.text
+    assert view.text.startswith(DECIDED_WORK)
     intake.tell("governance", (subject, fact))
     entries = queries.case_timeline(intake.database, DISPATCHER, GetTimeline(case_id=fact.case_id)).entries
     assert [(entry.step, entry.late) for entry in entries] == [

@@ -10,9 +10,9 @@ import sqlalchemy as sa
 
 from chassis.context import Context
 from chassis.principal import Principal, the_system
-from chassis.refusal import Invalid
+from chassis.refusal import Invalid, NotFound
 from contracts.intake.commands.cases import ClassifyCase
-from contracts.intake.queries import ListCases
+from contracts.intake.queries import FindCalls, GetCase, ListCases
 from contracts.intake.views.cases import CaseReceipt, Channel, PageOrder
 from contracts.vocabulary import Kind, Urgency
 from services.intake.case import queries
@@ -123,6 +123,35 @@ def test_a_case_is_searched_by_those_alone_who_see_it(intake: Intake) -> None:
         assert found(intake, principal, "路灯") == ([case.case_id] if seen else [])
 
 
+def calls(intake: Intake, q: str, *callers: UUID) -> list[UUID]:
+    page = queries.find_calls(intake.database, somebody("hotline"), FindCalls(q=q, callers=callers))
+    return [each.case_id for each in page.items]
+
+
+def test_the_hotline_finds_a_colleagues_call_by_number_words_address_and_caller(intake: Intake) -> None:
+    caller = UUID(RESIDENT.subject)
+    by_phone = reported(intake, RESIDENT)
+    call = reported(intake, HOTLINE, caller=caller, address="赛鱼路 15 号")
+    for typed in (call.number, call.number[-6:], "路灯", "赛鱼路"):
+        assert calls(intake, typed) == [call.case_id], typed
+    assert (calls(intake, "12000000000", caller), calls(intake, "12000000001", uuid4())) == (
+        [call.case_id],
+        [],
+    )
+    assert queries.get_case(intake.database, HOTLINE, GetCase(case_id=call.case_id)).address == "赛鱼路 15 号"
+    with pytest.raises(NotFound):
+        queries.get_case(intake.database, HOTLINE, GetCase(case_id=by_phone.case_id))
+
+
+def test_the_hotline_follows_a_confidential_call_by_its_number_alone(intake: Intake) -> None:
+    caller = uuid4()
+    call = reported(intake, HOTLINE, caller=caller, address="赛鱼路 15 号", confidential=True)
+    assert calls(intake, call.number) == [call.case_id]
+    assert calls(intake, "路灯") == calls(intake, "赛鱼路") == calls(intake, "12000000000", caller) == []
+    view = queries.get_case(intake.database, HOTLINE, GetCase(case_id=call.case_id))
+    assert (view.withheld, view.address, "路灯" in view.text) == (True, None, False)
+
+
 def test_whose_report_was_merged_finds_the_case_that_goes_on_by_its_number_alone(intake: Intake) -> None:
     master = reported(intake, RESIDENT, text="街口的路灯不亮了，请来看看。", category=None)
     own = reported(intake, NEIGHBOUR, text="街口的灯泡坏了两天，请来看看。", category=None)
@@ -203,7 +232,7 @@ def random_cases(chance: random.Random, number: int) -> Iterator[Case]:
             point=None,
             occurred_at=at,
             channel=Channel.APP,
-            reported_by=By.RESIDENT,
+            reported_by=By.HOTLINE if order % 5 == 0 else By.RESIDENT,
             reporter_id=chance.choice((*reporters, None)),
             reported_at=at,
             updated_at=at,

@@ -124,7 +124,7 @@ def test_the_departments_deadline_is_shown_until_its_answer(intake: Intake) -> N
     assert due() == (second, False)
     suspended = an_order(WorkOrderSuspended, case, order_id, review_on=second.date())
     intake.tell("dispatch", suspended)
-    assert due() == (None, False)
+    assert due() == (datetime(2031, 1, 9, 10, tzinfo=UTC), False)
 
 
 def test_a_returned_order_is_redirected_within_the_cycle(intake: Intake) -> None:

@@ -3,9 +3,9 @@ from uuid import uuid4
 
 import pytest
 
-from chassis.local_time import local_day
+from chassis.local_time import first_moment, local_day
 from chassis.refusal import Forbidden, Invalid
-from contracts.dispatch.events import WorkOrderOffered
+from contracts.dispatch.events import WorkOrderOffered, WorkOrderRecalled
 from contracts.intake.queries import GetWorkload
 from contracts.intake.views.figures import GroupWork
 from services.intake.case.lists.workload import publish_weekly_summary, workload
@@ -13,10 +13,13 @@ from tests.integration.intake.district import (
     CLERK,
     DISPATCHER,
     NEIGHBOUR,
+    RESIDENT,
+    a_reopening,
     an_order,
     answered,
     closed,
     move_clock,
+    receipt,
     reported,
 )
 from tests.integration.intake.running import Intake
@@ -47,6 +50,30 @@ def test_a_week_counts_what_came_in_what_was_closed_and_what_is_late_now(intake:
         GroupWork(group="c02", reported=0, closed=0, open=1, late=1),
     )
     assert [(each.open, each.late) for each in later.departments] == [(1, 1)]
+
+
+def test_a_past_week_stays_as_it_was_at_its_end(intake: Intake) -> None:
+    reopened, handled, order = closed(intake), reported(intake), uuid4()
+    due_at = datetime.now(UTC) + timedelta(hours=1)
+    intake.tell("dispatch", an_order(WorkOrderOffered, handled, order, due_at=due_at))
+    until = local_day(due_at) + timedelta(days=2)
+
+    move_clock(intake, timedelta(days=4))
+    receipt(*intake.ask((a_reopening(reopened), RESIDENT)))
+    reported(intake)
+    intake.tell(
+        "dispatch",
+        an_order(WorkOrderRecalled, handled, order),
+        an_order(WorkOrderOffered, handled, uuid4(), department="ZJJ", due_at=due_at + timedelta(days=30)),
+    )
+
+    week = workload(intake.database, DISPATCHER, GetWorkload(until=until))
+    assert week.at == first_moment(until)
+    assert week.communities == (GroupWork(group="c01", reported=2, closed=1, open=1, late=1),)
+    assert week.departments == (GroupWork(group="CGJ", reported=2, closed=1, open=1, late=1),)
+    assert [(each.number, each.department, each.due_at) for each in week.late_cases] == [
+        (handled.number, "CGJ", due_at)
+    ]
 
 
 def test_a_day_belongs_to_one_period_alone(intake: Intake) -> None:

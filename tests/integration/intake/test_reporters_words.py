@@ -15,8 +15,7 @@ from contracts.intake.commands import cases as asks
 from contracts.intake.commands.notes import AddNote
 from contracts.intake.views.cases import CaseReceipt, CaseView
 from contracts.registry.events import CategoryDefined
-from contracts.vocabulary import Kind, Point, Urgency
-from services.intake.case.case import WRONGDOING
+from contracts.vocabulary import WRONGDOING, Kind, Point, Urgency
 from services.intake.case.disclosure import NOT_REDACTED_YET
 from services.intake.case.lists.department_search import handled_cases
 from services.intake.case.lists.own_reports import own_reports

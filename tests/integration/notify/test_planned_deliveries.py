@@ -67,13 +67,13 @@ def handed_over(database: Database) -> list[Notice]:
 
 def test_a_reporter_who_does_not_look_is_sent_the_answer_once(database: Database, at: Clock) -> None:
     reach(database, REPORTER, SMS)
-    hear(database, *A_LOOP[:7])
+    hear(database, ("registry", LAMP), *A_LOOP[:7])
     assert handed_over(database) == []
     at("12:02")
     (notice,) = handed_over(database)
     assert (notice.person_id, notice.template, notice.channels) == (REPORTER, "case.answered", (SMS,))
     assert (notice.number, notice.path) == (NUMBER, f"/cases/{CASE}")
-    assert NUMBER in notice.text_zh
+    assert (notice.subject_zh, "“路灯故障”" in notice.text_zh) == ("路灯故障", True)
     assert handed_over(database) == [notice]
     assert rows(database, "SELECT * FROM planned_delivery") == []
 
@@ -236,10 +236,10 @@ def test_a_leader_gets_the_weeks_figures_and_programs_for_cases_do_not(database,
 
 
 def test_an_operator_reads_every_text_with_the_latest_case(database):
-    hear(database, ("registry", LAMP), ANSWERED)
+    hear(database, ("registry", LAMP), A_LOOP[0], ANSWERED)
     operator = Principal(subject="an operator", roles=frozenset({Role.OPERATOR}))
     texts = {each.template: each for each in preview_texts(database, operator, PreviewTexts()).items}
-    assert f"{NUMBER}（路灯故障）" in texts["order.offered"].text_zh
+    assert "“路灯故障”" in texts["order.offered"].text_zh
     assert [texts[each].kind for each in ("case.danger", "case.archived")] == ["urgent", None]
     with pytest.raises(Forbidden):
         preview_texts(database, person(REPORTER), PreviewTexts())

@@ -17,7 +17,7 @@ from contracts.notify.commands import MarkRead
 from contracts.notify.queries import CountReferences, ListMessages
 from contracts.notify.views import MessagePage
 from contracts.registry.events import AccountOpened, CategoryDefined
-from contracts.vocabulary import Kind, Role, Urgency
+from contracts.vocabulary import Building, Kind, Name, Role, Urgency
 from services.notify.message import queries
 from services.notify.message.repository import metadata as message_tables
 from services.notify.reference.queries import reference_counts
@@ -192,6 +192,19 @@ def test_who_was_merged_into_a_case_before_its_own_report_arrived_is_not_forgott
     assert "case.closed" in templates(district, REPORTER)
 
 
+def test_whose_report_was_unmerged_hears_no_more_of_the_main_case(district: Database) -> None:
+    own = {"case_id": UUID(int=300), "reporter_id": uuid4()}
+    ended = (intake.EndedSupport(case_id=CASE, account_id=own["reporter_id"]),)
+    hear(
+        district,
+        ("intake", a_fact(intake.CaseReported, **own)),
+        ("intake", a_fact(intake.CaseMerged, **own, master_id=CASE)),
+        ("intake", a_fact(intake.CaseRestored, **own, ended=ended)),
+    )
+    hear(district, ("intake", a_fact(intake.CaseReported)), ("intake", a_fact(intake.CaseClosed)))
+    assert set(templates(district, own["reporter_id"])) == {"case.reported", "case.merged", "case.restored"}
+
+
 def test_who_joins_a_case_is_told_what_becomes_of_it(district: Database) -> None:
     neighbour = uuid4()
     joined = a_fact(intake.CaseSupported, supporter_id=neighbour)
@@ -257,8 +270,26 @@ def test_messages_are_in_the_order_of_the_steps_time(district: Database) -> None
 def test_a_message_shows_its_categorys_name(district: Database) -> None:
     hear(district, *A_LOOP)
     (visit,) = messages(district, CLERK).items
-    assert visit.text_zh == f"案件 {NUMBER}（路灯故障）已通过核查，请回访上报人。"
-    assert visit.text_en == f"Case {NUMBER} (street lamp) passed its check; please contact the reporter."
+    assert visit.text_zh == "案件“路灯故障”已通过核查，请回访上报人。"
+    assert visit.text_en == "Case “street lamp” passed its check; please contact the reporter."
+
+
+def test_an_order_is_named_by_its_building_until_its_case_becomes_confidential(district: Database) -> None:
+    wrong, right = (Building(code=name, name=Name(zh=name, en=name)) for name in ("2号楼", "3号楼"))
+
+    def told() -> str:
+        return messages(district, OFFICER).items[0].text_zh
+
+    hear(
+        district,
+        ("dispatch", a_fact(dispatch.WorkOrderOffered)),
+        ("intake", a_fact(intake.CaseReported, building=wrong)),
+        ("intake", a_fact(intake.CasePlaceCorrected, building=right)),
+    )
+    assert "案件“3号楼 路灯故障”由" in told()
+    hear(district, ("intake", a_fact(intake.CaseConfidentialityChanged)))
+    hear(district, ("intake", a_fact(intake.CasePlaceCorrected)))
+    assert f"案件{NUMBER}由" in told()
 
 
 def test_reading_takes_a_message_out_of_the_unread_ones(district: Database) -> None:

@@ -8,7 +8,7 @@ from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.refusal import Forbidden
 from contracts.registry.commands.people import NoteCaller
-from contracts.registry.queries.people import ListReveals, RevealPerson
+from contracts.registry.queries.people import ListCallers, ListReveals, RevealPerson
 from contracts.registry.views.people import PersonRevealed, Revealable
 from contracts.vocabulary import Role
 from services.registry.privacy.key_rotation import reseal
@@ -45,6 +45,15 @@ def test_a_clerk_learns_whom_to_call_and_that_stays_on_record(estate: Database) 
     assert (found.name, found.phone) == ("王女士", "13903530001")
     (entry,) = queries.reveals(estate, INSPECTOR, ListReveals(person_id=UUID(caller))).items
     assert (entry.revealed_to, entry.fields, entry.reason) == (CLERK.subject, ("name", "phone"), REASON)
+
+
+def test_the_hotline_alone_finds_who_has_called_from_a_number(estate: Database) -> None:
+    both = {UUID(noting(estate, name=name)["caller"]) for name in ("王女士", None)}
+    noting(estate, phone="139 0353 0002")
+    assert set(queries.list_callers(estate, HOTLINE, ListCallers(phone="139-0353-0001"))) == both
+    assert queries.list_callers(estate, HOTLINE, ListCallers(phone="20260302-000001")) == ()
+    with pytest.raises(Forbidden):
+        queries.list_callers(estate, CLERK, ListCallers(phone="13903530001"))
 
 
 def test_a_caller_is_encrypted_and_forgotten_in_time(estate: Database) -> None:

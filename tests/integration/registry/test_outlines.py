@@ -14,11 +14,12 @@ from chassis.principal import Principal
 from chassis.processing.commands import Request
 from chassis.refusal import Refusal
 from contracts.registry.commands.reference import LoadReference
-from contracts.registry.queries.reference import CheckReference, ListOutlines
+from contracts.registry.queries.reference import CheckReference, FindGrid, ListOutlines
 from contracts.registry.views.outlines import Coordinates
 from contracts.registry.views.reference import ReferenceChange, ReferenceChanges
-from contracts.vocabulary import Role
+from contracts.vocabulary import Point, Role
 from demo.district.seed import seed as seed_demo
+from services.registry.places.locating import find_grid
 from services.registry.places.outlines.queries import outlines
 from services.registry.places.reference import queries
 from services.registry.service import COMMANDS
@@ -88,3 +89,14 @@ def test_an_outline_belongs_to_a_community_or_grid_of_today(
     with pytest.raises(Refusal) as refusal:
         load(founded, code, **how)
     assert refusal.value.code == reason
+
+
+def test_a_position_near_a_corner_belongs_to_the_grid_whose_outline_holds_it(staffed: Database) -> None:
+    grids = [each for each in outlines(staffed, ListOutlines()).features if each.properties.tier == "grid"]
+    assert grids
+    for grid in grids[::20]:
+        corners = grid.geometry.coordinates[0][0][:-1]
+        x, y = (sum(each) / len(corners) for each in zip(*corners, strict=True))
+        for east, north in corners:
+            point = Point(longitude_deg=east + (x - east) / 10, latitude_deg=north + (y - north) / 10)
+            assert find_grid(staffed, OPERATOR, FindGrid(points=(point,))).grid == grid.properties.code

@@ -15,7 +15,7 @@ from contracts.registry.queries.people import FindCaller, GetPerson, ListPersons
 from contracts.registry.queries.reference import FindGrid
 from contracts.registry.views.people import CallerFound, PersonRevealed, Relation, Revealable
 from contracts.vocabulary import Point, Role
-from services.registry.places.organisation import locating
+from services.registry.places import locating
 from services.registry.privacy import key_rotation
 from services.registry.privacy.key_rotation import reseal
 from services.registry.residents.people import queries
@@ -262,6 +262,19 @@ def test_a_report_without_a_grid_is_from_the_building_the_position_or_the_home(e
     assert found(building="c99-g01-b01") is None
     assert found(somebody(Role.RESIDENT)) is None
     assert found(Principal(subject=str(person_id), roles=frozenset({Role.CLERK}))) is None
+
+
+def test_a_chosen_household_is_found_with_its_building_and_a_chosen_grid_without_one(
+    estate: Database,
+) -> None:
+    by = somebody(Role.RESIDENT)
+    place = locating.find_grid(estate, by, FindGrid(building="c02-g01-s01-d1-h101")).place
+    assert place
+    assert (place.grid, place.household) == ("c02-g01", "c02-g01-s01-d1-h101")
+    assert (place.building.name.zh, place.name) == ("四矿小区1号楼", "四矿小区1号楼1单元101")
+    assert place.point is not None
+    found = locating.find_grid(estate, by, FindGrid(building="c02-g01"))
+    assert (found.grid, bool(found.place)) == ("c02-g01", False)
 
 
 def test_a_caller_is_found_by_phone_behind_a_mask_and_for_those_who_report_for_callers(

@@ -10,8 +10,10 @@ from chassis.data.working_years import WorkingYears
 from chassis.lifecycle import Trigger
 from chassis.principal import Principal
 from contracts.dispatch import commands as asks
+from contracts.intake.events import CaseCategoryCorrected
 from contracts.vocabulary import SuspensionReason
 from services.dispatch.work_order import handlers, offering, requests, routes
+from services.dispatch.work_order.corrections import handlers as corrections
 from services.dispatch.work_order.lifecycle import ORDER, TABLE, State, Step
 from services.dispatch.work_order.repository import Cases, Orders
 from services.dispatch.work_order.work_order import WorkOrder
@@ -73,10 +75,18 @@ OF_DEPARTMENTS = (
     Step.COMPLETE_PART,
     Step.COMPLETE,
 )
+
+
+def recategorised() -> CaseCategoryCorrected:
+    fields = {name: getattr(classified(), name) for name in CaseCategoryCorrected.__struct_fields__}
+    return CaseCategoryCorrected(**fields | {"category": "0206"})
+
+
 FACTS: dict[Step, Callable[[Any], None]] = {
     Step.CASE_CLASSIFIED: lambda uow: handlers.case_classified(classified(), uow),
     Step.CASE_REWORKED: lambda uow: handlers.case_reworked(reworked(), uow),
     Step.CASE_REOPENED: lambda uow: handlers.case_reopened(reopened(), uow),
+    Step.CASE_CORRECTED: lambda uow: corrections.category_corrected(recategorised(), uow),
     Step.CASE_MERGED: lambda uow: handlers.case_merged(merged(), uow),
 }
 

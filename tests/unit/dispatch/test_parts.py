@@ -78,7 +78,7 @@ def test_a_part_is_done_while_the_order_is_signed(order: WorkOrder) -> None:
 def test_a_part_is_proved_as_the_orders_kind_asks() -> None:
     order = a_signed_order(co_handlers=(CO_HANDLER,), kind=Kind.SERVICE)
     with pytest.raises(EvidenceMissing):
-        doing_part(order)
+        doing_part(order, evidence=(a_piece(kind=MediaKind.VIDEO),))
     proved = doing_part(order, evidence=(a_piece(kind=MediaKind.DOCUMENT),))
     assert proved.events
 

@@ -1,3 +1,4 @@
+from datetime import timedelta
 from typing import Any
 
 import msgspec
@@ -142,6 +143,43 @@ def test_the_new_department_has_the_whole_limit_for_the_reason_of_the_cycles_fir
     ]
     # Half of five working days are three: from Monday the 9th to Thursday the 12th at 18:00.
     assert {row.due_at for row in new.deadlines} == {NOW.replace(day=12, hour=10, minute=0)}
+
+
+def recalled_after(order: WorkOrder, days: int) -> WorkOrder:
+    return recall(order, reason=REASON, by=CENTRE, now=NOW + timedelta(days=days)).order
+
+
+@pytest.mark.parametrize("days", [1, 30], ids=["in time", "overdue"])
+def test_an_order_that_goes_to_the_same_department_again_keeps_its_due_time(days: int) -> None:
+    order = recalled_after(an_order(), days)
+    _, new, _ = redirecting(order, to=LEAD, clock=a_clock(NOW + timedelta(days=days)))
+    due_at = order.parties[0].term.due_at
+    assert new.order.parties == order.parties
+    assert {row.due_at for row in new.deadlines} == {due_at}
+    assert [event.due_at for event in new.events] == [due_at]
+
+
+@pytest.mark.parametrize(("days", "is_kept"), [(1, False), (30, True)], ids=["in time", "overdue"])
+def test_a_case_that_starts_afresh_keeps_only_a_missed_due_time(days, is_kept) -> None:
+    order = recalled_after(an_order(), days)
+    _, new, _ = redirecting(order, to=LEAD, starts_afresh=True, clock=a_clock(NOW + timedelta(days=40)))
+    assert (new.order.parties == order.parties) is is_kept
+
+
+def test_a_detour_through_another_department_gives_no_new_time_and_no_second_extension() -> None:
+    first = recalled_after(extension_asked(a_signed_order()), 30)
+    later = a_clock(NOW + timedelta(days=30))
+    _, second, memory = redirecting(first, clock=later)
+    assert (second.order.parties[0].term.due_at > later.now, second.order.extension_asked) == (True, False)
+    _, third, _ = redirecting(recalled_after(second.order, 30), memory, to=LEAD, clock=later)
+    assert (third.order.parties[0].term, third.order.extension_asked) == (first.parties[0].term, True)
+
+
+def test_a_co_handler_that_was_overdue_stays_so_under_a_new_lead() -> None:
+    order = recalled_after(an_order(), 30)
+    _, new, _ = redirecting(order, clock=a_clock(NOW + timedelta(days=30)))
+    assert new.order.parties[1] == order.parties[1]
+    assert [row.due_at < row.granted_at for row in new.deadlines] == [False, True]
 
 
 def test_a_co_handler_that_becomes_the_lead_is_no_co_handler_any_more() -> None:

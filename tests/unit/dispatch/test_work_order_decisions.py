@@ -25,6 +25,7 @@ from tests.unit.dispatch.builders import (
     an_id,
     an_offer,
     an_order,
+    officer,
 )
 
 LATER = NOW + timedelta(hours=2)
@@ -87,11 +88,11 @@ def test_a_co_handler_neither_signs_nor_completes() -> None:
 @pytest.mark.parametrize("order", [None, an_order()])
 def test_to_a_department_that_it_does_not_concern_an_order_is_unknown(order: WorkOrder | None) -> None:
     with pytest.raises(UnknownOrder):
-        require_party(order, STRANGER)
+        require_party(order, officer(STRANGER))
 
 
 def test_a_co_handler_knows_the_order() -> None:
-    assert require_party(an_order(), CO_HANDLER) == an_order()
+    assert require_party(an_order(), officer(CO_HANDLER)) == (an_order(), CO_HANDLER)
 
 
 def test_the_lead_completes_a_signed_order_with_its_result() -> None:
@@ -147,7 +148,7 @@ def test_an_order_is_not_completed_when_the_hash_is_of_another_result() -> None:
     [
         (Kind.EVENT, MediaKind.DOCUMENT, MediaKind.PHOTO),
         (Kind.COMPONENT, MediaKind.VIDEO, MediaKind.PHOTO),
-        (Kind.SERVICE, MediaKind.PHOTO, MediaKind.DOCUMENT),
+        (Kind.SERVICE, MediaKind.VIDEO, MediaKind.DOCUMENT),
         (Kind.DISPUTE, MediaKind.VIDEO, MediaKind.DOCUMENT),
     ],
 )
@@ -176,3 +177,10 @@ def test_what_the_caller_has_seen_must_be_how_it_stands() -> None:
     with pytest.raises(StaleVersion) as refused:
         check_version(order, 1)
     assert refused.value.fields == {"version": 2}
+
+
+@pytest.mark.parametrize("kind", [Kind.SERVICE, Kind.DISPUTE])
+def test_a_photographed_sheet_counts_as_a_document(kind: Kind) -> None:
+    order = a_signed_order(kind=kind)
+    result = a_result(order, evidence=(a_piece(kind=MediaKind.PHOTO),))
+    assert complete(order, result, result_sha256=result.sha256, by=THE_LEAD, now=NOW).events

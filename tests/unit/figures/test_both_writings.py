@@ -4,6 +4,7 @@ from collections import defaultdict
 from datetime import UTC, date, datetime, timedelta
 from uuid import UUID, uuid5
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from qiaotou_verifier.cases import read_cases
@@ -36,7 +37,13 @@ _details = {
     Step.ORDER_OFFERED: st.fixed_dictionaries(
         {"department": st.sampled_from(DEPARTMENTS)}, optional={"due_h": _hours}
     ),
+    Step.ORDER_RETURNED: st.fixed_dictionaries({}, optional={"ended_h": _hours}),
+    Step.MERGE: st.fixed_dictionaries({}, optional={"ended_h": _hours}),
+    Step.WITHDRAW: st.fixed_dictionaries({}, optional={"ended_h": _hours}),
+    Step.ORDER_RECALLED: st.fixed_dictionaries({}, optional={"ended_h": _hours}),
     Step.ORDER_EXTENDED: st.fixed_dictionaries({"due_h": _hours}),
+    Step.CORRECT_CATEGORY: st.fixed_dictionaries({"category": st.sampled_from(CATEGORIES)}),
+    Step.ORDER_CORRECTED: st.fixed_dictionaries({"due_h": _hours}),
     Step.ORDER_RESUMED: st.fixed_dictionaries({"due_h": _hours}),
     Step.ORDER_COMPLETED: st.fixed_dictionaries({"answered_h": _hours}, optional={"contacted_h": _hours}),
     Step.RECORD_SATISFIED: st.fixed_dictionaries(
@@ -144,12 +151,77 @@ def test_both_writings_of_the_figures_agree(
     made: list[tuple[list[Entry], Origin]], data: st.DataObject
 ) -> None:
     number = sum(len(life) for life, _ in made)
-    cuts = sorted(data.draw(st.lists(st.integers(0, number), max_size=4)))
+    agreed_figures(made, sorted(data.draw(st.lists(st.integers(0, number), max_size=4))))
+
+
+OFFERED, RECALLED, RETURNED = Step.ORDER_OFFERED, Step.ORDER_RECALLED, Step.ORDER_RETURNED
+# The cut-off is 4,392 hours after the beginning.
+FIRST = (OFFERED, {"department": "CGJ", "due_at": 10})
+TO_ANOTHER = (OFFERED, {"department": "ZJJ", "due_at": 30})
+ANSWERED = (Step.ORDER_COMPLETED, {"answered_at": 25})
+
+
+@pytest.mark.parametrize(
+    ("steps", "state", "on_time"),
+    [
+        ([(RECALLED, {"ended_at": 20})], "classified", {"*": (0, 1), "CGJ": (0, 1)}),
+        ([(RECALLED, {"ended_at": 20}), FIRST], "classified", {"*": (0, 1), "CGJ": (0, 1)}),
+        (
+            [(RECALLED, {"ended_at": 20}), TO_ANOTHER, ANSWERED],
+            "closed",
+            {"*": (0, 1), "CGJ": (0, 1), "ZJJ": (1, 1)},
+        ),
+        (
+            [(RETURNED, {"ended_at": 20}), TO_ANOTHER],
+            "classified",
+            {"*": (0, 1), "CGJ": (0, 1), "ZJJ": (0, 1)},
+        ),
+        (
+            [(RETURNED, {"ended_at": 20}), (OFFERED, {"department": "ZJJ", "due_at": 5000})],
+            "classified",
+            {"*": (0, 1), "CGJ": (0, 1), "ZJJ": (0, 0)},
+        ),
+        ([(RETURNED, {"ended_at": 10}), TO_ANOTHER, ANSWERED], "closed", {"*": (1, 1), "ZJJ": (1, 1)}),
+        ([(RECALLED, {}), TO_ANOTHER, ANSWERED], "closed", {"*": (1, 1), "ZJJ": (1, 1)}),
+        ([(RECALLED, {"ended_at": 20})], "merged", {"*": (0, 0)}),
+    ],
+    ids=[
+        "not redirected yet",
+        "the same department again",
+        "the next one is on time",
+        "the next one is overdue too",
+        "the next one has time left",
+        "returned at the due time",
+        "recorded by an earlier release",
+        "merged",
+    ],
+)
+def test_a_missed_limit_stays_with_the_department_that_missed_it(steps, state, on_time):
+    case_id = CaseId(uuid5(NAMES, "missed"))
+    life = [_entry(case_id, 1, BEGIN, step=Step.REPORT, state=State.REPORTED, detail={"category": "0202"})]
+    for position, (step, said) in enumerate([FIRST, *steps], 2):
+        detail = {
+            name: value if isinstance(value, str) else (BEGIN + timedelta(hours=value)).isoformat()
+            for name, value in said.items()
+        }
+        now = State(state) if position == len(steps) + 2 else State.CLASSIFIED
+        life.append(_entry(case_id, position, BEGIN, step=step, state=now, detail=detail))
+    origin = Origin(number="140303-20120602-000001", community="c01", grid="c01-g01", anonymous=False)
+    found = agreed_figures([(life, origin)], list(range(len(life))))
+    assert on_time == {
+        group: tuple(rate)
+        for (scope, group, name), rate in found.items()
+        if name == "on_time" and scope in ("district", "department")
+    }
+
+
+def agreed_figures(made, cuts):
+    """Compute the figures in both ways, and compare them."""
     tallies, sums = _projected(made, cuts)
     for tally in tallies.values():
         if tally.runs and tally.due_at is not None and tally.due_at < CUT_OFF:
             for place in _places(tally):
-                sums[place][OVERDUE] += 1
+                sums[place][OVERDUE] += place[0] is Scope.DEPARTMENT or not tally.misses
     for community in GRIDS.values():
         sums[Scope.COMMUNITY, community][CAPACITY] = list(GRIDS.values()).count(community) * WORKING_DAYS
     for grid in GRIDS:
@@ -175,6 +247,7 @@ def test_both_writings_of_the_figures_agree(
         key: value.value for key, value in theirs.items()
     }
     assert _ranks(ours) == [tuple(rank) for rank in ranked_again(theirs, terms)]
+    return ours
 
 
 def _places(tally: Tally) -> list[tuple[Scope, str]]:

@@ -25,6 +25,7 @@ def test_a_certified_resolution_tells_where_and_what_and_no_word_of_its_text() -
         "category": "0202",
         "owner_id": DISPATCHER.subject,
         "at": "2026-03-02T01:30:00Z",
+        "due_on": None,
     }
     assert certified.certification.text == ACTION
     assert certified.certification.recorded_by == BY

@@ -5,6 +5,7 @@ from typing import Any, TypeVar
 
 from contracts.governance.events import ResolutionCertified
 from contracts.intake.commands import cases as intake
+from contracts.intake.commands import corrections
 from contracts.intake.commands.danger import ConfirmDanger, DismissDanger
 from contracts.intake.views.cases import Channel
 from contracts.vocabulary import LawfulChannel, RefusalReason
@@ -29,6 +30,10 @@ def a_question(**fields: Any) -> intake.AskReporter:
     return asked(intake.AskReporter, {"question": QUESTION}, fields)
 
 
+def a_department_question(**fields: Any) -> intake.AskByDepartment:
+    return asked(intake.AskByDepartment, {"question": QUESTION}, fields)
+
+
 def an_answer(**fields: Any) -> intake.AnswerQuestion:
     return asked(intake.AnswerQuestion, {"text": ANSWER}, fields)
 
@@ -39,6 +44,22 @@ def more_evidence(**fields: Any) -> intake.AddEvidence:
 
 def a_correction(**fields: Any) -> intake.CorrectPlace:
     return asked(intake.CorrectPlace, {"reason": REASON, "address": "桥头街 18 号"}, fields)
+
+
+def an_addition(**fields: Any) -> corrections.AddText:
+    return asked(corrections.AddText, {"text": ANSWER}, fields)
+
+
+def a_removal(**fields: Any) -> corrections.RemoveEvidence:
+    return asked(corrections.RemoveEvidence, {"media": an_id("photo")}, fields)
+
+
+def another_category(**fields: Any) -> corrections.CorrectCategory:
+    return asked(corrections.CorrectCategory, {"category": RUBBISH.code, "reason": REASON}, fields)
+
+
+def with_reason(kind: type[C], **fields: Any) -> C:
+    return asked(kind, {"reason": REASON}, fields)
 
 
 def a_support(**fields: Any) -> intake.SupportCase:

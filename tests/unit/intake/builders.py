@@ -8,6 +8,7 @@ from uuid import UUID, uuid5
 from chassis.principal import Principal
 from contracts.dispatch.events import (
     WorkOrderCompleted,
+    WorkOrderCorrected,
     WorkOrderEvent,
     WorkOrderExtended,
     WorkOrderOffered,
@@ -126,6 +127,7 @@ def a_fact(kind: type[WorkOrderEvent], case: Case, **fields: Any) -> WorkOrderEv
     extras: dict[type[WorkOrderEvent], dict[str, Any]] = {
         WorkOrderOffered: {"co_handlers": ("SCJ",), "due_at": NOW + timedelta(days=3)},
         WorkOrderExtended: {"due_at": NOW + timedelta(days=9)},
+        WorkOrderCorrected: {"due_at": NOW + timedelta(days=5)},
         WorkOrderResumed: {"due_at": NOW + timedelta(days=9)},
         WorkOrderSuspended: {"review_on": date(2026, 3, 9)},
         WorkOrderCompleted: {

@@ -5,15 +5,19 @@ from datetime import datetime
 from typing import Protocol
 
 from contracts.dispatch.events import WorkOrderEvent, WorkOrderOffered
+from contracts.intake.commands.corrections import RestoreCase, ResumeTriage, UnmergeCase
 from services.intake.case.case import Case, Entry, Outcome
 from services.intake.case.lifecycle import Step
 from services.intake.case.steps import (
     archiving,
     checking,
+    classification,
     corrections,
     danger,
     external_events,
     merging,
+    reaching,
+    restoring,
     return_visit,
     splitting,
     triage,
@@ -25,19 +29,24 @@ from tests.unit.intake.asked import (
     a_certification,
     a_confirmation,
     a_correction,
+    a_department_question,
     a_dismissal,
     a_failed_check,
     a_merging,
     a_question,
     a_refusal,
+    a_removal,
     a_reopening,
     a_split,
     a_support,
     a_withdrawal,
+    an_addition,
     an_answer,
     an_attempt,
     an_unreachable,
+    another_category,
     more_evidence,
+    with_reason,
 )
 from tests.unit.intake.builders import (
     ARCHIVIST,
@@ -45,8 +54,10 @@ from tests.unit.intake.builders import (
     DISPATCHER,
     GRID,
     INSPECTOR,
+    LAMP,
     NEIGHBOUR,
     RESIDENT,
+    RUBBISH,
     WORKER,
     a_bad_answer,
     a_check,
@@ -56,6 +67,7 @@ from tests.unit.intake.builders import (
     a_photo,
     an_adoption,
     an_id,
+    somebody,
 )
 from tests.unit.intake.test_case_reporting import classify
 
@@ -108,6 +120,17 @@ def corrected(life: Going) -> Outcome:
     return corrections.correct_place(life.case, asked, DISPATCHER, None, now=life.clock)
 
 
+def removed(life: Going) -> Outcome:
+    files = [each.media_id for each in life.case.report_files] or [an_id("none")]
+    return corrections.remove_evidence(life.case, a_removal(media=files[0]), RESIDENT, now=life.clock)
+
+
+def recategorised(life: Going) -> Outcome:
+    to = LAMP if life.case.category == RUBBISH.code else RUBBISH
+    asked = another_category(category=to.code)
+    return classification.correct_category(life.case, asked, DISPATCHER, to, now=life.clock)
+
+
 def supported(life: Going) -> Outcome | None:
     outcome = merging.support(SupportedCase(life.case, ()), a_support(), NEIGHBOUR, now=life.clock)
     return None if outcome is None else outcome.decided
@@ -148,10 +171,28 @@ MOVES: dict[Step, Move] = {
     Step.ORDER_OFFERED: offered,
     Step.WITHDRAW: lambda life: triage.withdraw(life.case, a_withdrawal(), RESIDENT, now=life.clock),
     Step.ASK_REPORTER: asked_back,
+    Step.ASK_BY_DEPARTMENT: lambda life: reaching.ask(
+        life.case,
+        a_department_question(),
+        somebody("officer", "department", department=life.case.lead or ""),
+        now=life.clock,
+    ),
     Step.ANSWER_QUESTION: lambda life: triage.answer_question(
         life.case, an_answer(), RESIDENT, now=life.clock
     ),
     Step.ADD_EVIDENCE: added,
+    Step.ADD_TEXT: lambda life: corrections.add_text(life.case, an_addition(), RESIDENT, now=life.clock),
+    Step.REMOVE_EVIDENCE: removed,
+    Step.CORRECT_CATEGORY: recategorised,
+    Step.RESUME_TRIAGE: lambda life: triage.resume_triage(
+        life.case, with_reason(ResumeTriage), DISPATCHER, now=life.clock
+    ),
+    Step.UNMERGE: lambda life: restoring.unmerge(
+        life.case, with_reason(UnmergeCase), DISPATCHER, master_number="main", now=life.clock
+    ),
+    Step.RESTORE: lambda life: restoring.restore(
+        life.case, with_reason(RestoreCase), DISPATCHER, now=life.clock
+    ),
     Step.SUPPORT: supported,
     Step.CORRECT_PLACE: corrected,
     Step.CONFIRM_DANGER: lambda life: danger.confirm(

@@ -17,7 +17,7 @@ from services.intake.case.case import Case, Entry, Outcome
 from services.intake.case.lifecycle import SIX_STEPS, STILL_OPEN, TABLE, State, Step
 from services.intake.case.steps import reporting
 from services.intake.case.steps.reporting import ReportContext
-from services.intake.case.time_limits import LIMITS, Wait, card_due, remind, wait_of
+from services.intake.case.time_limits import Wait, card_due, has_time_limit, remind, wait_of
 from tests.support.examples import examples
 from tests.unit.chassis.calendars import CHINA
 from tests.unit.intake.asked import (
@@ -40,6 +40,7 @@ from tests.unit.intake.moves import MOVES, ORDERS, Move, order
 ALLOWED = {(row.source, row.target) for row in TABLE}
 MASTERS = {state: a_case(case_id=an_id("master"), state=state) for state in State}
 
+AFTERWARDS = {Step.UNMERGE, Step.RESTORE, Step.ADD_TEXT, Step.REMOVE_EVIDENCE}
 ONWARD = {
     State.REPORTED: Step.CLASSIFY,
     State.AWAITING_REPORTER: Step.ANSWER_QUESTION,
@@ -130,10 +131,10 @@ class Life(RuleBasedStateMachine):
             assert before.state is after.state or (before.state, after.state) in ALLOWED
             assert after.cycle - before.cycle in {0, 1}
             assert after.escalation - before.escalation in {0, 1}
-            if SIX_STEPS[before.state] in {0, 6}:
+            if SIX_STEPS[before.state] in {0, 6} and decided.entries[0].step not in AFTERWARDS:
                 assert [entry.late for entry in decided.entries] == [True]
                 assert decided.events == ()
-        if new or before.state is not after.state:
+        if new or (before.state, before.returned) != (after.state, after.returned):
             self.wait = wait_of(after, CHINA)
         self.case, self.entries = after, self.entries + decided.entries
         self.events += decided.events
@@ -156,7 +157,7 @@ class Life(RuleBasedStateMachine):
         assert (case.master_id is not None) == (case.state is State.MERGED)
         assert (case.refusal is not None) == (case.state is State.REFUSED)
         assert (case.cancelled_for is not None) == (case.state is State.CANCELLED)
-        assert (self.wait is not None) == (case.state in LIMITS)
+        assert (self.wait is not None) == has_time_limit(case)
         if case.state in STILL_OPEN:
             assert case.score is case.resolved is None
         if case.state in {State.REPORTED, State.AWAITING_REPORTER, State.SUSPENDED}:

@@ -8,6 +8,7 @@ import pytest
 
 from chassis.lifecycle import Trigger
 from chassis.principal import Principal
+from contracts.intake.commands.corrections import RestoreCase, ResumeTriage, UnmergeCase
 from contracts.intake.events import Closure
 from contracts.intake.views.danger import DangerStatus
 from services.intake.case.case import Case
@@ -15,10 +16,13 @@ from services.intake.case.lifecycle import CASE, TABLE, State, Step
 from services.intake.case.steps import (
     archiving,
     checking,
+    classification,
     corrections,
     danger,
     external_events,
+    reaching,
     reporting,
+    restoring,
     return_visit,
     triage,
 )
@@ -39,6 +43,7 @@ from tests.unit.intake.builders import (
     NEIGHBOUR,
     NOW,
     NUMBER,
+    OFFICER,
     RESIDENT,
     RUBBISH,
     WORKER,
@@ -51,6 +56,7 @@ from tests.unit.intake.builders import (
     a_report,
     an_adoption,
 )
+from tests.unit.intake.test_case_amending import FILES
 from tests.unit.intake.test_case_reporting import classify
 
 LATER = NOW + timedelta(days=20)
@@ -75,6 +81,10 @@ COMMANDS: dict[Step, tuple[Principal, Move]] = {
         DISPATCHER,
         lambda case, who: triage.ask_reporter(case, asked.a_question(), who, CHINA, now=NOW),
     ),
+    Step.ASK_BY_DEPARTMENT: (
+        OFFICER,
+        lambda case, who: reaching.ask(case, asked.a_department_question(), who, now=NOW),
+    ),
     Step.ANSWER_QUESTION: (
         RESIDENT,
         lambda case, who: triage.answer_question(case, asked.an_answer(), who, now=NOW),
@@ -82,6 +92,36 @@ COMMANDS: dict[Step, tuple[Principal, Move]] = {
     Step.ADD_EVIDENCE: (
         RESIDENT,
         lambda case, who: corrections.add_evidence(case, asked.more_evidence(), who, now=NOW),
+    ),
+    Step.ADD_TEXT: (
+        RESIDENT,
+        lambda case, who: corrections.add_text(case, asked.an_addition(), who, now=NOW),
+    ),
+    Step.REMOVE_EVIDENCE: (
+        RESIDENT,
+        lambda case, who: corrections.remove_evidence(
+            case, asked.a_removal(reason=asked.REASON), who, now=NOW
+        ),
+    ),
+    Step.CORRECT_CATEGORY: (
+        DISPATCHER,
+        lambda case, who: classification.correct_category(
+            case, asked.another_category(), who, RUBBISH, now=NOW
+        ),
+    ),
+    Step.RESUME_TRIAGE: (
+        DISPATCHER,
+        lambda case, who: triage.resume_triage(case, asked.with_reason(ResumeTriage), who, now=NOW),
+    ),
+    Step.UNMERGE: (
+        DISPATCHER,
+        lambda case, who: restoring.unmerge(
+            case, asked.with_reason(UnmergeCase), who, master_number=NUMBER, now=NOW
+        ),
+    ),
+    Step.RESTORE: (
+        DISPATCHER,
+        lambda case, who: restoring.restore(case, asked.with_reason(RestoreCase), who, now=NOW),
     ),
     Step.SUPPORT: (
         NEIGHBOUR,
@@ -148,7 +188,7 @@ def a_limit_passes(case: Case, step: Step) -> None:
     else:
         wait = wait_of(case, CHINA)
         assert wait is not None
-        triage.give_up(case, wait, now=LATER)
+        triage.give_up(case, wait, followed=step is Step.RESUME_TRIAGE, now=LATER)
 
 
 def a_fact_comes(case: Case | None, step: Step) -> None:
@@ -178,6 +218,8 @@ def test_the_table_says_who_takes_a_step(row: Any, monkeypatch: pytest.MonkeyPat
         case = a_case(state=row.source, danger=True, danger_due_at=NOW)
     if row.step is Step.ANSWER_QUESTION or (row.step, row.source) == (Step.CLASSIFY, State.AWAITING_REPORTER):
         case = a_case(state=row.source, danger=True, danger_status=DangerStatus.CONFIRMED, question="哪一栋?")
+    if row.step is Step.REMOVE_EVIDENCE:
+        case = a_case(state=row.source, documents=FILES)
     usual, move = COMMANDS.get(row.step, (DISPATCHER, None))
 
     def attempt(principal: Principal) -> None:

@@ -9,7 +9,7 @@ import pytest
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, Invalid, Refusal
 from contracts.intake.events import CaseClassified, CaseReported, CaseSettled, Classifier, Closure
-from contracts.intake.views.cases import Channel
+from contracts.intake.views.cases import DECIDED_WORK, Channel
 from contracts.vocabulary import MediaKind, Urgency
 from services.intake.case.case import Outcome
 from services.intake.case.errors import ForeignGrid, NotConfirmed, NotSmall
@@ -149,9 +149,10 @@ def test_a_certified_resolution_becomes_a_case_that_is_classified_by_rule() -> N
     assert [entry.role for entry in decided.entries] == ["governance", "rule"]
 
 
-def test_its_text_says_where_the_resolution_stands() -> None:
+def test_its_text_refers_to_the_resolution_without_an_id() -> None:
     text = certify().case.text
-    assert text.count(str(an_id("resolution"))) == 2
+    assert text.startswith(DECIDED_WORK)
+    assert str(an_id("resolution")) not in text
 
 
 def test_no_person_reports_by_the_channel_of_meetings() -> None:

@@ -168,8 +168,8 @@ def test_an_attachment_that_the_case_has_already_answers_nothing() -> None:
         answer(a_case(state=State.AWAITING_REPORTER, documents=known), text="", evidence=(a_photo("before"),))
 
 
-@pytest.mark.parametrize("by", [NEIGHBOUR, DISPATCHER, WORKER])
-def test_only_the_reporter_answers(by: Principal) -> None:
+@pytest.mark.parametrize("by", [NEIGHBOUR, WORKER])
+def test_neither_a_neighbour_nor_the_grid_worker_answers(by: Principal) -> None:
     with pytest.raises(Forbidden):
         answer(by=by)
 

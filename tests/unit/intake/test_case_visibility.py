@@ -7,15 +7,15 @@ from chassis.principal import Principal
 from contracts.intake.views.cases import Attempt, Channel
 from contracts.vocabulary import Card, MediaKind, Urgency
 from services.intake.case.authority import department_of, may_see_location, visibility_of
-from services.intake.case.case import Document, Stage
-from services.intake.case.disclosure import OF_OTHER_RESIDENTS, Disclosure
+from services.intake.case.case import Actor, Case, Document, Entry, Stage
+from services.intake.case.disclosure import OF_OTHER_RESIDENTS, Access, Disclosure
 from services.intake.case.guards import REOPENING_PERIOD
-from services.intake.case.lifecycle import State
-from services.intake.case.steps import return_visit, triage
+from services.intake.case.lifecycle import By, State
+from services.intake.case.steps import checking, confidentiality, return_visit, triage
 from services.intake.case.time_limits import wait_of
-from services.intake.case.views import CaseExtras, entry_view, excerpt_of, view_of
+from services.intake.case.views import CaseExtras, entry_view, excerpt_of, timeline_view, view_of
 from tests.unit.chassis.calendars import CHINA
-from tests.unit.intake.asked import ANSWER, QUESTION, a_question, a_refusal, a_withdrawal
+from tests.unit.intake.asked import ANSWER, QUESTION, a_failed_check, a_question, a_refusal, a_withdrawal
 from tests.unit.intake.builders import (
     ARCHIVIST,
     CLERK,
@@ -137,6 +137,26 @@ def test_a_supporter_is_not_told_what_people_have_said_on_the_way() -> None:
         reported(category=None).case, a_question(), DISPATCHER, CHINA, now=NOW
     ).entries[0]
     assert entry_view(asked, OF_OTHER_RESIDENTS).detail == {}
+
+
+def test_a_department_reads_why_it_is_sent_back_without_the_reporters_number() -> None:
+    answer = a_bad_answer(reason="这盏还是不亮，请打13800000000")
+    outcome = return_visit.record_dissatisfied(a_case(state=State.CHECKED), answer, CLERK, now=NOW)
+    [entry] = timeline_view(outcome.case, outcome.entries, Disclosure(access=Access.MASKED))
+    assert entry.detail == {"reason": "这盏还是不亮，请打****", "channel": "phone"}
+
+
+def test_a_failed_check_of_a_confidential_case_is_explained_unless_the_worker_could_read_the_report() -> None:
+    def reasons(case: Case, *earlier: Entry) -> list[str | None]:
+        failed = checking.fail_check(case, a_failed_check(reason="还是不亮"), WORKER, now=NOW)
+        shown = timeline_view(failed.case, (*earlier, *failed.entries), Disclosure(access=Access.REDACTED))
+        return [each.detail.get("reason") for each in shown if each.step == "fail_check"]
+
+    assert reasons(a_case(state=State.ANSWERED, confidential_by=By.REPORTER)) == ["还是不亮"]
+    marked = confidentiality.apply_mark(a_case(state=State.ANSWERED), Actor(By.REPORTER, NOW))
+    assert reasons(marked.case, *marked.entries) == [None]
+    own = a_case(state=State.ANSWERED, confidential_by=By.REPORTER, reporter_id=WORKER.account)
+    assert reasons(own) == [None]
 
 
 def test_a_view_shows_how_a_case_ended_and_until_when_it_may_be_reopened() -> None:

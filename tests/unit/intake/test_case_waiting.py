@@ -35,7 +35,7 @@ def waiting(state: State, since: datetime = NOW, urgency: Urgency | None = Urgen
 
 def test_the_states_that_have_a_limit_are_those_that_the_table_limits() -> None:
     assert set(LIMITS) == {row.source for row in TABLE if row.limit}
-    for state in set(State) - set(LIMITS):
+    for state in set(State) - set(LIMITS) - {State.SUSPENDED}:
         assert wait_of(a_case(state=state), CHINA) is None
 
 

@@ -127,8 +127,10 @@ def test_a_dismissed_confidential_report_still_waits_for_the_dispatcher() -> Non
 def test_a_wrong_dismissal_or_a_missed_danger_is_put_right_and_the_department_is_told() -> None:
     dismissed = danger.dismiss(recognised().case, a_dismissal(), DISPATCHER, LAMP, now=NOW).case
     for case in (dismissed, reported().case):
-        (event,) = danger.confirm(case, a_confirmation(), DISPATCHER, DangerCategories(LEAK), now=NOW).events
+        (event,) = danger.confirm(case, a_confirmation(), DISPATCHER, DangerCategories(), now=NOW).events
         assert (event.danger, event.lead, event.alerted) == (True, LAMP.department, False)
+        moved = danger.confirm(case, a_confirmation(), DISPATCHER, DangerCategories(LEAK), now=NOW).events
+        assert [(each.danger, each.lead) for each in moved] == [(True, None), (True, LEAK.department)]
 
 
 def test_only_a_dispatcher_answers_a_danger_and_only_once() -> None:

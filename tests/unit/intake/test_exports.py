@@ -158,6 +158,15 @@ def test_the_columns_are_named_in_chinese_unless_asked_otherwise(encoding: Encod
     assert len(set(names)) == 14
 
 
+@pytest.mark.parametrize(("score", "written"), [(1, "rated"), (3, "rated"), (4, "satisfied")])
+def test_a_low_score_is_not_called_satisfied(score: int, written: str) -> None:
+    summary, _ = a_line()
+    ((*_, closure, _score),) = read(
+        table.body([(summary, (NOW, "satisfied", score))], Encoding.UTF_8), Encoding.UTF_8
+    )
+    assert closure == written
+
+
 def test_what_is_not_there_is_an_empty_cell() -> None:
     summary, _ = a_line(category=None, lead=None, urgency=None, due_at=None)
     ((*_, closed_at, closure, score),) = read(

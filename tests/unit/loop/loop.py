@@ -8,13 +8,15 @@ from uuid import NAMESPACE_OID, UUID, uuid4, uuid5
 import msgspec
 
 from chassis.data.working_years import WorkingYears
-from chassis.principal import Principal
+from chassis.principal import Principal, the_system
 from chassis.refusal import NotFound, Refusal
 from chassis.working_calendar import Calendar
 from contracts.dispatch import commands as dispatch
 from contracts.envelope import CloudEvent
 from contracts.governance.commands import conference as governance
 from contracts.intake.commands import cases as intake
+from contracts.intake.commands import corrections
+from contracts.intake.commands.danger import ConfirmDanger, DismissDanger
 from contracts.intake.views.cases import Channel
 from contracts.registry.events import Tier
 from contracts.vocabulary import (
@@ -36,9 +38,11 @@ from services.governance.meeting import handlers as governance_handlers
 from services.governance.meeting import repository as conference
 from services.governance.meeting.lifecycle import State as ItemState
 from services.governance.reference import repository as known
+from services.intake.case import danger_handlers, timers
 from services.intake.case import handlers as intake_handlers
 from services.intake.case import repository as cases
 from services.intake.case.case import Case
+from services.intake.case.time_limits import CurrentDeadline, current_deadline
 from services.intake.danger.repository import CurrentRecogniser, default_recogniser
 from services.intake.reference import repository as mirror
 from services.intake.reference.values import Category, Department, Place
@@ -48,6 +52,14 @@ START = datetime(2012, 6, 18, 1, 0, tzinfo=UTC)
 LONG_AGO = date(2012, 1, 1)
 GRID, COMMUNITY, CATEGORY = "c01-g01", "c01", "0202"
 LEAD, HELPER, OTHER = "CGJ", "GDS", "ZJJ"
+SLOW, PIPES, GAS = "0203", "0204", "0402"
+# The department, the urgency and the limit of each category.
+CATEGORIES = {
+    CATEGORY: (LEAD, Urgency.NORMAL, "3wd"),
+    SLOW: (LEAD, Urgency.COMPLEX, "15wd"),
+    PIPES: (OTHER, Urgency.NORMAL, "5wd"),
+    GAS: (OTHER, Urgency.URGENT, "2h"),
+}
 SAID = "灯还是不亮, 请再派人到现场看看。"
 
 Command = Any
@@ -58,6 +70,7 @@ def somebody(name: str, *roles: str, **scope: str) -> Principal:
 
 
 REPORTER = somebody("reporter", "resident")
+NEIGHBOUR = somebody("neighbour", "resident")
 WORKER = somebody("worker", "grid_worker", community=COMMUNITY, grid=GRID)
 CLERK = somebody("clerk", "clerk", community=COMMUNITY)
 DISPATCHER = somebody("dispatcher", "dispatcher")
@@ -106,6 +119,20 @@ class Loop:
         refusal = self.attempt(deed)
         assert refusal is None, (deed.name, refusal)
 
+    def walk(self, *names: str) -> None:
+        """Let things be done one after the other, each told to everybody at once."""
+        for name in names:
+            self.do(deed(name))
+            self.drain()
+
+    def wait(self, **length: int) -> None:
+        """Let time pass, and intake watch its limits."""
+        self.now += timedelta(**length)
+        service = self.services["intake"]
+        for case in self.cases():
+            with service.writing(now=self.now, principal=the_system()) as uow:
+                timers.enforce_limit(case, uow)
+
     # What is told.
 
     def held(self) -> Iterator[tuple[str, Line]]:
@@ -144,6 +171,21 @@ class Loop:
     def case(self) -> Case | None:
         found: Case | None = self.services["intake"].tables[cases.CaseStore].get(self.case_id)
         return found
+
+    def cases(self) -> list[Case]:
+        return list(self.services["intake"].tables[cases.CaseStore].values())
+
+    def supporters(self, case_id: UUID) -> set[UUID]:
+        return {
+            each.account_id for each in self.services["intake"].tables[cases.SupporterStore].get(case_id, ())
+        }
+
+    def deadline(self) -> CurrentDeadline:
+        """Return the due time that the case shows, and whom it waits for."""
+        case = self.case
+        assert case is not None
+        wait = self.services["intake"].tables[cases.WaitStore].get(case.case_id)
+        return current_deadline(case.state, wait, due_at=case.due_at, provisional=False)
 
     def orders(self) -> list[WorkOrder]:
         """Return the case's orders, oldest first."""
@@ -185,7 +227,7 @@ def _intake() -> MemoryService:
     service = MemoryService(
         "intake",
         events=intake_handlers.EVENTS,
-        commands=intake_handlers.COMMANDS,
+        commands=(*intake_handlers.COMMANDS, *danger_handlers.COMMANDS),
         derived={
             cases.StoredTimelines: lives,
             CurrentRecogniser: lambda _: {"current": default_recogniser()},
@@ -195,17 +237,18 @@ def _intake() -> MemoryService:
     service.tables[mirror.PlaceStore][GRID] = Place(
         code=GRID, tier=Tier.GRID, parent=COMMUNITY, valid_from=LONG_AGO, valid_to=None, above="140303"
     )
-    service.tables[mirror.CategoryStore][CATEGORY] = _category()
+    service.tables[mirror.CategoryStore].update({code: _category(code) for code in CATEGORIES})
     service.tables[mirror.DepartmentStore].update({code: Department(code=code) for code in OFFICERS})
     return service
 
 
-def _category() -> Category:
+def _category(code: str) -> Category:
+    department, urgency, _ = CATEGORIES[code]
     fields: dict[str, Any] = {
-        "code": CATEGORY,
+        "code": code,
         "kind": Kind.COMPONENT,
-        "department": LEAD,
-        "urgency": Urgency.NORMAL,
+        "department": department,
+        "urgency": urgency,
         "valid_from": LONG_AGO,
         "small": False,
         "photos": False,
@@ -219,10 +262,11 @@ def _dispatch() -> MemoryService:
     service = MemoryService(
         "dispatch", events=dispatch_handlers.EVENTS, commands=routes.COMMANDS, methods=_MONDAY_TO_FRIDAY
     )
-    held = Assignment(
-        category=CATEGORY, valid_from=LONG_AGO, department=LEAD, kind="C", urgency="N", limit="3wd"
-    )
-    service.tables[matrix.Responsibilities][CATEGORY] = Matrix(assignments=(held,))
+    for code, (department, urgency, limit) in CATEGORIES.items():
+        held = Assignment(
+            category=code, valid_from=LONG_AGO, department=department, kind="C", urgency=urgency, limit=limit
+        )
+        service.tables[matrix.Responsibilities][code] = Matrix(assignments=(held,))
     service.tables[matrix.Departments].update(
         {code: matrix.Department(code, code, code) for code in OFFICERS}
     )
@@ -387,6 +431,25 @@ OF_CASE = (
     Deed("reopen", REPORTER, "intake", _of_case(intake.ReopenCase, reason=SAID)),
     Deed("archive", ARCHIVIST, "intake", _of_case(intake.ArchiveCase)),
 )
+OF_MISTAKES = (
+    *(
+        Deed(
+            f"correct to {code}",
+            DISPATCHER,
+            "intake",
+            _of_case(corrections.CorrectCategory, category=code, reason=SAID),
+        )
+        for code in CATEGORIES
+    ),
+    Deed("unmerge", DISPATCHER, "intake", _of_case(corrections.UnmergeCase, reason=SAID)),
+    Deed("restore", DISPATCHER, "intake", _of_case(corrections.RestoreCase, reason=SAID)),
+    Deed("undo the withdrawal", REPORTER, "intake", _of_case(corrections.RestoreCase, reason=SAID)),
+    Deed("stop waiting", DISPATCHER, "intake", _of_case(corrections.ResumeTriage, reason=SAID)),
+    Deed("smell gas", REPORTER, "intake", _of_case(corrections.AddText, text="楼道里有很浓的煤气味")),
+    Deed("confirm the danger", DISPATCHER, "intake", _of_case(ConfirmDanger)),
+    Deed("dismiss the danger", DISPATCHER, "intake", _of_case(DismissDanger)),
+    Deed("support", NEIGHBOUR, "intake", _of_case(intake.SupportCase)),
+)
 _S = dispatch.StatementKind
 OF_LEAD = tuple(
     deed
@@ -455,4 +518,8 @@ OF_CONFERENCE = (
     ),
     Deed("decline", DISPATCHER, "governance", _of_item(governance.DeclineItem, reason=SAID)),
 )
-EVERY = (REPORT, REPORT_ANOTHER, *OF_CASE, *OF_LEAD, *OF_HELPER, *OF_DISPATCHER, *OF_CONFERENCE)
+EVERY = (REPORT, REPORT_ANOTHER, *OF_CASE, *OF_MISTAKES, *OF_LEAD, *OF_HELPER, *OF_DISPATCHER, *OF_CONFERENCE)
+
+
+def deed(name: str) -> Deed:
+    return next(each for each in EVERY if each.name == name)

@@ -26,14 +26,17 @@ from tests.unit.loop.loop import (
     REPORT_ANOTHER,
     Deed,
     Loop,
+    deed,
 )
 
+# A case that was merged or withdrawn keeps its ended order, also when it is restored.
+WITHOUT_ORDER = {None, OrderState.RETURNED, OrderState.RECALLED, OrderState.COMPLETED}
 # Where the newest order of the case's cycle may stand, for each state of the case, once all has arrived.
 TOGETHER: dict[State, set[OrderState | None]] = {
-    State.REPORTED: {None},
-    State.AWAITING_REPORTER: {None},
-    State.REFUSED: {None},
-    State.CANCELLED: {None},
+    State.REPORTED: WITHOUT_ORDER,
+    State.AWAITING_REPORTER: WITHOUT_ORDER,
+    State.REFUSED: WITHOUT_ORDER,
+    State.CANCELLED: WITHOUT_ORDER,
     State.CLASSIFIED: {OrderState.OFFERED, OrderState.RETURNED, OrderState.RECALLED},
     State.IN_PROGRESS: {OrderState.SIGNED},
     State.SUSPENDED: {OrderState.SUSPENDED},
@@ -42,7 +45,7 @@ TOGETHER: dict[State, set[OrderState | None]] = {
     State.AWAITING_CONFERENCE: {OrderState.COMPLETED},
     State.CLOSED: {OrderState.COMPLETED},
     State.ARCHIVED: {OrderState.COMPLETED},
-    State.MERGED: {None, OrderState.RECALLED, OrderState.COMPLETED},
+    State.MERGED: WITHOUT_ORDER,
 }
 
 
@@ -57,10 +60,6 @@ def agree(loop: Loop) -> None:
         assert loop.order is not None
         assert (loop.case.order_id, loop.case.cycle) == (loop.order.id, loop.order.cycle)
         assert loop.case.lead == loop.order.lead
-
-
-def deed(name: str) -> Deed:
-    return next(each for each in EVERY if each.name == name)
 
 
 _ENDS_EARLY = ("withdraw", "refuse", "merge", "convene")

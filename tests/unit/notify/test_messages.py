@@ -7,18 +7,22 @@ from contracts.errors import CODES
 from contracts.intake import events as intake
 from contracts.notify.commands import MarkRead
 from contracts.registry.events import AccountOpened
-from contracts.vocabulary import Role
+from contracts.vocabulary import Building, Name, Role
 from services.notify.message.message import NoSuchMessage, NotAPerson, Received, UnfitNumber, read, reader_of
 from services.notify.message.queries import view
 from services.notify.message.repository import MessageRow
+from services.notify.message.rules import RULES, To
 from services.notify.reference.relations import Account, Relation
 from services.notify.reference.repository import Category
 from services.notify.texts.keys import template_of
-from services.notify.texts.templates import CATALOGUE, Template, Text, render
+from services.notify.texts.subject import CaseSubject
+from services.notify.texts.templates import CATALOGUE, Template
 from services.notify.texts.votes import VOTE_TEXTS, VoteTemplate
 from tests.unit.notify.builders import AT, CASE, CLERK, NUMBER, REPORTER, an_event, told
 
-LAMP = Text("路灯故障", "street lamp")
+LAMP = Category("0202", "路灯故障", "street lamp")
+BUILDING = Building(code="c01-g01-b03", name=Name(zh="四矿小区3号楼", en="Building 3"))
+AT_THE_BUILDING = CaseSubject(CASE, BUILDING, confidential=False)
 
 
 def fields(text: str) -> set[str]:
@@ -32,8 +36,7 @@ def a_line(template: Template = Template.TO_CHECK, category: str | None = "0202"
 def test_a_text_names_the_case_in_both_languages_and_puts_in_nothing_about_a_person() -> None:
     for template in Template:
         text = CATALOGUE[template]
-        assert "number" in fields(text.zh)
-        assert fields(text.zh) == fields(text.en) <= {"number", "category"}
+        assert fields(text.zh) == fields(text.en) == {"subject"}
 
 
 def test_a_text_is_written_in_its_language() -> None:
@@ -54,33 +57,52 @@ def test_a_text_about_a_vote_names_neither_the_vote_nor_anybody() -> None:
         assert not fields(VOTE_TEXTS[template].zh) | fields(VOTE_TEXTS[template].en)
 
 
-def test_a_rendered_text_has_no_placeholder_left() -> None:
+def test_every_text_names_its_case_in_words() -> None:
     for template in Template:
-        text = render(template, number=NUMBER, category=LAMP)
-        assert NUMBER in text.zh
-        assert NUMBER in text.en
-        assert "{" not in text.zh + text.en
+        shown = view(a_line(template), AT_THE_BUILDING, LAMP)
+        assert "路灯故障”" in shown.text_zh
+        assert "street lamp”" in shown.text_en
+        assert NUMBER not in shown.text_zh + shown.text_en
 
 
-def test_a_name_with_braces_in_it_is_shown_as_it_is() -> None:
-    assert "{number}" in render(Template.TO_CHECK, number=NUMBER, category=Text("{number}", "x")).zh
+@pytest.mark.parametrize(
+    ("subject", "category", "name"),
+    [
+        (AT_THE_BUILDING, LAMP, "“四矿小区3号楼 路灯故障”"),
+        (AT_THE_BUILDING, None, "“四矿小区3号楼”"),
+        (CaseSubject(CASE, None, confidential=False), LAMP, "“路灯故障”"),
+        (CaseSubject(CASE, None, confidential=False), Category("0202", "{subject}", "x"), "“{subject}”"),
+        (CaseSubject(CASE, None, confidential=False), None, NUMBER),
+    ],
+)
+def test_an_alert_names_what_is_known_of_its_case(subject, category, name) -> None:
+    assert (
+        view(a_line(Template.DANGER), subject, category).text_zh
+        == f"紧急：案件{name}可能危及生命，请立即查看。"
+    )
 
 
-def test_a_message_names_its_category_as_registry_does() -> None:
-    shown = view(a_line(), Category("0202", *LAMP))
-    assert "路灯故障" in shown.text_zh
-    assert "street lamp" in shown.text_en
-    assert (shown.template, shown.number, shown.read) == ("case.to_check", NUMBER, False)
+@pytest.mark.parametrize(
+    ("subject", "category"),
+    [
+        (CaseSubject(CASE, BUILDING, confidential=True), LAMP),
+        (CaseSubject(CASE, BUILDING, None), LAMP),
+        (None, LAMP),
+        (AT_THE_BUILDING, Category("0702", "检举控告", "report of wrongdoing")),
+    ],
+    ids=["confidential", "not known to be open", "from an earlier release", "wrongdoing"],
+)
+def test_a_case_that_may_be_confidential_has_only_its_number(subject, category) -> None:
+    for template in Template:
+        assert view(a_line(template), subject, category).text_zh == CATALOGUE[template].zh.format(
+            subject=NUMBER
+        )
 
 
-def test_a_category_whose_name_is_not_known_goes_by_its_code() -> None:
-    assert "0202" in view(a_line(), None).text_zh
-
-
-def test_a_case_without_a_category_is_called_so() -> None:
-    shown = view(a_line(category=None), None)
-    assert "待分类" in shown.text_zh
-    assert "not yet classified" in shown.text_en
+def test_nobody_is_told_a_building_who_may_not_know_the_place() -> None:
+    rules = [rule for each in RULES.values() for rule in each]
+    for rule in (each for each in rules if each.to in (To.SUPPORTERS, To.ARCHIVIST, To.COLLEAGUE)):
+        assert "3号楼" not in view(a_line(rule.template), AT_THE_BUILDING, LAMP).text_zh
 
 
 def test_a_note_carries_the_case_and_the_time_of_the_step() -> None:
@@ -110,7 +132,8 @@ def test_only_a_person_has_messages() -> None:
     ("roles", "relations"),
     [
         ((Role.RESIDENT,), set()),
-        ((Role.OPERATOR, Role.INSPECTOR, Role.HOTLINE, Role.COMMITTEE), set()),
+        ((Role.OPERATOR, Role.INSPECTOR, Role.HOTLINE), set()),
+        ((Role.COMMITTEE,), {Relation(Role.COMMITTEE, "c01")}),
         ((Role.GRID_WORKER,), {Relation(Role.GRID_WORKER, "c01-g01")}),
         ((Role.CLERK,), {Relation(Role.CLERK, "c01")}),
         ((Role.DEPARTMENT,), {Relation(Role.DEPARTMENT, "CGJ")}),

@@ -5,9 +5,10 @@ import pytest
 from contracts.dispatch import events as dispatch
 from contracts.intake import events as intake
 from contracts.intake.events import CaseEvent
-from contracts.vocabulary import Card
+from contracts.vocabulary import Card, Role
 from services.notify.message.message import notes
 from services.notify.message.rules import RULES, NotifiedEvent, To, relations, required_relations
+from services.notify.reference.relations import Relation
 from services.notify.texts.templates import Template
 from tests.unit.notify.builders import (
     ARCHIVIST,
@@ -37,11 +38,24 @@ EXPECTED: list[tuple[type[NotifiedEvent], set[tuple[UUID, str]]]] = [
     (intake.CaseReported, {(REPORTER, "case.reported")}),
     (intake.CaseReporterAsked, {(REPORTER, "case.asked")}),
     (intake.CaseReporterAnswered, {(DISPATCHER, "case.reporter_answered")}),
+    (intake.CaseDepartmentAsked, {(REPORTER, "case.asked_by_department")}),
     (intake.CaseCancelled, {(REPORTER, "case.withdrawn"), (SUPPORTER, "case.supported_ended")}),
     (intake.CaseMerged, {(REPORTER, "case.merged"), (SUPPORTER, "case.supported_merged")}),
     (intake.CaseRefused, {(REPORTER, "case.refused"), (SUPPORTER, "case.supported_ended")}),
     (intake.CaseReminded, {(WORKER, "case.due_soon")}),
     (intake.CasePlaceCorrected, {(WORKER, "case.moved_to_grid")}),
+    (intake.CaseTriageResumed, {(DISPATCHER, "case.back_in_triage")}),
+    (intake.CaseTextAdded, {(OFFICER, "order.text_added")}),
+    (
+        intake.CaseRestored,
+        {
+            (REPORTER, "case.restored"),
+            (DISPATCHER, "case.back_in_triage"),
+            (SUPPORTER, "case.supported_reopened"),
+        },
+    ),
+    (intake.CaseCategoryCorrected, {(REPORTER, "case.category_corrected")}),
+    (dispatch.WorkOrderCorrected, {(OFFICER, "order.corrected")}),
     (intake.CaseSupported, set()),
     (intake.CaseHandedOver, {(COLLEAGUE, "case.handed_over")}),
     (intake.CaseConfidentialityChanged, {(DISPATCHER, "case.to_redact")}),
@@ -246,3 +260,39 @@ def test_a_suspected_danger_wakes_the_dispatcher_alone_and_the_reporter_is_told_
 def test_nobody_is_woken_twice_or_told_of_a_false_alarm_that_never_reached_them() -> None:
     assert whom(an_event(intake.CaseDangerConfirmed, alerted=True)) == set()
     assert whom(an_event(intake.CaseDangerDismissed, alerted=False)) == set()
+
+
+@pytest.mark.parametrize(
+    ("changes", "expected"),
+    [
+        ({"state": "answered"}, {(WORKER, "case.text_added")}),
+        ({"state": "merged"}, {(DISPATCHER, "case.text_added")}),
+        ({"state": "closed", "suspected": True}, {(DISPATCHER, "case.danger")}),
+    ],
+)
+def test_added_words_reach_whoever_acts_next(
+    changes: dict[str, object], expected: set[tuple[UUID, str]]
+) -> None:
+    assert whom(an_event(intake.CaseTextAdded, **changes)) == expected
+
+
+def test_an_answer_goes_to_those_at_work_unless_the_case_is_confidential() -> None:
+    at_work = {"lead": "CGJ", "co_handlers": ("GDS",)}
+    assert whom(an_event(intake.CaseReporterAnswered, **at_work)) == {
+        (OFFICER, "order.question_answered"),
+        (CO_OFFICER, "order.question_answered"),
+    }
+    confidential = an_event(intake.CaseReporterAnswered, **at_work, confidential=True)
+    assert whom(confidential) == {(DISPATCHER, "case.answer_to_relay")}
+
+
+def test_a_dispatcher_relays_a_question_to_a_caller() -> None:
+    assert (DISPATCHER, "case.question_to_relay") in whom(an_event(intake.CaseDepartmentAsked, relayed=True))
+
+
+def test_a_communitys_own_order_is_told_to_the_staff_of_that_community() -> None:
+    assert set(relations(To.LEAD, an_event(dispatch.WorkOrderOffered, department="COM"))) == {
+        Relation(Role.CLERK, "c01"),
+        Relation(Role.COMMITTEE, "c01"),
+        Relation(Role.DEPARTMENT, "COM"),
+    }

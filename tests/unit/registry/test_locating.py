@@ -6,8 +6,9 @@ from contracts.registry.events import Tier
 from contracts.vocabulary import Point
 from demo.plans.locations import grids_of, location_in
 from services.registry.places import reference_data
-from services.registry.places.organisation.locating import nearest_grid
+from services.registry.places.locating import nearest_grid
 from services.registry.places.organisation.place import Place
+from services.registry.places.outlines.containment import contains
 from tests.support.examples import examples
 
 PLACES = reference_data.read().places
@@ -44,6 +45,18 @@ def test_the_demos_reports_lie_in_the_grids_that_they_name() -> None:
         for _ in range(examples(1)):
             location = location_in(grid, rng)
             assert nearest_grid(Point(**location.point), PLACES) == grid.grid
+
+
+@pytest.mark.parametrize(
+    ("x", "y", "is_inside"),
+    [(0.5, 3, True), (3, 1, True), (3, 3, False), (1, 1, False), (-1, 2, False), (10.8, 0.5, True)],
+    ids=["one arm", "the other arm", "between the arms", "hole", "level with a corner", "exclave"],
+)
+def test_an_outline_may_have_corners_holes_and_exclaves(x: float, y: float, *, is_inside: bool) -> None:
+    angle = ((0, 0), (4, 0), (4, 2), (2, 2), (2, 4), (0, 4), (0, 0))
+    hole = ((0.5, 0.5), (1.5, 0.5), (1.5, 1.5), (0.5, 1.5), (0.5, 0.5))
+    exclave = ((10, 0), (11, 0), (11, 1), (10, 0))
+    assert contains(((angle, hole), (exclave,)), Point(longitude_deg=x, latitude_deg=y)) is is_inside
 
 
 def _position(place: Place) -> tuple[float, float] | None:

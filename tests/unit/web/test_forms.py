@@ -75,7 +75,7 @@ def test_a_field_and_its_choices_have_names(step: str, field: dict[str, Any]) ->
 
 @pytest.mark.parametrize("step", case.Step)
 def test_a_step_in_the_story_of_a_case_has_a_name(step: case.Step) -> None:
-    words = texts_of_list(SOURCE / "desk" / "case" / "words.ts", "zh")
+    words = texts_of_list(SOURCE / "case" / "words.ts", "zh")
     assert f"deeds.{step}" in words
 
 

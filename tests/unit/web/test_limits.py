@@ -4,6 +4,7 @@ import re
 
 import pytest
 
+from services.intake.case.guards import REACH_M
 from tests.unit.web.test_texts import GENERATED, SOURCE
 
 WRITTEN = sorted({*SOURCE.rglob("*.vue"), *SOURCE.rglob("*.ts")} - GENERATED)
@@ -25,6 +26,10 @@ def test_no_page_repeats_a_limit_of_the_api() -> None:
         if (limits := OWN_LIMIT.findall(path.read_text("utf-8")))
     }
     assert found == {}, 'take it from api/lengths.ts: v-bind="ReportCaseLimits.text"'
+
+
+def test_the_form_of_a_check_has_the_reach_that_intake_enforces() -> None:
+    assert f"const REACH_M = {REACH_M:.0f}\n" in (SOURCE / "case" / "steps" / "CheckForm.vue").read_text("utf-8")
 
 
 @pytest.mark.parametrize(

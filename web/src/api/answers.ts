@@ -1,12 +1,7 @@
 import { nextTick, onScopeDispose, shallowRef, toValue, watch, type ShallowRef } from 'vue'
-import { fact, learn } from '../outbox/store'
-import { call, callerId, Problem, signedOut } from './call'
+import { call, Problem, Unreachable } from './call'
+import { copyOf, dropCopy, isExpired, keepCopy, type Copy } from './copies'
 import type { Answer, Route, Target } from './routes'
-
-interface Cached<Value> {
-  answer: Value
-  at: number
-}
 
 export interface Reading<Value> {
   /** Show a newer answer that came by another way. */
@@ -25,6 +20,12 @@ const urgent = new Set<Promise<unknown>>()
 /** How long the others wait for them at most, and then for their answers to be drawn. */
 const PATIENCE_MS = 1000
 const DRAWING_MS = 100
+/** A weak line neither answers nor fails for half a minute. */
+const COPY_AFTER_MS = 4000
+const SLOW = new Unreachable()
+
+/** A longer page of a list is still the same list. */
+const withoutLimit = (address: string): string => address.replace(/[?&]limit=\d+$/, '')
 
 interface ReadOptions<Address, Value> {
   ask?: (address: Address) => Promise<Value>
@@ -33,7 +34,7 @@ interface ReadOptions<Address, Value> {
   /** The answer does not stay on the device. */
   isPrivate?: boolean
   /** The part of the answer that stays on the device; all of it by default. */
-  stored?: (answer: Value) => Value
+  stored?: (answer: Value) => Value | Promise<Value>
   /** It is asked once the page's other questions are answered, so that it does not delay them. */
   canWait?: boolean
 }
@@ -69,32 +70,46 @@ function readAddress<Address extends string, Value>(
   const at = shallowRef(0)
   const problem = shallowRef<Error | null>(null)
   let isLeft = false
+  /** The address whose answer is shown. */
+  let shown = ''
+
+  function show(current: string, copy: Copy<Value> | undefined): void {
+    shown = copy ? current : ''
+    answer.value = copy?.answer ?? null
+    at.value = copy?.at ?? 0
+  }
 
   function take(found: Value): void {
-    answer.value = found
-    at.value = Date.now()
+    show(address(), { answer: found, at: Date.now() })
     problem.value = null
+  }
+
+  /** Show the stored copy, unless there is an answer to this question already. */
+  async function fallBack(current: string, why: Error): Promise<void> {
+    const isAnswered = (): boolean => withoutLimit(shown) === withoutLimit(current) && !isExpired({ at: at.value })
+    const copy = isAnswered() ? undefined : await copyOf<Value>(current)
+    if (current !== address() || isAnswered() || (!copy && why === SLOW)) return
+    show(current, copy)
+    problem.value = why
   }
 
   async function refresh(): Promise<void> {
     if (canWait) await afterTheUrgent()
     if (canWait && isLeft) return
     const current = address()
-    const name = `answer ${callerId()} ${current}`
+    const slow = setTimeout(() => fallBack(current, SLOW), COPY_AFTER_MS)
     try {
-      const found = await (canWait ? ask(current) : urgently(ask(current)))
+      const found = await (canWait ? ask(current) : urgently(ask(current))).finally(() => clearTimeout(slow))
       if (current !== address()) return
       take(found)
-      if (!isPrivate && !signedOut.value) await learn(name, { answer: stored?.(found) ?? found, at: at.value })
+      if (!isPrivate) await keepCopy(current, stored ? await stored(found) : found)
     } catch (error) {
-      const cached = at.value ? null : await fact<Cached<Value>>(name)
-      if (cached && !at.value) {
-        answer.value = cached.answer
-        at.value = cached.at
-      }
-      problem.value = error as Error
       // What one may no longer see is not shown either.
-      if (error instanceof Problem && [403, 404].includes(error.status)) answer.value = null
+      const isGone = error instanceof Problem && [403, 404].includes(error.status)
+      await (isGone ? dropCopy(current) : fallBack(current, error as Error))
+      if (current !== address()) return
+      if (isGone) show(current, undefined)
+      problem.value = error as Error
     }
   }
 

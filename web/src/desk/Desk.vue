@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { defineAsyncComponent } from 'vue'
 import { api } from '../api/client'
-import Home from '../phone/Home.vue'
 import { go, path } from '../shell/router'
 import { desksOfMine, pageAt } from './desks'
 
@@ -9,6 +8,7 @@ import { desksOfMine, pageAt } from './desks'
 const address = path.value.replace(/\/$/, '')
 const load = pageAt(address)
 const page = load && defineAsyncComponent(load)
+const Home = defineAsyncComponent(() => import('../phone/Home.vue'))
 const mine = desksOfMine()
 const PATIENCE_S = 2
 

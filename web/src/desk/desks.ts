@@ -53,6 +53,8 @@ const DESKS: readonly Desk[] = [
     page: () => import('./report/Report.vue'),
   },
   { name: 'decisions', to: '/desk/decisions', roles: ['committee'], page: () => import('./decisions/Decisions.vue') },
+  // A community's own work.
+  { name: 'orders', to: '/desk/orders', roles: ['clerk', 'committee'], page: () => import('./orders/Orders.vue') },
   {
     name: 'people',
     to: '/people',
@@ -101,7 +103,13 @@ const DESKS: readonly Desk[] = [
   { name: 'decisions', to: '/desk/floor', roles: [], page: () => import('./hearing/Screen.vue') },
   // On a wall, without tabs.
   { name: 'cockpit', to: '/cockpit/wall', roles: [], page: () => import('../cockpit/Wall.vue') },
-  { name: 'search', to: '/desk/search', roles: STAFF, page: () => import('./search/Search.vue') },
+  {
+    name: 'search',
+    to: '/desk/search',
+    roles: STAFF,
+    page: () =>
+      STAFF.filter(may).join() === 'hotline' ? import('./calls/FindCalls.vue') : import('./search/Search.vue'),
+  },
 ]
 
 export const desksOfMine = (): Desk[] => DESKS.filter(({ roles }) => roles.some(may))

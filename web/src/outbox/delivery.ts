@@ -3,8 +3,9 @@ import { api, getResponse } from '../api/client'
 import { isTimeKnown, now, systemTime } from '../api/time'
 import { words } from '../words/words'
 import { resume } from './resumable'
+import { uuid } from './ids'
 import * as store from './store'
-import type { Attachment, Entry } from './store'
+import type { Attachment, Entry, Kind, Version } from './store'
 
 const PHOTO_TIMEOUT_S = 300
 /** A larger file is sent in pieces, of which none is sent twice. */
@@ -24,24 +25,77 @@ export async function deliver({ key }: Entry): Promise<void> {
   const hasSentFiles = (await store.find(key))?.attachments.some(({ mediaId }) => mediaId)
   try {
     const entry = await prepare(key)
-    if (entry?.state !== 'waiting') return
-    const receipt = await call<Receipt>(await pathOf(entry), { key, body: entry.sent! })
-    await store.settle({
-      ...entry,
-      ...(entry.isPrivate && { body: {}, sent: null, form: null }),
-      state: 'arrived',
-      problem: null,
-      number: receipt?.number ?? null,
-      isDanger: !!receipt?.danger,
-      caseId: receipt?.case_id ?? entry.caseId,
-    })
+    if (entry?.state !== 'waiting' || !entry.sent) return
+    const version = { path: await pathOf(entry), body: entry.sent! }
+    // A device that knows that it has no network sends nothing.
+    if (navigator.onLine) await store.amend(key, kept => ({ unanswered: including(kept.unanswered, version) }))
+    await store.settle(arrived(entry, await send(entry, version)))
   } catch (error) {
     if (!isFinal(error)) throw error
     const { code, message: title, detail } = error
     // The system deletes files that no request has named for a week.
     if (code === 'unknown_media' && hasSentFiles) return sendFilesAgain(key)
-    await store.amend(key, () => ({ state: 'refused', sent: null, problem: { code, title, detail } }))
+    if (code === 'key_reused' && (await settleEarlierVersion(key))) return
+    await store.amend(key, () => ({ state: 'refused', sent: null, unanswered: [], problem: { code, title, detail } }))
   }
+}
+
+const send = ({ key, requestKey }: Entry, { path, body }: Version): Promise<Receipt> =>
+  call(path, { key: requestKey ?? key, body })
+
+const including = (versions: Version[] = [], version: Version): Version[] => [
+  ...versions.filter(each => JSON.stringify(each) !== JSON.stringify(version)),
+  version,
+]
+
+/** What is about a household stays on the device only until it has arrived. */
+const OF_HOUSEHOLDS: Kind[] = ['diary', 'visits', 'errand']
+
+function arrived(entry: Entry, receipt: Receipt | undefined): Entry {
+  const isOfHousehold = OF_HOUSEHOLDS.includes(entry.kind) || !!entry.form?.address.startsWith('/diary')
+  return {
+    ...entry,
+    ...((entry.isPrivate || isOfHousehold) && { body: {}, sent: null, form: null }),
+    ...(isOfHousehold && { title: words.entryKinds[entry.kind] }),
+    state: 'arrived',
+    problem: null,
+    unanswered: [],
+    number: receipt?.number ?? null,
+    isDanger: !!receipt?.danger,
+    caseId: receipt?.case_id ?? entry.caseId,
+  }
+}
+
+/**
+ * An entry was changed when it had arrived already, though its answer had not. Find the version that did, and keep the
+ * changed one for its owner to decide on. Return whether there was one.
+ */
+async function settleEarlierVersion(key: string): Promise<boolean> {
+  const entry = await store.find(key)
+  for (const version of entry?.unanswered ?? []) {
+    const receipt = await send(entry!, version).catch(error => (isFinal(error) ? null : Promise.reject(error)))
+    if (receipt === null) continue
+    const problem = { code: 'key_reused', title: words.arrivedUnchanged, detail: words.arrivedUnchangedHow }
+    const own = uuid()
+    const form = entry!.form && {
+      ...entry!.form,
+      name: entry!.form.name.replace(key, own),
+      address: entry!.form.address.replace(key, own),
+    }
+    const changed: Entry = {
+      ...entry!,
+      key: own,
+      requestKey: own,
+      state: 'refused',
+      sent: null,
+      unanswered: [],
+      problem,
+      form,
+    }
+    await store.keep([{ ...arrived(entry!, receipt), attachments: [] }, changed], [], undefined)
+    return true
+  }
+  return false
 }
 
 async function sendFilesAgain(key: string): Promise<void> {
@@ -56,8 +110,9 @@ async function sendFilesAgain(key: string): Promise<void> {
 async function prepare(key: string): Promise<Entry | undefined> {
   let entry = await store.find(key)
   for (const { key: file, mediaId } of entry?.attachments ?? []) {
-    if (mediaId) continue
-    const sent = await upload(entry!.attachments.find(each => each.key === file)!)
+    const attachment = entry!.attachments.find(each => each.key === file)
+    if (mediaId || !attachment || entry!.state !== 'waiting') continue
+    const sent = await upload(attachment)
     entry = await store.amend(key, ({ attachments }) => ({
       attachments: attachments.map(each => (each.key === file ? { ...each, mediaId: sent } : each)),
     }))
@@ -65,8 +120,12 @@ async function prepare(key: string): Promise<Entry | undefined> {
   }
   // A phone sets its clock when it finds a network again.
   if (entry && !entry.sent && !isTimeKnown()) await getResponse('/healthz')
-  return store.amend(key, kept => ({ sent: kept.sent ?? bodyOf(kept) }))
+  return store.amend(key, kept => (isReady(kept) ? { sent: kept.sent ?? bodyOf(kept) } : {}))
 }
+
+/** It may have been held back, or been given other files, while its files were sent. */
+const isReady = ({ state, attachments }: Entry): boolean =>
+  state === 'waiting' && attachments.every(each => each.mediaId)
 
 /** Return whether the same request would be answered alike again. */
 export function isFinal(error: unknown): error is Problem {

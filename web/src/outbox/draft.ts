@@ -24,6 +24,13 @@ interface StoredDraft<Fields> {
   said: Fields
 }
 
+/** Return the name of a form's draft: that of a correction, if this page was opened for one. */
+function nameOf(title: string): string {
+  const own = `${callerId()} ${title}`
+  const { draft: name, key } = history.state ?? {}
+  return name === `${own} ${key}` ? name : own
+}
+
 /**
  * Keep an unfinished form: opening the camera may clear the page out of a small phone. Text is written at each letter,
  * a photo once, when it has been taken. With `anew`, the text of an earlier draft is dropped.
@@ -34,7 +41,7 @@ export function draft<Fields extends object>(
   fileFields: string[],
   anew = false,
 ): Draft<Fields> {
-  const name = `${callerId()} ${title}`
+  const name = nameOf(title)
   const nothing = JSON.stringify(blank)
   const noShots = (): Shots => Object.fromEntries(fileFields.map(field => [field, []]))
   const fields = ref(JSON.parse(nothing)) as Ref<Fields>
@@ -62,7 +69,8 @@ export function draft<Fields extends object>(
   function write(): void {
     if (!isRead) return
     const text = JSON.stringify(fields.value)
-    const isBlank = text === nothing && !Object.values(shots.value).some(each => each.length)
+    // A correction that has been emptied still stands for its entry.
+    const isBlank = text === nothing && !Object.values(shots.value).some(each => each.length) && !name.endsWith(key)
     if (last === (isBlank ? '' : text)) return
     last = isBlank ? '' : text
     void learn(`draft ${name}`, isBlank ? undefined : { key, said: JSON.parse(text) })
@@ -81,7 +89,11 @@ export function draft<Fields extends object>(
   void read()
   watch(fields, write, { deep: true })
   watch(shots, writeFiles, { deep: 1 })
-  onScopeDispose(() => (isRead = false))
+  onScopeDispose(() => {
+    // What was changed in the moment of leaving has not been watched yet.
+    write()
+    isRead = false
+  })
 
   return {
     fields,
@@ -89,7 +101,7 @@ export function draft<Fields extends object>(
     key: () => key,
     form: () => ({
       name,
-      address: location.pathname,
+      address: location.pathname + location.hash,
       said: JSON.parse(JSON.stringify(fields.value)),
       shots: withoutBytes(shots.value),
     }),
@@ -108,8 +120,14 @@ const withoutBytes = (shots: Shots): Shots =>
     Object.entries(shots).map(([field, each]) => [field, each.map(shot => ({ ...toRaw(shot), bytes: null }))]),
   )
 
-/** Open the form that something was made with again: what is kept then is sent in its place, under the same key. */
-export async function reopen({ name, said: fields, shots }: Form, key: string): Promise<void> {
-  await learn(`draft ${name}`, { key, said: fields })
-  await learnFiles(name, shots, [])
+/**
+ * Fill in the form that something was made with again, unless a correction has been begun: what is kept then is sent in
+ * its place. Return the state for the history entry of the form's page.
+ */
+export async function reopen({ name, said: fields, shots }: Form, key: string): Promise<object> {
+  if ((await fact<StoredDraft<object>>(`draft ${name}`))?.key !== key) {
+    await learn(`draft ${name}`, { key, said: fields })
+    await learnFiles(name, shots, [])
+  }
+  return { draft: name, key }
 }

@@ -32,8 +32,8 @@ interface Request {
   isPrivate?: boolean
   /** The form that it was made with, which begins anew. */
   draft?: Pick<Draft<object>, 'key' | 'form' | 'clear'>
-  /** What is said about the case that this makes: `{case_id}` in its path stands for it. */
-  next?: Request
+  /** What is sent once this has arrived; `{case_id}` in a path stands for the case that this makes. */
+  next?: Request[]
 }
 
 /** The fields that are filled in when a request is sent, from its `times` and its `shots`. */
@@ -48,7 +48,7 @@ type WithoutFilled<B> = {
 export interface Submission<T> extends Omit<Request, 'path' | 'body' | 'next'> {
   path: T
   body: NoInfer<WithoutFilled<Body<T>>>
-  next?: Submission<Url<'/cases/{case_id}/diary'>>
+  next?: (Submission<Url<'/cases/{case_id}/diary'>> | Submission<'/round/visits'>)[]
 }
 
 /** Return the URL of a step on a case that has no id yet. */
@@ -102,18 +102,41 @@ async function keepNow(submission: Request, key: string, form: Form | null): Pro
   const corrected = earlier?.state === 'refused' ? earlier : undefined
   // Another tab can have the same form open: what is the same is sent once.
   if (!earlier || corrected || !isSame(earlier.form, form)) {
-    const entry = entryOf(submission, owner, earlier && !corrected ? uuid() : key, form)
+    const entry = {
+      ...entryOf(submission, owner, earlier && !corrected ? uuid() : key, form),
+      ...(corrected && inPlaceOf(corrected)),
+      times: timesOf(submission, corrected),
+    }
     const [parts, files] = withFiles(entry, submission.shots ?? {}, corrected)
-    const next =
-      submission.next && !corrected
-        ? [{ ...entryOf(submission.next, owner, uuid(), null), after: entry.key, keptAt: entry.keptAt + 1 }]
-        : []
-    await store.keep([...parts, ...next], files, form?.name)
+    const next = (submission.next ?? []).map((each, index) => ({
+      ...entryOf(each, entry.owner, uuid(), null),
+      after: entry.key,
+      times: timesOf(each, corrected),
+      keptAt: entry.keptAt + 1 + index,
+    }))
+    const replaced = corrected ? (await followersOf(corrected)).filter(each => !isFile(each)) : []
+    await store.keep([...parts, ...next], files, form?.name, replaced)
   }
   submission.draft?.clear()
   await changed()
   void send()
 }
+
+/** What was only held back keeps its key, so that it arrives once even if an earlier version got through. */
+const inPlaceOf = ({ key, requestKey = key, keptAt, problem, unanswered = [] }: Entry): Partial<Entry> => ({
+  keptAt,
+  requestKey: problem ? uuid() : requestKey,
+  unanswered,
+})
+
+/** What is changed while it waits was still done when it was first kept. */
+function timesOf({ times = {} }: Request, corrected: Entry | undefined): Record<string, number> {
+  const first = corrected && !corrected.problem ? corrected.keptAt : Infinity
+  return Object.fromEntries(Object.entries(times).map(([field, at]) => [field, Math.min(at, first)]))
+}
+
+const followersOf = async ({ key }: Entry): Promise<Entry[]> =>
+  (await store.allEntries()).filter(({ after }) => after === key)
 
 const isSame = (one: Form | null, other: Form | null): boolean =>
   JSON.stringify(one?.said) === JSON.stringify(other?.said)
@@ -124,7 +147,6 @@ function withFiles(
   corrected: Entry | undefined,
 ): [Entry[], store.Bytes[]] {
   const all = Object.entries(shots).flatMap(([field, each]) => each.map(shot => ({ field, shot })))
-  if (corrected) entry.keptAt = corrected.keptAt
   // Nothing can be added to an anonymous report afterwards.
   const slow = entry.kind === 'evidence' || entry.body.anonymous ? [] : all.filter(({ shot }) => isSlow(shot))
   entry.attachments = all
@@ -135,9 +157,24 @@ function withFiles(
   return [[entry, ...later], all.flatMap(({ shot }) => (shot.bytes ? [{ key: shot.key, bytes: shot.bytes }] : []))]
 }
 
+/** Stop an entry from being sent while its owner changes it; return false if it has arrived meanwhile. */
+export async function hold({ key }: Entry): Promise<boolean> {
+  const held = await store.amend(key, ({ state }) => (state === 'waiting' ? { state: 'refused' } : {}))
+  await changed()
+  return held?.state === 'refused'
+}
+
+/** Send what was held back as it is. */
+export async function release({ key, form }: Entry): Promise<void> {
+  await store.amend(key, ({ state, problem }) => (state === 'refused' && !problem ? { state: 'waiting' } : {}))
+  if (form?.name.endsWith(key)) await store.keep([], [], form.name)
+  await changed()
+  void send()
+}
+
 /** Delete an entry, and what was to follow it. */
 export async function discard(entry: Entry): Promise<void> {
-  await store.discard([entry, ...(await store.allEntries()).filter(({ after }) => after === entry.key)])
+  await store.discard([entry, ...(await followersOf(entry))])
   await changed()
 }
 
@@ -181,10 +218,9 @@ function formOf(form: Form, key: string): Form {
   const shots = Object.fromEntries(
     Object.entries(form.shots).map(([field, each]) => [field, each.filter(shot => !isSlow(shot))]),
   )
-  // The first page may hold the next report by then.
-  return form.address === '/'
-    ? { ...form, shots, name: `${form.name} ${key}`, address: `/reports/${key}` }
-    : { ...form, shots }
+  // A correction has a draft of its own: the form may hold the next report or entry by then.
+  const name = form.name.endsWith(key) ? form.name : `${form.name} ${key}`
+  return { ...form, shots, name, address: form.address === '/' ? `/reports/${key}` : form.address }
 }
 
 const laterOf = (first: Entry, shot: Shot): Entry => ({

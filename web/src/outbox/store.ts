@@ -4,7 +4,7 @@ import { all, get, keys, unwritten, update, write, type Change } from './storage
 
 /**
  * - `waiting`: it is sent as soon as the system can be reached.
- * - `refused`: the system has said no; a person corrects it or deletes it.
+ * - `refused`: the system has said no, or its owner has held it back to change it; a person corrects it or deletes it.
  * - `arrived`: the system has it; its files are gone from this device.
  *
  * There is no `sending`: a browser that is killed would leave it behind.
@@ -49,8 +49,12 @@ export interface Attachment {
 
 /** One request that is sent until the system has answered it. */
 export interface Entry {
-  /** Its Idempotency-Key, and its name on this device. */
+  /** Its name on this device, and its Idempotency-Key unless there is a `requestKey`. */
   key: string
+  /** The key of a correction: the system may have carried out a part of what it refused under the first one. */
+  requestKey?: string
+  /** The versions that have left this device under the present key without an answer: one may have arrived. */
+  unanswered?: Version[]
   /** The account that made it. It is never sent for anybody else. */
   owner: string
   kind: Kind
@@ -68,6 +72,7 @@ export interface Entry {
   caseId: string | null
   keptAt: number
   state: State
+  /** Why the system has refused it; null if it was held back. */
   problem: { code: string; title: string; detail: string } | null
   number: string | null
   /** The system has answered that a life may be in danger. */
@@ -76,6 +81,12 @@ export interface Entry {
   form: Form | null
   /** Its words stay on this device only until they have arrived. */
   isPrivate?: boolean
+}
+
+/** A request as it was sent. */
+export interface Version {
+  path: string
+  body: Record<string, unknown>
 }
 
 /** A file's bytes. An ArrayBuffer, since WebKit has lost blobs that were kept in IndexedDB. */
@@ -120,9 +131,19 @@ export const amend = (key: string, fields: (kept: Entry) => Partial<Entry>): Pro
 
 export const bytesOf = (key: string): Promise<Bytes | undefined> => get('bytes', key)
 
-/** Keep entries with those of their files that are not kept yet; the draft is gone in the same transaction. */
-export const keep = (entries: Entry[], files: Bytes[], draft: string | undefined): Promise<void> =>
-  write([...entries.map(entry), ...files.map(file => ({ ...fileOf(file), value: file })), ...draftOf(draft)])
+/** Keep entries with those of their files that are not kept yet; the draft and the `replaced` are gone at the same time. */
+export const keep = (
+  entries: Entry[],
+  files: Bytes[],
+  draft: string | undefined,
+  replaced: Entry[] = [],
+): Promise<void> =>
+  write([
+    ...replaced.map(({ key }) => ({ store: 'entries' as const, key })),
+    ...entries.map(entry),
+    ...files.map(file => ({ ...fileOf(file), value: file })),
+    ...draftOf(draft),
+  ])
 
 /** Note that an entry has arrived, and delete its files. */
 export const settle = (each: Entry): Promise<void> => write([entry(each), ...each.attachments.map(fileOf)])
@@ -132,7 +153,8 @@ export const discard = (entries: Entry[]): Promise<void> =>
     entries.flatMap(({ key, attachments, form }) => [
       { store: 'entries' as const, key },
       ...attachments.map(fileOf),
-      ...draftOf(form?.name),
+      // The form's own draft may be the next thing that somebody is writing.
+      ...draftOf(form?.name.endsWith(key) ? form.name : undefined),
     ]),
   )
 

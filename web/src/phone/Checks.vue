@@ -1,12 +1,15 @@
 <script setup lang="ts">
+import { watch } from 'vue'
 import { readList } from '../api/answers'
 import { url } from '../api/routes'
 import Listing from '../ui/Listing.vue'
 import { words } from '../words/words'
 import CheckRows from './CheckRows.vue'
+import { keepChecks } from './day'
 import Frame from './Frame.vue'
 
 const cases = readList(url('/desks/checks', { order: 'due' }))
+watch(cases.answer, page => page && !cases.problem.value && keepChecks(page.items))
 </script>
 
 <template>

@@ -32,6 +32,7 @@ const tabs = computed(() => {
 function tabsOf(): (keyof typeof ICONS)[] {
   if (may('department')) return ['orders', 'messages', 'me']
   if (may('grid_worker')) return ['report', 'today', 'records', 'messages', 'me']
+  if (may('clerk') || may('committee')) return ['cases', 'orders', 'messages', 'me']
   return may('resident') ? ['report', 'decide', 'records', 'messages', 'me'] : ['cases', 'messages', 'me']
 }
 </script>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { reopen } from '../outbox/draft'
-import { connection, discard } from '../outbox/outbox'
+import { connection, discard, hold, release } from '../outbox/outbox'
 import type { Entry } from '../outbox/store'
 import { go } from '../shell/router'
 import { relearn } from '../shell/session'
@@ -8,18 +8,20 @@ import { since } from '../words/time'
 import { words } from '../words/words'
 import Row from './Row.vue'
 
-/** What is still on this phone: it waits to be sent, or was refused and can be corrected. */
+/** What is still on this phone: it waits to be sent or was refused, and can be changed or deleted. */
 defineProps<{ entries: Entry[] }>()
 
+const isSending = (entry: Entry) => connection.value === 'sending' && entry.state === 'waiting'
+const isHeld = ({ state, problem }: Entry) => state === 'refused' && !problem
 const stateOf = (entry: Entry) =>
-  connection.value === 'sending' && entry.state === 'waiting' ? words.sending : words.entryStates[entry.state]
-const askAndDiscard = (entry: Entry) => confirm(words.reallyDiscard) && discard(entry)
+  isSending(entry) ? words.sending : isHeld(entry) ? words.held : words.entryStates[entry.state]
+const askAndDiscard = (entry: Entry) =>
+  confirm(entry.unanswered?.length ? words.reallyDiscardSent : words.reallyDiscard) && discard(entry)
 
-/** Open the form with what was refused: it is sent again under the same key. */
-async function correct({ form, key }: Entry) {
-  void relearn()
-  await reopen(form!, key)
-  go(form!.address)
+/** Open the form with what was kept; nothing of it is sent meanwhile. */
+async function correct(entry: Entry) {
+  if (entry.problem) void relearn()
+  if (await hold(entry)) go(entry.form!.address, 'pushState', await reopen(entry.form!, entry.key))
 }
 </script>
 
@@ -38,8 +40,9 @@ async function correct({ form, key }: Entry) {
         <p v-if="entry.body.anonymous && entry.number" class="soft">{{ words.sentAnonymously(entry.number) }}</p>
         <template v-if="entry.problem"><p class="soft">{{ entry.problem.title }}</p><p class="soft">{{ entry.problem.detail }}</p></template>
         <template #actions>
-          <div v-if="entry.problem" class="actions">
-            <button v-if="entry.form" type="button" class="button main" @click="correct(entry)">{{ words.correct }}</button>
+          <div v-if="entry.state !== 'arrived'" class="actions">
+            <button v-if="entry.form" type="button" class="button" :class="{ main: entry.state === 'refused' }" @click="correct(entry)">{{ entry.problem ? words.correct : words.change }}</button>
+            <button v-if="isHeld(entry)" type="button" class="button" @click="release(entry)">{{ words.sendUnchanged }}</button>
             <button type="button" class="button" @click="askAndDiscard(entry)">{{ words.discard }}</button>
           </div>
         </template>

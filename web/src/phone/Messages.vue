@@ -35,7 +35,8 @@ async function open(message: MessageView) {
   if (message.template === 'week.figures') return go('/desk/report')
   if (message.template.startsWith('watch.')) return go('/watches')
   if (!message.number) return void marked?.then(messages.refresh)
-  if (!may('department')) return go(`/cases/${message.case_id}`)
+  const isOwnWork = message.template.startsWith('order.') && (may('clerk') || may('committee'))
+  if (!may('department') && !isOwnWork) return go(`/cases/${message.case_id}`)
   const orders = await api.get(url('/department/orders', { limit: 1, case_id: message.case_id })).catch(() => null)
   go(orders?.items[0] ? `/orders/${orders.items[0].order_id}` : '/')
 }

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { readList } from '../api/answers'
 import { url } from '../api/routes'
 import { now } from '../api/time'
@@ -10,6 +10,7 @@ import SearchField from '../ui/SearchField.vue'
 import { moment } from '../words/time'
 import { named, words } from '../words/words'
 import Frame from './Frame.vue'
+import { keepOrders } from './day'
 import Kept from './Kept.vue'
 import Row from './Row.vue'
 
@@ -22,6 +23,8 @@ const signed = readList(url('/department/orders', { state: 'signed', order: 'due
 const pages = computed(() => [first.answer.value, search.value ? null : signed.answer.value])
 const orders = computed(() => pages.value.flatMap(page => page?.items ?? []))
 const names = computed(() => Object.assign({}, ...pages.value.map(page => page?.names)))
+for (const { answer, problem } of [signed, first])
+  watch(answer, page => page && !search.value && !problem.value && keepOrders(page.items))
 
 type Order = OrderPage['items'][number]
 const isLate = ({ due_at: due }: Order) => !!due && Date.parse(due) < now()

@@ -1,13 +1,15 @@
 <script setup lang="ts">
-import { computed, defineAsyncComponent, onMounted, ref, watch } from 'vue'
+import { computed, defineAsyncComponent, ref, watch } from 'vue'
 import { ReportCaseLimits } from '../api/lengths'
-import type { PlaceView, Point } from '../api/types'
 import { draft } from '../outbox/draft'
 import { entries, keep } from '../outbox/outbox'
 import { unready } from '../outbox/photo'
+import { fieldsOf, gridIn, nowhere, ownGrids, pointOf, type Place } from '../place/place'
+import PlaceField from '../place/PlaceField.vue'
+import Position from '../place/Position.vue'
 import { prefilled } from '../shell/prefill'
 import { go, id } from '../shell/router'
-import { account, categories, isOffered, may, places } from '../shell/session'
+import { account, categories, isOffered, may } from '../shell/session'
 import Emergency from '../ui/Emergency.vue'
 import Finder from '../ui/Finder.vue'
 import { usePageClass } from '../ui/pageClass'
@@ -15,25 +17,20 @@ import Photos from '../ui/Photos.vue'
 import Sheet from '../ui/Sheet.vue'
 import { caseTitle } from '../words/title'
 import { nameOf, words } from '../words/words'
-import { addressIn } from './address'
 import Announced from './Announced.vue'
 import Frame from './Frame.vue'
-import MarkPlace from './MarkPlace.vue'
-import Nearby from './Nearby.vue'
-import { whereAmI } from './place'
 
 const OFFERED = 3
 
 /** What a resident can vote on now; fetched after the form. */
 const Waiting = defineAsyncComponent(() => import('./decide/Waiting.vue'))
+const Nearby = defineAsyncComponent(() => import('./Nearby.vue'))
 const Watches = defineAsyncComponent(() => import('./care/Watches.vue'))
 
-interface Fields {
+interface Fields extends Place {
   text: string
-  address: string
   category: string | null
-  grid: string | null
-  point: Point | null
+  joined: boolean
   danger: boolean
   confidential: boolean
   anonymous: boolean
@@ -44,11 +41,10 @@ interface Fields {
 const form = draft<Fields>(
   ['report', id.value].filter(Boolean).join(' '),
   {
+    ...nowhere(),
     text: '',
-    address: '',
     category: null,
-    grid: null,
-    point: null,
+    joined: false,
     danger: false,
     confidential: false,
     anonymous: false,
@@ -62,7 +58,7 @@ Object.assign(fields.value, prefilled())
 
 /** 长辈模式 asks for a photo and a sentence; the centre finds the rest. */
 const simple = 'elder' in document.documentElement.dataset
-const choosing = ref<'category' | 'grid' | 'place' | null>(null)
+const isChoosing = ref(false)
 const fault = ref('')
 
 const kinds = computed(() => categories.value.filter(kind => kind.parent && isOffered(kind)))
@@ -75,64 +71,32 @@ const offered = computed(() => {
   const known = [chosen.value?.code, ...used, ...kinds.value.map(({ code }) => code)]
   return [...new Set(known)].flatMap(code => kinds.value.filter(kind => kind.code === code)).slice(0, OFFERED)
 })
-/** A grid, or a building in it. */
-const place = computed(() => places.value.find(({ code }) => code === fields.value.grid))
-/** The grids that a grid worker looks after: one, unless a colleague is away. */
-const own = computed(() => [account.value?.grid, ...(account.value?.further_grids ?? [])].filter(each => !!each))
-const isNear = ({ code, parent }: PlaceView) =>
-  !own.value.length || own.value.includes(code) || own.value.includes(parent)
-/** Without one the system goes by the position, by that of a photo, or by the reporter's home. */
-const grid = computed(
-  () =>
-    (own.value.length === 1 && own.value[0]) ||
-    (place.value?.tier === 'building' ? place.value.parent : place.value?.code) ||
-    null,
-)
+const place = computed({ get: (): Place => fields.value, set: chosen => void Object.assign(fields.value, chosen) })
+const isBegun = computed(() => !!fields.value.text || shots.value.evidence!.length > 0)
+/** A resident's report that says nothing of its place goes to the grid of their home. */
+const hasHome = computed(() => !ownGrids().length && !!account.value?.community)
 const maySettle = computed(() => may('grid_worker') && chosen.value?.small)
 /** The tick stays for another category that can be settled, and counts for no other. */
 const isSettled = computed(() => fields.value.settled && !!maySettle.value)
 /** Photos show what was mended in public, before and after. */
 const showsBoth = computed(() => isSettled.value && !!chosen.value?.photos)
 
-const titles = computed(() => ({ category: words.category, grid: words.chooseBuilding, place: words.markPlace }))
-const items = computed(() =>
-  choosing.value === 'grid'
-    ? places.value
-        .filter(each => isOffered(each) && isNear(each))
-        .map(place => ({ key: place.code, name: nameOf(place), hint: place.code }))
-    : [
-        { key: '', name: words.unsure, hint: '' },
-        ...kinds.value.map(kind => ({
-          key: kind.code,
-          name: nameOf(kind),
-          hint: nameOf(categories.value.find(({ code }) => code === kind.parent)),
-        })),
-      ],
-)
+const items = computed(() => [
+  { key: '', name: words.unsure, hint: '' },
+  ...kinds.value.map(kind => ({
+    key: kind.code,
+    name: nameOf(kind),
+    hint: nameOf(categories.value.find(({ code }) => code === kind.parent)),
+  })),
+])
 
 function choose({ key }: { key: string }) {
-  if (choosing.value === 'grid') fields.value.grid = key
-  else fields.value.category = key || null
-  choosing.value = null
+  fields.value.category = key || null
+  isChoosing.value = false
 }
 
-/** What is marked counts before where the phone is, and names the grid; a building in that grid stays chosen. */
-function mark(point: Point, marked: string | null) {
-  fields.value.point = point
-  const found = places.value.find(({ code }) => code === marked)
-  if (found && isOffered(found) && isNear(found) && found.code !== grid.value) fields.value.grid = found.code
-  choosing.value = null
-}
-
-// The phone's position is never waited for. The one that counts is where the report was begun, not where the page was opened.
-onMounted(whereAmI)
-watch(
-  () => !!fields.value.text || shots.value.evidence!.length > 0,
-  async begun => {
-    const here = begun && !fields.value.point && (await whereAmI())
-    if (here) fields.value.point ??= here
-  },
-)
+/** Whoever joins another report keeps what they have written or photographed. */
+const joined = () => (isBegun.value ? (fields.value.joined = true) : form.clear())
 
 // Whoever asks for secrecy in words may not see the box. It can be unticked again.
 const asksForSecrecy = computed(() =>
@@ -148,21 +112,16 @@ const missing = (): string => {
   if (!text.trim() && !needsNoWords) return simple || isSettled.value ? words.needsWords : words.needsWordsOrCategory
   if (showsBoth.value && !(shots.value.evidence!.length && shots.value.after!.length)) return words.needsPhotos
   if (isSettled.value && !confirmed) return words.needsAgreement
-  return ''
+  const isPlaced =
+    hasHome.value || ownGrids().length || place.value.grid || pointOf(place.value) || shots.value.evidence!.length
+  return isPlaced ? '' : words.needsPlace
 }
 
 async function submit() {
   fault.value = missing()
   if (fault.value) return document.getElementById('text')?.focus()
-  const { text, category, point, danger } = fields.value
-  const address = addressIn(place.value, fields.value.address)
-  const common = {
-    ...(grid.value && { grid: grid.value }),
-    text: text.trim(),
-    category: isClosed.value ? null : category,
-    ...(point && { point }),
-    ...(address && { address }),
-  }
+  const { text, category, danger } = fields.value
+  const common = { ...fieldsOf(place.value), text: text.trim(), category: isClosed.value ? null : category }
   const { evidence, after } = shots.value
   const secrecy = fields.value.anonymous
     ? { anonymous: true, confidential: true }
@@ -173,7 +132,7 @@ async function submit() {
       ...submission,
       kind: 'settle',
       path: '/cases/on-the-spot',
-      body: { ...common, grid: common.grid!, category: common.category!, confirmed: true },
+      body: { ...common, category: common.category!, confirmed: true },
       shots: { before: evidence!, after: after! },
     })
   else
@@ -197,6 +156,10 @@ usePageClass('has-sticky-buttons')
     <Waiting v-if="!id && may('resident')" />
     <form novalidate @submit.prevent="submit">
       <h1>{{ words.whatIsIt }}</h1>
+      <div v-if="fields.joined && !id" class="card" role="status">
+        <p>{{ words.joinedDraft }}</p>
+        <button type="button" class="button" @click="form.clear">{{ words.clearDraft }}</button>
+      </div>
 
       <Photos v-model="shots.evidence!" :label="showsBoth ? words.before : words.takePhoto" video />
 
@@ -207,7 +170,7 @@ usePageClass('has-sticky-buttons')
             <input v-model="fields.category" class="unseen" type="radio" name="category" :value="kind.code">
             <span class="button">{{ nameOf(kind) }}</span>
           </label>
-          <button type="button" class="button more" @click="choosing = 'category'">{{ words.moreCategories }}</button>
+          <button type="button" class="button more" @click="isChoosing = true">{{ words.moreCategories }}</button>
         </div>
         <p v-if="isClosed" class="soft" role="status">{{ words.categoryClosed }}</p>
       </fieldset>
@@ -240,21 +203,11 @@ usePageClass('has-sticky-buttons')
         <Emergency v-if="fields.danger" :reason="words.dangerFirst" />
       </div>
 
-      <Nearby v-if="!id && !isSettled" :category="fields.category" :point="fields.point" :grid="grid" :text="fields.text" @joined="form.clear()" />
+      <Nearby v-if="!id && !isSettled" :category="fields.category" :point="pointOf(place)" :grid="gridIn(place)" :text="fields.text" @joined="joined" />
 
-      <div v-if="own.length !== 1" class="field">
-        <p class="label">{{ words.whichBuilding }}</p>
-        <p class="soft">{{ words.whichBuildingHow }}</p>
-        <button type="button" class="button chosen" @click="choosing = 'grid'">
-          {{ nameOf(place) || words.chooseBuilding }}
-        </button>
-      </div>
-
-      <div v-if="!simple" class="field">
-        <label for="address">{{ words.where }}</label>
-        <input id="address" v-model="fields.address" class="input" v-bind="ReportCaseLimits.address" :placeholder="words.whereHow">
-        <button type="button" class="button chosen" @click="choosing = 'place'">{{ fields.point ? words.placeMarked : words.markPlace }}</button>
-      </div>
+      <PlaceField v-model="place" :simple="simple" :hint="hasHome && !pointOf(place) ? words.nearHome : ''">
+        <Position v-model="place" :begun="isBegun" :corrected="!!id" />
+      </PlaceField>
 
       <div v-if="!isSettled" class="field">
         <label v-if="!fields.anonymous" class="tick"><input v-model="fields.confidential" type="checkbox"><span>{{ words.confidential }}<small v-if="fields.confidential" class="soft">{{ words.confidentialHow }}</small></span></label>
@@ -264,10 +217,7 @@ usePageClass('has-sticky-buttons')
       <div class="last"><button class="button main" :disabled="unready > 0">{{ words.report }}</button></div>
     </form>
     <p v-if="!id && may('resident')" class="choice"><a class="button plain" href="/near">{{ words.whatIsNear }}</a><a class="button plain" href="/volunteers">{{ words.volunteers }}</a></p>
-    <Sheet :model-value="!!choosing" :title="titles[choosing ?? 'category']" @update:model-value="choosing = null">
-      <MarkPlace v-if="choosing === 'place'" :point="fields.point" :grid="grid" @marked="mark" />
-      <Finder v-else :items="items" :label="words.search" @chosen="choose" />
-    </Sheet>
+    <Sheet v-model="isChoosing" :title="words.category"><Finder :items="items" :label="words.search" @chosen="choose" /></Sheet>
   </Frame>
 </template>
 
@@ -301,14 +251,6 @@ form {
 .kinds input:focus-visible + .button {
   outline: 3px solid var(--river);
   outline-offset: 2px;
-}
-.chosen {
-  justify-content: space-between;
-  width: 100%;
-  font-weight: 400;
-}
-.chosen::after {
-  content: '›';
 }
 .last {
   position: sticky;

@@ -1,12 +1,25 @@
 import type { Point } from '../api/types'
 import { words } from '../words/words'
 
-/** Ask where this device is; null where it does not know or may not say. */
-export function whereAmI(): Promise<Point | null> {
+/** Grids lie about 400 m apart. A phone that may only tell its approximate position is off by kilometres. */
+const ACCURATE_M = 100
+/** Some phones answer with the last position that they had, however old. */
+const FRESH_MS = 120_000
+
+const counts = ({ coords, timestamp }: GeolocationPosition): boolean =>
+  coords.accuracy <= ACCURATE_M && Date.now() - timestamp <= FRESH_MS
+
+/** Ask where this device is; null where it may not say, or does not know exactly and that matters. */
+export function whereAmI({ roughly = false } = {}): Promise<Point | null> {
   if (!navigator.geolocation) return Promise.resolve(null)
   return new Promise(resolve =>
     navigator.geolocation.getCurrentPosition(
-      ({ coords }) => resolve({ longitude_deg: coords.longitude, latitude_deg: coords.latitude }),
+      found =>
+        resolve(
+          roughly || counts(found)
+            ? { longitude_deg: found.coords.longitude, latitude_deg: found.coords.latitude }
+            : null,
+        ),
       () => resolve(null),
       { enableHighAccuracy: true, timeout: 15_000, maximumAge: 60_000 },
     ),

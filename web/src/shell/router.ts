@@ -8,7 +8,7 @@ const PHONE: Record<string, Page> = {
   '/reports/:id': () => import('../phone/Report.vue'),
   '/records': () => import('../phone/Records.vue'),
   '/cases': () => import('../phone/Cases.vue'),
-  '/cases/:id': () => import('../phone/CasePage.vue'),
+  '/cases/:id': () => import('../case/CasePage.vue'),
   '/checks': () => import('../phone/Checks.vue'),
   '/today': () => import('../phone/round/Today.vue'),
   '/diary': () => import('../phone/round/Diary.vue'),
@@ -17,7 +17,7 @@ const PHONE: Record<string, Page> = {
   '/watches': () => import('../phone/care/WatchPage.vue'),
   '/watches/:id': () => import('../phone/care/AgreeWatch.vue'),
   '/orders': () => import('../phone/Orders.vue'),
-  '/orders/:id': () => import('../phone/OrderPage.vue'),
+  '/orders/:id': () => import('../case/OrderPage.vue'),
   '/messages': () => import('../phone/Messages.vue'),
   '/decide': () => import('../phone/decide/Decide.vue'),
   '/votes/:id': () => import('../phone/decide/Vote.vue'),
@@ -53,7 +53,7 @@ const PAGES: Record<string, Page> = {
   '/recount/:id': () => import('../recount/Recount.vue'),
 }
 /** What staff with a desk see at the phone's addresses if the window is wide enough. */
-const WIDE: Record<string, Page> = { '/': desk, '/cases/:id': () => import('../desk/case/CasePage.vue') }
+const WIDE: Record<string, Page> = { '/': desk }
 export const wide = matchMedia('(min-width: 60rem)')
 /** Somebody is signed in who works at a desk. */
 export const hasDesk = shallowRef(false)
@@ -90,9 +90,9 @@ export function loadAll(): void {
   setTimeout(() => Object.values(PHONE).forEach(load => void load().catch(() => {})), 2000)
 }
 
-export function go(to: string, how: 'pushState' | 'replaceState' = 'pushState'): void {
-  if (isOutdated) return location.assign(to)
-  if (to !== location.pathname + location.hash) history[how](null, '', to)
+export function go(to: string, how: 'pushState' | 'replaceState' = 'pushState', state?: object): void {
+  if (isOutdated && !state) return location.assign(to)
+  if (to !== location.pathname + location.hash) history[how](state ?? null, '', to)
   path.value = location.pathname
   scrollTo(0, 0)
 }

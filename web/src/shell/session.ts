@@ -2,6 +2,7 @@ import { shallowRef, watch } from 'vue'
 import { afterTheUrgent, refreshAll } from '../api/answers'
 import { callAs, callerId, endReason, Problem, signedOut } from '../api/call'
 import { api } from '../api/client'
+import { eraseExpiredCopies } from '../api/copies'
 import { follow } from '../api/live'
 import { url } from '../api/routes'
 import { now } from '../api/time'
@@ -10,8 +11,8 @@ import { isFinal } from '../outbox/delivery'
 import { attend } from '../outbox/outbox'
 import { fact, learn } from '../outbox/store'
 import { deviceName } from './device'
-import { eraseAll, eraseCopies, eraseOldAnswers } from './erasure'
-import { go, hasDesk, path } from './router'
+import { eraseAll, eraseCopies } from './erasure'
+import { go, hasDesk, path, wide } from './router'
 
 export const account = shallowRef<Account | null>(null)
 /** Somebody is signing in again; what they have kept stays. */
@@ -145,11 +146,27 @@ async function enter(who: Account): Promise<void> {
   await learn('account', who)
   void attend(who.account_id)
   void refreshFacts()
-  void afterTheUrgent().then(eraseOldAnswers)
+  void afterTheUrgent().then(eraseExpiredCopies)
+  setTimeout(keepDaysWork, DAYS_WORK_AFTER_MS)
   follow(refreshAccount)
   // Asked once there is something to lose; Chrome decides by itself, Firefox asks the person.
   void navigator.storage?.persist?.()
 }
+
+/** The open page comes first. */
+const DAYS_WORK_AFTER_MS = 3000
+
+/** Put the day's work of those who go out on their phone, whichever page they open. */
+function keepDaysWork(): void {
+  if (may('grid_worker') || (may('department') && !wide.matches))
+    import('../phone/day').then(({ keepDay }) => keepDay(may('grid_worker'))).catch(() => {})
+}
+
+// A phone's page stays open for days.
+document.addEventListener('visibilitychange', () => {
+  if (document.visibilityState === 'visible') void eraseExpiredCopies().then(keepDaysWork)
+})
+addEventListener('online', () => setTimeout(keepDaysWork, DAYS_WORK_AFTER_MS))
 
 /** A move changes the community of an account while its page is open. */
 async function refreshAccount(): Promise<void> {

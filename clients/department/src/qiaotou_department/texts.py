@@ -84,6 +84,7 @@ WORDS: dict[str, dict[str, tuple[str, str]]] = {
         "suspension_denied": ("不予挂起", "suspension denied"),
         "resumed": ("已恢复", "resumed"),
         "part_excused": ("协办免办", "our part excused"),
+        "corrected": ("更正类别", "category corrected"),
     },
     "code": {
         "illegal_transition": ("当前状态不能办理这一步", "not possible in its present state"),

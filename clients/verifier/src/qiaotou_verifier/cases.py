@@ -44,6 +44,7 @@ class Case:
     visits: int = 0
     resolved: int = 0
     satisfied: int = 0
+    missed_by: set[str] = field(default_factory=set)
     faults: list[str] = field(default_factory=list)
 
     @property
@@ -83,12 +84,14 @@ class Case:
 
     def take(self, entry: Object) -> None:
         """Apply the next entry of the case's timeline."""
-        self.state = entry["state"]
+        was_suspended, self.state = self.state == "suspended", entry["state"]
         if entry["late"]:
             return
         if entry["cycle"] != self.cycle:
             self.cycle, self.due_at = entry["cycle"], None
         step, facts = entry["step"], entry["facts"]
+        if "ended_at" in facts and not was_suspended:
+            self._record_ending(moment(facts["ended_at"]))
         self.category = facts.get("category", self.category)
         self.lead = facts.get("lead", self.lead)
         if "due_at" in facts:
@@ -101,6 +104,10 @@ class Case:
             self._record_answer(moment(facts["answered_at"]), moment_or_none(facts["contacted_at"]))
         if step in VISITS:
             self._record_return_visit(step, facts)
+
+    def _record_ending(self, at: datetime) -> None:
+        if self.lead is not None and not self._is_in_time(at):
+            self.missed_by.add(self.lead)
 
     def _record_answer(self, at: datetime, contacted_at: datetime | None) -> None:
         self.answered = True

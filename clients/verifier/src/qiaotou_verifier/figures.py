@@ -56,15 +56,19 @@ def figures(cases: Iterable[Case], terms: Terms) -> dict[Key, Ratio]:
     for grid in terms.community_of:
         groups["grid", grid] = []
     groups["district", "*"] = []
+    missed: dict[tuple[str, str], set[str]] = defaultdict(set)
     for case in cases:
         if case.valid:
             for place in _groups_of(case):
                 groups[place].append(case)
+            for place in _groups_that_missed(case):
+                groups.setdefault(place, [])
+                missed[place].add(case.case_id)
     return {
         (scope, group, name): ratio
         for (scope, group), members in groups.items()
         for name, ratio in _compute_group_figures(
-            members, terms, grids=_count_grids(scope, group, terms)
+            members, terms, grids=_count_grids(scope, group, terms), missed=missed[scope, group]
         ).items()
     }
 
@@ -80,6 +84,13 @@ def _groups_of(case: Case) -> Iterator[tuple[str, str]]:
         yield "category", case.category
 
 
+def _groups_that_missed(case: Case) -> Iterator[tuple[str, str]]:
+    """Yield each (scope, group) for which a case is late whatever happens to it afterwards."""
+    if case.missed_by and case.count in ("headline", "others"):
+        yield from (place for place in _groups_of(case) if place[0] != "department")
+        yield from (("department", each) for each in case.missed_by)
+
+
 def _count_grids(scope: str, group: str, terms: Terms) -> int:
     if scope == "grid":
         return 1
@@ -88,13 +99,15 @@ def _count_grids(scope: str, group: str, terms: Terms) -> int:
     return len(terms.community_of)
 
 
-def _compute_group_figures(members: list[Case], terms: Terms, *, grids: int) -> dict[str, Ratio]:
+def _compute_group_figures(
+    members: list[Case], terms: Terms, *, grids: int, missed: set[str]
+) -> dict[str, Ratio]:
     of = {name: [case for case in members if case.count == name] for name in COUNTS}
     headline, spot = of["headline"], of["spot"]
     common = [*headline, *of["others"]]
     visits = sum(case.visits for case in common)
     unreachable = sum(case.unreachable for case in common)
-    due = [case for case in common if case.fell_due(terms.cut_off)]
+    due = [case for case in common if case.fell_due(terms.cut_off) and case.case_id not in missed]
 
     def part(of_which: list[Case], holds: Callable[[Case], bool]) -> Ratio:
         return Ratio(sum(map(holds, of_which)), len(of_which))
@@ -104,7 +117,7 @@ def _compute_group_figures(members: list[Case], terms: Terms, *, grids: int) -> 
         "reporting": Ratio(len(headline), len(common)),
         "intensity": Ratio(len(headline), grids * terms.working_days),
         "acceptance": part(common, lambda case: case.classified),
-        "on_time": part(due, lambda case: case.on_time),
+        "on_time": Ratio(sum(case.on_time for case in due), len(due) + len(missed)),
         "rework": part([c for c in common if c.answered], lambda case: case.reworked),
         "response": part([c for c in common if c.offered], lambda case: case.contacted_in_time),
         "resolution": Ratio(sum(case.resolved for case in common), visits),

@@ -13,6 +13,8 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PublicKey
 Object = dict[str, Any]
 
 FORMAT = "qiaotou-publication/1"
+# The second one has the same files, and cases that left a department after its due time.
+FORMATS = (FORMAT, "qiaotou-publication/2")
 LISTS = (
     "places.jsonl",
     "categories.jsonl",
@@ -36,8 +38,8 @@ class Publication:
     def __init__(self, folder: Path) -> None:
         self.folder = folder
         self.manifest = read_object(folder, "manifest.json")
-        if self.manifest.get("format") != FORMAT:
-            raise Unreadable(f"manifest.json: this is no {FORMAT}")
+        if self.manifest.get("format") not in FORMATS:
+            raise Unreadable(f"manifest.json: this is no {' or '.join(FORMATS)}")
         self.head = read_object(folder, HEAD)
         self._lines = {name: list(self._read_json_lines(name)) for name in LISTS}
 

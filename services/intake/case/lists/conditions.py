@@ -7,10 +7,10 @@ from typing import Any, NamedTuple
 import msgspec
 
 from contracts.intake.views.cases import PageOrder
+from contracts.vocabulary import WRONGDOING
 from services.intake.case import guards
 from services.intake.case.authority import Visibility, own_cases_only
-from services.intake.case.case import WRONGDOING
-from services.intake.case.lifecycle import STILL_OPEN, State
+from services.intake.case.lifecycle import STILL_OPEN, By, State
 from services.intake.case.lists.filters import Cursor, Filters
 from services.intake.case.masking import INDEXED_NUMBER
 from services.intake.case.search.tags import tag
@@ -25,7 +25,7 @@ from services.intake.case.search.terms import (
 # What is due first, as `waiting.due_of` says it; `wait` is the limit of the case's present state.
 BY_DUE = """(
     NOT c.danger,
-    coalesce(CASE WHEN c.state = ANY(%(due_by_department)s) THEN c.due_at ELSE wait.due_at END, 'infinity'),
+    coalesce(wait.due_at, CASE WHEN c.state = ANY(%(due_by_department)s) THEN c.due_at END, 'infinity'),
     c.reported_at, c.case_id
 )"""
 _BEHIND_DUE = """(
@@ -54,6 +54,9 @@ _READABLE = """CASE
     WHEN {as_staff} THEN w.{column}
     ELSE regexp_replace(w.{column}, %(indexed_number)s, ' ', 'g')
 END"""
+_IS_CALL = f"c.reported_by = '{By.HOTLINE}'"
+# The search index has no key for calls.
+_OF_CALL = f"EXISTS (SELECT FROM cases AS c WHERE c.case_id = w.case_id AND {_IS_CALL})"
 _FILTERED = ("state", "community", "grid", "category", "lead")
 _PERIOD = {"since": ">=", "until": "<"}
 _TAGGED = ("community", "grid", "category", "lead")
@@ -90,7 +93,7 @@ class Listing(msgspec.Struct, frozen=True, kw_only=True):
     def narrow(self) -> bool:
         """Whether the list covers only a grid or a reporter, so that even common words match few cases."""
         seen = self.seen
-        wide = seen.district or seen.community is not None or seen.department is not None
+        wide = seen.district or seen.calls or seen.community is not None or seen.department is not None
         return self.filters.grid is not None or not wide
 
     @property
@@ -112,6 +115,8 @@ def visibility_conditions(listing: Listing) -> list[str]:
     relations = _visibility_sql(visibility, "visibility")
     if not visibility.district and visibility.reporter_id is not None:
         relations.append(f"c.case_id = ANY({_SUPPORTED})")
+    if not visibility.district and visibility.calls:
+        relations.append(_IS_CALL)
     return relations
 
 
@@ -136,6 +141,8 @@ def filter_condition(listing: Listing, behind: Cursor | None) -> str:
         terms.append(IS_CONFIDENTIAL if listing.filters.confidential else f"NOT {IS_CONFIDENTIAL}")
     if listing.filters.to_redact:
         terms.append(_TO_REDACT)
+    if listing.filters.callers:
+        terms += [_IS_CALL, "c.reporter_id = ANY(%(callers)s)"]
     if behind is not None:
         terms.append(after_cursor("c", listing))
     return " AND ".join(terms) or "true"
@@ -151,7 +158,7 @@ def after_cursor(table: str, listing: Listing) -> str:
 
 def words_condition(listing: Listing) -> str:
     """Return the SQL condition that each search word occurs in the text, number or visible address."""
-    known = "true" if listing.places.district else "w.keys && %(places)s"
+    known = _among(listing.places, "places")
     text = _readable_column(listing.visibility, "text", redacted="w.redacted")
     address = _readable_column(listing.visibility, "address", redacted="''")
     terms = []
@@ -164,6 +171,13 @@ def words_condition(listing: Listing) -> str:
     return " AND ".join(terms)
 
 
+def _among(visibility: Visibility, tags: str) -> str:
+    """Return the SQL condition that a visibility covers an index row; `tags` names its parameter."""
+    if visibility.district:
+        return "true"
+    return f"(w.keys && %({tags})s OR {_OF_CALL})" if visibility.calls else f"w.keys && %({tags})s"
+
+
 def _readable_column(visibility: Visibility, column: str, *, redacted: str) -> str:
     """Return the SQL expression for a search index column as the caller may read it."""
     if visibility.confidential:
@@ -173,7 +187,7 @@ def _readable_column(visibility: Visibility, column: str, *, redacted: str) -> s
     return _READABLE.format(
         column=column,
         redacted=redacted,
-        as_staff="true" if visibility.district else "w.keys && %(staff_tags)s",
+        as_staff=_among(visibility, "staff_tags"),
         as_department="true" if handles_all else "w.keys && %(department_tags)s",
     )
 
@@ -207,7 +221,7 @@ def keys_condition(listing: Listing, *, within: bool) -> str:
     in_text = [*always, "w.keys @> %(keys)s"]
     in_address = [*always, *(f"w.keys && %(key_{number})s" for number in range(len(listing.sought.keys)))]
     if not listing.places.district:
-        in_address.append("w.keys && %(places)s")
+        in_address.append(_among(listing.places, "places"))
     alternatives = [in_address, *([*in_text, *whose] for whose in _text_only_conditions(listing))]
     return " OR ".join(f"({' AND '.join(alternative)})" for alternative in alternatives)
 
@@ -247,6 +261,8 @@ def sql_parameters(listing: Listing) -> dict[str, Any]:
         parameters |= {"settled": sorted(guards.NOTHING_TO_ADD), "resting": guards.REOPENING_PERIOD}
     if filters.handed_to is not None:
         parameters |= {"handed_to": filters.handed_to}
+    if filters.callers:
+        parameters |= {"callers": list(filters.callers)}
     if filters.ever_in is not None:
         parameters |= {"ever_in": filters.ever_in}
     if (sought := filters.sought) is not None:

@@ -11,7 +11,7 @@ from chassis.principal import Principal
 from chassis.refusal import Forbidden
 from contracts.intake.queries import FindHandledCases
 from contracts.intake.views.cases import HandledCases, PageOrder
-from services.intake.case.authority import Visibility, department_of
+from services.intake.case.authority import Visibility
 from services.intake.case.lists import conditions, reads
 from services.intake.case.lists.conditions import Listing
 from services.intake.case.lists.filters import Filters
@@ -32,11 +32,13 @@ def handled_cases(database: Database, principal: Principal, query: FindHandledCa
 
     Raises: Forbidden unless the caller is a department; Invalid for a malformed search.
     """
-    department = department_of(principal)
+    department = principal.department
     if department is None:
         raise Forbidden
     own = Visibility(district=False, community=None, grids=(), reporter_id=None, department=department)
-    filters = Filters(sought=terms.parse_search(query.q), unfinished=query.unfinished)
+    filters = Filters(
+        sought=terms.parse_search(query.q), unfinished=query.unfinished, community=principal.working_community
+    )
     # Who handles a case may know its address.
     lead_listing = Listing(visibility=own, places=own, filters=filters, order=PageOrder.NEWEST)
     with database.reading() as connection:

@@ -28,7 +28,7 @@ class Filters(msgspec.Struct, frozen=True, kw_only=True):
     `unfinished` selects cases that are neither closed nor set aside. `archivable` selects cases that the
     archivist can archive now. `handed_to` selects cases last handed over to that colleague. `ever_in` selects
     cases that are, or once were, in that community or grid. `to_redact` selects confidential cases that are
-    assigned to a department but not yet redacted.
+    assigned to a department but not yet redacted. `callers` selects what the hotline took from these people.
     """
 
     state: State | None = None
@@ -46,6 +46,7 @@ class Filters(msgspec.Struct, frozen=True, kw_only=True):
     ever_in: str | None = None
     confidential: bool | None = None
     to_redact: bool = False
+    callers: tuple[UUID, ...] = ()
 
 
 def parse_filters(principal: Principal, request: ListCases | ExportFilters, *, mine: bool = False) -> Filters:

@@ -5,6 +5,7 @@ from datetime import date, datetime, timedelta
 from typing import NamedTuple
 
 import sqlalchemy as sa
+from msgspec.structs import replace
 from sqlalchemy import Connection
 
 from chassis.context import Context
@@ -18,11 +19,13 @@ from chassis.refusal import Forbidden, Invalid
 from contracts.envelope import uuid7
 from contracts.intake.events import WeekSummed
 from contracts.intake.queries import GetWorkload
-from contracts.intake.views.figures import GroupWork, Workload
+from contracts.intake.views.figures import GroupWork, LateCase, Workload
 from services.intake.case.authority import visibility_of
-from services.intake.case.lifecycle import State
+from services.intake.case.lifecycle import STILL_OPEN, State
+from services.intake.case.lists.past_cases import PastCase, cases_of_period
 
 A_WEEK = timedelta(days=7)
+MOST_LATE = 100
 LONGEST = timedelta(days=366)
 _WITH_A_DEPARTMENT = (State.CLASSIFIED, State.IN_PROGRESS, State.SUSPENDED)
 
@@ -71,11 +74,52 @@ def workload(database: Database, principal: Principal, query: GetWorkload) -> Wo
     with database.reading() as connection:
         now = cell_now(connection)
         since, until = _requested_period(query, today=local_day(now))
+        if until <= local_day(now):
+            return _past_workload(connection, since=since, until=until)
         return workload_in(connection, since=since, until=until, now=now)
 
 
+def _past_workload(connection: Connection, *, since: date, until: date) -> Workload:
+    """Return the workload of a period that is over, as it was at its end."""
+    begin, end = first_moment(since), first_moment(until)
+    cases = cases_of_period(connection, since=begin, until=end)
+    late = sorted(
+        (
+            LateCase(
+                case_id=each.case_id,
+                number=each.number,
+                community=each.community,
+                category=each.category,
+                department=each.standing.lead,
+                due_at=due_at,
+            )
+            for each in cases
+            if (due_at := each.standing.due_at) is not None
+            and each.standing.is_late(end)
+            and each.standing.state in _WITH_A_DEPARTMENT
+        ),
+        key=lambda each: (each.due_at, each.number),
+    )
+    counts = [_past_counts(each, begin=begin, end=end) for each in cases]
+    found = [each for each in counts if each.reported or each.closed or each.open]
+    return replace(_to_workload(found, since=since, until=until, at=end), late_cases=tuple(late[:MOST_LATE]))
+
+
+def _past_counts(case: PastCase, *, begin: datetime, end: datetime) -> _CaseCounts:
+    stood = case.standing
+    return _CaseCounts(
+        community=case.community,
+        lead=stood.lead,
+        handled=stood.state in _WITH_A_DEPARTMENT,
+        reported=int(case.reported_at >= begin),
+        closed=int(stood.closed_at is not None and stood.closed_at >= begin),
+        open=int(stood.state in STILL_OPEN),
+        late=int(stood.is_late(end)),
+    )
+
+
 def workload_in(connection: Connection, *, since: date, until: date, now: datetime) -> Workload:
-    """Return the workload for the days from `since` up to, not including, `until`."""
+    """Return the workload of the days from `since` up to, not including, `until`, and what is open now."""
     params = {
         "since": first_moment(since),
         "until": first_moment(until),
@@ -83,10 +127,14 @@ def workload_in(connection: Connection, *, since: date, until: date, now: dateti
         "handled": [state.value for state in _WITH_A_DEPARTMENT],
     }
     found = [_CaseCounts(*row) for row in direct.rows(connection, _COUNTED, params, prepare=False)]
+    return _to_workload(found, since=since, until=until, at=now)
+
+
+def _to_workload(found: list[_CaseCounts], *, since: date, until: date, at: datetime) -> Workload:
     return Workload(
         since=since,
         until=until,
-        at=now,
+        at=at,
         communities=_sum_by_group((each.community, each) for each in found),
         departments=_sum_by_group(
             (each.lead, _department_counts(each)) for each in found if each.lead is not None

@@ -1,13 +1,18 @@
 """分类: a case gets its category and its departments, by rule or from a dispatcher. Pure."""
 
-from datetime import datetime
+from datetime import date, datetime
 
+import msgspec
+
+from chassis.principal import Principal
 from chassis.refusal import Invalid
+from contracts.intake.commands.corrections import CorrectCategory
 from contracts.intake.events import Classifier
-from contracts.vocabulary import Urgency
-from services.intake.case.case import Actor, Case, Outcome, advance
+from contracts.vocabulary import WRONGDOING, Urgency
+from services.intake.case import validation
+from services.intake.case.case import Actor, Case, Outcome, actor_for, advance
 from services.intake.case.guards import GuardInput
-from services.intake.case.lifecycle import By, Step, transition
+from services.intake.case.lifecycle import UNRESOLVED, By, Step, transition
 from services.intake.reference.values import Category
 
 
@@ -16,39 +21,115 @@ def waits_for_dispatcher(case: Case) -> bool:
     return (case.danger or case.confidential) and case.urgency not in {None, Urgency.URGENT}
 
 
-def classify_by_rule(case: Case, category: Category | None, *, now: datetime) -> Outcome:
-    """分类 by rule: the department responsible for the category takes the lead."""
+def classify_by_rule(
+    case: Case, category: Category | None, *, now: datetime, due_on: date | None = None
+) -> Outcome:
+    """分类 by rule: the department responsible for the category takes the lead.
+
+    `due_on` is a decided date, which replaces the category's limit.
+    """
     facts = GuardInput(by=By.RULE, now=now, category=category, danger=case.danger)
-    return apply_classification(case, facts, Actor(By.RULE, now), lead=None, co_handlers=())
+    return apply_classification(case, facts, Actor(By.RULE, now), lead=None, co_handlers=(), due_on=due_on)
 
 
 def apply_classification(
-    case: Case, facts: GuardInput, actor: Actor, *, lead: str | None, co_handlers: tuple[str, ...]
+    case: Case,
+    facts: GuardInput,
+    actor: Actor,
+    *,
+    lead: str | None,
+    co_handlers: tuple[str, ...],
+    due_on: date | None = None,
 ) -> Outcome:
     """Classify a case as `facts.category`; `lead` defaults to the category's department."""
     row = transition(case.state, Step.CLASSIFY, facts)
     category = facts.category
     assert category is not None, "a classification without a known category is refused"
     chosen = lead or category.department
-    if chosen in co_handlers or len(set(co_handlers)) < len(co_handlers):
-        raise Invalid(field="co_handlers")
+    _check_distinct(chosen, co_handlers)
     by_whom = Classifier.RULE if facts.by == By.RULE else Classifier.DISPATCHER
     return advance(
         case,
         row,
         actor,
-        changes={
-            "category": category.code,
-            "kind": category.kind,
-            "urgency": category.urgency,
-            "lead": chosen,
-            "co_handlers": co_handlers,
-        },
+        changes=_category_changes(case, category) | {"lead": chosen, "co_handlers": co_handlers},
         detail={"category": category.code, "lead": chosen, "co_handlers": ",".join(co_handlers)},
         event_fields={
             "lead": chosen,
             "co_handlers": co_handlers,
             "designated": lead is not None,
             "by": by_whom,
+            "due_on": due_on,
         },
     )
+
+
+def correct_category(
+    case: Case,
+    command: CorrectCategory,
+    principal: Principal,
+    category: Category | None,
+    *,
+    unknown_departments: tuple[str, ...] = (),
+    now: datetime,
+) -> Outcome:
+    """更正类别: a dispatcher corrects the category or the departments, with a reason."""
+    actor = actor_for(case, Step.CORRECT_CATEGORY, principal, command.expected_version, now=now)
+    reason = validation.cleaned(command.reason, "reason")
+    facts = GuardInput(
+        by=actor.by, now=now, category=category, unknown_departments=unknown_departments, text=reason
+    )
+    return _apply_correction(case, facts, actor, lead=command.lead, co_handlers=command.co_handlers)
+
+
+def correct_by_rule(case: Case, category: Category, *, lead: str | None = None, now: datetime) -> Outcome:
+    """更正类别 by rule, because a danger was confirmed or dismissed."""
+    facts = GuardInput(by=By.RULE, now=now, category=category)
+    return _apply_correction(case, facts, Actor(By.RULE, now), lead=lead, co_handlers=None)
+
+
+def _apply_correction(
+    case: Case, facts: GuardInput, actor: Actor, *, lead: str | None, co_handlers: tuple[str, ...] | None
+) -> Outcome:
+    """Change the category. The departments change when dispatch reports that it has offered the order."""
+    category = facts.category
+    own = category.department if category is not None and case.state in UNRESOLVED else case.lead
+    chosen = lead or own or ""
+    helpers = (
+        tuple(each for each in case.co_handlers if each != chosen) if co_handlers is None else co_handlers
+    )
+    same_departments = (chosen, set(helpers)) == (case.lead, set(case.co_handlers))
+    unchanged = same_departments and category is not None and category.code == case.category
+    row = transition(case.state, Step.CORRECT_CATEGORY, msgspec.structs.replace(facts, unchanged=unchanged))
+    assert category is not None, "a correction without a known category is refused"
+    _check_distinct(chosen, helpers)
+    if not (same_departments or case.state in UNRESOLVED):
+        raise Invalid("the department has answered; only the category can change", field="lead")
+    detail = {"category": category.code, "from_category": case.category or "", "lead": chosen}
+    if helpers:
+        detail["co_handlers"] = ",".join(helpers)
+    return advance(
+        case,
+        row,
+        actor,
+        changes=_category_changes(case, category) | {"before_danger": None},
+        detail=detail | ({"reason": facts.text} if facts.text else {}),
+        event_fields={"lead": chosen, "co_handlers": helpers},
+    )
+
+
+def _category_changes(case: Case, category: Category) -> dict[str, object]:
+    """Return the field changes for a category; a former report of wrongdoing stays confidential."""
+    changes: dict[str, object] = {
+        "category": category.code,
+        "kind": category.kind,
+        "urgency": category.urgency,
+    }
+    if case.category == WRONGDOING and case.confidential_by is None:
+        changes["confidential_by"] = By.DISPATCHER
+    return changes
+
+
+def _check_distinct(lead: str, co_handlers: tuple[str, ...]) -> None:
+    if lead in co_handlers or len(set(co_handlers)) < len(co_handlers):
+        raise Invalid(field="co_handlers")

@@ -15,9 +15,10 @@ from chassis.refusal import Forbidden, Invalid, Refusal, StaleVersion
 from contracts.intake.commands.cases import LiftConfidentiality, MarkConfidential, RedactCase
 from contracts.intake.events import CaseConfidentialityChanged, CaseEvent, CaseRedacted
 from contracts.intake.views.cases import CaseAction, Redaction
+from contracts.vocabulary import WRONGDOING
 from services.intake.case import guards, validation
 from services.intake.case.authority import authorize
-from services.intake.case.case import WRONGDOING, Actor, Case, Outcome, Stage, record_event
+from services.intake.case.case import Actor, Case, Outcome, Stage, record_event
 from services.intake.case.lifecycle import By, Step
 from services.intake.case.masking import masked
 

@@ -1,9 +1,13 @@
-"""更正地点 and 补充佐证: correcting the location of a case, and adding evidence later. Pure."""
+"""Changes to a report: its place 更正地点, its files 补充佐证 and 删除照片, its words 补充说明. Pure."""
 
 from datetime import datetime
 
 from chassis.principal import Principal
+from chassis.refusal import Invalid
 from contracts.intake.commands.cases import AddEvidence, CorrectPlace
+from contracts.intake.commands.corrections import AddText, RemoveEvidence
+from contracts.intake.views.cases import Addition
+from contracts.vocabulary import Point
 from services.distance import distance_m
 from services.intake.case import validation
 from services.intake.case.case import (
@@ -18,6 +22,8 @@ from services.intake.case.case import (
 )
 from services.intake.case.guards import GuardInput
 from services.intake.case.lifecycle import By, Step, transition
+from services.intake.case.steps import danger
+from services.intake.case.steps.placing import placed
 from services.intake.reference.values import Grid
 
 
@@ -28,9 +34,8 @@ def correct_place(
     actor = actor_for(case, Step.CORRECT_PLACE, principal, command.expected_version, now=now)
     reason = validation.cleaned(command.reason, "reason")
     point = validation.checked_point(command.point)
-    address = None if command.address is None else validation.checked_address(command.address)
-    requested: dict[str, object] = {"point": point, "address": address, "grid": command.grid}
-    changes = {name: new for name, new in requested.items() if new is not None and new != getattr(case, name)}
+    requested = _corrected_place(case, command, point)
+    changes = {name: new for name, new in requested.items() if new != getattr(case, name)}
     facts = GuardInput(by=actor.by, now=now, text=reason, grid=grid, corrected=frozenset(changes))
     row = transition(case.state, Step.CORRECT_PLACE, facts)
     detail = {"reason": reason, "changed": ",".join(changes)}
@@ -41,6 +46,23 @@ def correct_place(
         detail["moved_m"] = str(round(distance_m(case.point, point)))
     from_grid = case.grid if "grid" in changes else None
     return advance(case, row, actor, changes=changes, detail=detail, event_fields={"from_grid": from_grid})
+
+
+def _corrected_place(case: Case, command: CorrectPlace, point: Point | None) -> dict[str, object]:
+    """Return all fields that say where a case is after a correction. Raises: Invalid."""
+    typed = None if command.address is None else validation.checked_address(command.address)
+    grid = command.grid_code or case.grid
+    former = "" if case.building is None else case.building.name.zh
+    if command.building:
+        if not command.found_place:
+            raise Invalid(field="building")
+        rest = case.address.removeprefix(former).strip() if typed is None else typed
+        return {**placed(command.found_place, rest, point or case.point), "grid": grid}
+    address = case.address if typed is None else typed
+    fields: dict[str, object] = {"point": point or case.point, "address": address, "grid": grid}
+    if grid != case.grid or (address != case.address and former not in address):
+        return fields | {"building": None, "household": None}
+    return fields if address == case.address else fields | {"household": None}
 
 
 def add_evidence(case: Case, command: AddEvidence, principal: Principal, *, now: datetime) -> Outcome:
@@ -57,6 +79,46 @@ def add_evidence(case: Case, command: AddEvidence, principal: Principal, *, now:
         changes={"documents": with_documents(case, evidence, stage)},
         detail={"files": str(len(evidence)), "stage": stage},
         event_fields={},
+    )
+
+
+def remove_evidence(case: Case, command: RemoveEvidence, principal: Principal, *, now: datetime) -> Outcome:
+    """删除照片: remove a file from the report; the timeline keeps its kind and hash."""
+    actor = actor_for(case, Step.REMOVE_EVIDENCE, principal, command.expected_version, now=now)
+    reason = validation.cleaned(command.reason, "reason")
+    named = tuple(each for each in case.report_files if each.media_id == command.media)
+    facts = GuardInput(by=actor.by, now=now, text=reason, evidence=named, report_files=len(case.report_files))
+    row = transition(case.state, Step.REMOVE_EVIDENCE, facts)
+    return advance(
+        case,
+        row,
+        actor,
+        changes={"documents": tuple(each for each in case.documents if each not in named)},
+        detail={"kind": named[0].kind, "sha256": named[0].sha256} | ({"reason": reason} if reason else {}),
+        event_fields={},
+    )
+
+
+def add_text(
+    case: Case, command: AddText, principal: Principal, *, recognised: bool = False, now: datetime
+) -> Outcome:
+    """补充说明: add words to the report; `recognised` is true if the danger rules match them."""
+    actor = actor_for(case, Step.ADD_TEXT, principal, command.expected_version, now=now).after(case)
+    text = validation.cleaned(command.text, "text")
+    documents = with_documents(case, validation.checked_evidence(command.evidence), Stage.REPORT)
+    facts = GuardInput(by=actor.by, now=now, text=text, files=len(documents), additions=len(case.additions))
+    row = transition(case.state, Step.ADD_TEXT, facts)
+    return advance(
+        case,
+        row,
+        actor,
+        changes={
+            "additions": (*case.additions, Addition(at=actor.now, role=actor.by, text=text)),
+            "documents": documents,
+            **danger.changes_for_addition(case, recognised=recognised, now=now),
+        },
+        detail={"text": text},
+        event_fields={"state": case.state, "lead": case.lead, "suspected": recognised},
     )
 
 

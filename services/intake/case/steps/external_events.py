@@ -6,6 +6,7 @@ from typing import NamedTuple
 from chassis.lifecycle import Trigger
 from contracts.dispatch.events import (
     WorkOrderCompleted,
+    WorkOrderCorrected,
     WorkOrderEvent,
     WorkOrderExtended,
     WorkOrderOffered,
@@ -37,6 +38,7 @@ ORDER_STEPS: dict[type[WorkOrderEvent], Step] = {
     WorkOrderRecalled: Step.ORDER_RECALLED,
     WorkOrderSigned: Step.ORDER_SIGNED,
     WorkOrderExtended: Step.ORDER_EXTENDED,
+    WorkOrderCorrected: Step.ORDER_CORRECTED,
     WorkOrderSuspended: Step.ORDER_SUSPENDED,
     WorkOrderResumed: Step.ORDER_RESUMED,
     WorkOrderCompleted: Step.ORDER_COMPLETED,
@@ -126,26 +128,33 @@ def _effect_of(case: Case, fact: WorkOrderEvent) -> Effect:
                 "order_id": fact.order_id,
                 "lead": fact.department,
                 "co_handlers": fact.co_handlers,
+                "returned": False,
             }
             return Effect(
                 offered | _deadline_changes(fact), detail | _deadline_detail(fact.due_at), event_fields
             )
         case WorkOrderReturned() | WorkOrderRecalled():
-            return Effect({"order_id": None} | _NO_DEADLINE, detail, event_fields)
-        case WorkOrderExtended() | WorkOrderResumed():
+            # Whether the limit was missed depends on when dispatch ended the order.
+            ended = {"ended_at": fact.at.isoformat()}
+            return Effect({"order_id": None, "returned": True} | _NO_DEADLINE, detail | ended, event_fields)
+        case WorkOrderExtended() | WorkOrderCorrected() | WorkOrderResumed():
             return Effect(_deadline_changes(fact), detail | _deadline_detail(fact.due_at), event_fields)
         case WorkOrderSuspended():
             review = {"review_on": fact.review_on}
             return Effect(
-                _NO_DEADLINE, detail | {"review_on": fact.review_on.isoformat()}, event_fields | review
+                _NO_DEADLINE | review,
+                detail | {"review_on": fact.review_on.isoformat()},
+                event_fields | review,
             )
         case WorkOrderCompleted():
             return _completion_effect(case, fact, detail, event_fields)
         case _:
-            return Effect({}, detail, event_fields)
+            return Effect({"signed": True} if isinstance(fact, WorkOrderSigned) else {}, detail, event_fields)
 
 
-def _deadline_changes(fact: WorkOrderOffered | WorkOrderExtended | WorkOrderResumed) -> dict[str, object]:
+def _deadline_changes(
+    fact: WorkOrderOffered | WorkOrderExtended | WorkOrderCorrected | WorkOrderResumed,
+) -> dict[str, object]:
     """Return the field changes that copy the department's deadline from dispatch."""
     return {"due_at": fact.due_at, "due_provisional": fact.provisional}
 

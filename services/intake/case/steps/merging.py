@@ -9,7 +9,7 @@ import msgspec
 
 from chassis.principal import Principal, own_account
 from contracts.intake.commands.cases import MergeCase, SupportCase
-from services.intake.case.case import Case, Outcome, actor_for, advance
+from services.intake.case.case import Case, Outcome, actor_for, advance, ending_detail
 from services.intake.case.guards import GuardInput
 from services.intake.case.lifecycle import STILL_OPEN, UNRESOLVED, Step, transition
 
@@ -72,7 +72,7 @@ def merge(
         row,
         actor,
         changes={"master_id": command.master_id, "aside_at": now},
-        detail={"master_id": str(command.master_id), "master": master.case.number},
+        detail={"master_id": str(command.master_id), "master": master.case.number} | ending_detail(case, now),
         event_fields={"master_id": command.master_id},
     )
     return MergeOutcome(outcome, _combined_supporters(master, _new_supporters(merged, now), now=now))
@@ -94,6 +94,19 @@ def _combined_supporters(master: SupportedCase, added: Iterable[Supporter], *, n
         if each.account_id != master.case.reporter_id:
             by_account.setdefault(each.account_id, msgspec.structs.replace(each, since=now))
     return tuple(by_account.values())
+
+
+def remaining_supporters(
+    master: SupportedCase, merged: Iterable[SupportedCase], *, now: datetime
+) -> Supporters:
+    """Return who supports a main case directly, or through the reports that are still `merged` into it."""
+    direct = tuple(each for each in master.supporters if each.from_case == master.case.case_id)
+    through = (each for report in merged for each in _new_supporters(report, now))
+    since = {each.account_id: each.since for each in master.supporters}
+    return tuple(
+        msgspec.structs.replace(each, since=since.get(each.account_id, now))
+        for each in _combined_supporters(SupportedCase(master.case, direct), through, now=now)
+    )
 
 
 def support(

@@ -12,14 +12,13 @@ from chassis.refusal import Invalid
 from contracts.governance.events import ResolutionCertified
 from contracts.intake.commands.cases import ReportCase, SettleOnSpot
 from contracts.intake.events import Closure
-from contracts.intake.views.cases import Channel
+from contracts.intake.views.cases import DECIDED_WORK, Channel
 from contracts.intake.views.danger import DangerStatus
 from contracts.registry.events import WatchEscalated
-from contracts.vocabulary import Evidence
+from contracts.vocabulary import WRONGDOING, Evidence
 from services.intake.case import validation
 from services.intake.case.authority import AccessScope, authorize
 from services.intake.case.case import (
-    WRONGDOING,
     Actor,
     Case,
     Outcome,
@@ -32,15 +31,13 @@ from services.intake.case.guards import GuardInput
 from services.intake.case.lifecycle import By, Row, State, Step, roles_of, transition
 from services.intake.case.steps import danger
 from services.intake.case.steps.classification import classify_by_rule, waits_for_dispatcher
+from services.intake.case.steps.placing import placed
 from services.intake.reference.values import Category, Grid
 
 _TEXT = "text"
 _FOR_OTHERS = frozenset({By.HOTLINE, By.CLERK})
-# The text of the resolution stays in governance; the case refers to it.
-_CERTIFIED = (
-    "会议决议交办：决议 {resolution_id} 中须由部门办理的事项，具体内容见决议。 "
-    "Work assigned by a meeting; see resolution {resolution_id} for the details."
-)
+# The words of the resolution stay in governance, and the gateway shows them in place of these.
+_CERTIFIED = f"{DECIDED_WORK}具体内容见决议。 Work assigned by a meeting; see its resolution for the details."
 WATCH_CATEGORY = "0890"
 # The address stays in registry, which shows it beside the case until the person is found.
 _NO_SIGN = (
@@ -76,7 +73,7 @@ def report(command: ReportCase, principal: Principal, context: ReportContext, *,
         by=by,
         now=now,
         grid=context.grid,
-        place_named=bool(command.grid_code or command.building),
+        place_named=bool(command.grid_code or command.building or command.household),
         occurred_at=validation.checked_instant(command.occurred_at, "occurred_at", now=now),
         text=validation.cleaned(command.text, _TEXT),
         danger=command.danger is True or context.recognised,
@@ -158,7 +155,7 @@ def from_resolution(fact: ResolutionCertified, context: ReportContext, *, now: d
         command_id=fact.resolution_id,
         case_id=fact.case_id,
         grid=fact.grid,
-        text=_CERTIFIED.format(resolution_id=fact.resolution_id),
+        text=_CERTIFIED,
         occurred_at=fact.at,
         channel=Channel.MEETING,
     )
@@ -171,7 +168,9 @@ def from_resolution(fact: ResolutionCertified, context: ReportContext, *, now: d
         "category": fact.category,
     }
     outcome = record_report(case, row, account=fact.owner_id, evidence=(), detail=detail, now=now)
-    return followed_by(outcome, lambda reported: classify_by_rule(reported, context.category, now=now))
+    return followed_by(
+        outcome, lambda reported: classify_by_rule(reported, context.category, now=now, due_on=fact.due_on)
+    )
 
 
 def from_watch(fact: WatchEscalated, context: ReportContext, *, now: datetime) -> Outcome:
@@ -228,8 +227,11 @@ def _new_case(
         "grid": grid.code,
         "community": grid.community,
         "text": validation.cleaned(command.text, _TEXT),
-        "address": validation.checked_address(command.address),
-        "point": validation.checked_point(command.point),
+        **placed(
+            command.found_place or None,
+            validation.checked_address(command.address),
+            validation.checked_point(command.point),
+        ),
         "occurred_at": validation.checked_instant(command.occurred_at, "occurred_at", now=now),
         "channel": channel,
         "reported_by": by,

@@ -20,6 +20,8 @@ _SAME = (
     "grid",
     "address",
     "point",
+    "building",
+    "household",
     "occurred_at",
     "channel",
     "reported_by",

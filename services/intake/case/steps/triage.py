@@ -13,6 +13,7 @@ from contracts.intake.commands.cases import (
     RefuseCase,
     WithdrawCase,
 )
+from contracts.intake.commands.corrections import ResumeTriage
 from contracts.intake.events import CancelCause
 from services.intake.case import validation
 from services.intake.case.case import (
@@ -22,6 +23,7 @@ from services.intake.case.case import (
     Stage,
     actor_for,
     advance,
+    ending_detail,
     followed_by,
     new_evidence,
     with_documents,
@@ -34,17 +36,20 @@ from services.intake.case.time_limits import Wait, answer_due
 from services.intake.reference.values import Category
 
 
-def withdraw(case: Case, command: WithdrawCase, principal: Principal, *, now: datetime) -> Outcome:
-    """撤回: the reporter withdraws the case."""
+def withdraw(
+    case: Case, command: WithdrawCase, principal: Principal, *, followed: bool = False, now: datetime
+) -> Outcome:
+    """撤回: the reporter withdraws the case; `followed` is true if it has merged reports or supporters."""
     actor = actor_for(case, Step.WITHDRAW, principal, command.expected_version, now=now)
-    row = transition(case.state, Step.WITHDRAW, GuardInput(by=actor.by, now=now))
+    facts = GuardInput(by=actor.by, now=now, followed=followed, unsigned=case.unsigned)
+    row = transition(case.state, Step.WITHDRAW, facts)
     cause = CancelCause.WITHDRAWN
     return advance(
         case,
         row,
         actor,
         changes={"cancelled_for": cause, "aside_at": now},
-        detail={"cause": cause},
+        detail={"cause": cause} | ending_detail(case, now),
         event_fields={"cause": cause},
     )
 
@@ -90,13 +95,28 @@ def answer_question(
             **danger.changes_for_answer(case, recognised=recognised, now=now),
         },
         detail={"answer": answer},
-        event_fields={"evidence": evidence},
+        event_fields={"evidence": evidence, "lead": case.lead, "co_handlers": case.co_handlers},
     )
 
 
-def give_up(case: Case, wait: Wait, *, now: datetime) -> Outcome | None:
-    """逾期未补充: cancel a case whose reporter has not answered in time; None if time remains."""
-    facts = GuardInput(by=By.SYSTEM, now=now, due_at=wait.due_at)
+def resume_triage(case: Case, command: ResumeTriage, principal: Principal, *, now: datetime) -> Outcome:
+    """不再等待答复: a dispatcher goes on without the answer; the question stays open."""
+    actor = actor_for(case, Step.RESUME_TRIAGE, principal, command.expected_version, now=now)
+    reason = validation.cleaned(command.reason, "reason")
+    row = transition(case.state, Step.RESUME_TRIAGE, GuardInput(by=actor.by, now=now, text=reason))
+    return advance(case, row, actor, changes={}, detail={"reason": reason}, event_fields={})
+
+
+def give_up(case: Case, wait: Wait, *, followed: bool = False, now: datetime) -> Outcome | None:
+    """逾期未补充: stop waiting for a reporter who has not answered in time; None if time remains.
+
+    The case is cancelled, unless it is `followed` by others or a danger: then it goes back to the dispatcher.
+    """
+    facts = GuardInput(by=By.SYSTEM, now=now, due_at=wait.due_at, followed=followed, danger=case.danger)
+    row = transition(case.state, Step.RESUME_TRIAGE, facts, kind=Trigger.TIMER)
+    if row is not None:
+        detail = {"due_at": wait.due_at.isoformat()}
+        return advance(case, row, Actor(By.SYSTEM, now), changes={}, detail=detail, event_fields={})
     row = transition(case.state, Step.GIVE_UP, facts, kind=Trigger.TIMER)
     if row is None:
         return None

@@ -197,6 +197,30 @@ def visit(visits: Commitment, met: Met, *, by: Role, on: date) -> Commitment:
     return msgspec.structs.replace(visits, state=row.target, due_on=on + wait, seen_on=seen)
 
 
+def recount(
+    visits: Commitment, made: Iterable[tuple[Met, date]], *, by: Role, corrected_on: date
+) -> Commitment:
+    """Schedule the next visit anew from the visits that were `made`, oldest first.
+
+    If none is left after a correction, it is due on the day of the corrected entry at the latest.
+    """
+    visits = msgspec.structs.replace(visits, seen_on=None, due_on=min(visits.due_on, corrected_on))
+    for met, on in made:
+        visits = visit(visits, met, by=by, on=on)
+    return visits
+
+
+def amend_visits(visits: Commitment, planned: Commitment) -> Commitment:
+    """Give regular visits the interval of a new plan, and add its reason to theirs if there is room."""
+    both = visits.about if planned.about in visits.about else f"{visits.about}；{planned.about}"
+    return msgspec.structs.replace(
+        visits,
+        about=both if len(both) <= LONGEST_ABOUT else planned.about,
+        every_days=planned.every_days,
+        due_on=min(visits.due_on, planned.due_on + timedelta(days=planned.every_days or 0)),
+    )
+
+
 def fulfil(commitment: Commitment, *, by: Role, at: datetime) -> Commitment:
     """办到: mark a promise or a pledge as kept. Raises: Forbidden, IllegalTransition."""
     return msgspec.structs.replace(commitment, state=row_for(commitment, Step.KEEP, by).target, ended_at=at)

@@ -36,7 +36,7 @@ class Entry(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Version(msgspec.Struct, frozen=True, kw_only=True):
-    """The content of an entry before a correction."""
+    """The content of an entry before a correction; `household` and `met` only if it changed them."""
 
     version_id: UUID
     entry_id: UUID
@@ -45,6 +45,8 @@ class Version(msgspec.Struct, frozen=True, kw_only=True):
     confidential: bool
     corrected_at: datetime
     corrected_by: UUID
+    household: str | None = None
+    met: Met | None = None
 
 
 def check(
@@ -68,17 +70,29 @@ def check(
 def correct(entry: Entry, command: CorrectEntry, *, by: UUID, now: datetime) -> tuple[Entry, Version | None]:
     """更正: return the corrected entry and its earlier version, which is None if nothing changed.
 
-    Raises: TextTooShort, TextTooLong.
+    Raises: NothingWritten, Invalid, TextTooShort, TextTooLong.
     """
     heard = command.heard
+    household = entry.household if command.household is UNSET else command.household
+    is_moved = household != entry.household
+    speaker, met = None if is_moved else entry.person_id, entry.met if household else None
     corrected = msgspec.structs.replace(
         entry,
+        household=household,
+        met=met if command.met is UNSET else command.met,
         heard=entry.heard if heard is UNSET else fit_text(heard, "heard", SHORTEST_TEXT, LONGEST_TEXT),
-        person_id=entry.person_id if command.person_id is UNSET else command.person_id,
+        person_id=speaker if command.person_id is UNSET else command.person_id,
         confidential=entry.confidential if command.confidential is UNSET else command.confidential,
     )
     if corrected == entry:
         return entry, None
+    check(
+        heard=corrected.heard,
+        met=corrected.met,
+        household=household,
+        promise=entry.promise,
+        promise_by=entry.promise_by,
+    )
     earlier = Version(
         version_id=command.command_id,
         entry_id=entry.entry_id,
@@ -87,5 +101,7 @@ def correct(entry: Entry, command: CorrectEntry, *, by: UUID, now: datetime) -> 
         confidential=entry.confidential,
         corrected_at=now,
         corrected_by=by,
+        household=entry.household if is_moved else None,
+        met=entry.met if entry.met is not corrected.met else None,
     )
     return msgspec.structs.replace(corrected, corrected_at=now), earlier

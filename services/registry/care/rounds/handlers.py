@@ -55,8 +55,8 @@ def plan_visits(command: PlanVisits, uow: UnitOfWork) -> CommitmentReceipt:
     home, by = load_place_for_carer(command.household, uow)
     if home.household is None:
         raise UnknownHousehold(household=command.household)
-    store = uow.store(Commitments)
-    if store.visits_of(home.household):
+    agreed = uow.store(Commitments).visits_of(home.household)
+    if agreed and not command.amends:
         raise VisitedAlready
     planned = decisions.plan_visits(
         command.commitment_id,
@@ -67,7 +67,7 @@ def plan_visits(command: PlanVisits, uow: UnitOfWork) -> CommitmentReceipt:
         by=by,
         now=uow.now,
     )
-    return save(planned, uow)
+    return save(decisions.amend_visits(agreed[0], planned) if agreed else planned, uow)
 
 
 def take_errand(command: TakeErrand, uow: UnitOfWork) -> CommitmentReceipt:
@@ -178,7 +178,7 @@ def forget_left_homes(database: Database) -> None:
 def correct_entry(command: CorrectEntry, uow: UnitOfWork) -> DiaryReceipt:
     """更正日志: correct a diary entry and store its earlier version.
 
-    Raises: UnknownEntry, Invalid, TextTooShort, TextTooLong.
+    Raises: UnknownEntry, UnknownHousehold, NothingWritten, Invalid, TextTooShort, TextTooLong.
     """
     found, principal = uow.store(Entries).get(command.entry_id), uow.principal
     if found is None or principal.account is None:
@@ -186,14 +186,39 @@ def correct_entry(command: CorrectEntry, uow: UnitOfWork) -> DiaryReceipt:
     if found.grid not in grids_in_care(uow.connection, principal) or not may_correct(principal, found):
         raise UnknownEntry
     corrected, earlier = diary.correct(found, command, by=principal.account, now=uow.now)
-    if corrected.person_id != found.person_id:
-        _check_speaker(corrected.person_id, found.household, uow)
-    if earlier is not None:
-        uow.store(Entries).put(corrected.entry_id, corrected)
-        uow.store(Versions).put(earlier.version_id, earlier)
-        if promised := uow.store(Commitments).get(uuid5(corrected.entry_id, Kind.PROMISE)):
-            _save_promise(promised, corrected, uow)
+    if earlier is None:
+        return DiaryReceipt(entry_id=found.entry_id)
+    if (corrected.household, corrected.met) != (found.household, found.met):
+        corrected = _move_visit(found, corrected, uow)
+    if (corrected.person_id, corrected.household) != (found.person_id, found.household):
+        _check_speaker(corrected.person_id, corrected.household, uow)
+    uow.store(Entries).put(corrected.entry_id, corrected)
+    uow.store(Versions).put(earlier.version_id, earlier)
+    if promised := uow.store(Commitments).get(uuid5(corrected.entry_id, Kind.PROMISE)):
+        _save_promise(promised, corrected, uow)
     return DiaryReceipt(entry_id=corrected.entry_id)
+
+
+def _move_visit(found: Entry, corrected: Entry, uow: UnitOfWork) -> Entry:
+    """Return a corrected entry in its household's grid, and reschedule the visits that it counted for.
+
+    Raises: UnknownHousehold.
+    """
+    home, by = load_place_for_carer(corrected.household or found.grid, uow)
+    if home.household != corrected.household:
+        raise UnknownHousehold(household=corrected.household)
+    store = uow.store(Commitments)
+    for household in sorted({each.household for each in (found, corrected) if each.household and each.met}):
+        for visits in store.visits_of(household):
+            others = (each for each in uow.store(Entries).visited(visits) if each.entry_id != found.entry_id)
+            made = [
+                (each.met, local_day(each.at))
+                for each in sorted((*others, corrected), key=lambda each: each.at)
+                if each.met and each.household == household
+            ]
+            anew = decisions.recount(visits, made, by=by.role, corrected_on=local_day(found.at))
+            store.put(anew.commitment_id, anew)
+    return replace(corrected, community=home.community, grid=home.grid)
 
 
 def _check_speaker(person_id: UUID | None, household: str | None, uow: UnitOfWork) -> None:
@@ -206,8 +231,15 @@ def _check_speaker(person_id: UUID | None, household: str | None, uow: UnitOfWor
 
 
 def _save_promise(promised: Commitment, entry: Entry, uow: UnitOfWork) -> None:
-    """Store a promise, copying the speaker and the confidentiality from its diary entry."""
-    promised = replace(promised, person_id=entry.person_id, confidential=entry.confidential)
+    """Store a promise, copying the place, the speaker and the confidentiality from its diary entry."""
+    promised = replace(
+        promised,
+        community=entry.community,
+        grid=entry.grid,
+        household=entry.household,
+        person_id=entry.person_id,
+        confidential=entry.confidential,
+    )
     uow.store(Commitments).put(promised.commitment_id, promised)
 
 

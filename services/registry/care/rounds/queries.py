@@ -153,7 +153,9 @@ def _entry_views(
     connection: Connection, principal: Principal, entries: Sequence[Entry]
 ) -> tuple[DiaryEntryView, ...]:
     versions = repository.versions_of(connection, entries)
-    addresses = repository.addresses(connection, {each.household for each in entries})
+    addresses = repository.addresses(
+        connection, {each.household for each in entries} | {each.household for each in versions}
+    )
     staff = {each.written_by for each in entries} | {each.corrected_by for each in versions}
     named = {each.person_id for each in entries} | {each.person_id for each in versions}
     names = repository.names(connection, staff)
@@ -182,6 +184,8 @@ def _entry_views(
                     confidential=version.confidential,
                     corrected_at=version.corrected_at,
                     corrected_by=names.get(version.corrected_by, ""),
+                    address=addresses.get(version.household),
+                    met=version.met,
                 )
                 for version in versions
                 if version.entry_id == each.entry_id

@@ -80,6 +80,8 @@ versions = sa.Table(
     sa.Column("confidential", sa.Boolean, nullable=False),
     sa.Column("corrected_at", _TIME, nullable=False),
     sa.Column("corrected_by", sa.UUID, nullable=False),
+    sa.Column("household", sa.Text),
+    sa.Column("met", sa.Text),
 )
 
 _HOME = sa.text("""
@@ -118,16 +120,21 @@ AND NOT ({LEFT}) ORDER BY due_on, household, commitment_id LIMIT %(limit)s
 _GRIDS_OF = sa.text("SELECT code FROM place WHERE parent = :community AND tier = 'grid'")
 _DOORSTEPS = sa.text("""
 WITH RECURSIVE below AS (
-    SELECT code, tier, name_zh, name_en, valid_to FROM place WHERE code = ANY(:grids)
-    UNION ALL SELECT p.code, p.tier, p.name_zh, p.name_en, p.valid_to
+    SELECT code, parent, tier, name_zh, name_en, valid_to FROM place WHERE code = ANY(:grids)
+    UNION ALL SELECT p.code, p.parent, p.tier, p.name_zh, p.name_en, p.valid_to
     FROM place p JOIN below ON p.parent = below.code
 )
-SELECT below.code, name_zh, name_en, place_above(below.code, 'grid'), c.commitment_id FROM below
+SELECT below.code, below.name_zh, below.name_en,
+    place_above(below.code, 'grid'), c.commitment_id, doorway.parent
+FROM below JOIN place doorway ON doorway.code = below.parent
 LEFT JOIN commitment c ON c.household = below.code AND c.kind = 'visit' AND c.state = 'open'
-WHERE tier = 'household' AND valid_to IS NULL ORDER BY code
+WHERE below.tier = 'household' AND below.valid_to IS NULL ORDER BY below.code
 """)
 _OF_PERSON = """
 WHERE person_id = %(person_id)s AND NOT confidential AND (%(grids)s::text[] IS NULL OR grid = ANY(%(grids)s))
+"""
+_VISITED = """
+WHERE grid = %(grid)s AND household = %(household)s AND met IS NOT NULL AND at >= %(since)s FOR UPDATE
 """
 _VERSIONS = "WHERE entry_id = ANY(%(ids)s) ORDER BY corrected_at DESC"
 _WRITTEN = sa.text("""
@@ -160,6 +167,12 @@ class Entries(SealedStore[UUID, Entry], table=entries, lock="UPDATE", upsert=Tru
     """Entries of the diary by id, locked."""
 
     sealed = ("heard", "promise")
+
+    def visited(self, visits: Commitment) -> list[Entry]:
+        """Return the stored entries of visits to a household since its regular visits were agreed, locked."""
+        return self.lock_where(
+            _VISITED, {"grid": visits.grid, "household": visits.household, "since": visits.made_at}
+        )
 
 
 class Versions(SealedStore[UUID, Version], table=versions, upsert=True):
@@ -207,7 +220,8 @@ def doorsteps(connection: Connection, grids: Sequence[str]) -> tuple[Doorstep, .
     """Return the households of these grids."""
     rows = connection.execute(_DOORSTEPS, {"grids": list(grids)})
     return tuple(
-        Doorstep(code=row[0], name_zh=row[1], name_en=row[2], grid=row[3], visits=row[4]) for row in rows
+        Doorstep(code=row[0], name_zh=row[1], name_en=row[2], grid=row[3], visits=row[4], building=row[5])
+        for row in rows
     )
 
 

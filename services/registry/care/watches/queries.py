@@ -9,7 +9,7 @@ from sqlalchemy import Connection
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.local_time import local_day
-from chassis.principal import Principal
+from chassis.principal import COMMUNITY_WORK, Principal
 from chassis.processing.queries import answer
 from contracts.registry.queries.rounds import ListWatches
 from contracts.registry.views.rounds import CommitmentState as State
@@ -23,8 +23,6 @@ from services.registry.care.rounds.watch import role_in, short_absence_until, te
 from services.registry.care.rounds.watch_participants import neighbours_of, takes_part
 
 _PAIR = 2
-# The department that gets the case.
-_COMMUNITY = "COM"
 _CONCERNING = f"""
 WHERE alarm_at IS NOT NULL AND (
     person_id = %(account)s OR helpers ? %(subject)s OR grid = ANY(%(grids)s)
@@ -47,11 +45,11 @@ def watches(database: Database, principal: Principal, query: ListWatches) -> Wat
 
     Staff who handle the case of an escalated watch see that watch until the person is found.
     """
-    handles = principal.has(Role.DISPATCHER) or (
-        principal.has(Role.DEPARTMENT) and principal.scope.get("department") == _COMMUNITY
-    )
+    handles = principal.has(Role.DISPATCHER) or principal.department_at(None) == COMMUNITY_WORK
     with database.reading() as connection:
         grids, any_case = list(grids_in_care(connection, principal)), handles and query.case_id is not None
+        if query.case_id is not None and principal.working_community is not None:
+            grids += repository.grids_of(connection, principal.working_community)
         now, account = cell_now(connection), principal.account
         given = {
             "account": account,

@@ -79,7 +79,7 @@ class AlibabaCloud:
             code = str(answer.get("Code", ""))
             if code != _OK:
                 return code
-            known = _FILLED_IN.get(text.partition(".")[0])
+            known = "subject" if text in self._settings.by_subject else _FILLED_IN.get(text.partition(".")[0])
             if unknown := set(_VARIABLE.findall(answer.get("TemplateContent", ""))) - {known}:
                 return f"{template} with the unknown variable {min(unknown)}"
         return ""

@@ -21,6 +21,7 @@ from services.registry.messaging.delivery.tencent_settings import (
 _SMS = ("ACCESS_KEY_ID", "ACCESS_KEY_SECRET", "SIGN_NAME", "CODE_TEMPLATE")
 _ENDPOINT = "QIAOTOU_SMS_ENDPOINT"
 # Registry gets these variables: they contain secrets.
+_SUBJECT = ":subject"
 _TEMPLATES = "QIAOTOU_SMS_TEMPLATES"
 _SITE = "QIAOTOU_PUBLIC_URL"
 _RATES = "QIAOTOU_DELIVERY_RATES"
@@ -60,6 +61,8 @@ class SmsSettings(NamedTuple):
     sign_name: str
     templates: Mapping[str, str]
     endpoint: str = "https://dysmsapi.aliyuncs.com"
+    # The texts whose template has the variable `subject` in place of `number`.
+    by_subject: frozenset[str] = frozenset()
 
 
 class WebhookSettings(NamedTuple):
@@ -91,6 +94,17 @@ class DeliverySettings(NamedTuple):
         return {
             Channel.SMS: frozenset() if self.sms is None else frozenset(self.sms.templates) - {Template.CODE},
             Channel.WECHAT: frozenset() if self.wechat is None else frozenset(self.wechat.templates),
+        }
+
+    @property
+    def by_subject(self) -> dict[Channel, frozenset[str]]:
+        """For those channels, the texts whose template takes words; of WeChat's fields, a `thing` does."""
+        wechat = {} if self.wechat is None else self.wechat.templates
+        return {
+            Channel.SMS: frozenset() if self.sms is None else self.sms.by_subject,
+            Channel.WECHAT: frozenset(
+                text for text, each in wechat.items() if each.field.startswith("thing")
+            ),
         }
 
 
@@ -139,12 +153,14 @@ def _read_sms_settings(environ: Mapping[str, str]) -> SmsSettings | None:
         return None
     if missing := [f"QIAOTOU_SMS_{name}" for name, value in given.items() if not value]:
         raise WrongDeliverySettingsError(f"{', '.join(missing)} missing: text messages need all four")
+    templates = _parse_pairs(environ, _TEMPLATES, like="case.answered=SMS_1,case.closed=SMS_2")
     settings = SmsSettings(
         access_key_id=given["ACCESS_KEY_ID"],
         access_key_secret=given["ACCESS_KEY_SECRET"],
         sign_name=given["SIGN_NAME"].strip("【】"),
         templates={Template.CODE.value: given["CODE_TEMPLATE"]}
-        | _parse_pairs(environ, _TEMPLATES, like="case.answered=SMS_1,case.closed=SMS_2"),
+        | {text: template.removesuffix(_SUBJECT) for text, template in templates.items()},
+        by_subject=frozenset(text for text, template in templates.items() if template.endswith(_SUBJECT)),
     )
     endpoint = environ.get(_ENDPOINT, "").rstrip("/")
     if not endpoint:

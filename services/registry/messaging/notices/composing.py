@@ -24,12 +24,13 @@ Contacts = Mapping[Channel, str]
 class ChannelConfig(NamedTuple):
     """The channels that this cell can use.
 
-    For each channel that requires approved templates, `approved` lists the texts that have a template. `site`
-    is the web client's URL, for links.
+    For each channel that requires approved templates, `approved` lists the texts that have a template, and
+    `by_subject` those whose template names a case in words. `site` is the web client's URL, for links.
     """
 
     channels: Collection[Channel]
     approved: Mapping[Channel, Collection[str]]
+    by_subject: Mapping[Channel, Collection[str]]
     site: str = ""
 
 
@@ -60,14 +61,15 @@ def _format_for_channel(
     if notice.template not in config.approved.get(channel, (notice.template,)):
         return None
     link = f"{config.site}{notice.path}" if config.site else ""
+    by_subject = notice.template in config.by_subject.get(channel, ())
     match channel:
         case Channel.SMS:
             mailing = notice.announcement_id and uuid5(notice.announcement_id, notice.template)
-            return TextMessage(
-                phone=contact, template=notice.template, values=_template_values(notice), mailing=mailing
-            )
+            values = _template_values(notice, by_subject=by_subject)
+            return TextMessage(phone=contact, template=notice.template, values=values, mailing=mailing)
         case Channel.WECHAT:
-            value = notice.number or fit_to_channel(notice.text_zh, channel)
+            subject = fit_to_channel(notice.subject_zh, channel) if by_subject else ""
+            value = subject or notice.number or fit_to_channel(notice.text_zh, channel)
             return TemplateMessage(open_id=contact, template=notice.template, number=value, link=link)
         case Channel.WECOM:
             return StaffMessage(user_id=contact, text=notice.text_zh, link=link)
@@ -86,9 +88,11 @@ def _format_for_channel(
             return Email(address=contact, subject=subject, text=f"{text}\n")
 
 
-def _template_values(notice: Notice) -> dict[str, str]:
+def _template_values(notice: Notice, *, by_subject: bool) -> dict[str, str]:
     """Return the variables of an SMS template; case numbers drop the district prefix to fit."""
     if notice.announcement_id is not None:
         return {"text": fit_to_channel(notice.text_zh, Channel.SMS)}
     district, _, rest = notice.number.partition("-")
+    if by_subject:
+        return {"subject": fit_to_channel(notice.subject_zh, Channel.SMS) or rest or district}
     return {"number": rest or district} if notice.number else {}

@@ -114,7 +114,7 @@ def publish_reach_changes(database: Database) -> int:
 
 def _channel_config() -> ChannelConfig:
     settings = delivery_settings()
-    return ChannelConfig(_usable_channels(), settings.approved, settings.site)
+    return ChannelConfig(_usable_channels(), settings.approved, settings.by_subject, settings.site)
 
 
 def _usable_channels() -> tuple[Channel, ...]:

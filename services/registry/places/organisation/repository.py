@@ -40,7 +40,12 @@ _PLACES_NEAR = f"""
 WHERE latitude_deg BETWEEN %(south)s AND %(north)s AND longitude_deg BETWEEN %(west)s AND %(east)s
 AND valid_from <= {_DAY} AND (valid_to IS NULL OR {_DAY} < valid_to) ORDER BY code
 """
-_GRID_OF = sa.text("SELECT place_above(:code, 'grid')")
+_AND_ABOVE = """
+WHERE code IN (
+    WITH RECURSIVE up(code) AS (SELECT %(code)s::text UNION SELECT parent FROM place JOIN up USING (code))
+    SELECT code FROM up
+)
+"""
 _HOME_GRID_OF = sa.text(
     "SELECT place_above(household, 'grid') FROM residence WHERE person_id = :account AND valid_to IS NULL"
 )
@@ -112,10 +117,9 @@ def places_near(connection: Connection, point: Point, metres: float) -> list[Pla
     return [known.value for known in PlaceStore.read(connection, _PLACES_NEAR, given)]
 
 
-def grid_of(connection: Connection, code: str) -> str | None:
-    """Return the grid of a place, None where there is no such place in a grid."""
-    found: str | None = connection.scalar(_GRID_OF, {"code": code})
-    return found
+def place_and_above(connection: Connection, code: str) -> list[Place]:
+    """Return a place and all that it lies in, in no particular order; none if the code is unknown."""
+    return [known.value for known in PlaceStore.read(connection, _AND_ABOVE, {"code": code})]
 
 
 def home_grid_of(connection: Connection, account: UUID | None) -> str | None:

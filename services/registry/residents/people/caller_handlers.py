@@ -1,5 +1,7 @@
 """Handlers that record callers, reveal them for return visits and delete them on expiry."""
 
+from uuid import UUID
+
 import structlog
 
 from chassis.data.engine import Database
@@ -12,7 +14,7 @@ from contracts.registry.views.people import CallerNoted, PersonRevealed, Reveala
 from contracts.vocabulary import Role
 from services.registry import metrics
 from services.registry.residents.people import caller_repository
-from services.registry.residents.people.caller import new_caller
+from services.registry.residents.people.caller import Caller, new_caller
 from services.registry.residents.people.caller_repository import Callers
 from services.registry.residents.people.errors import UnknownPerson
 from services.registry.residents.people.settings import person_settings
@@ -37,6 +39,12 @@ def note_caller(command: NoteCaller, uow: UnitOfWork) -> CallerNoted:
     return CallerNoted(caller=caller.caller_id, kept_until=caller.expires_at)
 
 
+def kept(uow: UnitOfWork, caller_id: UUID) -> Caller | None:
+    """Return a noted caller, unless their retention period is over."""
+    caller = uow.store(Callers).get(caller_id)
+    return None if caller is None or caller.expires_at <= uow.now else caller
+
+
 def reveal(uow: UnitOfWork, query: RevealPerson, reason: str) -> PersonRevealed:
     """Return a caller's name and phone number, and log the disclosure with its reason.
 
@@ -44,8 +52,8 @@ def reveal(uow: UnitOfWork, query: RevealPerson, reason: str) -> PersonRevealed:
     """
     if not uow.principal.has(Role.CLERK, Role.DISPATCHER):
         raise Forbidden
-    caller = uow.store(Callers).get(query.person_id)
-    if caller is None or caller.expires_at <= uow.now:
+    caller = kept(uow, query.person_id)
+    if caller is None:
         raise UnknownPerson
     fields = sorted({*query.fields} & {*_KEPT})
     caller_repository.log_reveal(

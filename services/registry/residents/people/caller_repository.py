@@ -44,15 +44,15 @@ def log_reveal(
     connection.execute(_REVEAL, given)
 
 
-def callers_with(connection: Connection, *, phone: str | None, name: str) -> tuple[UUID, ...]:
-    """Return the ids of the callers who have this phone number, and either this name or no name.
+def callers_with(connection: Connection, *, phone: str | None, name: str | None) -> tuple[UUID, ...]:
+    """Return the ids of the callers who have this phone number, and this name if both are known.
 
     The whole table is scanned, because phone numbers have no index.
     """
     return tuple(
         each.caller_id
         for each in Callers.read(connection, "", {})
-        if each.phone == phone and each.name in (None, name_of(name))
+        if each.phone == phone and (name is None or each.name in (None, name_of(name)))
     )
 
 

@@ -55,3 +55,9 @@ class ProofNeeded(Refusal):
     """The phone is shared, so the code alone does not identify the user."""
 
     code = "proof_needed"
+
+
+class NoPhone(Refusal):
+    """No phone number of this reporter is known."""
+
+    code = "no_phone"

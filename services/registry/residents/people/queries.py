@@ -9,12 +9,21 @@ from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_in_context
 from chassis.refusal import Forbidden, Invalid, MalformedCursor, NotFound
-from contracts.registry.queries.people import FindCaller, GetPerson, ListPersons, ListReveals, RevealPerson
+from contracts.registry.queries.people import (
+    FindCaller,
+    GetPerson,
+    ListCallers,
+    ListPersons,
+    ListReveals,
+    RevealPerson,
+    RevealPhone,
+)
 from contracts.registry.views.people import (
     CallerFound,
     PersonPage,
     PersonRevealed,
     PersonView,
+    PhoneRevealed,
     Revealable,
     RevealPage,
 )
@@ -22,10 +31,11 @@ from contracts.vocabulary import Role
 from services.registry import metrics
 from services.registry.places.organisation.repository import home_grid_of
 from services.registry.residents.people import caller_handlers as callers
-from services.registry.residents.people import masking, reads, repository
+from services.registry.residents.people import caller_repository, masking, reads, repository
 from services.registry.residents.people.authority import managed_community, may_view
 from services.registry.residents.people.caller import parse_phone
-from services.registry.residents.people.errors import SeveralPersons, UnknownPerson
+from services.registry.residents.people.caller_repository import callers_with
+from services.registry.residents.people.errors import NoPhone, SeveralPersons, UnknownPerson
 from services.registry.residents.people.person import validate_reason
 from services.registry.residents.people.reads import phone_holders
 from services.registry.residents.people.sealed import person_of
@@ -101,6 +111,32 @@ def reveal(database: Database, context: Context, query: RevealPerson) -> PersonR
     return PersonRevealed(person_id=person_id, **{field: getattr(found, field) for field in wanted})
 
 
+def reveal_phone(database: Database, context: Context, query: RevealPhone) -> PhoneRevealed:
+    """Return a reporter's phone number to whoever handles their order, and log the disclosure.
+
+    The gateway has asked dispatch and intake whether the caller may have it. Raises: Forbidden, NoPhone.
+    """
+    principal = context.required()
+    if principal.department is None:
+        raise Forbidden
+    record: dict[str, Any] = {
+        "revealed_to": principal.subject,
+        "fields": [Revealable.PHONE],
+        "reason": f"办理工单 {query.number}（{principal.department}）",
+    }
+    with database.writing(context) as uow:
+        row = reads.person(uow.connection, query.person_id)
+        found = callers.kept(uow, query.person_id) if row is None else person_of(row, person_settings().vault)
+        if found is None or found.phone is None:
+            raise NoPhone
+        if row is None:
+            caller_repository.log_reveal(uow.connection, caller_id=query.person_id, **record)
+        else:
+            repository.log_reveal(uow.connection, person_id=query.person_id, **record)
+    metrics.REVEALS.inc()
+    return PhoneRevealed(phone=found.phone)
+
+
 def _is_for_confidential_case(principal: Principal, query: RevealPerson) -> bool:
     """Return whether a dispatcher asks only for the name and phone of a confidential case's reporter."""
     return (
@@ -132,6 +168,19 @@ def find_caller(database: Database, principal: Principal, query: FindCaller) -> 
             raise UnknownPerson
         grid = home_grid_of(connection, named[0].person_id)
     return CallerFound(account_id=named[0].person_id, name=masking.name(named[0].name), grid=grid)
+
+
+def list_callers(database: Database, principal: Principal, query: ListCallers) -> tuple[UUID, ...]:
+    """Return everybody for whom the hotline may have taken a call from a number. Raises: Forbidden."""
+    if not principal.has(Role.HOTLINE):
+        raise Forbidden
+    try:
+        phone = parse_phone(query.phone, demo=True)
+    except Invalid:
+        return ()
+    indexes = b"".join(person_settings().vault.person_indexes(phone, column="phone"))
+    with database.reading() as connection:
+        return (*phone_holders(connection, indexes), *callers_with(connection, phone=phone, name=None))
 
 
 def reveals(database: Database, principal: Principal, query: ListReveals) -> RevealPage:
@@ -176,6 +225,8 @@ QUERIES = (
     answer(GetPerson, person),
     answer(ListPersons, list_persons),
     answer_in_context(RevealPerson, reveal),
+    answer_in_context(RevealPhone, reveal_phone),
     answer(ListReveals, reveals),
     answer(FindCaller, find_caller),
+    answer(ListCallers, list_callers),
 )

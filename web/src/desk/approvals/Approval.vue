@@ -91,7 +91,8 @@ const finish = () => emit('done', AFTER[last]?.() ?? t.granted)
     <Work v-if="order" :number="order.number" :title="what" :about="`${nameOfCode(order.category)} · ${words.orderStates[order.state]}`">
       <template #now>
         <Colleague v-if="!order.sandbox" :id="order.case_id" />
-        <TimeLeft :due="order.due_at" :category="order.category" :provisional="order.provisional" />
+        <TimeLeft v-if="order.due_at" :due="order.due_at" :category="order.category" :provisional="order.provisional" />
+        <TimeLeft v-else :due="order.redirect_by" />
         <template v-if="!step">
           <button v-if="canGrant" type="button" class="button main" :disabled="sending.busy" @click="agree">{{ t.grant }} <Cap of="y" /></button>
           <button v-else-if="steps.has('redirect') && suggested" type="button" class="button main" :disabled="sending.busy" @click="agree">{{ t.redirectTo(nameOfCode(suggested)) }} <Cap of="y" /></button>

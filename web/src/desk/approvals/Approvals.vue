@@ -34,8 +34,9 @@ const reading = {
 
 type Order = OrderPage['items'][number]
 const timeOf = ({ asked, ending, offered_at: offered }: Order) => Date.parse(asked?.asked_at ?? ending?.at ?? offered)
-/** Nobody works on what was returned: it is due since then. */
-const dueFrom = (order: Order) => (order.due_at ? Date.parse(order.due_at) : timeOf(order))
+/** The department's due time, or the dispatcher's own for what was returned. */
+const dueAt = (order: Order) => order.due_at ?? order.redirect_by
+const dueFrom = (order: Order) => Date.parse(dueAt(order) ?? '') || timeOf(order)
 const waitsFor = ({ asked, state }: Order) => {
   if (asked) return asked.kind === 'extension' ? t.extension(asked.days!) : t.suspension
   return state === 'offered' ? t.unsigned : t.redirect
@@ -54,7 +55,7 @@ const lines = computed<Line[]>(() =>
       key: order.order_id,
       title: order.excerpt || named(names, order.category),
       note: [named(names, order.department), since(timeOf(order))].join(' · '),
-      due: dueOf(order.due_at),
+      due: dueOf(dueAt(order)),
       isDanger: order.danger,
       waits: waitsFor(order),
     })),
@@ -70,6 +71,7 @@ const queue = useQueue(
   ],
 )
 const { chosen, notice } = queue
+queue.follow(() => filter.value)
 
 function done(what: string) {
   notice.value = what

@@ -22,6 +22,7 @@ const lines = computed(() => linesOf(cases.answer.value))
 const sending = attempt()
 const queue = useQueue(() => lines.value, [{ keys: ['a'], name: () => t.archiveIt, does: () => void archive() }], true)
 const { chosen, picked, notice } = queue
+queue.follow(() => filter.value)
 const caseIds = computed(() => (picked.value.length ? picked.value : [chosen.value].filter(Boolean)))
 
 async function archive() {

@@ -6,32 +6,36 @@ import { now } from '../../api/time'
 import { NoteCallerLimits, PhoneNumberLimits, ReportCaseLimits } from '../../api/lengths'
 import type { CaseReceipt, ReportCase } from '../../api/types'
 import { isFinal } from '../../outbox/delivery'
+import { draft } from '../../outbox/draft'
 import { uuid } from '../../outbox/ids'
-import { addressIn } from '../../phone/address'
 import Nearby from '../../phone/Nearby.vue'
-import { account, categories, isOffered, may, places } from '../../shell/session'
-import { nameOf } from '../../words/words'
+import { fieldsOf, gridIn, nowhere, pointOf } from '../../place/place'
+import PlaceField from '../../place/PlaceField.vue'
+import { categories, isOffered, may } from '../../shell/session'
+import { nameOf, words } from '../../words/words'
 import PickField from '../forms/PickField.vue'
 import { t as ofForms } from '../forms/words'
 import Frame from '../Frame.vue'
-import { callerOf, holderOf, type Holder } from './caller'
+import { caller, callerOf, hangUp, holderOf, type Holder } from './caller'
+import Found from './Found.vue'
 import { t } from './words'
 
 /** A report for somebody who calls the hotline, or comes to the counter. Their phone is never kept on this device. */
 const channels: ReportCase['channel'][] = may('clerk') ? ['phone', 'counter'] : ['hotline']
-const empty = () => ({
-  phone: '',
-  name: '',
-  isOther: false,
-  text: '',
-  danger: false,
-  confidential: false,
-  anonymous: false,
-  place: [] as string[],
-  address: '',
-  category: [] as string[],
-  channel: channels[0]!,
-})
+const form = draft(
+  'call',
+  {
+    text: '',
+    danger: false,
+    confidential: false,
+    anonymous: false,
+    place: nowhere(),
+    category: [] as string[],
+    channel: channels[0]!,
+  },
+  [],
+)
+const { fields } = form
 
 /** What was sent without an answer: it is sent again as it was, so that it is carried out once. */
 interface PendingRequest {
@@ -41,44 +45,43 @@ interface PendingRequest {
   at: string
 }
 
-const fields = ref(empty())
 const holder = ref<Holder>(null)
 const sending = attempt()
 const reported = ref<CaseReceipt | null>(null)
 let pending: PendingRequest | null = null
 
 const resident = computed(() => (holder.value && holder.value !== 'several' ? holder.value : null))
-const isResident = computed(() => !!resident.value && !fields.value.isOther && !fields.value.anonymous)
-const buildings = computed(() => {
-  const { community } = account.value!
-  const grids = places.value.filter(
-    each => each.tier === 'grid' && isOffered(each) && (!community || each.parent === community),
-  )
-  const own = new Set(grids.map(({ code }) => code))
-  const within = places.value.filter(each => each.tier === 'building' && isOffered(each) && own.has(each.parent ?? ''))
-  return [...within, ...grids].map(each => ({ key: each.code, name: nameOf(each), hint: each.code }))
-})
-const grid = computed(() => {
-  const chosen = places.value.find(({ code }) => code === fields.value.place[0])
-  const home = isResident.value ? resident.value!.grid : null
-  return chosen?.tier === 'building' ? chosen.parent : (chosen?.code ?? home)
-})
+const isResident = computed(() => !!resident.value && !caller.value.isOther && !fields.value.anonymous)
+const grid = computed(() => gridIn(fields.value.place) ?? (isResident.value ? resident.value!.grid : null))
 const kinds = computed(() =>
   categories.value
     .filter(each => each.parent && isOffered(each))
-    .map(each => ({ key: each.code, name: nameOf(each), hint: each.code })),
+    .map(each => ({
+      key: each.code,
+      name: nameOf(each),
+      hint: nameOf(categories.value.find(({ code }) => code === each.parent)),
+    })),
 )
 
 const tell = (error: unknown) => void (sending.fault = explain(error))
 
 let lookingUp = Promise.resolve()
+/** The phone whose earlier calls are shown. */
+const known = ref('')
 function lookUp() {
-  const { phone } = fields.value
-  fields.value.isOther = false
+  const { phone } = caller.value
   holder.value = null
-  sending.fault = ''
-  if (phone.trim())
-    lookingUp = holderOf(phone).then(found => void (phone === fields.value.phone && (holder.value = found)), tell)
+  known.value = sending.fault = ''
+  if (!phone.trim()) return
+  lookingUp = holderOf(phone).then(found => {
+    if (phone === caller.value.phone) [holder.value, known.value] = [found, phone]
+  }, tell)
+}
+lookUp()
+
+function changePhone() {
+  caller.value.isOther = false
+  lookUp()
 }
 
 const submit = () =>
@@ -86,7 +89,7 @@ const submit = () =>
     async () => {
       reported.value = null
       await lookingUp
-      sending.fault = grid.value ? '' : t.needsPlace
+      sending.fault = grid.value ? '' : words.needsPlace
       if (grid.value) await report(grid.value)
     },
     error => {
@@ -95,28 +98,29 @@ const submit = () =>
   )
 
 async function report(grid: string) {
-  const { phone, name, isOther, text, address, category, channel, danger, anonymous } = fields.value
-  const same = JSON.stringify(fields.value)
+  const { text, place, category, channel, danger, anonymous } = fields.value
+  const { phone, name, isOther } = caller.value
+  const same = JSON.stringify([fields.value, caller.value])
   if (pending?.given !== same)
     pending = { given: same, note: uuid(), report: uuid(), at: new Date(now()).toISOString() }
-  const caller = anonymous ? null : await callerOf(isOther ? null : holder.value, phone, name.trim(), pending.note)
+  const reporter = anonymous ? null : await callerOf(isOther ? null : holder.value, phone, name.trim(), pending.note)
   const secrecy = anonymous ? { anonymous, confidential: true } : fields.value.confidential && { confidential: true }
   const body = {
     ...secrecy,
     grid,
-    caller,
+    caller: reporter,
     channel,
     text: text.trim(),
-    address: addressIn(
-      places.value.find(({ code }) => code === fields.value.place[0]),
-      address,
-    ),
+    ...fieldsOf(place),
     category: category[0] ?? null,
     occurred_at: pending.at,
     ...(danger && { danger }),
   }
   reported.value = await api.post('/cases', { key: pending.report, body })
-  fields.value = { ...empty(), channel }
+  form.clear()
+  hangUp()
+  fields.value.channel = channel
+  known.value = ''
   holder.value = pending = null
   void nextTick(() => document.getElementById('phone')?.focus())
 }
@@ -130,7 +134,7 @@ async function report(grid: string) {
         <p class="soft">{{ t.start }}</p>
       </header>
       <form @submit.prevent="submit">
-        <p v-if="reported" class="done" role="status">{{ t.done(reported.number) }} <a v-if="may('clerk')" :href="`/cases/${reported.case_id}`">{{ t.see }}</a></p>
+        <p v-if="reported" class="done" role="status">{{ t.done(reported.number) }} <a :href="`/cases/${reported.case_id}`">{{ t.see }}</a></p>
         <p v-if="reported?.danger" class="fault" role="alert">{{ t.dangerHeard }}</p>
         <fieldset v-if="channels.length > 1">
           <legend class="label">{{ t.channel }}</legend>
@@ -141,14 +145,14 @@ async function report(grid: string) {
         <div v-if="!fields.anonymous" class="pair">
           <div class="field">
             <label for="phone">{{ t.phone }}</label>
-            <input id="phone" v-model="fields.phone" class="input" type="tel" v-bind="PhoneNumberLimits.phone" autocomplete="off" required aria-describedby="phone-how" @change="lookUp">
+            <input id="phone" v-model="caller.phone" class="input" type="tel" v-bind="PhoneNumberLimits.phone" autocomplete="off" required aria-describedby="phone-how" @change="changePhone">
             <p id="phone-how" class="soft" role="status">{{ resident ? t.onRecord(resident.name) : t.phoneHow }}</p>
           </div>
           <div>
-            <label v-if="resident" class="tick"><input v-model="fields.isOther" type="checkbox"><span>{{ t.isOther }}<small class="soft">{{ t.isOtherHow }}</small></span></label>
+            <label v-if="resident" class="tick"><input v-model="caller.isOther" type="checkbox"><span>{{ t.isOther }}<small class="soft">{{ t.isOtherHow }}</small></span></label>
             <div v-if="!isResident" class="field">
               <label for="name">{{ t.name }} <small class="soft">{{ ofForms.optional }}</small></label>
-              <input id="name" v-model="fields.name" class="input" v-bind="NoteCallerLimits.name" autocomplete="off" aria-describedby="name-how">
+              <input id="name" v-model="caller.name" class="input" v-bind="NoteCallerLimits.name" autocomplete="off" aria-describedby="name-how">
               <p id="name-how" class="soft">{{ holder === 'several' ? t.nameOfSeveral : t.nameHow }}</p>
             </div>
           </div>
@@ -164,28 +168,24 @@ async function report(grid: string) {
           <label v-if="!fields.anonymous" class="tick"><input v-model="fields.confidential" type="checkbox"><span>{{ t.confidential }}<small class="soft">{{ t.confidentialHow }}</small></span></label>
         </div>
         <div class="pair">
-          <div class="field">
-            <label for="place">{{ t.place }}</label>
-            <PickField id="place" v-model="fields.place" :label="t.place" :items="buildings" />
-            <p v-if="isResident && resident!.grid" class="soft">{{ t.atHome }}</p>
-          </div>
+          <PlaceField v-model="fields.place" :hint="isResident && resident!.grid ? t.atHome : ''" />
           <div class="field">
             <label for="category">{{ t.category }} <small class="soft">{{ ofForms.optional }}</small></label>
             <PickField id="category" v-model="fields.category" :label="t.category" :items="kinds" />
             <p class="soft">{{ t.categoryHow }}</p>
           </div>
         </div>
-        <div class="field">
-          <label for="address">{{ t.address }} <small class="soft">{{ ofForms.optional }}</small></label>
-          <input id="address" v-model="fields.address" class="input" v-bind="ReportCaseLimits.address" autocomplete="off">
-        </div>
         <!-- Leaving the phone's field changes the error; above the button, that would move it from under the pointer. -->
         <div><button class="button main" :disabled="sending.busy">{{ sending.busy ? t.saving : t.save }}</button></div>
         <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
       </form>
       <aside class="beside">
-        <Nearby :category="fields.category[0] ?? null" :point="null" :grid="grid ?? null" :text="fields.text" />
+        <Nearby :category="fields.category[0] ?? null" :point="pointOf(fields.place)" :grid="grid ?? null" :text="fields.text" />
         <p class="soft how">{{ t.nearbyHow }}</p>
+        <section v-if="known && may('hotline') && !fields.anonymous" class="earlier">
+          <h3>{{ t.earlier }}</h3>
+          <Found :search="known" :nothing="t.noneEarlier" />
+        </section>
       </aside>
     </article>
   </Frame>
@@ -198,6 +198,9 @@ async function report(grid: string) {
 /* The explanation makes room for what is found. */
 .beside :deep(.card) + .how {
   display: none;
+}
+.earlier {
+  margin-top: var(--gap-6);
 }
 @media (max-width: 59.99rem) {
   .page {

@@ -1,6 +1,8 @@
+import { ref, watch } from 'vue'
 import { Problem } from '../../api/call'
 import { api } from '../../api/client'
 import type { CallerFound } from '../../api/types'
+import { account } from '../../shell/session'
 
 /** Whose phone it is, as far as is on record. */
 export type Holder = CallerFound | 'several' | null
@@ -23,3 +25,8 @@ export async function callerOf(holder: Holder, phone: string, name: string, key:
   if (found && found !== 'several') return found.account_id
   return (await api.post('/people/callers/notes', { key, body: { phone, ...(name && { name }) } })).caller
 }
+
+/** Who is on the line. It outlasts a look at another tab, but is never stored on the device. */
+export const caller = ref({ phone: '', name: '', isOther: false })
+export const hangUp = (): void => void (caller.value = { phone: '', name: '', isOther: false })
+watch(() => account.value?.account_id, hangUp)

@@ -43,10 +43,10 @@ const ticking = setInterval(() => (clock.value = now()), 1000)
 onScopeDispose(() => clearInterval(ticking))
 
 const standing = computed(() => {
-  const { status, state, lead, confirms_at: at } = first.value!
-  if (lead && !UNCLASSIFIED.includes(state)) return t.isWith(nameOf(lead))
+  const { status, state, lead, moves_to: movesTo, confirms_at: at } = first.value!
+  if (lead && !movesTo && !UNCLASSIFIED.includes(state)) return t.isWith(nameOf(lead))
   const leftS = at ? Math.max(0, Math.round((Date.parse(at) - clock.value) / 1000)) : null
-  const next = lead ? t.goesTo(nameOf(lead)) : t.needsCategory
+  const next = movesTo ? t.movesTo(nameOf(movesTo)) : lead ? t.goesTo(nameOf(lead)) : t.needsCategory
   return [
     status === 'alerted' && t.workerKnows,
     next,

@@ -26,7 +26,13 @@ interface PendingRequest {
 }
 
 const id = useId()
-const form = formOf(props.step)!
+const described = formOf(props.step)!
+const { fixed = {} } = props.view
+const form = {
+  ...described,
+  fixed: { ...described.fixed, ...fixed },
+  fields: described.fields.filter(({ name }) => !(name in fixed)),
+}
 /** The object that the page is about is not asked for again. Its other fields are: a step can change them. */
 const visibleFields = form.fields.filter(({ name }) => !(name.endsWith('_id') && name in props.view))
 const filesIn = form.fields.filter(({ kind }) => kind === 'files').map(({ name }) => name)
@@ -133,6 +139,7 @@ const showFaults = () => void nextTick(() => focusFirst('.faulty'))
       :key="field.name"
       v-model="answers[field.name]!"
       v-model:files="shots[field.name]!"
+      :data-field="field.name"
       :class="{ faulty: faults[field.name] }"
       :step="step"
       :field="field"

@@ -10,8 +10,12 @@ const props = defineProps<{ view: View; without?: string[]; keys?: Record<string
 const chosen = defineModel<string>({ default: '' })
 const emit = defineEmits<{ done: [receipt: unknown] }>()
 
+/** These are offered beside the thing that they are about. */
+const ELSEWHERE = ['remove_evidence']
 const steps = computed(() =>
-  (props.view.actions ?? []).map(({ step }) => step).filter(step => formOf(step) && !props.without?.includes(step)),
+  (props.view.actions ?? [])
+    .map(({ step }) => step)
+    .filter(step => formOf(step) && !ELSEWHERE.includes(step) && !props.without?.includes(step)),
 )
 const usual = computed(() => usualStep(props.view))
 const ordered = computed(() =>
@@ -26,7 +30,7 @@ function finish(receipt: unknown) {
 
 <template>
   <ActionForm v-if="steps.includes(chosen)" :key="chosen" :view="view" :step="chosen" @done="finish" @cancel="chosen = ''" />
-  <div v-else class="actions">
+  <div v-else-if="steps.length" class="actions">
     <button v-for="step in ordered" :key="step" type="button" class="button" :class="{ main: step === usual }" @click="chosen = step">{{ t.steps[step] }} <Cap v-if="keys?.[step]" :of="keys[step]!" /></button>
   </div>
 </template>

@@ -1,11 +1,13 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
+import { read } from '../../api/answers'
 import { api } from '../../api/client'
 import { ListCasesQueryLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { CasePage } from '../../api/types'
 import { caseTitle } from '../../words/title'
 import { words } from '../../words/words'
+import { differences } from './merging'
 import { t } from './words'
 
 /** Another open case, found by its number or by its words. */
@@ -21,6 +23,11 @@ const found = ref<CasePage['items'] | null>(null)
 const offered = computed(() =>
   (found.value ?? []).filter(({ case_id, step }) => case_id !== props.except && step > 0 && step < OPEN).slice(0, MOST),
 )
+const own = read(() => url('/cases/{case_id}', { case_id: props.except! })).answer
+const doubts = computed(() => {
+  const main = offered.value.find(({ case_id }) => case_id === chosen.value)
+  return main && own.value ? differences(main, [own.value]) : []
+})
 let timer: ReturnType<typeof setTimeout> | undefined
 
 watch(search, text => {
@@ -40,6 +47,7 @@ watch(search, text => {
       <input v-model="chosen" type="radio" :name="id" :value="each.case_id">
       <span>{{ caseTitle(each.excerpt, each.category) }}<small class="soft">{{ each.number }} · {{ words.states[each.state] }}</small></span>
     </label>
+    <p v-for="each in doubts" :key="each" class="notice late" role="alert">{{ t.differs[each] }}</p>
     <p v-if="found && !offered.length" class="soft" role="status">{{ t.noCase }}</p>
   </div>
 </template>

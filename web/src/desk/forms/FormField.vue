@@ -4,7 +4,7 @@ import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { Point, WorkItem } from '../../api/types'
 import type { Shot } from '../../outbox/photo'
-import { account, categories, isOffered, places } from '../../shell/session'
+import { account, categories, isOffered, may, places } from '../../shell/session'
 import { nameOf } from '../../words/words'
 import CaseField from './CaseField.vue'
 import Files from './Files.vue'
@@ -58,13 +58,14 @@ const items = computed(() => {
   const offered = {
     category: () => categories.value.filter(each => each.parent && isOffered(each)),
     grid: () => places.value.filter(each => each.tier === 'grid' && isOffered(each)),
+    building: () => places.value.filter(each => each.tier === 'building' && isOffered(each)),
   }[props.field.kind as string]
   const all =
     offered?.() ??
     (departments?.value?.items ?? []).filter(
       ({ code }) => props.step !== 'excuse_part' || excusable.value?.includes(code),
     )
-  return all.map(each => ({ key: each.code, name: nameOf(each), hint: each.code }))
+  return all.map(each => ({ key: each.code, name: nameOf(each), hint: 'tier' in each ? '' : each.code }))
 })
 
 const choices = computed((): { value: Answer; name: string }[] => {
@@ -106,7 +107,7 @@ const isGroup = computed(() => isChoice.value || props.field.kind === 'work')
     </div>
     <template v-else-if="field.kind === 'text'">
       <textarea :id="id" v-model="texts" class="input" :maxlength="field.most" :aria-describedby="described" :aria-invalid="!!fault" />
-      <Replies v-model="texts" />
+      <Replies v-if="!may('resident')" v-model="texts" />
     </template>
     <Files v-else-if="field.kind === 'files'" :id="id" v-model="files" />
     <WorkField v-else-if="field.kind === 'work'" :id="id" v-model="work" />

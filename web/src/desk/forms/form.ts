@@ -9,7 +9,9 @@ export type Kind =
   | 'department'
   | 'departments'
   | 'grid'
+  | 'building'
   | 'case'
+  | 'media'
   | 'choice'
   | 'flag'
   | 'number'
@@ -64,6 +66,8 @@ interface OfVote {
   rules: string[]
   /** What the form begins with. */
   given: Answers
+  /** What the form does not ask, because it was chosen on the page. */
+  fixed: Record<string, string>
 }
 
 export type Answer = string | string[] | number | boolean | Point | WorkItem[] | null
@@ -78,7 +82,7 @@ const MEETS: Record<string, string[]> = {
   document: ['evidence'],
   file: ['evidence'],
   point: ['point', 'afar_reason'],
-  place: ['address', 'grid', 'point'],
+  place: ['address', 'building', 'grid', 'point'],
   contact: ['contact.channel'],
 }
 /** What a refusal is about, as `actions` would name it. */
@@ -133,14 +137,15 @@ const isEmpty = (answer: Answer | undefined): boolean =>
 
 /** Return the names of the fields of which at least one is needed, need by need. */
 export function neededIn(form: Form, needs: string[]): string[][] {
-  const names = form.fields.map(({ name }) => name)
+  // Without a time, it is now.
+  const asked = form.fields.filter(({ kind }) => kind !== 'moment')
+  const names = asked.map(({ name }) => name)
   const asksForFiles = needs.some(need => MEETS[need]?.[0] === 'evidence')
   const met = needs.map(need => {
     const ways = [...(MEETS[need] ?? [need]), ...(need === 'text' && !asksForFiles ? ['evidence'] : [])]
     return ways.filter(name => names.includes(name))
   })
-  // Without a time, it is now.
-  const required = form.fields.filter(({ required, kind }) => required && kind !== 'moment').map(({ name }) => [name])
+  const required = asked.filter(({ required }) => required).map(({ name }) => [name])
   return [...required, ...met].filter(({ length }) => length)
 }
 
@@ -175,7 +180,9 @@ export function faultsOf(
 
 /** Return the address of a step, with the ids of the view and what the form asks for it. */
 export const addressOf = ({ path }: Form, view: View, given: Answers): string =>
-  path.replace(/{(\w+)}/g, (_, name: string) => encodeURIComponent(String(view[name as keyof View] ?? given[name])))
+  path.replace(/{(\w+)}/g, (_, name: string) =>
+    encodeURIComponent(String((name.endsWith('_id') && view[name as keyof View]) || given[name])),
+  )
 
 /** Return the body of a request. What is left out is not sent; a time that is left out is now. */
 export function bodyOf(

@@ -48,18 +48,18 @@ const lines = computed<Line[]>(() =>
   })),
 )
 
-const step = ref('')
 const queue = useQueue(
   () => lines.value,
   [
     { keys: ['s'], name: () => t.sign, does: () => void sign() },
-    { keys: ['e'], name: () => t.complete, does: () => (step.value = 'complete') },
+    { keys: ['e'], name: () => t.complete, does: (): void => void (step.value = 'complete') },
     { keys: ['p'], name: () => t.print, does: () => print() },
     { keys: ['/'], name: () => t.find, does: () => (field.value?.$el as HTMLElement).focus() },
   ],
   true,
 )
-const { chosen, picked, notice } = queue
+const { chosen, picked, notice, step } = queue
+queue.follow(() => [search.value, filter.value])
 const toSign = computed(() => (picked.value.length ? picked.value : [chosen.value]).filter(isToSign))
 const print = () => window.print()
 

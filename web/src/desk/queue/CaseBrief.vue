@@ -2,11 +2,11 @@
 import { computed } from 'vue'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
+import Pictures from '../../case/Pictures.vue'
 import { moment } from '../../words/time'
 import { caseTitle } from '../../words/title'
 import Facts from './Facts.vue'
 import { nameOfCode } from './names'
-import Pictures from './Pictures.vue'
 import { t } from './words'
 
 /** The case behind something else that is decided. */
@@ -22,7 +22,7 @@ const place = computed(() =>
   <section v-if="view">
     <h3>{{ caseTitle(view.text, view.category) }}</h3>
     <template v-if="!short">
-      <Pictures :files="files" />
+      <Pictures :files="files?.items ?? []" />
       <Facts :items="[[t.place, place], [t.category, nameOfCode(view.category)], [t.reported, moment(view.reported_at)]]" />
       <a :href="`/cases/${id}`">{{ t.openCase }}</a>
     </template>

@@ -1,13 +1,11 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { titleOf } from '../case/course'
+import { LONGEST_HEADING, titleOf } from '../../case/course'
 import { t } from './words'
 
 /** One thing that waits: what it is about, and beside it what can be done now; on narrow screens that comes first. */
 const props = defineProps<{ number: string; title: string; about?: string }>()
 
-/** A longer report would push the buttons off the screen: its first sentence is the heading, and all of it follows. */
-const LONGEST_HEADING = 120
 const isLong = computed(() => props.title.length > LONGEST_HEADING)
 </script>
 

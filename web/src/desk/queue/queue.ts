@@ -21,10 +21,14 @@ export interface Queue {
   picked: Ref<string[]>
   /** What has just been done, for a moment. */
   notice: Ref<string>
+  /** The step whose form is open. It closes with the thing that it is about. */
+  step: Ref<string>
   choose: (key: string) => void
   pick: (key: string) => void
   /** Open what follows: the open one has been done. */
   advance: () => void
+  /** Close what is open whenever the search or the filter changes, so that no button is left for something unlisted. */
+  follow: (criteria: () => unknown) => void
 }
 
 const NOTICE_MS = 8000
@@ -36,6 +40,8 @@ export function useQueue(lines: () => Line[], further: Key[] = [], canPick = fal
   const keys = computed(() => lines().map(({ key }) => key))
   const picked = ref<string[]>([])
   const notice = ref('')
+  const step = ref('')
+  watch(chosen, () => (step.value = ''), { flush: 'sync' })
   let timer: ReturnType<typeof setTimeout> | undefined
   watch(notice, text => {
     clearTimeout(timer)
@@ -64,9 +70,23 @@ export function useQueue(lines: () => Line[], further: Key[] = [], canPick = fal
     open(wide.matches ? (keys.value[at + 1] ?? keys.value[at - 1]) : '')
   }
 
+  /** The list of before stays on the screen until the new one has come, and its first line may have opened again. */
+  let isNarrowed = false
+  function follow(criteria: () => unknown): void {
+    watch(
+      () => JSON.stringify(criteria()),
+      () => {
+        isNarrowed = true
+        picked.value = []
+        open(undefined)
+      },
+    )
+  }
+
   const openFirst = (): void => void (wide.matches && !chosen.value && keys.value[0] && open(keys.value[0]))
   watch(keys, here => {
     picked.value = picked.value.filter(each => here.includes(each))
+    if (isNarrowed && !here.includes(chosen.value)) open(undefined)
     openFirst()
   })
   onMounted(openFirst)
@@ -76,5 +96,5 @@ export function useQueue(lines: () => Line[], further: Key[] = [], canPick = fal
     { keys: ['k', 'arrowup'], name: () => t.previous, does: () => move(-1) },
     ...(canPick ? [{ keys: ['x'], name: () => t.pickIt, does: () => chosen.value && pick(chosen.value) }] : []),
   ] as Key[])
-  return { chosen, picked, notice, choose, pick, advance }
+  return { chosen, picked, notice, step, choose, pick, advance, follow }
 }

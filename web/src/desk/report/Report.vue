@@ -3,15 +3,14 @@ import { computed, ref } from 'vue'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import { now } from '../../api/time'
-import type { GroupWork, Workload } from '../../api/types'
+import type { GroupWork, LateCase, OrderView, Workload } from '../../api/types'
 import Listing from '../../ui/Listing.vue'
 import { usePageClass } from '../../ui/pageClass'
 import { moment } from '../../words/time'
-import { named } from '../../words/words'
 import Frame from '../Frame.vue'
 import { daysOf } from '../queue/days'
 import { howLong } from '../queue/due'
-import { readNames } from '../queue/names'
+import { nameOfCode, readNames } from '../queue/names'
 import Groups from './Groups.vue'
 import { t } from './words'
 
@@ -20,6 +19,7 @@ const DAY_MS = 86_400_000
 const WEEK_DAYS = 7
 const DISTRICT_AHEAD_MS = 8 * 3_600_000
 const MOST_LATE = 15
+const LISTED = 100
 
 const dayAt = (ms: number): string => new Date(ms).toISOString().slice(0, 10)
 const plus = (day: string, days: number): string => dayAt(Date.parse(day) + days * DAY_MS)
@@ -31,8 +31,11 @@ const monday = ref(thisMonday)
 const periodOf = (first: string) => ({ since: first, until: plus(first, WEEK_DAYS) })
 const found = read(() => url('/figures/workload', periodOf(monday.value)))
 const before = read(() => url('/figures/workload', periodOf(plus(monday.value, -WEEK_DAYS))), { canWait: true }).answer
-const figures = read(() => '/figures', { canWait: true }).answer
-const late = read(() => url('/orders', { overdue: true, order: 'due', limit: 100 }), { canWait: true }).answer
+const isPast = computed(() => monday.value !== thisMonday)
+const figures = read(() => (isPast.value ? url('/figures', { until: periodOf(monday.value).until }) : '/figures'), {
+  canWait: true,
+}).answer
+const lateNow = read(() => url('/orders', { overdue: true, order: 'due', limit: LISTED }), { canWait: true }).answer
 void readNames()
 
 const work = found.answer
@@ -61,13 +64,18 @@ const rates = computed(() =>
 const percentOf = (numerator: number, denominator: number): string =>
   `${(Math.floor((1000 * numerator) / denominator) / 10).toFixed(1)}%`
 
+/** A week that is over brings its own late cases. */
+const late = computed<(LateCase | OrderView)[] | undefined>(() => work.value?.late_cases ?? lateNow.value?.items)
 const longest = computed(() =>
-  (late.value?.items ?? [])
+  (late.value ?? [])
     .filter(({ due_at: due }) => due)
     .sort((one, other) => Date.parse(one.due_at!) - Date.parse(other.due_at!))
     .slice(0, MOST_LATE),
 )
-const allLate = computed(() => `${late.value?.items.length ?? 0}${late.value?.next_cursor ? '+' : ''}`)
+const allLate = computed(() => `${late.value?.length ?? 0}${late.value?.length === LISTED ? '+' : ''}`)
+const matterOf = (each: { excerpt?: string | null; category: string | null }) =>
+  each.excerpt || nameOfCode(each.category)
+const lateBy = (due: string) => howLong((work.value?.late_cases ? Date.parse(work.value.at) : now()) - Date.parse(due))
 const print = () => window.print()
 
 usePageClass('has-report')
@@ -92,8 +100,8 @@ usePageClass('has-report')
           <dl class="numbers">
             <div><dt>{{ t.reported }}</dt><dd>{{ district.reported }}</dd><dd v-if="before" class="soft">{{ t.before(districtBefore.reported) }}</dd></div>
             <div><dt>{{ t.closed }}</dt><dd>{{ district.closed }}</dd><dd v-if="before" class="soft">{{ t.before(districtBefore.closed) }}</dd></div>
-            <div><dt>{{ t.openNow }}</dt><dd>{{ district.open }}</dd></div>
-            <div><dt>{{ t.lateNow }}</dt><dd :class="{ by: district.late }">{{ district.late }}</dd></div>
+            <div><dt>{{ isPast ? t.openThen : t.openNow }}</dt><dd>{{ district.open }}</dd></div>
+            <div><dt>{{ isPast ? t.lateThen : t.lateNow }}</dt><dd :class="{ by: district.late }">{{ district.late }}</dd></div>
           </dl>
           <div class="groups">
             <Groups :title="t.communities" :groups="work.communities" />
@@ -105,17 +113,17 @@ usePageClass('has-report')
             <table v-else>
               <thead><tr><th scope="col">{{ t.by }}</th><th scope="col">{{ t.matter }}</th><th scope="col">{{ t.place }}</th><th scope="col">{{ t.department }}</th></tr></thead>
               <tbody>
-                <tr v-for="each in longest" :key="each.order_id">
-                  <td class="by">{{ howLong(now() - Date.parse(each.due_at!)) }}</td>
-                  <td><a :href="`/cases/${each.case_id}`">{{ each.excerpt || named(late?.names, each.category) }}</a><span class="soft number">{{ each.number }}</span></td>
-                  <td>{{ named(late?.names, each.community) }}</td>
-                  <td>{{ named(late?.names, each.department) }}</td>
+                <tr v-for="each in longest" :key="each.case_id">
+                  <td class="by">{{ lateBy(each.due_at!) }}</td>
+                  <td><a :href="`/cases/${each.case_id}`">{{ matterOf(each) }}</a><span class="soft number">{{ each.number }}</span></td>
+                  <td>{{ nameOfCode(each.community) }}</td>
+                  <td>{{ nameOfCode(each.department) }}</td>
                 </tr>
               </tbody>
             </table>
           </section>
           <section v-if="figures">
-            <h3>{{ t.rates }}</h3>
+            <h3>{{ isPast ? t.ratesThen : t.rates }}</h3>
             <p class="soft">{{ t.ratesHow(daysOf(figures.since, plus(figures.until, -1))) }}</p>
             <dl class="numbers small">
               <div v-for="each in rates" :key="each.figure"><dt>{{ t.figures[each.figure] }}</dt><dd>{{ each.percent }}</dd><dd class="soft">{{ each.numerator }}/{{ each.denominator }}</dd></div>

@@ -1,8 +1,8 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed } from 'vue'
 import { readList } from '../../api/answers'
 import { url } from '../../api/routes'
-import Notes from '../case/Notes.vue'
+import Notes from '../../case/Notes.vue'
 import Actions from '../forms/Actions.vue'
 import { linesOf } from '../queue/cases'
 import CaseWork from '../queue/CaseWork.vue'
@@ -13,9 +13,8 @@ import { t } from './words'
 /** 交接: the cases that colleagues have handed over to somebody, with what they wrote. */
 const cases = readList(url('/cases', { handed_over: true, order: 'due' }), 50)
 const lines = computed(() => linesOf(cases.answer.value))
-const step = ref('')
 const queue = useQueue(() => lines.value)
-const { chosen, notice } = queue
+const { chosen, notice, step } = queue
 
 function done() {
   notice.value = t.done

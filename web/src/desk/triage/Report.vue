@@ -10,6 +10,17 @@ import { t } from './words'
 const props = defineProps<{ item: TriageItem; names: TriagePage['names']; opened: CaseDetails | undefined }>()
 
 const text = computed(() => props.item.text || props.opened?.view.text || props.item.excerpt)
+/** What was asked, answered and added after the report. */
+const later = computed(() => {
+  const { question, answer, additions = [] } = props.opened?.view ?? {}
+  const asked = question
+    ? [
+        [t.question, question],
+        [t.answer, answer ?? t.noAnswer],
+      ]
+    : []
+  return [...asked, ...additions.map(each => [t.addition, each.text])].filter(([, said]) => said)
+})
 const files = computed(() => props.opened?.files.filter(({ url }) => url) ?? [])
 const place = computed(() => [props.item.community, props.item.grid].map(code => named(props.names, code)).join(' · '))
 </script>
@@ -23,9 +34,11 @@ const place = computed(() => [props.item.community, props.item.grid].map(code =>
         <span class="channel">{{ t.channels[opened.view.channel] ?? opened.view.channel }}</span>
         <span v-if="opened.view.anonymous">{{ t.anonymous }}</span>
         <span v-if="opened.view.supporters">{{ t.supporters(opened.view.supporters) }}</span>
+        <a v-if="opened.view.merged_count" :href="`/cases/${item.case_id}`">{{ t.merged(opened.view.merged_count) }}</a>
       </template>
     </header>
     <p class="words">{{ text || words.noWords }}</p>
+    <p v-for="([label, said], index) in later" :key="index" class="later"><span class="soft">{{ label }}</span> {{ said }}</p>
     <p class="place"><strong>{{ item.address || named(names, item.grid) }}</strong><span class="soft">{{ place }}</span></p>
     <ul v-if="files.length" class="pictures">
       <li v-for="(file, index) in files" :key="file.media_id">
@@ -38,6 +51,10 @@ const place = computed(() => [props.item.community, props.item.grid].map(code =>
 </template>
 
 <style scoped>
+.later {
+  white-space: pre-wrap;
+  overflow-wrap: anywhere;
+}
 article {
   display: grid;
   align-content: start;

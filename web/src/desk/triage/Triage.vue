@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, onMounted, ref, shallowReactive, watch } from 'vue'
+import { computed, onMounted, ref, shallowReactive, shallowRef, watch } from 'vue'
 import { allows } from '../../api/actions'
 import { read, refreshAll } from '../../api/answers'
 import { explain } from '../../api/attempt'
@@ -15,10 +15,13 @@ import Waiting from '../confidential/Waiting.vue'
 import { t as ofConfidential } from '../confidential/words'
 import Dangers from '../danger/Dangers.vue'
 import ActionForm from '../forms/ActionForm.vue'
+import { differences, type Compared, type Difference } from '../forms/merging'
+import { t as ofForms } from '../forms/words'
 import Frame from '../Frame.vue'
 import { useKeys } from '../keys'
 import Colleague from '../queue/Colleague.vue'
 import Ask from './Ask.vue'
+import Asked from './Asked.vue'
 import { decide, refusals, resume, stuck, undo, waiting, type Step, type StepBody } from './decisions'
 import List from './List.vue'
 import { opened } from './details'
@@ -134,13 +137,26 @@ function classify(category: string) {
   confidentiality.value?.write(version => send([{ ...item, version }]))
 }
 
+/** A merge across communities or categories, which waits for the dispatcher's confirmation. */
+const doubted = shallowRef<{ why: Difference[]; merge: () => void }>()
+
+function mergeInto(main: Compared & { case_id: string }, reports: readonly TriageItem[]) {
+  const send = () => {
+    doubted.value = undefined
+    take('merge', { master: main.case_id }, t.done.merge(), reports)
+  }
+  const why = differences(main, reports)
+  if (why.length) doubted.value = { why, merge: send }
+  else send()
+}
+
 function merge() {
   if (selected.size > 1) {
-    const [master, ...others] = [...targets.value].sort((a, b) => a.reported_at.localeCompare(b.reported_at))
-    return take('merge', { master: master!.case_id }, t.done.merge(), others)
+    const [main, ...others] = [...targets.value].sort((a, b) => a.reported_at.localeCompare(b.reported_at))
+    return mergeInto(main!, others)
   }
-  const master = similar.value[marked.value]
-  if (master) take('merge', { master: master.case_id }, t.done.merge())
+  const main = similar.value[marked.value]
+  if (main) mergeInto(main, targets.value)
 }
 
 function finishSplit() {
@@ -202,6 +218,7 @@ useKeys([
         </header>
         <Waiting />
         <List :items="items" :names="names" :current="current?.case_id ?? ''" :selected="selected" @choose="choose" @select="select" />
+        <Asked />
         <a class="button plain rules" href="/desk/danger-rules">{{ t.dangerRules }}</a>
       </section>
 
@@ -238,6 +255,10 @@ useKeys([
     <Sheet v-model="choosing" :title="t.choose"><Finder :items="offered" :label="t.category" @chosen="classify($event.key)" /></Sheet>
     <Sheet v-model="refusing" :title="t.refuse"><Refuse @refuse="take('refusal', $event, t.done.refusal())" /></Sheet>
     <Sheet v-model="questioning" :title="t.ask"><Ask :about="targets[0]?.case_id ?? ''" @ask="take('question', { question: $event }, t.done.question())" /></Sheet>
+    <Sheet :model-value="!!doubted" :title="t.merge" @update:model-value="doubted = undefined">
+      <p v-for="each in doubted?.why" :key="each" class="notice late" role="alert">{{ ofForms.differs[each] }}</p>
+      <button type="button" class="button main" @click="doubted?.merge()">{{ t.mergeAnyway }}</button>
+    </Sheet>
     <Sheet v-model="splitting" :title="t.split">
       <blockquote>{{ current?.text }}</blockquote>
       <ActionForm v-if="view" :view="view" step="split" @done="finishSplit" @cancel="splitting = false" />

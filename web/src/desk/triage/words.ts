@@ -30,6 +30,10 @@ const zh = {
   } as Record<string, string>,
   anonymous: '匿名',
   supporters: (n: number): string => `${n}人附议`,
+  merged: (n: number): string => `已并入${n}件`,
+  answer: '答复',
+  noAnswer: '还没有答复',
+  addition: '补充说明',
   openCase: '打开案件',
 
   // What can be done
@@ -51,6 +55,7 @@ const zh = {
   thisReport: '本件',
   away: (metres: string): string => `相距${metres}`,
   mergeInto: '并入此案',
+  mergeAnyway: '是同一件事，并案',
   nextSimilar: '选下一件相似案件',
 
   // Refusing
@@ -76,7 +81,9 @@ const zh = {
 
   // Asking
   question: '问题',
-  questionHow: '上报人有两个工作日答复，逾期本次办理结束。',
+  questionHow: '上报人有两个工作日答复，逾期本次办理结束；有并案或附议的，回到待分类。',
+  asked: (n: number, isMore: boolean): string => `${n}${isMore ? '件以上' : '件'}等待答复`,
+  askedOne: '等待答复',
   send: '发送',
 
   // What was done
@@ -135,6 +142,10 @@ const en: typeof zh = {
   },
   anonymous: 'anonymous',
   supporters: n => (n === 1 ? 'one supporter' : `${n} supporters`),
+  merged: n => (n === 1 ? 'one merged report' : `${n} merged reports`),
+  answer: 'Answer',
+  noAnswer: 'No answer yet',
+  addition: 'Added',
   openCase: 'Open the case',
 
   suggested: 'Suggested categories',
@@ -154,6 +165,7 @@ const en: typeof zh = {
   thisReport: 'This report',
   away: metres => `${metres} away`,
   mergeInto: 'Merge into this one',
+  mergeAnyway: 'It is the same matter: merge',
   nextSimilar: 'Choose the next similar case',
 
   reason: 'Reason',
@@ -177,7 +189,9 @@ const en: typeof zh = {
   refuseHow: 'The reporter sees the reason and whom to contact.',
 
   question: 'Question',
-  questionHow: 'The reporter has two working days to answer, or the case ends.',
+  questionHow: 'The reporter has two working days to answer, or the case ends. One that others follow comes back here.',
+  asked: (n, isMore) => `${n}${isMore ? ' or more' : ''} awaiting an answer`,
+  askedOne: 'Awaiting an answer',
   send: 'Send',
 
   done: {

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed } from 'vue'
 import { readList } from '../../api/answers'
 import { url } from '../../api/routes'
 import Actions from '../forms/Actions.vue'
@@ -12,15 +12,14 @@ import { t } from './words'
 /** 核查: whether what a department has answered is so, for a grid worker who has been there. */
 const cases = readList(url('/desks/checks', { order: 'due' }), 50)
 const lines = computed(() => linesOf(cases.answer.value))
-const step = ref('')
 const queue = useQueue(
   () => lines.value,
   [
-    { keys: ['y'], name: () => t.checks.pass, does: () => (step.value = 'pass_check') },
-    { keys: ['n'], name: () => t.checks.fail, does: () => (step.value = 'fail_check') },
+    { keys: ['y'], name: () => t.checks.pass, does: (): void => void (step.value = 'pass_check') },
+    { keys: ['n'], name: () => t.checks.fail, does: (): void => void (step.value = 'fail_check') },
   ],
 )
-const { chosen, notice } = queue
+const { chosen, notice, step } = queue
 
 function done() {
   notice.value = t.checks.done

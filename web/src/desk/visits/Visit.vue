@@ -5,7 +5,6 @@ import { api } from '../../api/client'
 import { url, type Body, type Target } from '../../api/routes'
 import { now } from '../../api/time'
 import type { PersonRevealed, RecordSatisfied } from '../../api/types'
-import { moment } from '../../words/time'
 import Cap from '../Cap.vue'
 import Actions from '../forms/Actions.vue'
 import CaseWork from '../queue/CaseWork.vue'
@@ -87,12 +86,6 @@ defineExpose({ reveal, press })
         </div>
       </template>
       <Actions v-if="step" v-model="step" :view="shown" @done="emit('done', t.reopened)" />
-    </template>
-    <template #default="{ view: shown }">
-      <section v-if="shown.tried?.length">
-        <h3>{{ t.attempts }}</h3>
-        <ul><li v-for="each in shown.tried" :key="each.at">{{ moment(each.at) }} <span class="soft">{{ t.channels[each.channel] ?? each.channel }}</span></li></ul>
-      </section>
     </template>
   </CaseWork>
 </template>

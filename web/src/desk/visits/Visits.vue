@@ -34,6 +34,7 @@ const queue = useQueue(
   ],
 )
 const { chosen, notice } = queue
+queue.follow(() => filter.value)
 
 function done(what: string) {
   notice.value = what

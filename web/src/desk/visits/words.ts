@@ -19,7 +19,6 @@ const zh = {
   closed: (score: string): string => `已结案：${score}`,
   noted: (n: number): string => `已记下第${n}次未接通`,
   reopened: '已记下，部门重新处理。',
-  attempts: '未接通记录',
 
   checks: {
     title: '核查',
@@ -49,7 +48,6 @@ const en: typeof zh = {
   closed: score => `Closed: ${score}`,
   noted: n => `Unanswered call ${n} noted`,
   reopened: 'Noted. The department does it again.',
-  attempts: 'Unanswered calls',
 
   checks: {
     title: 'Checks',

@@ -10,6 +10,9 @@ import { t as care } from '../../phone/care/words'
 import Item from '../../phone/decide/Item.vue'
 import Nearby from '../../phone/Nearby.vue'
 import { t as ofRound } from '../../phone/round/words'
+import { storedHomes } from '../../phone/round/stored'
+import { gridIn, nowhere, pointOf } from '../../place/place'
+import PlaceField from '../../place/PlaceField.vue'
 import { dayOf } from '../../words/time'
 import { t as ofCalls } from '../calls/words'
 import Frame from '../Frame.vue'
@@ -20,12 +23,25 @@ import { t } from './words'
 /** 前台一口受理: one form for whatever somebody comes with, and beside it what is open for their household. */
 const form = draft('window', blank(), [])
 const fields = form.fields
-const homes = read(() => '/round/homes', { isPushed: true }).answer
+const homes = read(() => '/round/homes', { isPushed: true, stored: storedHomes }).answer
 const round = read(() => '/round').answer
 const home = computed(() => homes.value?.items.find(({ code }) => code === fields.value.household))
 const open = computed(() => round.value?.items.filter(each => home.value && each.household === home.value.code) ?? [])
 const taken = ref('')
 const sending = attempt()
+const makesCase = computed(() => !fields.value.settled && !['help', 'errand'].includes(fields.value.kind))
+
+/** A matter is at the visitor's home, unless the clerk has said where it is. */
+function chooseHome(code: string | null) {
+  const { place, household } = fields.value
+  const chosen = homes.value?.items.find(each => each.code === code)
+  fields.value.household = code
+  if (place.grid && place.home?.code !== household) return
+  const at = chosen?.building
+    ? { grid: chosen.building, home: { code: chosen.code, name_zh: chosen.name_zh, name_en: chosen.name_en } }
+    : {}
+  fields.value.place = { ...nowhere(), address: place.address, ...at }
+}
 
 const submit = () =>
   sending.run(async () => {
@@ -46,7 +62,7 @@ const print = () => window.print()
         <p class="soft">{{ t.how }} <a href="/desk/calls">{{ t.stranger }}</a></p>
       </header>
       <form @submit.prevent="submit">
-        <Person v-model="fields.person" v-model:household="fields.household" :label="t.who" />
+        <Person v-model="fields.person" :household="fields.household" :label="t.who" @update:household="chooseHome" />
         <fieldset class="field">
           <legend>{{ t.kind }}</legend>
           <div class="wrap">
@@ -59,7 +75,8 @@ const print = () => window.print()
           <textarea id="text" v-model="fields.text" class="input" rows="3" v-bind="ReportCaseLimits.text" required />
         </div>
         <label class="tick"><input v-model="fields.settled" type="checkbox"><span>{{ t.settled }}</span></label>
-        <label v-if="!fields.settled && !['help', 'errand'].includes(fields.kind)" class="tick"><input v-model="fields.confidential" type="checkbox"><span>{{ t.confidential }}</span></label>
+        <PlaceField v-if="makesCase" v-model="fields.place" :hint="ofCalls.atHome" />
+        <label v-if="makesCase" class="tick"><input v-model="fields.confidential" type="checkbox"><span>{{ t.confidential }}</span></label>
         <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
         <div class="wrap"><button class="button main" :disabled="sending.busy">{{ t.save }}</button><p role="status">{{ fields.household ? '' : taken }}</p></div>
       </form>
@@ -77,7 +94,7 @@ const print = () => window.print()
             :state="each.errand?.office ? ofRound.withOffice(each.errand.office) : dayOf(each.due_on)"
           />
         </ul>
-        <Nearby v-if="fields.kind === 'report'" :category="null" :point="null" :grid="home?.grid ?? null" :text="fields.text" />
+        <Nearby v-if="fields.kind === 'report'" :category="null" :point="pointOf(fields.place)" :grid="gridIn(fields.place) ?? home?.grid ?? null" :text="fields.text" />
       </section>
       <section class="history">
         <h3>{{ t.fromPaper }}</h3>

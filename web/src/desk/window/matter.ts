@@ -2,6 +2,7 @@ import { api } from '../../api/client'
 import { localDay, now } from '../../api/time'
 import type { CaseReceipt, Doorstep, ReportCase } from '../../api/types'
 import { uuid } from '../../outbox/ids'
+import { fieldsOf, nowhere } from '../../place/place'
 import { goWith } from '../../shell/prefill'
 
 export const blank = () => ({
@@ -11,6 +12,7 @@ export const blank = () => ({
   text: '',
   settled: false,
   confidential: false,
+  place: nowhere(),
 })
 type Matter = ReturnType<typeof blank>
 
@@ -32,6 +34,7 @@ export async function takeMatter(matter: Matter, home: Doorstep): Promise<CaseRe
   else if (kind !== 'errand') {
     const body: ReportCase = {
       grid: home.grid,
+      ...fieldsOf(matter.place),
       caller: person,
       channel: 'counter',
       text,

@@ -15,7 +15,7 @@ const HOUSEHOLD_SERVICES = '1106'
 const reading = read(() => '/directory')
 const kind = ref('shop')
 const here = ref<Point | null>(null)
-void whereAmI().then(found => (here.value = found))
+void whereAmI({ roughly: true }).then(found => (here.value = found))
 
 const kinds = computed(() => ({ ...t.kinds, provider: t.sorts.provider, premises: t.sorts.premises }))
 const kindOf = ({ facility, provider }: Entry) => facility?.kind ?? (provider ? 'provider' : 'premises')

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { useId, watch } from 'vue'
-import Home from '../round/Home.vue'
+import Household from '../round/Household.vue'
 import { nameOfDweller, readDwellers } from './dwellers'
 
 /** Somebody whom one looks after: first the household, then one of those who live there. */
@@ -16,7 +16,7 @@ watch(people, found => found.length === 1 && (person.value = found[0]!.person_id
 
 <template>
   <div class="field" role="group" :aria-label="label">
-    <Home v-model="household" :label="label" />
+    <Household v-model="household" :label="label" />
     <div v-if="people.length" class="wrap">
       <label v-for="each in people" :key="each.person_id">
         <input v-model="person" class="unseen" type="radio" :name="name" :value="each.person_id"><span class="button">{{ nameOfDweller(each) }}</span>

@@ -6,7 +6,7 @@ import Watch from './Watch.vue'
 
 /** One's own watches, or those `of` a household or a case. The slot is shown if there are none. */
 const props = defineProps<{ of?: Query<'/watches'> }>()
-const { answer, refresh } = read(() => url('/watches', props.of ?? {}))
+const { answer, refresh } = read(() => url('/watches', props.of ?? {}), { isPrivate: !!props.of })
 </script>
 
 <template>

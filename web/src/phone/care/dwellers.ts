@@ -1,26 +1,20 @@
 import { computed, shallowRef, watch, type ComputedRef, type Ref } from 'vue'
-import { read, type Reading } from '../../api/answers'
+import { read } from '../../api/answers'
 import { attempt, explain } from '../../api/attempt'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
-import type { Dweller, GridLedger } from '../../api/types'
+import type { Dweller } from '../../api/types'
 import { may } from '../../shell/session'
+import { storedLedger } from '../round/stored'
 import { t } from './words'
-
-/** Read who lives in a grid worker's grids. The answer stays on the phone, for use without a network. */
-export const readGridLedger = (canWait = false): Reading<GridLedger> | null =>
-  may('grid_worker') ? read(() => '/round/people', { isPushed: true, canWait }) : null
 
 /** Read who lives in a household: from the grid's ledger, or for a clerk from the system. */
 export function readDwellers(household: () => string | null): { people: ComputedRef<Dweller[]>; fault: Ref<string> } {
-  const ledger = may('clerk') ? null : readGridLedger()
-  if (ledger) {
-    return {
-      people: computed(() => ledger.answer.value?.households[household() ?? ''] ?? []),
-      fault: computed(
-        () => (household() && !ledger.answer.value && ledger.problem.value && explain(ledger.problem.value)) || '',
-      ),
-    }
+  if (may('grid_worker') && !may('clerk')) {
+    const { answer, problem } = read(() => '/round/people', { isPushed: true, stored: storedLedger })
+    const people = computed(() => answer.value?.households[household() ?? ''] ?? [])
+    const isMissing = () => household() && !people.value.length && problem.value
+    return { people, fault: computed(() => (isMissing() ? explain(problem.value) : '')) }
   }
   const people = shallowRef<Dweller[]>([])
   const loading = attempt({ concurrent: true })

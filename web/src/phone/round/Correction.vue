@@ -1,29 +1,44 @@
 <script setup lang="ts">
-import { reactive, ref } from 'vue'
+import { ref, watch } from 'vue'
 import { attempt } from '../../api/attempt'
 import { CorrectEntryLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { DiaryEntryView } from '../../api/types'
 import { take } from '../../desk/queue/step'
+import { draft } from '../../outbox/draft'
+import Choices from './Choices.vue'
+import Household from './Household.vue'
 import Speaker from './Speaker.vue'
-import { t } from './words'
+import { MET, t } from './words'
 
-/** 更正: the text of an entry, who spoke, and whether it is confidential. */
+/** 更正: the household and the text of an entry, what came of the visit, who spoke, and whether it is confidential. */
 const { entry } = defineProps<{ entry: DiaryEntryView }>()
 const emit = defineEmits<{ corrected: [] }>()
-const form = reactive({
+const written = {
+  household: entry.household,
+  met: entry.met,
   heard: entry.heard,
   person_id: entry.speaker?.person_id ?? null,
   confidential: !!entry.confidential,
-})
+}
+const form = draft(`diary-correction ${entry.entry_id} ${entry.corrected_at ?? ''}`, written, [])
+const { fields } = form
 const isOpen = ref(false)
 const sending = attempt()
+// One that was left unfinished shows itself.
+watch(fields, now => JSON.stringify(now) !== JSON.stringify(written) && (isOpen.value = true))
+
+function close() {
+  form.clear()
+  isOpen.value = false
+}
 
 const save = () =>
   sending.run(async () => {
-    const { heard, ...others } = form
-    await take(url('/diary/{entry_id}/corrections', entry), heard === entry.heard ? others : form)
-    isOpen.value = false
+    const { heard, met, ...others } = fields.value
+    const changes = { ...others, met: others.household ? met : null, ...(heard !== entry.heard && { heard }) }
+    await take(url('/diary/{entry_id}/corrections', entry), changes)
+    close()
     emit('corrected')
   })
 </script>
@@ -32,12 +47,21 @@ const save = () =>
   <details class="fold" :open="isOpen" @toggle="isOpen = ($event.target as HTMLDetailsElement).open">
     <summary>{{ t.correct }}</summary>
     <form v-if="isOpen" class="stack" @submit.prevent="save">
-      <textarea v-model="form.heard" class="input" rows="3" v-bind="CorrectEntryLimits.heard" :required="!!entry.heard" :aria-label="t.heard" />
-      <Speaker v-if="entry.household" v-model="form.person_id" :household="entry.household" :named="entry.speaker" :confidential="form.confidential" />
-      <label class="tick"><input v-model="form.confidential" type="checkbox"><span>{{ t.confidential }}<small class="soft">{{ t.confidentialHow }}</small></span></label>
+      <Household v-model="fields.household" none @update:model-value="fields.person_id = null" />
+      <p v-if="entry.case_id && fields.household !== entry.household" class="soft">{{ t.caseStays }}</p>
+      <fieldset v-if="fields.household" class="field">
+        <legend>{{ t.met }}</legend>
+        <Choices v-model="fields.met" class="choice" :values="MET" :names="t.metHow" />
+      </fieldset>
+      <textarea v-model="fields.heard" class="input" rows="3" v-bind="CorrectEntryLimits.heard" :required="!!entry.heard" :aria-label="t.heard" />
+      <Speaker v-if="fields.household" v-model="fields.person_id" :household="fields.household" :named="fields.household === entry.household ? entry.speaker : null" :confidential="fields.confidential" />
+      <label class="tick"><input v-model="fields.confidential" type="checkbox"><span>{{ t.confidential }}<small class="soft">{{ t.confidentialHow }}</small></span></label>
       <p class="soft">{{ t.earlierStays }}</p>
       <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
-      <button class="button" :disabled="sending.busy">{{ t.save }}</button>
+      <div class="choice">
+        <button class="button" :disabled="sending.busy">{{ t.save }}</button>
+        <button type="button" class="button plain" @click="close">{{ t.leaveAsItIs }}</button>
+      </div>
     </form>
   </details>
 </template>

@@ -4,14 +4,16 @@ import { attempt } from '../../api/attempt'
 import { download } from '../../api/client'
 import { url } from '../../api/routes'
 import { localDay } from '../../api/time'
+import { entries } from '../../outbox/outbox'
 import Listing from '../../ui/Listing.vue'
 import Frame from '../Frame.vue'
-import { withoutConfidential } from './confidential'
+import Kept from '../Kept.vue'
 import Correction from './Correction.vue'
 import Entries from './Entries.vue'
+import { storedDiary } from './stored'
 import { t } from './words'
 
-const diary = readList('/diary', undefined, { stored: withoutConfidential })
+const diary = readList('/diary', undefined, { stored: storedDiary })
 const sending = attempt()
 </script>
 
@@ -20,6 +22,7 @@ const sending = attempt()
     <h1>{{ t.diary }}</h1>
     <button type="button" class="button plain" @click="sending.run(() => download(url('/diary/file', { since: localDay(-90) })))">{{ t.export }}</button>
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <Kept :entries="entries.filter(({ kind, state }) => kind === 'diary' && state !== 'arrived')" />
     <Listing :reading="diary" :empty="!diary.answer.value?.items.length" :nothing="t.nothingWritten">
       <Entries v-slot="{ entry }" :items="diary.answer.value?.items ?? []" places>
         <Correction v-if="entry.correctable" :key="entry.corrected_at ?? ''" :entry="entry" @corrected="diary.refresh" />

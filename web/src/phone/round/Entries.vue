@@ -22,7 +22,8 @@ const speakerOf = ({ speaker }: DiaryEntryView | EntryVersionView) => speaker &&
       <details v-if="each.earlier?.length" class="fold">
         <summary>{{ t.versions(each.earlier.length) }}</summary>
         <div v-for="(version, at) in each.earlier" :key="at" class="version">
-          <p>{{ version.heard }}</p>
+          <p v-if="version.address" class="soft">{{ t.writtenAt(inWords(version.address)) }}</p>
+          <p>{{ [version.met && t.metHow[version.met], version.heard].filter(Boolean).join('：') }}</p>
           <p class="soft">{{ [speakerOf(version), version.confidential && t.confidential, t.correctedBy(version.corrected_by, moment(version.corrected_at))].filter(Boolean).join(' · ') }}</p>
         </div>
       </details>

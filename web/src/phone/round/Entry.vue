@@ -2,7 +2,6 @@
 import { computed, ref } from 'vue'
 import { read } from '../../api/answers'
 import { isTooShort } from '../../api/limits'
-import { url } from '../../api/routes'
 import { localDay } from '../../api/time'
 import { PlanVisitsLimits, WriteEntryLimits } from '../../api/lengths'
 import type { WriteEntry } from '../../api/types'
@@ -14,12 +13,13 @@ import { usePageClass } from '../../ui/pageClass'
 import { nameOf } from '../../words/words'
 import Watches from '../care/Watches.vue'
 import Frame from '../Frame.vue'
-import { withoutConfidential } from './confidential'
+import Choices from './Choices.vue'
 import End from './End.vue'
 import Entries from './Entries.vue'
-import Home from './Home.vue'
+import Household from './Household.vue'
 import Speaker from './Speaker.vue'
-import { t } from './words'
+import { lastEntries, readHomes, storedDiary } from './stored'
+import { MET, t } from './words'
 
 /** One entry of the diary: a visit to a household, or what somebody has heard on the way. */
 const PERIODS = [7, 30, 90]
@@ -45,13 +45,13 @@ const form = draft(
   [],
 )
 const { fields } = form
+/** What waits to be sent can be moved to another household, wherever it was begun. */
+const isCorrected = !!history.state?.draft
 const fault = ref('')
 
-const homes = read(() => '/round/homes')
+const homes = readHomes()
 const round = read(() => '/round')
-const earlier = read(() => url('/diary', { limit: 3, household: fields.value.household || null }), {
-  stored: withoutConfidential,
-})
+const earlier = read(() => lastEntries(fields.value.household || null), { stored: storedDiary })
 const home = computed(() => homes.answer.value?.items.find(({ code }) => code === fields.value.household))
 const promise = computed(() => round.answer.value?.items.find(({ commitment_id: each }) => each === promised))
 /** What this page can end: the promise, or the regular visits. */
@@ -65,8 +65,8 @@ function faultOf(reports: boolean): string {
   const { met, heard, isKept, promises, promise: owed, promiseBy, everyDays, why } = fields.value
   if (reports && !heard.trim()) return t.needsReportWords
   if (promises && (isTooShort(owed, WriteEntryLimits.promise) || !promiseBy)) return t.needsPromise
-  if (everyDays && isTooShort(why, PlanVisitsLimits.about)) return t.needsWhy
-  return met || promises || isKept || heard.trim() ? '' : t.needsSomething
+  if (everyDays && fields.value.household && isTooShort(why, PlanVisitsLimits.about)) return t.needsWhy
+  return (met && fields.value.household) || promises || isKept || heard.trim() ? '' : t.needsSomething
 }
 
 async function submit(reports: boolean) {
@@ -92,6 +92,18 @@ async function submit(reports: boolean) {
     times: { done_at: Date.now() },
     isPrivate: confidential,
   }
+  // Without a network the phone does not know of visits that are not due.
+  const plans: Submission<'/round/visits'>[] =
+    everyDays && visited
+      ? [
+          {
+            kind: 'visits',
+            path: '/round/visits',
+            title: [address, why.trim()].join(' · '),
+            body: { household: visited, every_days: everyDays, about: why.trim(), amends: true },
+          },
+        ]
+      : []
   if (reports) {
     const grid = home.value?.grid ?? account.value?.grid ?? null
     await keep({
@@ -103,19 +115,15 @@ async function submit(reports: boolean) {
         text: heard.trim(),
         category: null,
         channel: 'app',
-        ...(address && { address }),
+        ...(home.value && { household: home.value.code, address: home.value.name_zh }),
         ...(confidential && { confidential }),
       },
       isPrivate: confidential,
       times: { occurred_at: Date.now() },
       draft: form,
-      next: { ...entry, path: pendingCaseUrl('diary') },
+      next: [{ ...entry, path: pendingCaseUrl('diary') }, ...plans],
     })
-  } else await keep({ ...entry, path: '/diary', draft: form })
-  if (everyDays) {
-    const plan = { household: visited!, every_days: everyDays, about: why.trim() }
-    await keep({ kind: 'visits', path: '/round/visits', title: [address, why.trim()].join(' · '), body: plan })
-  }
+  } else await keep({ ...entry, path: '/diary', draft: form, next: plans })
   go('/today')
 }
 
@@ -130,14 +138,10 @@ usePageClass('has-sticky-buttons')
         <p v-if="visits" class="soft">{{ visits.about }}</p>
       </header>
       <p v-if="promise" class="card"><label class="tick"><input v-model="fields.isKept" type="checkbox"><span>{{ t.isKept }}<small class="soft">{{ promise.about }}</small></span></label></p>
-      <Home v-if="!household" v-model="fields.household" none @update:model-value="fields.person = null" />
+      <Household v-if="!household || (isCorrected && !promised)" v-model="fields.household" none @update:model-value="fields.person = null" />
       <fieldset v-if="fields.household && !promised" class="field">
         <legend>{{ t.met }}</legend>
-        <div class="choice">
-          <label v-for="(name, code) in t.metHow" :key="code">
-            <input v-model="fields.met" class="unseen" type="radio" name="met" :value="code"><span class="button">{{ name }}</span>
-          </label>
-        </div>
+        <Choices v-model="fields.met" class="choice" :values="MET" :names="t.metHow" />
       </fieldset>
       <div class="field">
         <label for="heard">{{ t.heard }}</label>
@@ -157,11 +161,7 @@ usePageClass('has-sticky-buttons')
       </div>
       <fieldset v-if="fields.household && !home?.visits && !promised" class="field">
         <legend>{{ t.visitAgain }}</legend>
-        <div class="periods">
-          <label v-for="days in PERIODS" :key="days">
-            <input v-model="fields.everyDays" class="unseen" type="radio" name="every" :value="days"><span class="button">{{ t.everyDays[days] }}</span>
-          </label>
-        </div>
+        <Choices v-model="fields.everyDays" class="periods" :values="PERIODS" :names="t.everyDays" />
         <input v-if="fields.everyDays" v-model="fields.why" class="input" v-bind="PlanVisitsLimits.about" :aria-label="t.why" :placeholder="t.whyHow">
         <p v-if="fields.everyDays && isConfidential" class="soft">{{ t.whyIsOpen }}</p>
       </fieldset>
@@ -197,7 +197,7 @@ form {
 .periods {
   grid-template-columns: repeat(auto-fit, minmax(6rem, 1fr));
 }
-.periods .button {
+.periods :deep(.button) {
   width: 100%;
 }
 .last {

@@ -15,6 +15,7 @@ import { nameOf } from '../../words/words'
 import Person from '../care/Person.vue'
 import Frame from '../Frame.vue'
 import End from './End.vue'
+import { readHomes } from './stored'
 import { t } from './words'
 
 /** 民事代办: somebody authorises the grid worker; papers go out, and come back. */
@@ -45,7 +46,7 @@ Object.assign(fields.value, begun)
 const fault = ref('')
 
 const round = read(() => '/round')
-const homes = read(() => '/round/homes')
+const homes = readHomes()
 const errand = computed(() => round.answer.value?.items.find(({ commitment_id: each }) => each === id.value))
 const address = computed(() => {
   const given = errand.value?.address

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, watch } from 'vue'
 import { read, readList } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { CommitmentView } from '../../api/types'
@@ -9,10 +9,10 @@ import { may } from '../../shell/session'
 import Listing from '../../ui/Listing.vue'
 import { dayOf } from '../../words/time'
 import { inWords, words } from '../../words/words'
-import { readGridLedger } from '../care/dwellers'
 import Watches from '../care/Watches.vue'
 import { t as care } from '../care/words'
 import CheckRows from '../CheckRows.vue'
+import { keepChecks, keepHouseholds } from '../day'
 import Item from '../decide/Item.vue'
 import Frame from '../Frame.vue'
 import Kept from '../Kept.vue'
@@ -28,14 +28,12 @@ const applicants = computed(
 const requests = computed(
   () => applicants.value + (help.value?.tasks.filter(({ state }) => state === 'open').length ?? 0),
 )
-// Whoever spoke can then be named without a network.
-readGridLedger(true)
+if (checks) {
+  watch(checks.answer, page => page && !checks.problem.value && keepChecks(page.items))
+  watch(round.answer, found => found && !round.problem.value && keepHouseholds(found))
+}
 
-const written = computed(() =>
-  entries.value.filter(
-    ({ kind, state }) => ['diary', 'visits', 'errand', 'watch'].includes(kind) && state !== 'arrived',
-  ),
-)
+const written = computed(() => entries.value.filter(({ state }) => state !== 'arrived'))
 /** What has been written down already, and waits for a network. */
 const isWritten = (each: CommitmentView) =>
   written.value.some(

@@ -1,5 +1,8 @@
 import { bilingual } from '../../words/words'
 
+/** What can come of a visit. */
+export const MET = ['spoke', 'phoned', 'not_home', 'declined'] as const
+
 const zh = {
   due: '走访和答应的事',
   nothingDue: '今天没有到期的走访和答应的事。',
@@ -22,6 +25,7 @@ const zh = {
   chooseHome: '选择住户',
   met: '见到人了吗？',
   metHow: { spoke: '见到了', phoned: '通了电话', not_home: '不在家', declined: '不需要走访' } as Record<string, string>,
+  unchoose: '取消选择',
   heard: '听到什么，做了什么',
   heardHow: '如：膝盖不好，下楼买药不方便。',
   speaker: '是谁说的',
@@ -81,6 +85,9 @@ const zh = {
   principalReads: '委托人能在“我的资料”里看到这项代办，同住的人看不到。',
   choosePrincipal: '请选择委托人。不选的话，居民都看不到这项代办。',
   correct: '更正',
+  leaveAsItIs: '不改了',
+  writtenAt: (address: string): string => `原来记在：${address}`,
+  caseStays: '已上报的案件不会跟着改，请在案件里更正地点。',
   earlierStays: '更正前的内容会保留，居民看不到。',
   versions: (count: number): string => `改过${count}次，查看原来的内容`,
   correctedBy: (who: string, when: string): string => `${when} 由${who}更正`,
@@ -118,6 +125,7 @@ const en: typeof zh = {
   chooseHome: 'Choose a household',
   met: 'Did you meet anybody?',
   metHow: { spoke: 'Yes', phoned: 'By phone', not_home: 'Not at home', declined: 'No visits wanted' },
+  unchoose: 'Clear the choice',
   heard: 'What you heard and did',
   heardHow: 'e.g. bad knees, cannot go out for medicine',
   speaker: 'Who said it',
@@ -179,6 +187,9 @@ const en: typeof zh = {
   principalReads: 'The person who signs can read this errand in their own data. Nobody else at home can.',
   choosePrincipal: 'Choose who signs. Otherwise no resident can read this errand.',
   correct: 'Correct',
+  leaveAsItIs: 'Leave it as it is',
+  writtenAt: address => `First written at ${address}`,
+  caseStays: 'The case that was reported does not move. Correct its place on its own page.',
   earlierStays: 'The earlier version is kept. Residents cannot read it.',
   versions: count => `Earlier versions (${count})`,
   correctedBy: (who, when) => `corrected by ${who}, ${when}`,

@@ -1,0 +1,77 @@
+"""Commands that put a mistake in a case right. Each is recorded on the timeline."""
+
+from typing import Annotated, ClassVar
+from uuid import UUID
+
+from contracts.intake.commands.cases import CaseCommand
+from contracts.limits import LONGEST_TEXT, Code, Version, described, limited, words
+from contracts.vocabulary import Evidence
+
+_Reason = Annotated[str, words(1, LONGEST_TEXT, more=", shown on the timeline")]
+
+
+class CorrectCategory(CaseCommand):
+    """更正类别: give a classified case another category or other departments.
+
+    Without a `lead`, the category's own department leads; without `co_handlers`, they stay. If a department
+    changes, the order is recalled and offered again. If the lead stays, its order gets the category's time
+    limit, unless it is overdue already. Once the department has answered, only the category changes.
+    """
+
+    method: ClassVar[str] = "correct_category"
+    category: Code
+    reason: _Reason
+    lead: Code | None = None
+    co_handlers: Annotated[tuple[Code, ...], limited(maxItems=10)] | None = None
+    expected_version: Version | None = None
+
+
+class UnmergeCase(CaseCommand):
+    """撤销并案: take a report out of its main case; it waits to be classified again."""
+
+    method: ClassVar[str] = "unmerge_case"
+    reason: _Reason
+    expected_version: Version | None = None
+
+
+class RestoreCase(CaseCommand):
+    """恢复受理: undo a refusal, a lapse or a withdrawal; the case waits to be classified again.
+
+    A dispatcher undoes a refusal or a lapse, the reporter a lapse or a withdrawal.
+    """
+
+    method: ClassVar[str] = "restore_case"
+    reason: _Reason
+    expected_version: Version | None = None
+
+
+class ResumeTriage(CaseCommand):
+    """不再等待答复: go on without the reporter's answer, which can still be given afterwards."""
+
+    method: ClassVar[str] = "resume_triage"
+    reason: _Reason
+    expected_version: Version | None = None
+
+
+class AddText(CaseCommand):
+    """补充说明: add words, and files with them, to a report that is neither archived nor cancelled.
+
+    For the reporter. A dispatcher, and the hotline or clerk who took the report, enter what a caller says.
+    """
+
+    method: ClassVar[str] = "add_text"
+    text: Annotated[str, words(1, LONGEST_TEXT)]
+    evidence: tuple[Evidence, ...] = ()
+    expected_version: Version | None = None
+
+
+class RemoveEvidence(CaseCommand):
+    """删除照片: remove a wrong file from a report that is not archived.
+
+    For the reporter, and for a dispatcher, who gives a reason. The files of results and checks stay.
+    """
+
+    method: ClassVar[str] = "remove_evidence"
+    media: Annotated[UUID, described("A file of the stage `report` in `GET /cases/{case_id}/evidence`.")]
+    reason: Annotated[str, words(0, LONGEST_TEXT, more=", shown on the timeline")] = ""
+    expected_version: Version | None = None

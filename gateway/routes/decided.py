@@ -1,0 +1,74 @@
+"""Adds governance's words, which stay off the bus, to decided work and to messages about votes."""
+
+from collections.abc import Iterable
+from typing import TypeVar
+from uuid import UUID
+
+from msgspec.structs import replace
+
+from chassis.rpc_client import NoAnswer, RemoteRefusal, ServiceUnavailable
+from contracts.governance.queries import GetVoteTitles, GetWorkOfCases
+from contracts.governance.views.assemblies import WorkOfCases
+from contracts.intake.views.cases import DECIDED_WORK, CaseDecision, CaseExcerpt, CaseSummary, CaseView
+from contracts.limits import EXCERPT_CHARACTERS
+from contracts.notify.views import MessagePage, MessageView
+from contracts.rpc import A, Query
+from gateway.app_services import send_query
+
+# Cases and messages can be read without these words.
+_TIMEOUT_S = 2.0
+_PAGES = {"hearing": "/public/hearings", "assembly": "/public/assemblies", "vote": "/public/votes"}
+Listed = TypeVar("Listed", bound=CaseExcerpt | CaseSummary)
+
+
+def case(view: CaseView) -> CaseView:
+    """Return a case with the words and the origin of its decision, if it has one."""
+    found = _work_of([view.case_id] if view.text.startswith(DECIDED_WORK) else [])
+    if not found.items:
+        return view
+    (work,) = found.items
+    page = found.assemblies.get(work.origin_id, work.origin_id)
+    path = f"{_PAGES[work.origin]}/{page}" if work.origin in _PAGES else None
+    decision = CaseDecision(origin=work.origin, origin_id=work.origin_id, due_on=work.due_on, path=path)
+    return replace(view, text=work.text, decision=decision)
+
+
+def excerpts(items: Iterable[Listed]) -> tuple[Listed, ...]:
+    """Return the lines of a list, those of decided work with the beginning of its words."""
+    items = tuple(items)
+    found = _work_of([each.case_id for each in items if (each.excerpt or "").startswith(DECIDED_WORK)])
+    work = {each.case_id: each for each in found.items}
+    return tuple(
+        replace(each, excerpt=work[each.case_id].text[:EXCERPT_CHARACTERS]) if each.case_id in work else each
+        for each in items
+    )
+
+
+def messages(page: MessagePage) -> MessagePage:
+    """Return a page of messages in which those about a vote begin with its title."""
+    ids = tuple({each.vote_id for each in page.items if each.vote_id is not None})
+    found = _ask(GetVoteTitles(vote_ids=ids)) if ids else None
+    if found is None:
+        return page
+    items = (_titled(each, found.titles) for each in page.items)
+    return replace(page, items=tuple(items))
+
+
+def _titled(message: MessageView, titles: dict[UUID, str]) -> MessageView:
+    title = None if message.vote_id is None else titles.get(message.vote_id)
+    if title is None:
+        return message
+    return replace(message, text_zh=f"“{title}”：{message.text_zh}", text_en=f"“{title}”: {message.text_en}")
+
+
+def _work_of(case_ids: list[UUID]) -> WorkOfCases:
+    found = _ask(GetWorkOfCases(case_ids=tuple(case_ids))) if case_ids else None
+    return found or WorkOfCases(items=())
+
+
+def _ask(query: Query[A]) -> A | None:
+    """Return governance's answer, or None while it is unavailable."""
+    try:
+        return send_query(query, timeout_s=_TIMEOUT_S)
+    except (RemoteRefusal, ServiceUnavailable, NoAnswer):
+        return None

@@ -1,0 +1,61 @@
+"""How those who handle an order reach its reporter: by phone, or by a question in the case."""
+
+from uuid import UUID
+
+from flask import Response
+
+from contracts.dispatch.views import OrderView
+from contracts.intake.commands.cases import AskByDepartment
+from contracts.intake.queries import GetReporterForDepartment
+from contracts.registry.queries.people import RevealPhone
+from contracts.registry.views.people import PhoneRevealed
+from gateway.app_services import app_services, principal, send_query
+from gateway.auth.access import HANDLERS
+from gateway.http.refusals import NotInHand
+from gateway.http.responses import answer
+from gateway.routes.common import CASE, STEP, WORDS
+from gateway.routes.dispatch.department import ORDER, own_order
+from gateway.routing.routes import Routes
+
+routes = Routes("reaching", "How a department reaches the reporter.")
+
+_SIGNED = ("signed", "suspended")
+
+routes.command(
+    f"{CASE}/department-question",
+    AskByDepartment,
+    HANDLERS,
+    problems=(*STEP, *WORDS, "reporter_unknown"),
+    example={"question": "明天上午家里有人吗? 我们需要入户检查。"},
+)
+
+
+@routes.view(
+    "POST",
+    f"{ORDER}/contact",
+    HANDLERS,
+    answer=PhoneRevealed,
+    keyed=False,
+    problems=("unknown_order", "not_found", "not_in_hand", "reporter_unknown", "phone_withheld", "no_phone"),
+)
+def phone_of_reporter(order_id: UUID) -> Response:
+    """Return the reporter's phone number, from signing until your part is done. The access is logged.
+
+    It is withheld if the report is anonymous, confidential, or a complaint about your department.
+    """
+    order = own_order(order_id)
+    department = _department_at_work(order)
+    name = (app_services().names.get() or {}).get(department)
+    reporter = send_query(
+        GetReporterForDepartment(case_id=order.case_id, department_name="" if name is None else name.zh)
+    )
+    return answer(send_query(RevealPhone(person_id=reporter.account_id, number=reporter.number)))
+
+
+def _department_at_work(order: OrderView) -> str:
+    """Return the caller's department, if the order is signed and its part is open. Raises: NotInHand."""
+    own = principal().department_at(order.community)
+    at_work = [each.department for each in order.parts if each.department == own and each.state == "open"]
+    if order.state not in _SIGNED or not at_work:
+        raise NotInHand
+    return at_work[0]

@@ -1,0 +1,52 @@
+"""The steps that put a mistake in a case right. Intake checks whose case it is."""
+
+from contracts.intake.commands import corrections as commands
+from gateway.auth.access import DISPATCHER
+from gateway.routes.common import CASE, PHOTO, STEP, WORDS
+from gateway.routes.intake.reporter import REPORTERS
+from gateway.routing.routes import Routes
+
+routes = Routes("corrections", "The steps that put a mistake in a case right.")
+
+routes.command(
+    f"{CASE}/category",
+    commands.CorrectCategory,
+    DISPATCHER,
+    problems=(*STEP, *WORDS, "unknown_category", "unknown_department", "nothing_changed"),
+    example={"category": "0202", "reason": "照片里是路灯不亮, 不是垃圾。"},
+)
+routes.command(
+    f"{CASE}/separation",
+    commands.UnmergeCase,
+    DISPATCHER,
+    problems=(*STEP, *WORDS),
+    example={"reason": "不是同一盏路灯。"},
+)
+routes.command(
+    f"{CASE}/restoration",
+    commands.RestoreCase,
+    REPORTERS,
+    problems=(*STEP, *WORDS),
+    example={"reason": "已核实, 此事没有进入诉讼。"},
+)
+routes.command(
+    f"{CASE}/triage-resumption",
+    commands.ResumeTriage,
+    DISPATCHER,
+    problems=(*STEP, *WORDS),
+    example={"reason": "网格员已到现场看过。"},
+)
+routes.command(
+    f"{CASE}/additions",
+    commands.AddText,
+    REPORTERS,
+    problems=(*STEP, *WORDS, "unknown_media"),
+    example={"text": "今晚旁边那一盏也不亮了。", "evidence": [PHOTO]},
+)
+routes.command(
+    f"{CASE}/evidence-removal",
+    commands.RemoveEvidence,
+    REPORTERS,
+    problems=(*STEP, *WORDS),
+    example={"media": PHOTO},
+)

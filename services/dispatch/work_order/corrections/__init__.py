@@ -1,0 +1,1 @@
+"""What becomes of an order when its case is corrected, withdrawn or restored."""

@@ -1,0 +1,109 @@
+"""Handlers for a corrected, withdrawn or restored case: they take the steps that a dispatcher would."""
+
+import msgspec
+
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.lifecycle import Trigger
+from chassis.local_time import local_day
+from contracts.intake.events import CaseCancelled, CaseCategoryCorrected, CaseClassified
+from services.dispatch.deadline.clock import clock_of
+from services.dispatch.responsibility.matrix import limit_on
+from services.dispatch.responsibility.repository import Responsibilities
+from services.dispatch.work_order import offering, requests
+from services.dispatch.work_order.callers import CENTRE, INTAKE
+from services.dispatch.work_order.corrections import limits
+from services.dispatch.work_order.lifecycle import OPEN, State, Step
+from services.dispatch.work_order.persistence import StepInfo, add_timeline_entry, save_order, save_outcome
+from services.dispatch.work_order.repository import Cases, Orders
+from services.dispatch.work_order.work_order import CaseRecord, WorkOrder
+
+# Texts, so that the software of departments shows them as it shows a dispatcher's reason.
+REASSIGNED = (
+    "区指导中心已更正类别或承办部门。 The guidance centre has corrected the category or the departments."
+)
+WITHDRAWN = "上报人已撤回。 The reporter has withdrawn the report."
+
+Assignment = CaseClassified | CaseCategoryCorrected
+
+
+def category_corrected(event: CaseCategoryCorrected, uow: UnitOfWork) -> None:
+    """更正类别: correct the order or replace it; once it is completed, only a later cycle is affected."""
+    record = uow.store(Cases).get(event.case_id)
+    order = None if record is None else uow.store(Orders).get(record.order_id)
+    if record is None or order is None:
+        return
+    record = _save_category(record, event, uow)
+    if order.state is State.COMPLETED:
+        return
+    order = _resume_if_suspended(order, uow)
+    if order.is_running and order.lead == event.lead:
+        outcome = limits.correct(order, record, event, clock_of(uow))
+        save_outcome(outcome, uow, StepInfo(Step.CASE_CORRECTED, INTAKE, Trigger.FACT))
+        order = outcome.order
+        if set(order.co_handlers) == set(event.co_handlers):
+            return
+    _offer_anew(_recall_if_open(order, REASSIGNED, uow), record, event, uow)
+
+
+def case_withdrawn(event: CaseCancelled, uow: UnitOfWork) -> None:
+    """撤回: recall the order of a withdrawn case, even if a signature has crossed the withdrawal."""
+    record = uow.store(Cases).get(event.case_id)
+    order = None if record is None else uow.store(Orders).get(record.order_id)
+    if record is None or order is None:
+        return
+    uow.store(Cases).put(record.case_id, msgspec.structs.replace(record, merged=True))
+    save_order(offering.mark_followed(_recall_if_open(order, WITHDRAWN, uow)), uow)
+
+
+def classified_again(event: CaseClassified, record: CaseRecord, uow: UnitOfWork) -> None:
+    """派遣: offer a new order for a case that was merged or withdrawn, and has been restored."""
+    order = uow.store(Orders).get(record.order_id)
+    assert order is not None, "a record names its order"
+    _offer_anew(order, _save_category(msgspec.structs.replace(record, merged=False), event, uow), event, uow)
+
+
+def _save_category(record: CaseRecord, event: Assignment, uow: UnitOfWork) -> CaseRecord:
+    """Save a record with the event's category and, if that is another, the limit that it has today."""
+    if record.category != event.category:
+        limit = limit_on(uow.store(Responsibilities).get(event.category), local_day(event.at), event.urgency)
+        record = msgspec.structs.replace(record, category=event.category, limit=limit)
+    uow.store(Cases).put(record.case_id, record)
+    return record
+
+
+def _resume_if_suspended(order: WorkOrder, uow: UnitOfWork) -> WorkOrder:
+    if order.state is not State.SUSPENDED:
+        return order
+    outcome = requests.resume(order, by=CENTRE, clock=clock_of(uow))
+    save_outcome(outcome, uow, StepInfo(Step.RESUME, CENTRE))
+    return outcome.order
+
+
+def _recall_if_open(order: WorkOrder, reason: str, uow: UnitOfWork) -> WorkOrder:
+    if order.state not in OPEN:
+        return order
+    outcome = offering.recall(_resume_if_suspended(order, uow), reason=reason, by=CENTRE, now=uow.now)
+    save_outcome(outcome, uow, StepInfo(Step.RECALL, CENTRE))
+    return outcome.order
+
+
+def _offer_anew(ended: WorkOrder, record: CaseRecord, event: Assignment, uow: UnitOfWork) -> None:
+    """Redirect an ended order to the event's departments, with the event's category."""
+    # A completion that crossed the merge or the withdrawal did not count for the case.
+    model = msgspec.structs.replace(limits.with_category(ended, event, record.limit), state=State.RECALLED)
+    redirected = offering.redirect(
+        model,
+        record,
+        to=event.lead,
+        co_handlers=event.co_handlers,
+        # The department has had no order while the case was set aside, or had another limit.
+        starts_afresh=isinstance(event, CaseClassified) or ended.limit != record.limit,
+        is_known=True,
+        by=CENTRE,
+        clock=clock_of(uow),
+    )
+    move, new = StepInfo(Step.REDIRECT, CENTRE), redirected.new
+    save_order(offering.mark_followed(ended), uow)
+    add_timeline_entry(ended, uow, move, detail={"to": event.lead, "next": str(new.order.id)})
+    uow.store(Cases).put(record.case_id, redirected.memory)
+    save_outcome(new, uow, move, detail={"previous": str(ended.id)})

@@ -1,0 +1,81 @@
+"""更正类别: a running order gets the corrected category of its case, with that category's limit. Pure."""
+
+from datetime import datetime
+from functools import partial
+from operator import attrgetter
+
+import msgspec
+
+from chassis import working_time
+from chassis.lifecycle import Trigger
+from chassis.working_time import Due, Limit
+from contracts.department import Change
+from contracts.dispatch.events import WorkOrderCorrected
+from contracts.intake.events import AcceptedCaseEvent
+from contracts.vocabulary import DeadlineReason
+from services.dispatch.deadline.deadline import Clock, sign_by
+from services.dispatch.work_order.callers import INTAKE
+from services.dispatch.work_order.decision import (
+    StepOutcome,
+    apply_row,
+    change_messages,
+    event,
+    guard_input,
+    renew_deadlines,
+)
+from services.dispatch.work_order.lifecycle import State, Step, transition
+from services.dispatch.work_order.party import Party
+from services.dispatch.work_order.work_order import CaseRecord, WorkOrder
+
+
+def with_category(order: WorkOrder, case: AcceptedCaseEvent, limit: str) -> WorkOrder:
+    """Return an order with what its case's category decides; the due times are unchanged."""
+    return msgspec.structs.replace(
+        order, category=case.category, kind=case.kind, urgency=case.urgency, limit=limit, danger=case.danger
+    )
+
+
+def correct(order: WorkOrder, record: CaseRecord, case: AcceptedCaseEvent, clock: Clock) -> StepOutcome:
+    """Give a running order the category of `case` and the limit of `record`.
+
+    A due time that has passed stays missed, and a date that a meeting has set stays too.
+    """
+    facts = guard_input(order, by=INTAKE, now=clock.now)
+    row = transition(order.state, Step.CASE_CORRECTED, facts, kind=Trigger.FACT)
+    assert row is not None, "only a running order is corrected"
+    changed, whole = with_category(order, case, record.limit), Limit.parse(record.limit)
+    limit = whole.half() if record.reason is DeadlineReason.REWORK else whole
+    moves = record.due_on is None and record.limit != order.limit
+    parties, deadlines = renew_deadlines(
+        changed,
+        clock,
+        reason=DeadlineReason.CORRECTION,
+        whose=lambda party: moves and party.is_open and clock.now <= party.term.due_at,
+        due_of=partial(_corrected_due, limit=limit, offered_at=order.offered_at, clock=clock),
+    )
+    corrected = apply_row(changed, row, parties=parties, again_at=_sign_by(changed, clock))
+    term = parties[0].term
+    return StepOutcome(
+        corrected,
+        event(WorkOrderCorrected, corrected, at=clock.now, due_at=term.due_at, provisional=term.provisional),
+        deadlines,
+        change_messages(corrected, Change.CORRECTED, *(each.department for each in parties if each.is_open)),
+        detail={"category": case.category, "from_category": order.category},
+    )
+
+
+def _corrected_due(party: Party, *, limit: Limit, offered_at: datetime, clock: Clock) -> Due:
+    """Return the new due time: a longer limit counts from the offer, a shorter one from now.
+
+    So a correction gives no more time than the right category would have, and makes nobody late.
+    """
+    as_it_is = Due(party.term.due_at, party.term.provisional, clock.calendar.version)
+    from_offer, from_now = (working_time.due(at, limit, clock.calendar) for at in (offered_at, clock.now))
+    return max(from_offer, min(as_it_is, from_now, key=attrgetter("at")), key=attrgetter("at"))
+
+
+def _sign_by(order: WorkOrder, clock: Clock) -> datetime | None:
+    """Return when an unsigned order is offered again; one that has become urgent is so sooner."""
+    if order.state is not State.OFFERED or order.again_at is None:
+        return order.again_at
+    return min(order.again_at, sign_by(order.urgency, clock))

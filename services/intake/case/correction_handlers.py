@@ -1,0 +1,103 @@
+"""Command handlers for the steps that put a mistake in a case right."""
+
+from operator import attrgetter
+
+import msgspec
+
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.processing.commands import command
+from contracts.intake.commands import corrections as commands
+from contracts.intake.commands.cases import WithdrawCase
+from contracts.intake.events import EndedSupport
+from contracts.intake.views.cases import CaseReceipt
+from contracts.limits import LONGEST_TEXT
+from services.intake.case import confidentiality_handlers
+from services.intake.case.case import Case
+from services.intake.case.persistence import is_followed, load_for_command, save
+from services.intake.case.repository import CaseStore, MergedStore, SupporterStore
+from services.intake.case.steps import classification, corrections, merging, restoring, triage
+from services.intake.case.steps.merging import SupportedCase
+from services.intake.danger.repository import recogniser_of
+from services.intake.reference.repository import category_of, unknown_departments
+
+
+def withdraw(command: WithdrawCase, uow: UnitOfWork) -> CaseReceipt:
+    """撤回: cancel a case at its reporter's wish."""
+    case = load_for_command(uow, command.case_id)
+    followed = is_followed(uow, case.case_id)
+    return save(triage.withdraw(case, command, uow.principal, followed=followed, now=uow.now), uow)
+
+
+def correct_category(command: commands.CorrectCategory, uow: UnitOfWork) -> CaseReceipt:
+    """更正类别: give a classified case another category or other departments."""
+    case = load_for_command(uow, command.case_id)
+    named = [each for each in (command.lead, *(command.co_handlers or ())) if each is not None]
+    outcome = classification.correct_category(
+        case,
+        command,
+        uow.principal,
+        category_of(uow, command.category),
+        unknown_departments=unknown_departments(uow, named),
+        now=uow.now,
+    )
+    if outcome.case.confidential and not case.confidential:
+        confidentiality_handlers.mark_split_cases(outcome.case, uow)
+    return confidentiality_handlers.save_reassigned(outcome, uow)
+
+
+def add_text(command: commands.AddText, uow: UnitOfWork) -> CaseReceipt:
+    """补充说明: add words to a report, checking them for a danger to life."""
+    case = load_for_command(uow, command.case_id)
+    recognised = bool(recogniser_of(uow).recognise(command.text[:LONGEST_TEXT]))
+    receipt = save(
+        corrections.add_text(case, command, uow.principal, recognised=recognised, now=uow.now), uow
+    )
+    return msgspec.structs.replace(receipt, danger=True) if recognised else receipt
+
+
+def unmerge(command: commands.UnmergeCase, uow: UnitOfWork) -> CaseReceipt:
+    """撤销并案: take a case out of its main case."""
+    case = load_for_command(uow, command.case_id)
+    number, ended = leave_master(case, uow)
+    outcome = restoring.unmerge(case, command, uow.principal, master_number=number, ended=ended, now=uow.now)
+    return save(outcome, uow)
+
+
+def leave_master(case: Case, uow: UnitOfWork) -> tuple[str, tuple[EndedSupport, ...]]:
+    """Take a case's supporters out of its main case, and of the cases into which that one was merged.
+
+    Returns the number of the main case, and the support that has ended.
+    """
+    if case.master_id is None:
+        return "", ()
+    master, merged = load_for_command(uow, case.master_id), uow.store(MergedStore)
+    merged.put(
+        master.case_id, tuple(each for each in merged.get(master.case_id) or () if each != case.case_id)
+    )
+    above, ended = master, _recount_supporters(master, uow)
+    while above.master_id is not None:
+        above = load_for_command(uow, above.master_id)
+        ended += _recount_supporters(above, uow)
+    return master.number, ended
+
+
+def _recount_supporters(master: Case, uow: UnitOfWork) -> tuple[EndedSupport, ...]:
+    """Save who still supports a main case, and return who no longer does."""
+    supporters, ids = uow.store(SupporterStore), uow.store(MergedStore).get(master.case_id) or ()
+    uow.store(CaseStore).prefetch(ids)
+    supporters.prefetch(ids)
+    before = supporters.get(master.case_id) or ()
+    merged = [SupportedCase(load_for_command(uow, each), supporters.get(each) or ()) for each in ids]
+    after = merging.remaining_supporters(SupportedCase(master, before), merged, now=uow.now)
+    supporters.put(master.case_id, after)
+    gone = {each.account_id for each in before} - {each.account_id for each in after}
+    return tuple(EndedSupport(case_id=master.case_id, account_id=each) for each in sorted(gone))
+
+
+_OF_CASE = ((CaseStore, attrgetter("case_id")),)
+COMMANDS = (
+    command(WithdrawCase, withdraw, loads=_OF_CASE),
+    command(commands.CorrectCategory, correct_category, loads=_OF_CASE),
+    command(commands.AddText, add_text, loads=_OF_CASE),
+    command(commands.UnmergeCase, unmerge, loads=_OF_CASE),
+)

@@ -1,0 +1,89 @@
+"""Where cases stood at an earlier moment, according to their timelines."""
+
+from collections.abc import Iterable
+from datetime import datetime
+from itertools import groupby, takewhile
+from operator import attrgetter
+from typing import NamedTuple
+from uuid import UUID
+
+from sqlalchemy import Connection
+
+from chassis.data import direct
+from services.intake.case.case import Entry
+from services.intake.case.lifecycle import STILL_OPEN, State, Step
+from services.intake.case.repository import Timeline
+from services.intake.case.time_limits import DUE_BY_DEPARTMENT
+
+# Whatever was reported, closed or open in the period: it is open still, or has ended since the period began.
+_CONCERNED = """
+SELECT case_id, number, community, category, reported_at FROM cases WHERE case_id IN (
+    SELECT case_id FROM cases WHERE closed_at IS NULL AND aside_at IS NULL AND reported_at < %(until)s
+    UNION SELECT case_id FROM cases WHERE closed_at >= %(since)s AND reported_at < %(until)s
+    UNION SELECT case_id FROM cases WHERE aside_at >= %(since)s AND reported_at < %(until)s
+)
+"""
+_ENTRIES = "WHERE case_id = ANY(%(ids)s) AND NOT late ORDER BY case_id, position"
+_ENDINGS = frozenset({Step.ORDER_RETURNED, Step.ORDER_RECALLED})
+
+
+class Standing(NamedTuple):
+    """A case's state, lead and running due time at some moment. `closed_at` is None unless it was closed."""
+
+    state: State = State.REPORTED
+    lead: str | None = None
+    due_at: datetime | None = None
+    closed_at: datetime | None = None
+
+    def after(self, entry: Entry) -> "Standing":
+        """Return the standing after the next entry of the timeline."""
+        named = "department" if entry.step is Step.ORDER_OFFERED else "lead"
+        closed_at = None if entry.state in STILL_OPEN else self.closed_at
+        return Standing(
+            state=entry.state,
+            lead=entry.detail.get(named) or self.lead,
+            due_at=self._due_after(entry),
+            closed_at=closed_at or (entry.at if entry.state is State.CLOSED else None),
+        )
+
+    def is_late(self, at: datetime) -> bool:
+        """Return whether the case is open and past its due time."""
+        return self.state in STILL_OPEN and self.due_at is not None and self.due_at < at
+
+    def _due_after(self, entry: Entry) -> datetime | None:
+        # While a case counts for a department, only the department's own due time makes it late.
+        is_foreign = entry.step is Step.REMIND and entry.state in (*DUE_BY_DEPARTMENT, State.SUSPENDED)
+        if "due_at" in entry.detail and not is_foreign:
+            return datetime.fromisoformat(entry.detail["due_at"])
+        goes_on = entry.state is self.state or {entry.state, self.state} <= {*DUE_BY_DEPARTMENT}
+        return self.due_at if goes_on and entry.step not in _ENDINGS else None
+
+
+class PastCase(NamedTuple):
+    """A case, and where it stood at the end of a period."""
+
+    case_id: UUID
+    number: str
+    community: str
+    category: str | None
+    reported_at: datetime
+    standing: Standing
+
+
+def standing_at(life: Iterable[Entry], at: datetime) -> Standing:
+    """Return where a case stood just before `at`. Pure.
+
+    The due time of a waiting state is known from its reminders, which may have been sent later.
+    """
+    standing = Standing()
+    for entry in takewhile(lambda each: each.at < at or each.step is Step.REMIND, life):
+        standing = standing.after(entry)
+    return standing
+
+
+def cases_of_period(connection: Connection, *, since: datetime, until: datetime) -> list[PastCase]:
+    """Return the cases that were open at some time of a period, as they stood at its end."""
+    rows = direct.rows(connection, _CONCERNED, {"since": since, "until": until}, prepare=False)
+    entries = Timeline.read(connection, _ENTRIES, {"ids": [row[0] for row in rows]})
+    stood = {case_id: standing_at(life, until) for case_id, life in groupby(entries, attrgetter("case_id"))}
+    return [PastCase._make((*row, stood[row[0]])) for row in rows if row[0] in stood]

@@ -1,0 +1,30 @@
+"""How a chosen building or household becomes the place of a case. Pure."""
+
+from contracts.limits import LONGEST_PLACE
+from contracts.vocabulary import ChosenPlace, Point
+from services.distance import distance_m
+
+# A position further from the chosen building is where the phone was, not where the matter is.
+FARTHEST_M = 300.0
+
+
+def placed(chosen: ChosenPlace | None, address: str, point: Point | None) -> dict[str, object]:
+    """Return the fields of a case that say where it is.
+
+    The chosen place is named in the address, so that lists, searches and the software of departments have it.
+    """
+    if chosen is None:
+        return {"building": None, "household": None, "address": address, "point": point}
+    is_far = point is not None and chosen.point is not None and distance_m(point, chosen.point) > FARTHEST_M
+    return {
+        "building": chosen.building,
+        "household": chosen.household,
+        "address": _address_with(chosen.name, address),
+        "point": chosen.point if is_far else point,
+    }
+
+
+def _address_with(name: str, address: str) -> str:
+    """Return an address with a name in front; one that has no room for it keeps all of its own words."""
+    whole = address if name in address else f"{name} {address}".strip()
+    return whole if len(whole) <= LONGEST_PLACE else address

@@ -1,0 +1,66 @@
+"""How a department reaches the reporter: by phone where that is safe, or by a question. Pure."""
+
+import re
+from datetime import datetime
+from uuid import UUID
+
+from chassis.principal import Principal
+from contracts.intake.commands.cases import AskByDepartment
+from services.intake.case import validation
+from services.intake.case.case import Case, Outcome, actor_for, advance
+from services.intake.case.errors import PhoneWithheld, ReporterUnknown
+from services.intake.case.guards import GuardInput
+from services.intake.case.lifecycle import By, Step, transition
+
+_PETITIONS = "07"
+_TAKE_REPORTS_FOR_OTHERS = frozenset({By.HOTLINE, By.CLERK})
+# What is said of public bodies and their staff, whichever name people use for them.
+_MISCONDUCT = re.compile(
+    "不作为|乱作为|推诿|扯皮|踢皮球|敷衍|态度.{0,3}(差|恶劣|不好|蛮横)|乱收费|乱罚款|吃拿卡要|索贿|受贿|徇私|包庇"
+    "|(野蛮|暴力|违规)执法|打击报复|misconduct|brib|corrupt|negligen|\\brude",
+    re.IGNORECASE,
+)
+_COMPLAINT = re.compile("投诉|举报|控告|告状")
+
+
+def ask(case: Case, command: AskByDepartment, principal: Principal, *, now: datetime) -> Outcome:
+    """询问上报人: a department asks the reporter a question, while its work and its clock go on."""
+    actor = actor_for(case, Step.ASK_BY_DEPARTMENT, principal, command.expected_version, now=now)
+    question = validation.cleaned(command.question, "question")
+    facts = GuardInput(by=actor.by, now=now, text=question, anonymous=case.anonymous)
+    return advance(
+        case,
+        transition(case.state, Step.ASK_BY_DEPARTMENT, facts),
+        actor,
+        changes={"question": question, "answer": None},
+        detail={"question": question, "department": principal.department or ""},
+        event_fields={"relayed": case.reported_by in _TAKE_REPORTS_FOR_OTHERS},
+    )
+
+
+def reporter_to_ring(case: Case, *, department_name: str, is_responsible: bool) -> UUID:
+    """Return the account of a reporter whom a department may ring.
+
+    `is_responsible` is true if the case's category is the department's own. A petition goes to any other
+    department because it is about that department. Raises: ReporterUnknown, PhoneWithheld.
+    """
+    if case.reporter_id is None:
+        raise ReporterUnknown
+    is_petitioned = (case.category or "").startswith(_PETITIONS) and not is_responsible
+    if case.confidential or is_petitioned or complains_about(_words_of(case), department_name):
+        raise PhoneWithheld
+    return case.reporter_id
+
+
+def complains_about(words: str, department_name: str) -> bool:
+    """Return whether words may be a complaint about a department; a doubt counts as yes.
+
+    People shorten a name to its first character and a later one, as 城管 for 城市管理局.
+    """
+    first, rest = department_name[:1], department_name[1:]
+    is_named = not rest or any(f"{first}{each}" in words for each in rest)
+    return bool(_MISCONDUCT.search(words) or (is_named and _COMPLAINT.search(words)))
+
+
+def _words_of(case: Case) -> str:
+    return "\n".join((case.text, case.answer or "", *(each.text for each in case.additions)))

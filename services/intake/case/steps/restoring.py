@@ -1,0 +1,77 @@
+"""撤销并案 and 恢复受理: a merged, refused or cancelled case goes back to the dispatcher. Pure."""
+
+from datetime import datetime
+
+from chassis.principal import Principal
+from contracts.intake.commands.corrections import RestoreCase, UnmergeCase
+from contracts.intake.events import CancelCause, EndedSupport
+from services.intake.case import validation
+from services.intake.case.case import Actor, Case, Outcome, actor_for, advance
+from services.intake.case.guards import GuardInput
+from services.intake.case.lifecycle import By, Row, Step, transition
+from services.intake.case.steps.danger import ANSWER_WITHIN
+
+# Dispatch has recalled the order, if there was one, and offers a new one after the next classification.
+_UNASSIGNED: dict[str, object] = {
+    "aside_at": None,
+    "master_id": None,
+    "refusal": None,
+    "lawful_channel": None,
+    "cancelled_for": None,
+    "lead": None,
+    "co_handlers": (),
+    "order_id": None,
+    "due_at": None,
+    "due_provisional": False,
+    "returned": False,
+    "before_danger": None,
+}
+MASTER_CANCELLED = "主案已撤销，本件单独办理。 The main case was cancelled; this report goes on by itself."
+
+
+def restore(case: Case, command: RestoreCase, principal: Principal, *, now: datetime) -> Outcome:
+    """恢复受理: undo a refusal, a lapse or a withdrawal."""
+    actor = actor_for(case, Step.RESTORE, principal, command.expected_version, now=now)
+    reason = validation.cleaned(command.reason, "reason")
+    withdrawn = case.cancelled_for is CancelCause.WITHDRAWN
+    row = transition(
+        case.state, Step.RESTORE, GuardInput(by=actor.by, now=now, text=reason, withdrawn=withdrawn)
+    )
+    return _back_to_triage(case, row, actor, detail={"from_state": case.state, "reason": reason}, ended=())
+
+
+def unmerge(
+    case: Case,
+    command: UnmergeCase,
+    principal: Principal,
+    *,
+    master_number: str,
+    ended: tuple[EndedSupport, ...] = (),
+    now: datetime,
+) -> Outcome:
+    """撤销并案: take a case out of its main case; `ended` is the support that ends with the merge."""
+    actor = actor_for(case, Step.UNMERGE, principal, command.expected_version, now=now)
+    reason = validation.cleaned(command.reason, "reason")
+    row = transition(case.state, Step.UNMERGE, GuardInput(by=actor.by, now=now, text=reason))
+    return _back_to_triage(case, row, actor, detail=_merge_detail(case, master_number, reason), ended=ended)
+
+
+def release(case: Case, *, master_number: str, ended: tuple[EndedSupport, ...], now: datetime) -> Outcome:
+    """Take a case out of a main case that was cancelled before main cases were protected from that."""
+    facts = GuardInput(by=By.DISPATCHER, now=now, text=MASTER_CANCELLED)
+    row = transition(case.state, Step.UNMERGE, facts)
+    detail = _merge_detail(case, master_number, MASTER_CANCELLED)
+    return _back_to_triage(case, row, Actor(By.SYSTEM, now), detail=detail, ended=ended)
+
+
+def _merge_detail(case: Case, master_number: str, reason: str) -> dict[str, str]:
+    return {"master_id": str(case.master_id), "master": master_number, "reason": reason}
+
+
+def _back_to_triage(
+    case: Case, row: Row, actor: Actor, *, detail: dict[str, str], ended: tuple[EndedSupport, ...]
+) -> Outcome:
+    """Apply a restoring row; a danger that no dispatcher classifies in five minutes is dispatched by rule."""
+    changes = _UNASSIGNED | {"danger_due_at": actor.now + ANSWER_WITHIN if case.danger else None}
+    fields = {"from_state": case.state, "ended": ended}
+    return advance(case, row, actor, changes=changes, detail=detail, event_fields=fields)

@@ -1,0 +1,84 @@
+"""Finds the grid for a report that does not name one."""
+
+from collections.abc import Iterable, Mapping
+
+from sqlalchemy import Connection
+
+from chassis.data.engine import Database
+from chassis.principal import Principal
+from chassis.processing.queries import answer
+from contracts.registry.events import Tier
+from contracts.registry.queries.reference import FindGrid
+from contracts.registry.views.reference import GridFound
+from contracts.vocabulary import Building, ChosenPlace, Point, Role
+from services.distance import distance_m
+from services.registry.places.organisation import repository
+from services.registry.places.organisation.place import Place
+from services.registry.places.outlines.containment import contains
+from services.registry.places.outlines.repository import grid_outlines
+
+# Grids of the district lie about 400 m apart.
+FARTHEST_M = 300.0
+
+
+def nearest_grid(point: Point, places: Iterable[Place]) -> str | None:
+    """Return the grid of the nearest building or grid within 300 m."""
+    near = [(distance_m(point, at), each) for each in places if (at := _position(each))]
+    metres, nearest = min(near, key=lambda found: found[0], default=(FARTHEST_M + 1, None))
+    if nearest is None or metres > FARTHEST_M:
+        return None
+    return nearest.code if nearest.tier is Tier.GRID else nearest.parent
+
+
+def find_grid(database: Database, principal: Principal, query: FindGrid) -> GridFound:
+    """Find a grid by building, or else by position, or else by the caller's home."""
+    with database.reading() as connection:
+        if query.building is not None:
+            return _found_by_code(connection, query.building)
+        found = next(filter(None, (_grid_at(connection, each) for each in query.points)), None)
+        if found is None and principal.has(Role.RESIDENT):
+            found = repository.home_grid_of(connection, principal.account)
+        return GridFound(grid=found)
+
+
+def _found_by_code(connection: Connection, code: str) -> GridFound:
+    """Return the grid of a place, and the building if the place is one or lies in one."""
+    by_tier = {each.tier: each for each in repository.place_and_above(connection, code)}
+    grid, building = by_tier.get(Tier.GRID), by_tier.get(Tier.BUILDING)
+    if grid is None or building is None:
+        return GridFound(grid=None if grid is None else grid.code)
+    place = ChosenPlace(
+        grid=grid.code,
+        building=Building(code=building.code, name=building.name),
+        name=_full_name(by_tier),
+        household=code if Tier.HOUSEHOLD in by_tier else None,
+        point=_position(building),
+    )
+    return GridFound(grid=grid.code, place=place)
+
+
+def _full_name(by_tier: Mapping[Tier, Place]) -> str:
+    """Return the name of the lowest place, with those above it unless it names them itself."""
+    name = ""
+    for tier in (Tier.BUILDING, Tier.DOORWAY, Tier.HOUSEHOLD):
+        if part := by_tier.get(tier):
+            name = part.name_zh if name in part.name_zh else name + part.name_zh
+    return name
+
+
+def _grid_at(connection: Connection, point: Point) -> str | None:
+    """Return the grid whose outline holds a point, or else that of the nearest building."""
+    nearest = nearest_grid(point, repository.places_near(connection, point, FARTHEST_M))
+    # That is usually the one, which saves reading the outlines of the whole district.
+    if nearest and any(contains(each.polygons, point) for each in grid_outlines(connection, [nearest])):
+        return nearest
+    return next((each.code for each in grid_outlines(connection) if contains(each.polygons, point)), nearest)
+
+
+def _position(place: Place) -> Point | None:
+    if place.longitude_deg is None or place.latitude_deg is None:
+        return None
+    return Point(longitude_deg=place.longitude_deg, latitude_deg=place.latitude_deg)
+
+
+QUERIES = (answer(FindGrid, find_grid),)

@@ -1,0 +1,60 @@
+"""Every text and choice that the API takes in the loop of a case is typed and found by a browser test."""
+
+from collections.abc import Iterator
+from typing import Any
+
+from devtools import forms
+from tests.e2e.relaying import Move
+from tests.e2e.relays import RELAYS
+from tests.unit.web.operations import API, OPERATIONS, Operation
+from tests.unit.web.test_operations import FOR_PROGRAMS
+
+LOOP = ("/cases", "/orders", "/department/orders", "/conference/meetings/{meeting_id}/items")
+OTHER_OPERATIONS = {
+    *FOR_PROGRAMS,
+    "bulk",  # the steps that are here, for many cases at once
+    "write_entry_of_case",  # the diary, which is not for those who handle the case
+}
+# Not entered by anybody: how a program names what it has handed in before.
+OTHER_FIELDS = {"result_id", "result_sha256", "statement_id", "statement_sha256"}
+
+
+def fields_of(schema: dict[str, Any], within: str = "") -> Iterator[str]:
+    """Yield the texts and choices of a body: all its fields but times, positions and files."""
+    for name, each in forms._resolve(API, schema).get("properties", {}).items():
+        found = forms._resolve(API, each)
+        is_files = found.get("items", {}).get("format") == "uuid"
+        if is_files or found.get("format") == "date-time" or "longitude_deg" in found.get("properties", {}):
+            continue
+        if "properties" in found:
+            yield from fields_of(found, f"{within}{name}.")
+        elif name not in OTHER_FIELDS:
+            yield f"{within}{name}"
+
+
+def asked_by(operation: Operation) -> set[str]:
+    in_path = {part[1:-1] for part in operation.path.split("/") if part[:1] == "{" and part[-4:] != "_id}"}
+    return {f"{operation.name}.{name}" for name in (*in_path, *fields_of(operation.body))}
+
+
+ASKED = {
+    field
+    for operation in OPERATIONS.values()
+    if operation.path.startswith(LOOP) and operation.name not in OTHER_OPERATIONS
+    for field in asked_by(operation)
+}
+RELAYED = {
+    f"{step.operation}.{name}"
+    for steps in RELAYS.values()
+    for step in steps
+    if isinstance(step, Move)
+    for name in step.answers
+}
+
+
+def test_every_field_of_the_loop_is_typed_and_found() -> None:
+    assert set() == ASKED - RELAYED, "add a move to tests/e2e/relays.py"
+
+
+def test_every_field_that_is_typed_is_known_to_be_of_the_loop() -> None:
+    assert set() == RELAYED - ASKED

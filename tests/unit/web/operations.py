@@ -1,0 +1,31 @@
+"""The writing operations of the HTTP API, as its OpenAPI document has them."""
+
+import json
+from collections.abc import Iterator
+from typing import Any, NamedTuple
+
+from devtools import forms
+
+API = json.loads(forms.API.read_text("utf-8"))
+_WRITING = ("post", "put", "patch", "delete")
+
+
+class Operation(NamedTuple):
+    """An operation, with the schema of its body."""
+
+    name: str
+    method: str
+    path: str
+    body: dict[str, Any]
+
+
+def _writing_operations() -> Iterator[Operation]:
+    for path, operations in API["paths"].items():
+        for method in _WRITING:
+            if each := operations.get(method):
+                body = each.get("requestBody", {}).get("content", {}).get("application/json", {})
+                short = path.removeprefix(forms.PREFIX)
+                yield Operation(each["operationId"], method, short, body.get("schema", {}))
+
+
+OPERATIONS = {each.name: each for each in _writing_operations()}

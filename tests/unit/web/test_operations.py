@@ -1,0 +1,93 @@
+"""Whatever a person can change through the HTTP API has a screen, or stands in the list of known gaps."""
+
+import re
+
+import pytest
+
+from devtools import forms
+from tests.unit.web.operations import API, OPERATIONS, Operation
+from tests.unit.web.test_texts import COMMENT, COMPONENTS, MODULES
+
+# No person needs these.
+FOR_PROGRAMS = {
+    "hand_in_result": "a department's software; an officer's completion carries its result",
+    "hand_in_statement": "a department's software; an officer's request carries its reasons",
+    "make_sandbox_order": "whoever tests a department's software",
+    "import_rows": "scripts; the page imports through a job, which takes files of any length",
+    "add_piece": "a part of the tus protocol, which `outbox/resumable.ts` sends to the address that it is given",
+    "give_upload_up": "a part of the tus protocol; an upload that nobody finishes is deleted after a week",
+    "rule_outcome": "changes nothing: it computes an outcome for counts that are made up",
+}
+# A person needs the API for these. The list may only get shorter.
+KNOWN_GAPS = {
+    # Assemblies
+    "convene_assembly",
+    "reconvene_assembly",
+    "record_attendance",
+    "move_assembly",
+    "count_hands",
+    "correct_hands",
+    "object_to_assembly",
+    "answer_assembly_objection",
+    "dispatch_point",
+    # Elections
+    "name_candidates",
+    "withdraw_candidate",
+    "give_mandate",
+    # Others
+    "withdraw_topic",
+    "make_export",
+}
+
+SOURCES = [COMMENT.sub("", each.read_text("utf-8")) for each in (*COMPONENTS, *MODULES)]
+_READING = r"(?:\bread\w*\(\s*(?:\(\) =>)?|\bapi\.get\(|\bgetResponse\(|filteredUrl\(|Filter<)\s*(?:url\()?\s*$"
+
+
+def is_sent(operation: Operation, source: str) -> bool:
+    """Return whether a source file names an operation's path other than to read it."""
+    if operation.method != "post" and f"api.{operation.method}(" not in source:
+        return False
+    path = re.escape(f"'{operation.path}'")
+    # A path that is given a name is followed to where that name is used.
+    named = re.findall(rf"const (\w+) = url\({path}", source)
+    used = re.sub(rf"const \w+ = url\({path}", "", source)
+    places = re.finditer("|".join([path, *(rf"\b{name}\b" for name in named)]), used)
+    return any(not re.search(_READING, used[max(0, each.start() - 80) : each.start()]) for each in places)
+
+
+# Pages open a generated form wherever the server offers its step.
+WITH_FORM = {form["path"] for form in forms.forms_of(API).values()}
+
+
+def has_screen(operation: Operation) -> bool:
+    has_form = operation.method == "post" and operation.path in WITH_FORM
+    return has_form or any(is_sent(operation, source) for source in SOURCES)
+
+
+def test_a_writing_operation_has_a_screen_or_is_a_known_gap() -> None:
+    without = {name for name, each in OPERATIONS.items() if not has_screen(each)}
+    assert without - KNOWN_GAPS - FOR_PROGRAMS.keys() == set(), "give it a screen"
+
+
+def test_an_operation_that_has_got_a_screen_or_is_gone_leaves_the_lists() -> None:
+    listed = KNOWN_GAPS | FOR_PROGRAMS.keys()
+    assert {name for name in listed if name not in OPERATIONS or has_screen(OPERATIONS[name])} == set()
+
+
+@pytest.mark.parametrize(
+    ("method", "source", "counts"),
+    [
+        ("post", "api.post(url('/things/{id}', { id }))", True),
+        ("post", "keep({ path: url('/things/{id}', thing) })", True),
+        ("post", "read(() => url('/things/{id}', { id }))", False),
+        ("post", "readList(() =>\n  url('/things/{id}', { id }))", False),
+        ("post", "api.get(url('/things/{id}', { id }))", False),
+        ("post", "api.post(url('/things/{id}/parts', { id }))", False),
+        ("post", "const path = url('/things/{id}', thing)\nread(() => path)", False),
+        ("post", "const path = url('/things/{id}', thing)\nread(() => path)\ntake(path, {})", True),
+        ("delete", "api.post(url('/things/{id}', { id }))", False),
+        ("delete", "api.delete(url('/things/{id}', { id }))", True),
+    ],
+)
+def test_reading_a_path_is_no_screen_for_writing_to_it(method: str, source: str, *, counts: bool) -> None:
+    assert is_sent(Operation("change", method, "/things/{id}", {}), source) is counts

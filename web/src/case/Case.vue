@@ -1,0 +1,270 @@
+<script setup lang="ts">
+import { computed, defineAsyncComponent, ref } from 'vue'
+import { allows } from '../api/actions'
+import { refreshAll } from '../api/answers'
+import { now } from '../api/time'
+import type { CaseView, DepartmentOrder } from '../api/types'
+import Notice from '../desk/confidential/Notice.vue'
+import { Origin } from '../phone/care/origin'
+import { isLiveDanger } from '../phone/danger'
+import { hasDesk } from '../shell/router'
+import { categories, may } from '../shell/session'
+import DangerNotice from '../ui/DangerNotice.vue'
+import Emergency from '../ui/Emergency.vue'
+import Speak from '../ui/Speak.vue'
+import { caseTitle } from '../words/title'
+import { words } from '../words/words'
+import CheckForm from './steps/CheckForm.vue'
+import Course from './Course.vue'
+import { LONGEST_HEADING, spanOf, spanOfOrder, titleOf } from './course'
+import DeskSteps from './steps/DeskSteps.vue'
+import Due from './Due.vue'
+import Earlier from './Earlier.vue'
+import Facts from './Facts.vue'
+import CallReporter from './handling/CallReporter.vue'
+import Decided from './handling/Decided.vue'
+import Heading from './Heading.vue'
+import Merged from './Merged.vue'
+import { useNames } from './names'
+import Notes from './Notes.vue'
+import { stateOnDevice } from './order'
+import Orders from './Orders.vue'
+import Parts from './Parts.vue'
+import PhoneSteps from './steps/PhoneSteps.vue'
+import Pictures from './Pictures.vue'
+import { useRecord } from './record'
+import ReporterForm from './steps/ReporterForm.vue'
+import Seal from './Seal.vue'
+import { markSeen } from './seen'
+import Standing from './Standing.vue'
+import Story from './Story.vue'
+import { decisiveOf, storyOf, whoOf } from './story'
+import { t } from './words'
+
+/**
+ * One case for everybody: the server decides what each reader sees and may do. A department comes by its `order`, and has
+ * no `view` once the case has gone to another. A `pane` stands beside a desk's list, which puts its own steps into `now`.
+ */
+const props = defineProps<{ view: CaseView | null; order?: DepartmentOrder; layout: 'phone' | 'desk' | 'pane' }>()
+const step = defineModel<string>('step', { default: '' })
+defineSlots<{ now?(): unknown; default?(): unknown }>()
+
+const Dangers = defineAsyncComponent(() => import('../desk/danger/Dangers.vue'))
+const isPhone = props.layout === 'phone'
+const about = computed(() => props.order ?? props.view!)
+const caseId = about.value.case_id
+const names = useNames()
+const { entries, orders, files, ledger } = useRecord(caseId, () => props.order, !isPhone)
+markSeen(caseId, entries, () => props.view?.mine)
+
+const text = computed(() => caseTitle(props.view?.text, about.value.category))
+const isLong = computed(() => text.value.length > LONGEST_HEADING)
+const state = computed(() => {
+  const { order, view } = props
+  if (!order) return words.states[view!.state] ?? view!.state
+  const marks = [order.sandbox && t.sandbox, order.cycle > 1 && t.cycle(order.cycle)]
+  return [words.orderStates[stateOnDevice(order)], ...marks].filter(Boolean).join(' · ')
+})
+const lines = computed(() => storyOf(entries.value, orders.value, names).filter(line => !(isPhone && line.isUnused)))
+const spoken = computed(() => {
+  const said = decisiveOf(lines.value, props.view?.state ?? '')?.quotes ?? []
+  return [text.value, state.value, ...said.map(quote => quote.text)].join('。')
+})
+const span = computed(() =>
+  props.order ? spanOfOrder(props.order, ledger.value) : spanOf(props.view!, entries.value, ledger.value),
+)
+const category = computed(() => categories.value.find(({ code }) => code === about.value.category))
+const isDanger = computed(() =>
+  props.order ? !!props.order.danger && ['offered', 'signed'].includes(props.order.state) : isLiveDanger(props.view!),
+)
+/** On a phone, the story tells of the orders; only one that can be acted on has a place of its own. */
+const otherOrders = computed(() =>
+  orders.value.filter(each => each !== props.order && (props.layout === 'desk' || each.actions?.length)),
+)
+const hasNotes = props.layout !== 'pane' && !props.order && hasDesk.value
+
+const NOTICE_MS = 4000
+const notice = ref('')
+let timer: ReturnType<typeof setTimeout> | undefined
+
+function tell(what: string) {
+  notice.value = what
+  clearTimeout(timer)
+  timer = setTimeout(() => (notice.value = ''), NOTICE_MS)
+}
+
+function recorded() {
+  tell(t.recorded)
+  refreshAll()
+}
+
+/** A browser lets a page write to the clipboard only over TLS, or on the machine itself. */
+const canCopy = !!navigator.clipboard
+const copyLink = () => navigator.clipboard.writeText(location.origin + location.pathname).then(() => tell(t.copied))
+const print = () => window.print()
+</script>
+
+<template>
+  <article class="case" :class="`on-${layout}`">
+    <Heading v-if="isPhone" :view="view" :about="about" :state="state" />
+    <template v-else>
+      <header>
+        <p class="soft top">
+          <strong>{{ state }}</strong>
+          <template v-if="layout === 'desk'">
+            <button v-if="canCopy" type="button" class="button plain unprinted" @click="copyLink">{{ t.copyLink }}</button>
+            <button type="button" class="button plain unprinted" @click="print">{{ t.print }}</button>
+          </template>
+        </p>
+        <h2>{{ isLong ? titleOf(text) : text }}</h2>
+      </header>
+      <aside :aria-label="t.mayNow">
+        <Due v-if="span" :span="span" :provisional="!!about.provisional" :category="category" />
+        <div class="now unprinted">
+          <Parts v-if="order" :order="order" :names="names" />
+          <CallReporter v-if="order" :order="order" />
+          <slot name="now"><DeskSteps v-model="step" :view="view" :order="order" @done="recorded" /></slot>
+        </div>
+        <Earlier v-if="layout === 'desk' && !order" :of="caseId" />
+      </aside>
+    </template>
+
+    <div class="whole">
+      <Emergency v-if="isDanger && view?.mine" :reason="words.dangerHeard" />
+      <Dangers v-if="may('dispatcher')" :only="caseId" />
+      <DangerNotice v-else-if="isDanger && !view?.mine && !may('resident')" />
+      <Course v-if="layout === 'desk' && view && !order?.sandbox" :view="view" :entries="entries" :late="!!span && span.due < now()" :who="entry => whoOf(entry, names)" />
+      <Origin v-if="!order || order.urgency === 'U'" :case-id="caseId" :urgent="!!order || !!view?.danger" />
+      <Standing v-if="view" :view="view" :lines="lines" />
+      <p v-else class="soft">{{ t.handedOn }}</p>
+      <template v-if="isPhone">
+        <Parts v-if="order" :order="order" :names="names" />
+        <CheckForm v-if="view && allows(view, 'pass_check')" :case="view" />
+        <ReporterForm v-if="view?.mine" :case="view" />
+      </template>
+
+      <div class="report" :class="{ card: isPhone }">
+        <p v-if="isPhone || isLong" class="text">{{ text }}</p>
+        <Decided v-if="view?.decision" :decision="view.decision" />
+        <Notice v-if="view?.confidential && (view.text || !view.withheld)" :view="view" />
+        <p v-else-if="view?.withheld" class="soft">{{ words.isOfAnother }}</p>
+        <Pictures :files="files" :view="view" @done="recorded" />
+        <Facts :view="view" :about="view ?? about" :names="names" />
+        <Speak v-if="isPhone && !order" :text="spoken" />
+      </div>
+      <CallReporter v-if="isPhone && order" :order="order" />
+      <slot />
+      <Orders :orders="otherOrders" :ledger="ledger" :names="names" :class="{ card: isPhone }" @done="recorded" />
+      <Story v-if="lines.length" :lines="lines" :class="{ card: isPhone }" />
+      <PhoneSteps v-if="isPhone" v-model="step" :view="view" :order="order" :title="text" @done="recorded" />
+      <Merged v-if="view" :view="view" :names="names" :class="{ card: isPhone }" />
+      <Notes v-if="hasNotes" :of="caseId" :class="{ card: isPhone }" />
+      <Seal v-if="layout === 'desk' && view?.seal && !order" :of="caseId" />
+    </div>
+    <p class="told unprinted" role="status">{{ notice }}</p>
+  </article>
+</template>
+
+<style scoped>
+.case,
+.whole,
+.report,
+.now,
+aside {
+  display: grid;
+  align-content: start;
+  gap: var(--gap-4);
+  grid-template-columns: minmax(0, 1fr);
+}
+/* What is there for screen readers alone must scroll with the page. */
+.case {
+  position: relative;
+}
+.on-desk,
+.on-pane,
+.on-desk .whole,
+.on-pane .whole,
+aside {
+  gap: var(--gap-6);
+}
+.on-desk,
+.on-pane {
+  --picture-width: 12rem;
+
+  padding: var(--gap-6);
+}
+.on-desk {
+  --picture-width: 16rem;
+
+  min-height: 100%;
+  max-width: 88rem;
+  margin: 0 auto;
+  padding: var(--gap-6) var(--gap-8) var(--gap-12);
+  background: var(--paper);
+  box-shadow: 0 0 0 100vmax var(--paper);
+  clip-path: inset(0 -100vmax);
+}
+.top {
+  display: flex;
+  align-items: center;
+  gap: var(--gap-2);
+}
+.top .button {
+  padding: 0 var(--gap-2);
+  font-weight: 400;
+}
+header h2 {
+  font-size: var(--size-xl);
+}
+header h2,
+.text {
+  white-space: pre-wrap;
+  overflow-wrap: anywhere;
+}
+.case :deep(h3) {
+  margin: 0;
+  font-size: var(--size-m);
+}
+.told {
+  position: fixed;
+  right: var(--gap-6);
+  bottom: var(--gap-6);
+  padding: var(--gap-3) var(--gap-4);
+  border-radius: var(--round);
+  background: var(--ink);
+  color: var(--paper);
+}
+.on-phone .told {
+  bottom: 5.5rem;
+}
+.told:empty,
+.now:empty {
+  display: none;
+}
+@media screen and (min-width: 60rem) {
+  .on-desk {
+    gap: var(--gap-6) var(--gap-12);
+    grid-template: auto 1fr / minmax(0, 1fr) 21rem;
+  }
+  .on-desk > aside {
+    grid-area: 1 / 2 / 3;
+  }
+}
+@media screen and (min-width: 75rem) {
+  .on-pane {
+    max-width: 68rem;
+    margin: 0 auto;
+    padding: var(--gap-8);
+    gap: var(--gap-6) var(--gap-8);
+    grid-template: auto 1fr / minmax(0, 1fr) 19rem;
+  }
+  .on-pane > aside {
+    grid-area: 1 / 2 / 3;
+  }
+}
+@media print {
+  .on-desk {
+    padding: 0;
+  }
+}
+</style>

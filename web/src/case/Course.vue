@@ -1,0 +1,99 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import type { CaseView, TimelineEntry } from '../api/types'
+import { words } from '../words/words'
+import { clock, date } from '../desk/times'
+import { courseOf } from './course'
+import { t } from './words'
+
+/** The six steps of a case: when each was entered and by whom, and what has to happen before the next. */
+const props = defineProps<{
+  view: CaseView
+  entries: TimelineEntry[]
+  late: boolean
+  who: (entry: TimelineEntry) => string
+}>()
+
+const course = computed(() => courseOf(props.entries, props.view.step))
+/** What has happened since the present step was entered, such as a check that was passed. */
+const latest = computed(() => {
+  const last = props.entries.filter(({ step, late }) => !['remind', 'move'].includes(step) && !late).pop()
+  return last && last.position !== course.value[props.view.step - 1]?.position ? last : null
+})
+const lookOf = (step: number) => ({
+  past: step < props.view.step,
+  now: step === props.view.step,
+  late: step === props.view.step && props.late,
+})
+</script>
+
+<template>
+  <ol class="course" :aria-label="t.course">
+    <li v-for="(entry, index) in course" :key="index" :class="lookOf(index + 1)" :aria-current="index + 1 === view.step ? 'step' : undefined">
+      <strong>{{ words.steps[index] }}</strong>
+      <template v-if="entry">
+        <time :datetime="entry.at">{{ date(entry.at) }} {{ clock(entry.at) }}</time>
+        <span>{{ who(entry) }}</span>
+        <span v-if="latest && index + 1 === view.step" class="latest">{{ t.deeds[latest.step] }} {{ date(latest.at) }}</span>
+      </template>
+      <span v-else-if="view.step">{{ t.ahead[index] }}</span>
+    </li>
+  </ol>
+</template>
+
+<style scoped>
+.course {
+  display: grid;
+  gap: 4px;
+  grid-template-columns: repeat(6, minmax(0, 1fr));
+}
+li {
+  display: grid;
+  align-content: start;
+  padding: var(--gap-3) var(--gap-2) 0 0;
+  border-top: 4px solid var(--line);
+  color: var(--ink-soft);
+  font-size: var(--size-s);
+}
+strong {
+  margin-bottom: var(--gap-1);
+  font-size: var(--size-l);
+  font-weight: 500;
+}
+time {
+  color: var(--ink);
+  font-variant-numeric: tabular-nums;
+}
+.latest {
+  margin-top: var(--gap-1);
+  color: var(--river);
+  font-weight: 600;
+}
+.past,
+.now {
+  border-color: var(--river);
+}
+.past strong {
+  color: var(--ink);
+}
+.now {
+  margin-top: -4px;
+  border-top-width: 8px;
+}
+.now strong {
+  color: var(--river);
+  font-weight: 700;
+}
+.late {
+  border-color: var(--seal);
+}
+.late strong {
+  color: var(--seal);
+}
+@media (max-width: 48rem) {
+  .course {
+    row-gap: var(--gap-4);
+    grid-template-columns: repeat(3, minmax(0, 1fr));
+  }
+}
+</style>

@@ -1,0 +1,69 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { now } from '../api/time'
+import type { CategoryView } from '../api/types'
+import { nameOf } from '../words/words'
+import { clock, date, howLong, weekday } from '../desk/times'
+import type { Span } from './course'
+import { t } from './words'
+
+/** How much time is left, until when, and why. */
+const props = defineProps<{ span: Span; provisional: boolean; category: CategoryView | undefined }>()
+
+const LEAST_SHOWN = 0.02
+const left = computed(() => props.span.due - now())
+const isLate = computed(() => left.value < 0)
+const gone = computed(() =>
+  Math.min(1, Math.max(LEAST_SHOWN, (now() - props.span.since) / (props.span.due - props.span.since))),
+)
+const due = computed(() => new Date(props.span.due).toISOString())
+const why = computed(() => {
+  const [, number, unit] = /^(\d+)(\w+)$/.exec(props.category?.limit ?? '') ?? []
+  const isOwn = props.span.reason === 'initial' && number && unit
+  return isOwn ? t.limit(nameOf(props.category), t.within(number, unit)) : t.because[props.span.reason]
+})
+</script>
+
+<template>
+  <section :class="{ late: isLate }">
+    <h3>{{ isLate ? t.late : t.timeLeft }}</h3>
+    <p class="left">{{ howLong(left) }}</p>
+    <div class="span" aria-hidden="true"><i :style="{ width: `${gone * 100}%` }" /></div>
+    <p><strong>{{ t.due(date(due), weekday(due), clock(due)) }}</strong></p>
+    <p class="soft">{{ why }}</p>
+    <p v-if="provisional" class="soft">{{ t.provisional }}</p>
+  </section>
+</template>
+
+<style scoped>
+.left {
+  font-size: 2.25rem;
+  font-variant-numeric: tabular-nums;
+  font-weight: 650;
+  line-height: 1.25;
+}
+.span {
+  height: 6px;
+  margin: var(--gap-2) 0 var(--gap-3);
+  border-radius: 3px;
+  background: var(--line);
+}
+.span i {
+  display: block;
+  height: 100%;
+  border-radius: 3px;
+  background: var(--river);
+}
+.late .left,
+.late h3 {
+  color: var(--seal);
+}
+.late .span i {
+  background: var(--seal);
+}
+@media print {
+  .span {
+    display: none;
+  }
+}
+</style>

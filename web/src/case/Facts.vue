@@ -1,0 +1,56 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import type { CaseView, OrderView } from '../api/types'
+import OnMap from '../map/OnMap.vue'
+import { moment } from '../words/time'
+import { words } from '../words/words'
+import type { Names } from './names'
+import { t } from './words'
+
+/** Where it is, what kind of matter, and who has it. Without `view`, another department has the case now. */
+const props = defineProps<{ view: CaseView | null; about: CaseView | OrderView; names: Names }>()
+
+const facts = computed(() => {
+  const { view, about, names } = props
+  const at = 'reported_at' in about ? about.reported_at : about.offered_at
+  const how = view && [moment(at), t.channels[view.channel], view.anonymous && t.anonymous]
+  return [
+    [words.where, [names.place(about.grid, at), view?.address].filter(Boolean).join(' ')],
+    [words.category, about.category && names.category(about.category, at)],
+    [t.lead, view?.lead && names.department(view.lead, view.updated_at)],
+    [t.reported, how?.filter(Boolean).join(' · ')],
+    [words.number, about.number],
+  ].filter(([, value]) => value)
+})
+</script>
+
+<template>
+  <section>
+    <dl>
+      <div v-for="[name, value] in facts" :key="name!"><dt>{{ name }}</dt><dd>{{ value }}</dd></div>
+    </dl>
+    <p v-if="view?.supporters" class="soft">{{ t.supporters(view.supporters) }}</p>
+    <OnMap v-if="view" :point="view.point" :grid="view.grid" />
+  </section>
+</template>
+
+<style scoped>
+section,
+dl {
+  display: grid;
+  gap: var(--gap-2);
+  grid-template-columns: minmax(0, 1fr);
+}
+dl div {
+  display: flex;
+  gap: var(--gap-3);
+}
+dt {
+  flex: none;
+  min-width: 4em;
+  color: var(--ink-soft);
+}
+dd {
+  overflow-wrap: anywhere;
+}
+</style>

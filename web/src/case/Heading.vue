@@ -1,0 +1,47 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { now } from '../api/time'
+import type { CaseView, OrderView } from '../api/types'
+import { entries } from '../outbox/outbox'
+import Loop from '../ui/Loop.vue'
+import { moment } from '../words/time'
+import { words } from '../words/words'
+
+/** The top of a phone's page: where the case or the order stands, until when, and what is still on its way. */
+const props = defineProps<{ view: CaseView | null; about: CaseView | OrderView; state: string }>()
+
+const due = computed(() => !(props.about.danger && props.about.state === 'reported') && props.about.due_at)
+const isLate = computed(() => !!due.value && Date.parse(due.value) < now())
+const pending = computed(() =>
+  entries.value.filter(({ caseId, state }) => caseId === props.about.case_id && state === 'waiting'),
+)
+</script>
+
+<template>
+  <header>
+    <Loop v-if="view" :step="view.step || 6" :late="isLate" :size="56" />
+    <div>
+      <h1>{{ state }}</h1>
+      <p v-if="due" class="soft" :class="{ late: isLate }">{{ isLate ? words.late : words.dueBy(moment(due)) }}</p>
+    </div>
+  </header>
+  <p v-for="entry in pending" :key="entry.key" class="pending" role="status">{{ words.entryKinds[entry.kind] }} · {{ words.isKept }}</p>
+</template>
+
+<style scoped>
+header {
+  display: flex;
+  align-items: center;
+  gap: var(--gap-4);
+}
+.late {
+  color: var(--seal);
+}
+.pending {
+  padding: var(--gap-2) var(--gap-4);
+  border-radius: var(--round);
+  background: var(--lantern-pale);
+  color: var(--lantern);
+  font-size: var(--size-s);
+}
+</style>

@@ -1,0 +1,50 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import type { OrderView } from '../api/types'
+import { dayOf } from '../words/time'
+import type { Names } from './names'
+import { t } from './words'
+
+/** Who leads an order, who helps, and what it waits for. */
+const props = defineProps<{ order: OrderView; names: Names }>()
+
+const nameOf = (code: string): string => props.names.department(code, props.order.offered_at)
+const parts = computed(() => (props.order.co_handlers.length ? (props.order.parts ?? []) : []))
+/** A co-handler is told of its own part alone. */
+const isCoHandler = computed(() => !!parts.value.length && parts.value.every(({ part }) => part !== 'lead'))
+const waitsFor = computed(() => {
+  const { asked, state, review_on: review } = props.order
+  if (asked)
+    return asked.kind === 'extension' ? t.asks.extension(asked.days!) : t.asks.suspension(dayOf(asked.review_on!))
+  if (review) return t.suspendedUntil(dayOf(review))
+  if (isCoHandler.value) return state === 'offered' ? t.leadSignsFirst : ''
+  const areOpen = parts.value.some(each => each.part !== 'lead' && each.state === 'open')
+  return state === 'signed' && areOpen ? t.partsFirst : ''
+})
+/** The story tells a result, unless it was handed in under an order that has been redirected since. */
+const isTold = (department: string): boolean => !!props.order.history?.some(each => each.department === department)
+</script>
+
+<template>
+  <p v-if="isCoHandler"><strong>{{ t.youCoHandle(nameOf(order.department)) }}</strong></p>
+  <ul v-if="parts.length">
+    <li v-for="part in parts" :key="part.department">
+      {{ nameOf(part.department) }} <span class="soft">{{ part.part === 'lead' ? t.lead : t.coHandler }} · {{ t.parts[part.state] }}</span>
+      <p v-if="part.result_text && !isTold(part.department)">{{ part.result_text }}</p>
+    </li>
+  </ul>
+  <p v-if="waitsFor" class="waits">{{ waitsFor }}</p>
+</template>
+
+<style scoped>
+li p {
+  white-space: pre-wrap;
+  overflow-wrap: anywhere;
+}
+.waits {
+  padding: var(--gap-2) var(--gap-3);
+  border-radius: var(--round);
+  background: var(--lantern-pale);
+  color: var(--lantern);
+}
+</style>

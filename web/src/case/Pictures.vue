@@ -1,0 +1,71 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { allows } from '../api/actions'
+import type { CaseView, EvidenceFile } from '../api/types'
+import ActionForm from '../desk/forms/ActionForm.vue'
+import { groupsOf } from './pictures'
+import { t } from './words'
+
+/** A case's files, labelled: as reported, as repaired, as checked. With `view`, a wrong one of the report can be removed. */
+const props = defineProps<{ files: EvidenceFile[]; view?: CaseView | null }>()
+const emit = defineEmits<{ done: [] }>()
+
+const groups = computed(() => groupsOf(props.files))
+const canRemove = computed(() => !!props.view && allows(props.view, 'remove_evidence'))
+const removing = ref('')
+
+function removed() {
+  removing.value = ''
+  emit('done')
+}
+</script>
+
+<template>
+  <div v-if="groups.length" class="pictures">
+    <figure v-for="group in groups" :key="group.label">
+      <figcaption class="soft">{{ group.label }}</figcaption>
+      <ul>
+        <li v-for="(file, index) in group.files" :key="file.media_id" :class="{ removing: file.media_id === removing }">
+          <a v-if="file.kind === 'document'" :href="file.url!" target="_blank" rel="noreferrer" class="document">{{ t.document }}</a>
+          <video v-else-if="file.kind === 'video'" :src="file.url!" :poster="file.poster_url ?? undefined" :aria-label="t.picture(group.label, index + 1)" controls preload="none" />
+          <a v-else :href="file.url!" target="_blank" rel="noreferrer"><img :src="file.url!" :alt="t.picture(group.label, index + 1)" loading="lazy"></a>
+          <button v-if="canRemove && file.stage === 'report'" type="button" class="button plain unprinted" :aria-label="t.removeFile(index + 1)" @click="removing = file.media_id">{{ t.remove }}</button>
+        </li>
+      </ul>
+    </figure>
+  </div>
+  <ActionForm v-if="removing && canRemove" :key="removing" :view="{ ...view, fixed: { media: removing } }" step="remove_evidence" @done="removed" @cancel="removing = ''" />
+</template>
+
+<style scoped>
+.pictures,
+ul {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--gap-2);
+}
+figure {
+  margin: 0;
+}
+li {
+  display: grid;
+  align-content: start;
+  width: var(--picture-width, 9rem);
+}
+img,
+video,
+.document {
+  width: 100%;
+  height: calc(var(--picture-width, 9rem) * 0.75);
+  border-radius: var(--round);
+  background: var(--sunk);
+  object-fit: cover;
+}
+.document {
+  display: grid;
+  place-items: center;
+}
+.removing > :first-child {
+  outline: 3px solid var(--seal);
+}
+</style>

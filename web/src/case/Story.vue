@@ -1,0 +1,68 @@
+<script setup lang="ts">
+import { moment } from '../words/time'
+import type { Line } from './story'
+import Told from './Told.vue'
+import { t } from './words'
+
+/** 办理经过: everything that has happened to a case, in order, with what people said. */
+defineProps<{ lines: Line[] }>()
+</script>
+
+<template>
+  <section class="story">
+    <h2>{{ t.story }}</h2>
+    <ol>
+      <li v-for="line in lines" :key="line.key" :class="{ unused: line.isUnused }">
+        <p class="deed"><strong>{{ line.title }}<template v-if="line.isUnused"> · {{ t.unused }}</template></strong><time class="soft" :datetime="line.at">{{ moment(line.at) }}</time></p>
+        <Told :line="line" />
+      </li>
+    </ol>
+  </section>
+</template>
+
+<style scoped>
+.story,
+ol {
+  display: grid;
+  gap: var(--gap-3);
+  grid-template-columns: minmax(0, 1fr);
+}
+ol {
+  margin-left: 0.25rem;
+  padding-left: var(--gap-4);
+  border-left: 2px solid var(--line);
+}
+li {
+  position: relative;
+  break-inside: avoid;
+}
+li::before {
+  position: absolute;
+  top: 0.5rem;
+  left: calc(-1 * var(--gap-4) - 6px);
+  width: 10px;
+  height: 10px;
+  border-radius: 50%;
+  background: var(--river);
+  content: '';
+}
+.deed {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: baseline;
+  gap: 0 var(--gap-3);
+}
+strong {
+  font-weight: 600;
+}
+time {
+  font-variant-numeric: tabular-nums;
+}
+.unused strong {
+  color: var(--ink-soft);
+  font-weight: 400;
+}
+.unused::before {
+  background: var(--edge);
+}
+</style>

@@ -1,0 +1,25 @@
+<script setup lang="ts">
+import type { Line } from './story'
+
+/** What one line of a story says: what was decided, and what was written. */
+defineProps<{ line: Line }>()
+</script>
+
+<template>
+  <p v-if="line.who || line.facts.length" class="facts">{{ [line.who, ...line.facts].filter(Boolean).join(' · ') }}</p>
+  <p v-for="({ label, text }, index) in line.quotes" :key="index" class="quote"><span v-if="label" class="facts">{{ label }}</span>{{ text }}</p>
+  <p v-if="line.link"><a :href="line.link.href">{{ line.link.text }}</a></p>
+</template>
+
+<style scoped>
+p {
+  overflow-wrap: anywhere;
+}
+.facts {
+  color: var(--ink-soft);
+  font-size: var(--size-s);
+}
+.quote {
+  white-space: pre-wrap;
+}
+</style>

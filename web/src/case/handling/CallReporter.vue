@@ -1,0 +1,53 @@
+<script setup lang="ts">
+import { computed, ref, watch } from 'vue'
+import { attempt } from '../../api/attempt'
+import { Problem } from '../../api/call'
+import { api } from '../../api/client'
+import { url } from '../../api/routes'
+import type { OrderView } from '../../api/types'
+import { account, may } from '../../shell/session'
+import { t } from './words'
+
+/** The reporter's number, for those who are at work on an order. It is fetched on request, and never stored. */
+const props = defineProps<{ order: OrderView }>()
+
+const COMMUNITY = 'COM'
+const department = computed(() => {
+  if (may('department')) return account.value?.department
+  const isOwn = (may('clerk') || may('committee')) && account.value?.community === props.order.community
+  return isOwn ? COMMUNITY : null
+})
+const isAtWork = computed(() => {
+  const { state, parts, sandbox } = props.order
+  const isOpen = parts?.some(each => each.department === department.value && each.state === 'open')
+  return !sandbox && isOpen && ['signed', 'suspended'].includes(state)
+})
+
+const phone = ref('')
+const asking = attempt()
+const show = () =>
+  asking.run(
+    async () => (phone.value = (await api.post(url('/department/orders/{order_id}/contact', props.order))).phone),
+    error => error instanceof Problem && error.code === 'reporter_unknown' && (asking.fault = t.anonymous),
+  )
+watch(
+  () => props.order.order_id,
+  () => (phone.value = asking.fault = ''),
+)
+</script>
+
+<template>
+  <div v-if="isAtWork" class="call unprinted">
+    <a v-if="phone" class="button" :href="`tel:${phone}`">{{ t.call(phone) }}</a>
+    <button v-else type="button" class="button" :disabled="asking.busy" @click="show">{{ t.show }}</button>
+    <p v-if="asking.fault" role="alert">{{ asking.fault }}</p>
+    <p v-else class="soft">{{ t.recorded }}</p>
+  </div>
+</template>
+
+<style scoped>
+.call {
+  display: grid;
+  gap: var(--gap-1);
+}
+</style>

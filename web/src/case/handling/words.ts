@@ -1,0 +1,37 @@
+import { bilingual } from '../../words/words'
+
+const dayIn = (locale: string, day: string): string =>
+  new Date(day).toLocaleDateString(locale, { year: 'numeric', month: 'long', day: 'numeric', timeZone: 'UTC' })
+
+const zh = {
+  show: '查看上报人电话',
+  call: (phone: string): string => `拨打 ${phone}`,
+  recorded: '仅用于办理本工单，每次查看都有记录。',
+  anonymous: '这是匿名上报，无法联系上报人。找不到地点时，请联系社区或区指导中心。',
+  origins: {
+    conference: '联席会议决议交办。',
+    hearing: '居民听证会交办。',
+    assembly: '居民会议决议交办。',
+    vote: '居民表决通过后交办。',
+  } as Record<string, string>,
+  by: (day: string): string => `议定${dayIn('zh-CN', day)}前办完。`,
+  read: '查看决议',
+}
+
+const en: typeof zh = {
+  show: 'Show the reporter’s number',
+  call: phone => `Call ${phone}`,
+  recorded: 'For this order only. Every look-up is recorded.',
+  anonymous: 'This report is anonymous. If you cannot find the place, ask the community or the guidance centre.',
+  origins: {
+    conference: 'Decided by the joint conference.',
+    hearing: 'Decided after a hearing.',
+    assembly: 'Decided by an assembly of residents.',
+    vote: 'Decided by a vote.',
+  },
+  by: day => `To be done by ${dayIn('en-GB', day)}.`,
+  read: 'Read the decision',
+}
+
+/** The texts for those at work on an order: ringing the reporter, and the origin of decided work. */
+export const t = bilingual(zh, en)

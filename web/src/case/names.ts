@@ -1,0 +1,25 @@
+import { read } from '../api/answers'
+import { categories, places } from '../shell/session'
+import { nameAt } from '../words/words'
+
+/** Returns the name that a code had at a moment; a code that nobody knows stays as it is. */
+type NameAt = (code: string, at: string) => string
+
+export interface Names {
+  department: NameAt
+  place: NameAt
+  category: NameAt
+}
+
+const within = <Item extends { code: string }>(items: Item[] | undefined, code: string): Item | undefined =>
+  items?.find(each => each.code === code)
+
+/** Read the names that a case needs. */
+export function useNames(): Names {
+  const departments = read(() => '/reference/departments').answer
+  return {
+    department: (code, at) => nameAt(within(departments.value?.items, code), at) || code,
+    place: (code, at) => nameAt(within(places.value, code), at) || code,
+    category: (code, at) => nameAt(within(categories.value, code), at) || code,
+  }
+}

@@ -1,0 +1,34 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { url } from '../../api/routes'
+import type { CaseView } from '../../api/types'
+import { draft } from '../../outbox/draft'
+import { keep } from '../../outbox/outbox'
+import { unready } from '../../outbox/photo'
+import Photos from '../../ui/Photos.vue'
+import { caseTitle } from '../../words/title'
+import { words } from '../../words/words'
+
+/** 补充佐证: photos and videos that follow the step that they belong to. */
+const props = defineProps<{ case: CaseView }>()
+const form = draft(`evidence ${props.case.case_id}`, {}, ['evidence'])
+const shots = computed({ get: () => form.shots.value.evidence!, set: taken => (form.shots.value.evidence = taken) })
+
+const send = () =>
+  keep({
+    kind: 'evidence',
+    path: url('/cases/{case_id}/evidence', props.case),
+    title: caseTitle(props.case.text, props.case.category),
+    body: {},
+    caseId: props.case.case_id,
+    shots: form.shots.value,
+    draft: form,
+  })
+</script>
+
+<template>
+  <section :class="{ card: shots.length }">
+    <Photos v-model="shots" :label="words.addEvidence" video compact />
+    <button v-if="shots.length" type="button" class="button main" :disabled="unready > 0" @click="send">{{ words.send }}</button>
+  </section>
+</template>

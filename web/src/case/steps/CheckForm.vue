@@ -1,0 +1,112 @@
+<script setup lang="ts">
+import { computed, onMounted, ref } from 'vue'
+import { FailCheckLimits, PassCheckLimits } from '../../api/lengths'
+import { url } from '../../api/routes'
+import type { CaseView, Point } from '../../api/types'
+import { draft } from '../../outbox/draft'
+import { keep } from '../../outbox/outbox'
+import { unready } from '../../outbox/photo'
+import { go } from '../../shell/router'
+import Photos from '../../ui/Photos.vue'
+import { caseTitle } from '../../words/title'
+import { words } from '../../words/words'
+import { offset, wayTo, whereAmI } from '../../phone/place'
+import { t } from '../words'
+
+/** 核查: the grid worker looks at the place and says whether it has been done. */
+const props = defineProps<{ case: CaseView }>()
+
+const form = draft(
+  `check ${props.case.case_id}`,
+  { passes: null as boolean | null, reason: '', afar: null as string | null, madeAt: null as Point | null },
+  ['evidence'],
+)
+const { fields, shots } = form
+const here = ref<Point | null>(null)
+const fault = ref('')
+const way = computed(() => here.value && props.case.point && wayTo(here.value, props.case.point))
+const map = computed(() => {
+  const point = props.case.point
+  return point && `geo:${point.latitude_deg},${point.longitude_deg}?q=${point.latitude_deg},${point.longitude_deg}`
+})
+onMounted(async () => (here.value = await whereAmI()))
+
+/** How near the system wants a check to be made; it would refuse one from afar only once the phone has a network. */
+const REACH_M = 200
+
+async function isAtThePlace(): Promise<boolean> {
+  const isNear = () => !!here.value && Math.hypot(...offset(here.value, props.case.point!)) <= REACH_M
+  const needsPoint = props.case.actions?.some(({ step, needs }) => step === 'pass_check' && needs?.includes('point'))
+  if (!needsPoint || !props.case.point || isNear()) return true
+  // The page may have been opened on the way there.
+  here.value = (await whereAmI()) ?? here.value
+  return isNear()
+}
+
+async function submit() {
+  const { passes, reason, afar } = fields.value
+  fault.value = ''
+  if (passes === null) return
+  if (!shots.value.evidence!.length) fault.value = words.needsPhoto
+  else if (!passes && !reason.trim()) fault.value = words.needsWords
+  if (fault.value) return
+  // A check that is edited before it is sent was still made where it was first kept.
+  here.value = fields.value.madeAt ?? here.value
+  if (!afar?.trim() && !(await isAtThePlace())) {
+    fields.value.afar ??= ''
+    fault.value = here.value ? t.tooFar : t.noPosition
+    return
+  }
+  fields.value.madeAt = here.value
+  await keep({
+    kind: passes ? 'check' : 'failCheck',
+    path: url(passes ? '/cases/{case_id}/checks' : '/cases/{case_id}/checks/failed', props.case),
+    title: caseTitle(props.case.text, props.case.category),
+    caseId: props.case.case_id,
+    body: {
+      ...(here.value && { point: here.value }),
+      ...(!passes && { reason: reason.trim() }),
+      ...(afar?.trim() && { afar_reason: afar.trim() }),
+    },
+    times: { done_at: Date.now() },
+    shots: shots.value,
+    draft: form,
+  })
+  go('/checks')
+}
+</script>
+
+<template>
+  <form class="card" novalidate @submit.prevent="submit">
+    <h2>{{ words.checkAsk }}</h2>
+    <p v-if="way || map" class="way">
+      <span v-if="way">{{ way }}</span>
+      <a v-if="map" :href="map" target="_blank" rel="noreferrer">{{ words.openMap }}</a>
+    </p>
+    <Photos v-model="shots.evidence!" :label="words.checkHow" />
+    <div class="choice" role="radiogroup" :aria-label="words.checkAsk">
+      <label><input v-model="fields.passes" class="unseen" type="radio" name="passes" :value="true"><span class="button">{{ words.passes }}</span></label>
+      <label><input v-model="fields.passes" class="unseen" type="radio" name="passes" :value="false"><span class="button">{{ words.fails }}</span></label>
+    </div>
+    <div v-if="fields.passes === false" class="field">
+      <label for="reason">{{ words.whatIsLeft }}</label>
+      <textarea id="reason" v-model="fields.reason" class="input" rows="3" v-bind="FailCheckLimits.reason" />
+    </div>
+    <button v-if="fields.afar === null" type="button" class="button plain" @click="fields.afar = ''">{{ words.notThere }}</button>
+    <div v-else class="field">
+      <label for="afar">{{ words.whyAfar }}</label>
+      <textarea id="afar" v-model="fields.afar" class="input" rows="2" v-bind="PassCheckLimits.afar_reason" />
+    </div>
+    <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
+    <button class="button main" :disabled="fields.passes === null || unready > 0">{{ words.send }}</button>
+  </form>
+</template>
+
+<style scoped>
+.way {
+  display: flex;
+  flex-wrap: wrap;
+  justify-content: space-between;
+  gap: 0 var(--gap-3);
+}
+</style>

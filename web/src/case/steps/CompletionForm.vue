@@ -1,0 +1,70 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { CompletionLimits } from '../../api/lengths'
+import { url } from '../../api/routes'
+import type { OrderView } from '../../api/types'
+import { draft } from '../../outbox/draft'
+import { keep } from '../../outbox/outbox'
+import { unready } from '../../outbox/photo'
+import { go } from '../../shell/router'
+import Photos from '../../ui/Photos.vue'
+import { words } from '../../words/words'
+import { t } from '../words'
+
+/** 办结: say and show what was done, also without a network. `isPart`: a co-handler completes its own part. */
+const props = defineProps<{ order: OrderView; title: string; isPart: boolean }>()
+
+const form = draft(`order ${props.order.order_id}`, { text: '', contact: '' }, ['evidence'])
+const { fields, shots } = form
+const isSent = ref(false)
+const lacks = computed(() =>
+  [
+    !shots.value.evidence!.length && t.needsResultPhoto,
+    !fields.value.text.trim() && words.needsWords,
+    !fields.value.contact && t.needsContact,
+  ].filter(Boolean),
+)
+
+async function complete() {
+  isSent.value = true
+  if (lacks.value.length) return
+  isSent.value = false
+  await keep({
+    kind: 'complete',
+    path: url(props.isPart ? '/department/orders/{order_id}/parts' : '/department/orders/{order_id}/completion', {
+      order_id: props.order.order_id,
+    }),
+    title: props.title,
+    body: { text: fields.value.text.trim(), contact: { channel: fields.value.contact } },
+    times: { done_at: Date.now(), 'contact.at': Date.now() },
+    shots: shots.value,
+    draft: form,
+  })
+  go('/')
+}
+</script>
+
+<template>
+  <form class="card" novalidate @submit.prevent="complete">
+    <h2>{{ words.completeAsk }}</h2>
+    <Photos v-model="shots.evidence!" />
+    <div class="field">
+      <label for="result">{{ words.completeHow }}</label>
+      <textarea id="result" v-model="fields.text" class="input" rows="3" v-bind="CompletionLimits.text" />
+    </div>
+    <fieldset class="field">
+      <legend>{{ words.contacted }}</legend>
+      <div class="choice three">
+        <label v-for="(channel, key) in words.contactChannels" :key="key"><input v-model="fields.contact" class="unseen" type="radio" name="contact" :value="key"><span class="button">{{ channel }}</span></label>
+      </div>
+    </fieldset>
+    <p v-if="isSent && lacks.length" class="fault" role="alert">{{ lacks.join(' ') }}</p>
+    <button class="button main" :disabled="unready > 0">{{ isPart ? t.completePart : words.complete }}</button>
+  </form>
+</template>
+
+<style scoped>
+.three {
+  grid-template-columns: repeat(auto-fit, minmax(5rem, 1fr));
+}
+</style>

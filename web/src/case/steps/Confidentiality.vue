@@ -1,0 +1,37 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { allows } from '../../api/actions'
+import { url } from '../../api/routes'
+import type { CaseView } from '../../api/types'
+import { entries, keep } from '../../outbox/outbox'
+import { caseTitle } from '../../words/title'
+import { words } from '../../words/words'
+
+/** 保密: change who reads a report, also without a network. */
+const props = defineProps<{ case: CaseView }>()
+
+const isSent = computed(() =>
+  entries.value.some(
+    ({ caseId, kind, state }) => caseId === props.case.case_id && kind === 'confidentiality' && state === 'waiting',
+  ),
+)
+
+function send(step: 'confidentiality' | 'confidentiality/lifting', question: string) {
+  const { case_id: caseId, text, category } = props.case
+  if (confirm(question))
+    void keep({
+      kind: 'confidentiality',
+      path: url(`/cases/{case_id}/${step}`, props.case),
+      title: caseTitle(text, category),
+      body: {},
+      caseId,
+    })
+}
+</script>
+
+<template>
+  <template v-if="!isSent">
+    <button v-if="allows(props.case, 'mark_confidential')" type="button" class="button plain" @click="send('confidentiality', words.reallyMark)">{{ words.markConfidential }}</button>
+    <button v-if="allows(props.case, 'lift_confidentiality')" type="button" class="button plain" @click="send('confidentiality/lifting', words.reallyLift)">{{ words.liftConfidentiality }}</button>
+  </template>
+</template>

@@ -1,0 +1,32 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import type { CaseView, OrderView } from '../../api/types'
+import { withRedaction } from '../../desk/confidential/redaction'
+import Actions from '../../desk/forms/Actions.vue'
+import { usualStep } from '../../desk/forms/form'
+import Colleague from '../../desk/queue/Colleague.vue'
+import { t } from '../words'
+
+/** What can be done at a desk: the steps of one's own order, then those of the case. */
+const props = defineProps<{ view: CaseView | null; order: OrderView | undefined }>()
+const step = defineModel<string>({ required: true })
+const emit = defineEmits<{ done: [] }>()
+
+const isActing = computed(() =>
+  [props.view, props.order].some(each => each?.actions?.some(action => action.step === step.value)),
+)
+const waitsFor = computed(
+  () => !props.order && props.view && !usualStep(props.view) && t.roles[props.view.waits_for ?? ''],
+)
+</script>
+
+<template>
+  <Colleague v-if="isActing && view" :id="view.case_id" />
+  <template v-else-if="!isActing">
+    <h3>{{ t.mayNow }}</h3>
+    <p v-if="waitsFor" class="soft">{{ t.waitsFor(waitsFor) }}</p>
+    <p v-else-if="!view?.actions?.length && !order?.actions?.length" class="soft">{{ t.nothingLeft }}</p>
+  </template>
+  <Actions v-if="order" v-model="step" :view="order" @done="emit('done')" />
+  <Actions v-if="view && !order?.sandbox" v-model="step" :view="step === 'redact' ? withRedaction(view) : view" @done="emit('done')" />
+</template>

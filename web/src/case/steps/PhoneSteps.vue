@@ -1,0 +1,86 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { allows } from '../../api/actions'
+import { url } from '../../api/routes'
+import type { CaseView, OrderView } from '../../api/types'
+import Actions from '../../desk/forms/Actions.vue'
+import { entries, keep } from '../../outbox/outbox'
+import { words } from '../../words/words'
+import AddEvidence from './AddEvidence.vue'
+import CompletionForm from './CompletionForm.vue'
+import Confidentiality from './Confidentiality.vue'
+import { stateOnDevice } from '../order'
+
+/** What can be done on a phone. The steps that are taken in the field have forms that work without a network. */
+const props = defineProps<{ view: CaseView | null; order: OrderView | undefined; title: string }>()
+const step = defineModel<string>({ required: true })
+const emit = defineEmits<{ done: [] }>()
+
+const OF_ORDERS = ['sign', 'complete', 'complete_part']
+const OF_CASES = ['add_evidence', 'pass_check', 'fail_check', 'mark_confidential', 'lift_confidentiality']
+const OF_REPORTERS = ['answer_question', 'record_satisfied', 'record_dissatisfied', 'reopen', 'withdraw']
+
+const state = computed(() => props.order && stateOnDevice(props.order))
+const isPart = computed(() => !!props.order && allows(props.order, 'complete_part'))
+const canComplete = computed(() => {
+  const { order } = props
+  if (!order || state.value !== 'signed') return false
+  const isSignedHere =
+    order.state === 'offered' && !order.parts?.some(each => each.part !== 'lead' && each.state === 'open')
+  return isSignedHere || isPart.value || allows(order, 'complete')
+})
+const canWithdraw = computed(
+  () =>
+    !!props.view?.mine &&
+    allows(props.view, 'withdraw') &&
+    !entries.value.some(
+      each => each.caseId === props.view!.case_id && each.kind === 'withdraw' && each.state === 'waiting',
+    ),
+)
+
+const sign = () =>
+  keep({
+    kind: 'sign',
+    path: url('/department/orders/{order_id}/signature', { order_id: props.order!.order_id }),
+    title: props.title,
+    body: {},
+    times: { done_at: Date.now() },
+  })
+
+const withdraw = () =>
+  confirm(words.reallyWithdraw) &&
+  keep({
+    kind: 'withdraw',
+    path: url('/cases/{case_id}/withdrawal', props.view!),
+    title: props.title,
+    caseId: props.view!.case_id,
+    body: {},
+  })
+</script>
+
+<template>
+  <template v-if="order">
+    <button v-if="state === 'offered' && allows(order, 'sign')" type="button" class="button main" @click="sign">{{ words.sign }}</button>
+    <CompletionForm v-if="canComplete" v-show="!step" :order="order" :title="title" :is-part="isPart" />
+    <Actions v-if="state === order.state" v-model="step" :view="order" :without="OF_ORDERS" class="steps" @done="emit('done')" />
+  </template>
+  <template v-if="view && !order?.sandbox">
+    <Actions v-model="step" :view="view" :without="view.mine ? [...OF_CASES, ...OF_REPORTERS] : OF_CASES" class="steps" @done="emit('done')" />
+    <AddEvidence v-if="allows(view, 'add_evidence') && !canComplete && state !== 'offered'" :case="view" />
+    <div class="wrap">
+      <button v-if="canWithdraw" type="button" class="button plain" @click="withdraw">{{ words.withdraw }}</button>
+      <Confidentiality :case="view" />
+    </div>
+  </template>
+</template>
+
+<style scoped>
+form.steps {
+  padding: var(--gap-4);
+  border-radius: var(--rounder);
+  background: var(--paper);
+}
+.wrap:empty {
+  display: none;
+}
+</style>

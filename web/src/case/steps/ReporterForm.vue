@@ -1,0 +1,111 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { allows } from '../../api/actions'
+import { AnswerQuestionLimits } from '../../api/lengths'
+import { url, type Target } from '../../api/routes'
+import type { CaseView } from '../../api/types'
+import { draft } from '../../outbox/draft'
+import { entries, keep, type Submission } from '../../outbox/outbox'
+import { unready } from '../../outbox/photo'
+import Photos from '../../ui/Photos.vue'
+import { caseTitle } from '../../words/title'
+import { words } from '../../words/words'
+
+/** What whoever reported a case can say about it now: answer a question, rate the result, dispute it. */
+const props = defineProps<{ case: CaseView }>()
+
+const form = draft(`reporter ${props.case.case_id}`, { text: '', solved: null as boolean | null, score: 0 }, [
+  'evidence',
+])
+const { fields, shots } = form
+const fault = ref('')
+/** The problem has come back: only then is there anything to write. */
+const isBack = ref(false)
+const waits = computed(() =>
+  entries.value.some(
+    ({ caseId, state, kind }) => caseId === props.case.case_id && state === 'waiting' && kind !== 'evidence',
+  ),
+)
+const mode = computed(() => {
+  if (waits.value) return null
+  if (allows(props.case, 'answer_question')) return 'answer'
+  if (allows(props.case, 'record_satisfied')) return 'rate'
+  return allows(props.case, 'reopen') ? 'reopen' : null
+})
+
+const send = <T extends Target<'post'>>(path: T, submission: Pick<Submission<NoInfer<T>>, 'kind' | 'body'>) =>
+  keep<T>({
+    ...submission,
+    path,
+    title: caseTitle(props.case.text, props.case.category),
+    caseId: props.case.case_id,
+    ...(submission.kind === 'answer' && { shots: shots.value }),
+    ...(submission.kind.endsWith('satisfied') && { times: { done_at: Date.now() } }),
+    draft: form,
+  })
+
+function submit() {
+  const { text, solved, score } = fields.value
+  const reason = text.trim()
+  fault.value = ''
+  if (mode.value === 'answer') {
+    if (reason || shots.value.evidence!.length)
+      return send(url('/cases/{case_id}/answer', props.case), { kind: 'answer', body: { text: reason } })
+  } else if (mode.value === 'reopen') {
+    if (reason) return send(url('/cases/{case_id}/reopening', props.case), { kind: 'reopen', body: { reason } })
+  } else if (solved)
+    return send(url('/cases/{case_id}/visits/satisfied', props.case), {
+      kind: 'satisfied',
+      body: { resolved: true, score, channel: 'app' },
+    })
+  else if (reason)
+    return send(url('/cases/{case_id}/visits/dissatisfied', props.case), {
+      kind: 'dissatisfied',
+      body: { reason, channel: 'app' },
+    })
+  fault.value = mode.value === 'answer' ? words.needsWordsOrPhoto : words.needsWords
+}
+</script>
+
+<template>
+  <p v-if="mode === 'reopen' && !isBack && !fields.text"><button type="button" class="button again" @click="isBack = true">{{ words.isBack }}</button></p>
+  <form v-else-if="mode" class="card" novalidate @submit.prevent="submit">
+    <template v-if="mode === 'answer'">
+      <h2>{{ words.question }}</h2>
+      <p>{{ props.case.question }}</p>
+      <Photos v-model="shots.evidence!" />
+    </template>
+    <template v-else-if="mode === 'rate'">
+      <h2>{{ words.solvedAsk }}</h2>
+      <div class="choice" role="radiogroup" :aria-label="words.solvedAsk">
+        <label><input v-model="fields.solved" class="unseen" type="radio" name="solved" :value="true"><span class="button">{{ words.solved }}</span></label>
+        <label><input v-model="fields.solved" class="unseen" type="radio" name="solved" :value="false"><span class="button">{{ words.notSolved }}</span></label>
+      </div>
+      <fieldset v-if="fields.solved" class="field">
+        <legend>{{ words.score }}</legend>
+        <div class="scores">
+          <label v-for="(score, index) in words.scores" :key="score"><input v-model="fields.score" class="unseen" type="radio" name="score" :value="index + 1"><span class="button">{{ score }}</span></label>
+        </div>
+      </fieldset>
+    </template>
+    <div v-if="mode !== 'rate' || fields.solved === false" class="field">
+      <label for="said">{{ mode === 'answer' ? words.answerIt : mode === 'reopen' ? words.reopenAsk : words.whyNot }}</label>
+      <textarea id="said" v-model="fields.text" class="input" rows="3" v-bind="AnswerQuestionLimits.text" />
+    </div>
+    <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
+    <button v-if="mode !== 'rate' || fields.solved === false || fields.score" class="button main" :disabled="unready > 0">{{ mode === 'reopen' ? words.reopen : words.send }}</button>
+  </form>
+</template>
+
+<style scoped>
+.again {
+  width: 100%;
+}
+.scores {
+  display: grid;
+  gap: var(--gap-2);
+}
+.scores .button {
+  width: 100%;
+}
+</style>

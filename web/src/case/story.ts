@@ -1,0 +1,142 @@
+import type { OrderView, TimelineEntry } from '../api/types'
+import { t as forms } from '../desk/forms/words'
+import { dayOf, moment } from '../words/time'
+import { words } from '../words/words'
+import type { Names } from './names'
+import { t } from './words'
+
+/** One thing that happened to a case, in words. */
+export interface Line {
+  key: string
+  at: string
+  step: string
+  title: string
+  who: string
+  /** What was chosen or decided. */
+  facts: string[]
+  /** What somebody wrote. */
+  quotes: { label: string; text: string }[]
+  link: { href: string; text: string } | null
+  /** It arrived too late to count. */
+  isUnused: boolean
+}
+
+type Detail = Record<string, string>
+type Source = Pick<Line, 'key' | 'at' | 'step' | 'who' | 'isUnused'> & { detail: Detail }
+
+/** The details that people wrote, in the order in which they are shown. */
+const QUOTED = ['question', 'answer', 'text', 'reason', 'legal_basis', 'afar_reason', 'contact_note']
+
+const choice = (field: string, value: string): string => forms.values[field]?.[value] ?? value
+
+/** How the other details are told, in this order. One that is not listed is for programs. */
+const FACTS: Record<string, (value: string, source: Source, names: Names) => string> = {
+  from_category: (code, { at }, names) => t.facts.fromCategory(names.category(code, at)),
+  category: (code, { at }, names) => names.category(code, at),
+  lead: (code, { at }, names) => t.facts.lead(names.department(code, at)),
+  co_handlers: (codes, { at }, names) => t.facts.coHandlers(codes.split(',').map(code => names.department(code, at))),
+  to: (code, { at }, names) => names.department(code, at),
+  suggested: (code, { at }, names) => t.facts.suggested(names.department(code, at)),
+  grid: (code, { at }, names) => names.place(code, at),
+  refusal: code => choice('reason', code),
+  lawful_channel: code => t.askInstead(choice('channel', code)),
+  suspension: code => choice('reason', code),
+  resolved: value => (value === 'true' ? words.solved : words.notSolved),
+  score: score => scoreOf(Number(score)),
+  channel: code => t.channels[code] ?? code,
+  contact_channel: (code, { detail }) => t.facts.contacted(choice('contact', code), moment(detail.contact_at!)),
+  days: days => t.facts.days(days),
+  due_at: at => words.dueBy(moment(at)),
+  due_on: day => words.dueBy(dayOf(day)),
+  review_on: day => t.facts.review(dayOf(day)),
+}
+
+/** Return a score with its own name, so that a low one never reads as praise. */
+export const scoreOf = (score: number): string => t.facts.score(score, words.scores[score - 1] ?? '')
+
+/** The steps of an order that the guidance centre takes; the department is the one that they concern. */
+const OF_THE_CENTRE = /offered|recalled|extended|suspended|resumed|corrected|deny_|excuse_/
+
+function ofOrder(step: string, department: string, at: string, names: Names): { who: string; detail: Detail } {
+  return OF_THE_CENTRE.test(step)
+    ? { who: '', detail: { to: department } }
+    : { who: names.department(department, at), detail: {} }
+}
+
+/** Return who took a step: the department by its name, anybody else by their role. */
+export const whoOf = ({ detail, role, at }: TimelineEntry, names: Names): string =>
+  detail.department ? names.department(detail.department, at) : (t.roles[role] ?? role)
+
+function fromTimeline(entry: TimelineEntry, names: Names): Source {
+  const { position, at, step, late } = entry
+  const { reason = '', channel = '', ...others } = entry.detail
+  // The reason and the channel of a refusal are codes.
+  const detail = step === 'refuse' ? { ...others, refusal: reason, lawful_channel: channel } : entry.detail
+  const by = others.department ? ofOrder(step, others.department, at, names) : { who: whoOf(entry, names), detail: {} }
+  return { key: `${position}`, at, step, isUnused: late, who: by.who, detail: { ...detail, ...by.detail } }
+}
+
+/** Return what was said about an order. Its end has the step by which the case's timeline knows it. */
+function fromOrder(order: OrderView, names: Names): Source[] {
+  const { ending, department, state } = order
+  const said = (order.history ?? []).map(({ detail: { cause = '', ...detail }, ...entry }) => ({
+    ...entry,
+    step: entry.step === 'complete' ? 'work_order.completed' : entry.step,
+    detail: { ...detail, suspension: cause } as Detail,
+  }))
+  if (ending) {
+    const { at, text, legal_basis: basis, suggested } = ending
+    const detail = { text: text ?? '', legal_basis: basis ?? '', suggested: suggested ?? '' }
+    said.push({ at, step: `work_order.${state}`, department, detail })
+  }
+  return said.map(({ at, step, ...entry }, index) => {
+    const by = ofOrder(step, entry.department, at, names)
+    const detail = { ...entry.detail, ...by.detail, order_id: order.order_id }
+    return { key: `${order.order_id} ${index}`, at, step, isUnused: false, who: by.who, detail }
+  })
+}
+
+function linkOf({ master_id: main, master = '', other_id: second, other = '' }: Detail): Line['link'] {
+  if (main) return { href: `/cases/${main}`, text: t.master(master) }
+  return second ? { href: `/cases/${second}`, text: t.splitWith(other) } : null
+}
+
+function lineOf(source: Source, names: Names): Line {
+  const { detail, ...line } = source
+  return {
+    ...line,
+    title: t.deeds[line.step] ?? t.orderDeeds[line.step] ?? line.step,
+    facts: Object.entries(FACTS).flatMap(([name, tell]) => (detail[name] ? tell(detail[name], source, names) : [])),
+    quotes: QUOTED.flatMap(name => (detail[name] ? { label: t.quotes[name] ?? '', text: detail[name] } : [])),
+    link: linkOf(detail),
+  }
+}
+
+/** Return a case's story, oldest first: its timeline, with what was said about its orders. */
+export function storyOf(entries: TimelineEntry[], orders: OrderView[], names: Names): Line[] {
+  const sources = entries.map(entry => fromTimeline(entry, names))
+  for (const said of orders.flatMap(order => fromOrder(order, names))) {
+    const same = sources.find(({ step, detail }) => step === said.step && detail.order_id === said.detail.order_id)
+    if (same && same.step.startsWith('work_order.')) same.detail = { ...same.detail, ...said.detail }
+    else {
+      const next = sources.findIndex(({ at }) => Date.parse(at) > Date.parse(said.at))
+      sources.splice(next < 0 ? sources.length : next, 0, said)
+    }
+  }
+  return sources.map(source => lineOf(source, names))
+}
+
+const SENT_BACK = ['fail_check', 'record_dissatisfied', 'reopen', 'resolution.adopted']
+/** The steps whose words matter most to whoever acts next, by the state of the case. */
+const DECISIVE: Record<string, string[]> = {
+  classified: SENT_BACK,
+  in_progress: SENT_BACK,
+  suspended: SENT_BACK,
+  awaiting_conference: SENT_BACK,
+  answered: ['work_order.completed'],
+  checked: ['work_order.completed'],
+}
+
+/** Return the line that explains where a case stands: why it was sent back, or the result that is to be judged. */
+export const decisiveOf = (lines: Line[], state: string): Line | undefined =>
+  lines.filter(({ step, isUnused }) => !isUnused && DECISIVE[state]?.includes(step)).pop()

@@ -1,0 +1,33 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { read } from '../../api/answers'
+import { url } from '../../api/routes'
+import { caseTitle } from '../../words/title'
+import Actions from '../forms/Actions.vue'
+import { t } from './words'
+
+/** An open question: the dispatcher enters an answer that was given by phone, or goes on without one. */
+const props = defineProps<{ id: string }>()
+const emit = defineEmits<{ done: [] }>()
+
+const STEPS = ['answer_question', 'resume_triage']
+const view = read(() => url('/cases/{case_id}', { case_id: props.id })).answer
+const actions = computed(() => view.value?.actions?.filter(({ step }) => STEPS.includes(step)))
+</script>
+
+<template>
+  <template v-if="view">
+    <p><a :href="`/cases/${id}`">{{ view.number }}</a></p>
+    <p>{{ caseTitle(view.text, view.category) }}</p>
+    <p><strong>{{ t.question }}</strong> {{ view.question }}</p>
+    <Actions :view="{ ...view, actions }" @done="emit('done')" />
+  </template>
+</template>
+
+<style scoped>
+p {
+  margin-bottom: var(--gap-3);
+  white-space: pre-wrap;
+  overflow-wrap: anywhere;
+}
+</style>

@@ -1,0 +1,44 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import Finder from '../../ui/Finder.vue'
+import Sheet from '../../ui/Sheet.vue'
+import { nameOf, words } from '../../words/words'
+import { readHomes } from './stored'
+import { t } from './words'
+
+/** One of the households that somebody looks after; all are at hand without a network. */
+const props = defineProps<{ none?: boolean; label?: string }>()
+const household = defineModel<string | null>({ required: true })
+
+const homes = readHomes()
+const isChoosing = ref(false)
+const home = computed(() => homes.answer.value?.items.find(({ code }) => code === household.value))
+const items = computed(() => [
+  ...(props.none ? [{ key: '', name: t.noHome, hint: '' }] : []),
+  ...(homes.answer.value?.items ?? []).map(each => ({ key: each.code, name: nameOf(each), hint: '' })),
+])
+
+function choose({ key }: { key: string }) {
+  household.value = key || null
+  isChoosing.value = false
+}
+</script>
+
+<template>
+  <div v-if="homes.answer.value?.items.length" class="field">
+    <p class="label">{{ label ?? t.home }}</p>
+    <button type="button" class="button" @click="isChoosing = true">{{ nameOf(home) || t.chooseHome }}</button>
+    <Sheet v-model="isChoosing" :title="t.chooseHome"><Finder :items="items" :label="words.search" @chosen="choose" /></Sheet>
+  </div>
+</template>
+
+<style scoped>
+.field > .button {
+  justify-content: space-between;
+  width: 100%;
+  font-weight: 400;
+}
+.field > .button::after {
+  content: '›';
+}
+</style>

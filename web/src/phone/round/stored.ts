@@ -1,0 +1,40 @@
+/** What of the round may stay on a device. Of households that are not on the day's list, that is only the address. */
+import { read, type Reading } from '../../api/answers'
+import { copyOf } from '../../api/copies'
+import { url } from '../../api/routes'
+import type { DiaryPage, Doorsteps, GridLedger, Round } from '../../api/types'
+
+/** Return the households with a visit or a promise on the day's list. */
+export const dueIn = (round: Round | undefined): string[] => [
+  ...new Set(round?.items.flatMap(({ kind, household }) => (kind !== 'errand' && household) || [])),
+]
+
+const due = async (): Promise<Set<string>> => new Set(dueIn((await copyOf<Round>('/round'))?.answer))
+
+/** Regular visits tell that somebody needs care. */
+export async function storedHomes({ items }: Doorsteps): Promise<Doorsteps> {
+  const listed = await due()
+  return { items: items.map(each => (listed.has(each.code) ? each : { ...each, visits: null })) }
+}
+
+export async function storedLedger({ households }: GridLedger): Promise<GridLedger> {
+  const listed = await due()
+  return { households: Object.fromEntries(Object.entries(households).filter(([code]) => listed.has(code))) }
+}
+
+/** Nothing that is or was confidential stays either. */
+export async function storedDiary(page: DiaryPage): Promise<DiaryPage> {
+  const listed = await due()
+  return {
+    ...page,
+    items: page.items
+      .filter(({ confidential, household }) => !confidential && (!household || listed.has(household)))
+      .map(each => ({ ...each, earlier: each.earlier?.filter(version => !version.confidential) ?? [] })),
+  }
+}
+
+/** Read the households that somebody looks after. */
+export const readHomes = (): Reading<Doorsteps> => read(() => '/round/homes', { stored: storedHomes })
+
+/** Return the address of the last entries about a household, or about any. */
+export const lastEntries = (household: string | null) => url('/diary', { limit: 3, household })

@@ -1,0 +1,39 @@
+<script setup lang="ts">
+import { computed, shallowRef } from 'vue'
+import { attempt, explain } from '../api/attempt'
+import { api } from '../api/client'
+import { url } from '../api/routes'
+import { readHomes } from '../phone/round/stored'
+import { may } from '../shell/session'
+import Finder from '../ui/Finder.vue'
+import { nameOf, words } from '../words/words'
+import type { Home } from './place'
+
+/** One of the households of a building. A grid worker has them without a network. */
+const { building } = defineProps<{ building: string }>()
+const emit = defineEmits<{ chosen: [home: Home | null] }>()
+
+const own = may('grid_worker') ? readHomes() : null
+const listed = shallowRef<Home[] | null>(null)
+const loading = attempt()
+const within = async (parent: string) => (await api.get(url('/reference/places', { parent }))).items
+if (!own)
+  void loading.run(async () => {
+    listed.value = (await Promise.all((await within(building)).map(({ code }) => within(code)))).flat()
+  })
+
+const homes = computed(() => listed.value ?? own?.answer.value?.items.filter(each => each.building === building))
+const items = computed(() => [
+  { key: '', name: words.noHousehold, hint: '', home: null },
+  ...(homes.value ?? []).map(({ code, name_zh, name_en }) => {
+    const home = { code, name_zh, name_en }
+    return { key: code, name: nameOf(home), hint: '', home }
+  }),
+])
+const fault = computed(() => loading.fault || (own?.problem.value ? explain(own.problem.value) : ''))
+</script>
+
+<template>
+  <Finder v-if="homes" :items="items" :label="words.search" @chosen="emit('chosen', $event.home)" />
+  <p v-else class="soft" role="status">{{ fault ? [fault, words.writeTheFlat].join(' ') : words.loading }}</p>
+</template>

@@ -1,0 +1,136 @@
+import { IDBFactory } from 'fake-indexeddb'
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { effectScope, shallowRef } from 'vue'
+import { url, type Target } from '../src/api/routes'
+import { fakeServer, json, offline, refusal, type Received } from './server'
+
+const HOUR_MS = 3_600_000
+const [CASE, ORDER] = [{ case_id: 'c1' }, { order_id: 'o1' }]
+
+/** A grid with a check, and two households of which one is due. */
+function district() {
+  const state = { version: 1, due: 'due' }
+  const answers = (): Record<string, object> => ({
+    '/desks/checks': { items: [{ ...CASE, version: state.version }], next_cursor: null },
+    '/department/orders': { items: [{ ...ORDER, ...CASE, version: 1 }], next_cursor: null },
+    '/round': { items: [{ kind: 'visit', household: state.due }] },
+    '/round/homes': {
+      items: ['due', 'other'].map(code => ({ code, name_zh: `${code} flat`, visits: `${code} visits` })),
+    },
+    '/round/people': { households: { due: [{ name: 'due name' }], other: [{ name: 'other name' }] } },
+    '/diary': { items: ['due', 'other'].map(household => ({ household, heard: `${household} words` })) },
+  })
+  const server = fakeServer(({ path }: Received) =>
+    json(answers()[path.split('?')[0]!] ?? { path, version: state.version }),
+  )
+  return { state, server }
+}
+
+async function idle(): Promise<void> {
+  for (let turn = 0; turn < 100; turn++) await new Promise(resolve => setImmediate(resolve))
+}
+declare function setImmediate(callback: (value?: unknown) => void): void
+
+async function openPage() {
+  vi.resetModules()
+  const { read } = await import('../src/api/answers')
+  const { fact, factsOf } = await import('../src/outbox/store')
+  ;(await import('../src/api/call')).callAs('anna')
+  return {
+    ...(await import('../src/phone/day')),
+    async read(address: () => Target<'get'>) {
+      const reading = effectScope().run(() => read(address))!
+      await idle()
+      return reading
+    },
+    stored: async () => JSON.stringify(await Promise.all((await factsOf('')).map(name => fact(name)))),
+  }
+}
+
+beforeEach(() => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'Date'] })
+  vi.stubGlobal('indexedDB', new IDBFactory())
+})
+afterEach(() => void vi.useRealTimers())
+
+test.each([
+  [true, url('/cases/{case_id}', CASE)],
+  [true, url('/cases/{case_id}/timeline', CASE)],
+  [true, '/round/homes' as const],
+  [false, url('/department/orders/{order_id}', ORDER)],
+])("the day's work opens without a network and without having been opened (%s, %s)", async (isWorker, address) => {
+  const { server } = district()
+  await (await openPage()).keepDay(isWorker)
+  server.handler = offline
+  expect((await (await openPage()).read(() => address)).answer.value).not.toBeNull()
+})
+
+test('a check is fetched again only when it has changed', async () => {
+  const { server, state } = district()
+  const page = await openPage()
+  const fetched = () => server.received.filter(({ path }) => path === '/cases/c1').length
+  const counts = []
+  for (const version of [1, 1, 2]) {
+    state.version = version
+    await page.keepChecks([{ ...CASE, version }] as never)
+    counts.push(fetched())
+  }
+  expect(counts).toEqual([1, 1, 2])
+})
+
+test('of a household that is not due, or no longer, only the address is stored', async () => {
+  const { state } = district()
+  const page = await openPage()
+  const storedOf = async (code: string) => {
+    const stored = await page.stored()
+    return ['flat', 'visits', 'name', 'words'].filter(each => stored.includes(`${code} ${each}`))
+  }
+  await page.keepDay(true)
+  expect([await storedOf('due'), await storedOf('other')]).toEqual([['flat', 'visits', 'name', 'words'], ['flat']])
+  state.due = 'other'
+  vi.setSystemTime(Date.now() + HOUR_MS / 2)
+  await page.keepDay(true)
+  expect(await storedOf('due')).toEqual(['flat'])
+})
+
+test.each([
+  [71, true],
+  [73, false],
+])('after %i hours without a network a copy is there: %s', async (hours, isThere) => {
+  const { server } = district()
+  await (await openPage()).keepDay(true)
+  server.handler = offline
+  vi.setSystemTime(Date.now() + hours * HOUR_MS)
+  const page = await openPage()
+  expect(!!(await page.read(() => '/round')).answer.value).toBe(isThere)
+  expect((await page.stored()).includes('due name')).toBe(isThere)
+})
+
+test('a line that neither answers nor fails shows the copy after some seconds', async () => {
+  const { server } = district()
+  await (await openPage()).keepDay(true)
+  server.handler = () => new Promise(() => {})
+  const { answer } = await (await openPage()).read(() => '/round')
+  await vi.advanceTimersByTimeAsync(5000)
+  await idle()
+  expect(answer.value).not.toBeNull()
+})
+
+test("without a network one household's entries are not shown for another", async () => {
+  const { server } = district()
+  const household = shallowRef('due')
+  const { answer } = await (await openPage()).read(() => url('/diary', { household: household.value }))
+  server.handler = offline
+  household.value = 'other'
+  await idle()
+  expect(answer.value).toBeNull()
+})
+
+test('what one may no longer see does not come back without a network', async () => {
+  const { server } = district()
+  const { refresh } = await (await openPage()).read(() => '/round')
+  server.handler = () => refusal(403, 'forbidden')
+  await refresh()
+  server.handler = offline
+  expect((await (await openPage()).read(() => '/round')).answer.value).toBeNull()
+})

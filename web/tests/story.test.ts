@@ -1,0 +1,100 @@
+import { expect, test } from 'vitest'
+import type { EvidenceFile, OrderView, TimelineEntry } from '../src/api/types'
+import { groupsOf } from '../src/case/pictures'
+import { decisiveOf, storyOf, type Line } from '../src/case/story'
+
+const NAMES = {
+  department: (code: string) => ({ CGJ: '城管局', GDS: '供电所' })[code] ?? code,
+  place: (code: string) => code,
+  category: (code: string) => code,
+}
+const at = (minute: number): string => `2026-03-02T01:${String(minute).padStart(2, '0')}:00Z`
+const entry = (minute: number, step: string, detail: Record<string, string> = {}, late = false): TimelineEntry => ({
+  position: minute,
+  at: at(minute),
+  kind: 'command',
+  step,
+  state: '',
+  cycle: 1,
+  role: 'reporter',
+  late,
+  detail,
+})
+const order = (fields: Partial<OrderView>) => ({ order_id: 'o1', department: 'CGJ', ...fields }) as OrderView
+const OF_ORDER = { order_id: 'o1', department: 'CGJ' }
+const told = ({ title, who, facts, quotes }: Line): string =>
+  [title, who, ...facts, ...quotes.map(({ label, text }) => label + text)].filter(Boolean).join('|')
+
+test('every question and answer is told, not only the last', () => {
+  const entries = [
+    entry(1, 'ask_reporter', { question: '哪栋' }),
+    entry(2, 'answer_question', { answer: '七号楼' }),
+    entry(3, 'ask_reporter', { question: '哪个单元' }),
+    entry(4, 'answer_question', { answer: '三单元' }),
+  ]
+  expect(storyOf(entries, [], NAMES).map(line => line.quotes[0]!.text)).toEqual([
+    '哪栋',
+    '七号楼',
+    '哪个单元',
+    '三单元',
+  ])
+})
+
+test("a department's requests stand between the case's steps, and its result at the completion", () => {
+  const history = [
+    { at: at(2), step: 'ask_extension', department: 'CGJ', detail: { days: '2', text: '配件未到' } },
+    { at: at(3), step: 'excuse_part', department: 'GDS', detail: { text: '已断电' } },
+    { at: at(4), step: 'complete', department: 'CGJ', detail: { text: '已换灯泡' } },
+  ]
+  const entries = [entry(1, 'work_order.signed', OF_ORDER), entry(5, 'work_order.completed', OF_ORDER)]
+  expect(storyOf(entries, [order({ history })], NAMES).map(told)).toEqual([
+    '部门签收|城管局',
+    '申请延期|城管局|2天|配件未到',
+    '免去协办|供电所|已断电',
+    '部门处理完毕|城管局|已换灯泡',
+  ])
+})
+
+test('a department that has lost the case still reads why its order ended', () => {
+  const ending = { at: at(1), text: '不属我局', legal_basis: '第三条', suggested: 'GDS' }
+  expect(storyOf([], [order({ state: 'returned', ending })], NAMES).map(told)).toEqual([
+    '部门退回|城管局|建议由供电所办理|不属我局|职责依据：第三条',
+  ])
+})
+
+test('a refusal is told in words, with whom to ask instead', () => {
+  const [line] = storyOf([entry(1, 'refuse', { reason: 'in_court', channel: 'legal_aid' })], [], NAMES)
+  expect(told(line!)).toBe('不予受理|上报人|已进入诉讼|可以联系：法律援助。')
+})
+
+test.each(['1', '2', '3'])('a score of %s is not called satisfied', score => {
+  const [line] = storyOf([entry(1, 'record_satisfied', { resolved: 'true', score })], [], NAMES)
+  expect(told(line!)).toContain(`${score}分`)
+  expect(told(line!).split('不满意').join('')).not.toContain('满意')
+})
+
+test('a case that was sent back is explained by the last reason that counted', () => {
+  const lines = storyOf(
+    [
+      entry(1, 'fail_check', { reason: '还是不亮' }),
+      entry(2, 'record_dissatisfied', { reason: '修错了灯' }),
+      entry(3, 'resolution.adopted', {}, true),
+    ],
+    [],
+    NAMES,
+  )
+  expect(decisiveOf(lines, 'in_progress')?.quotes[0]?.text).toBe('修错了灯')
+  expect(decisiveOf(lines, 'closed')).toBeUndefined()
+})
+
+test('photos are labelled in the order of the story, and by cycle after a rework', () => {
+  const labels = (...files: [string, number][]) =>
+    groupsOf(files.map(([stage, cycle]) => ({ stage, cycle, url: '/file' }) as EvidenceFile)).map(({ label }) => label)
+  expect(labels(['result', 1], ['report', 1], ['check', 1])).toEqual(['上报时', '处置后', '核查时'])
+  expect(labels(['result', 2], ['check', 1], ['report', 2], ['result', 1])).toEqual([
+    '上报时',
+    '处置后 · 第1轮',
+    '核查时 · 第1轮',
+    '处置后 · 第2轮',
+  ])
+})
