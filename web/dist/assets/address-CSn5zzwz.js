@@ -1,1 +1,0 @@
-import{J as e}from"./index-CtoI6A6l.js";function t(t,n){let r=`${(t==null?void 0:t.tier)===`building`&&!n.includes(t.name_zh)?t.name_zh:``} ${n.trim()}`.trim();return r.length>e.address.maxlength?n.trim():r}export{t};

@@ -1,1 +1,0 @@
-import{Ot as e,Yt as t,Zt as n,rt as r}from"./index-CtoI6A6l.js";function i(i){let a=r({concurrent:!0});async function o(r,o){let s;return await a.run(()=>n(r,{body:o,key:e()}),e=>s=e instanceof t?e.code:`unreachable`),i(),s}return{act:o,sending:a}}export{i as t};

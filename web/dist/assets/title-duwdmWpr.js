@@ -1,1 +1,0 @@
-import{sn as e,st as t,un as n}from"./index-CtoI6A6l.js";var r=(r,i)=>r||e(t.value.find(({code:e})=>e===i))||n.noWords;export{r as t};
