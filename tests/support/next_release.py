@@ -9,6 +9,7 @@ from chassis import run  # isort: skip
 
 import importlib
 import sys
+from datetime import date
 from typing import Any, ClassVar
 
 import msgspec
@@ -27,6 +28,7 @@ class CaseClassifiedV2(AcceptedCaseEvent, frozen=True, kw_only=True):
     departments: tuple[str, ...]
     designated: bool
     by: Classifier
+    due_on: date | None = None
 
     @classmethod
     def lift(cls, earlier: CaseClassified, /) -> "CaseClassifiedV2":
