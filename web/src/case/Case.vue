@@ -14,27 +14,20 @@ import Emergency from '../ui/Emergency.vue'
 import Speak from '../ui/Speak.vue'
 import { caseTitle } from '../words/title'
 import { words } from '../words/words'
-import CheckForm from './steps/CheckForm.vue'
-import Course from './Course.vue'
 import { LONGEST_HEADING, spanOf, spanOfOrder, titleOf } from './course'
 import DeskSteps from './steps/DeskSteps.vue'
 import Due from './Due.vue'
-import Earlier from './Earlier.vue'
 import Facts from './Facts.vue'
 import CallReporter from './handling/CallReporter.vue'
 import Decided from './handling/Decided.vue'
 import Heading from './Heading.vue'
 import Merged from './Merged.vue'
 import { useNames } from './names'
-import Notes from './Notes.vue'
 import { stateOnDevice } from './order'
 import Orders from './Orders.vue'
 import Parts from './Parts.vue'
-import PhoneSteps from './steps/PhoneSteps.vue'
 import Pictures from './Pictures.vue'
 import { useRecord } from './record'
-import ReporterForm from './steps/ReporterForm.vue'
-import Seal from './Seal.vue'
 import { markSeen } from './seen'
 import Standing from './Standing.vue'
 import Story from './Story.vue'
@@ -50,6 +43,14 @@ const step = defineModel<string>('step', { default: '' })
 defineSlots<{ now?(): unknown; default?(): unknown }>()
 
 const Dangers = defineAsyncComponent(() => import('../desk/danger/Dangers.vue'))
+// A pane shows none of these.
+const Course = defineAsyncComponent(() => import('./Course.vue'))
+const Earlier = defineAsyncComponent(() => import('./Earlier.vue'))
+const Notes = defineAsyncComponent(() => import('./Notes.vue'))
+const Seal = defineAsyncComponent(() => import('./Seal.vue'))
+const CheckForm = defineAsyncComponent(() => import('./steps/CheckForm.vue'))
+const PhoneSteps = defineAsyncComponent(() => import('./steps/PhoneSteps.vue'))
+const ReporterForm = defineAsyncComponent(() => import('./steps/ReporterForm.vue'))
 const isPhone = props.layout === 'phone'
 const about = computed(() => props.order ?? props.view!)
 const caseId = about.value.case_id

@@ -1,9 +1,8 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, defineAsyncComponent } from 'vue'
 import { now } from '../../api/time'
 import type { DepartmentOrder } from '../../api/types'
 import { usePageClass } from '../../ui/pageClass'
-import QrCode from '../../ui/QrCode.vue'
 import { moment } from '../../words/time'
 import { nameOfCode } from '../queue/names'
 import { t as shared } from '../queue/words'
@@ -20,6 +19,8 @@ const text = computed(() => {
 const SIGNED = ['handler', 'head', 'reporter'] as const
 
 usePageClass('has-slip')
+/** Only paper shows it, so the desk does not wait for it. */
+const QrCode = defineAsyncComponent(() => import('../../ui/QrCode.vue'))
 </script>
 
 <template>
