@@ -147,6 +147,7 @@ class Scene:
         reason = {"reason": "本人到窗口申请, 已核对身份证"}
         return {
             f"{API}/calls/search": {"q": self.words[REPORT].name},
+            f"{API}/cases/nearby": {"text": self.words[REPORT].name},
             f"{API}/decision-rules/<code>/outcome": {"counts": {}},
             f"{API}/department/orders/<uuid:order_id>/contact": {},
             f"{API}/homes/search": {"address": ADDRESS},

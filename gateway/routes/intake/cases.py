@@ -30,7 +30,7 @@ from gateway.routes.common import CASE, PHOTO, WORDS
 from gateway.routes.intake.timeline import with_resolutions
 from gateway.routes.locating import place_of_report
 from gateway.routing.routes import Routes
-from gateway.schemas.derived import query_of
+from gateway.schemas.derived import body_of, query_of
 from gateway.server.postponing import can_postpone, postponed, waiting_thread
 
 routes = Routes("cases", "Cases.")
@@ -105,6 +105,20 @@ routes.command(
 routes.query(f"{CASE}/timeline", GetTimeline, SIGNED_IN, finish=with_resolutions, problems=("not_found",))
 routes.query(f"{CASE}/seal", GetSeal, READERS, problems=("not_found",))
 routes.query(f"{CASE}/supporters", CountSupporters, READERS, problems=("not_found",))
+
+
+@routes.view(
+    "POST",
+    "/cases/nearby",
+    REPORTING,
+    body=body_of(ListNearbyCases),
+    answer=ListNearbyCases.answer_type(),
+    keyed=False,
+    example={"grid": "c02-g01", "text": "路灯不亮"},
+)
+def find_nearby_cases(body: dict[str, Any]) -> Response:
+    """Find the same cases as `GET /cases/nearby`, with the reporter's words and position in no URL."""
+    return answer(lists.nearby(send_query(ListNearbyCases(**body))))
 
 
 @routes.view(

@@ -33,14 +33,14 @@ watch(
 async function look(): Promise<void> {
   const { category, point, grid, text } = props
   if (!category && !text.trim()) return void (found.value = [])
-  const nearby = url('/cases/nearby', {
+  const body = {
     ...(category && { category }),
     ...(grid && { grid }),
     ...(text.trim() && { text: text.trim().slice(0, NearbyCasesQueryLimits.text.maxlength) }),
     ...(point && { longitude_deg: point.longitude_deg, latitude_deg: point.latitude_deg }),
-  })
+  }
   // Without a network nothing is offered, and the report is made as usual.
-  const answer = await api.get(nearby).catch(() => null)
+  const answer = await api.post('/cases/nearby', { body }).catch(() => null)
   found.value = (answer?.items ?? []).filter(({ mine }) => !mine).slice(0, MOST)
 }
 
