@@ -137,8 +137,8 @@ CODES: dict[str, Problem] = {
     "invalid": Problem(422, "Some entries are not right; please check them", "有些内容填写有误，请检查"),
     "key_reused": Problem(
         422,
-        "This repeats an earlier request with other content. Refresh, then try again (apps: new key)",
-        "与之前的请求重复但内容不同，请刷新后重试（程序须换用新的幂等键）",
+        "This repeats an earlier request with other content. Refresh, then try again",
+        "与之前的请求重复但内容不同，请刷新后重试",
     ),
     "missing_key": Problem(
         422, "This request needs an Idempotency-Key", "此请求须带幂等键（Idempotency-Key）"
@@ -159,8 +159,8 @@ CODES: dict[str, Problem] = {
     ),
     "unknown_outcome": Problem(
         504,
-        "We do not know yet whether this worked. Try again (apps: same Idempotency-Key)",
-        "还不知道是否办成，请重试（程序须用同一幂等键）",
+        "We do not know yet whether this worked. Try again",
+        "还不知道是否办成，请重试",
     ),
     # Places and reference data.
     "unknown_category": Problem(422, "There is no such category; choose another", "没有这个类别，请重新选择"),
