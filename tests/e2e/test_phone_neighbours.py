@@ -13,14 +13,15 @@ POINT = {f"{name}_deg": degrees for name, degrees in PLACE.items()}
 
 
 def test_a_resident_joins_what_a_neighbour_has_reported(district: District, phone: Handset) -> None:
-    text = "健身广场的路灯坏了一盏，孩子容易摔伤。"
+    # No other test reports in this category, so the resident can tell which case to join.
+    text = "健身广场的墙上贴满了小广告，撕都撕不掉。"
     worker = district.person(WORKER)
-    sent = a_report(category="0202", text=text, point=POINT, evidence=[worker.photo()])
+    sent = a_report(category="0102", text=text, point=POINT, evidence=[worker.photo()])
     case_id = worker.post("/cases", sent).json()["case_id"]
     worker.case_when(case_id, "classified")
     page = phone.sign_in("resident")
-    page.fill("#text", "健身广场的路灯不亮了。")
-    neighbours = page.get_by_role("listitem").filter(has_text="路灯故障").first
+    page.fill("#text", "健身广场到处是小广告。")
+    neighbours = page.get_by_role("listitem").filter(has_text="乱张贴小广告")
     neighbours.wait_for()
     assert text not in page.content()
     neighbours.get_by_role("button", name="我也遇到").click()
@@ -31,7 +32,7 @@ def test_a_resident_joins_what_a_neighbour_has_reported(district: District, phon
     assert counted["number"] == 1
     page = phone.open()
     page.get_by_role("heading", name="看到了什么").wait_for()
-    expect(page.locator("#text")).to_have_value("健身广场的路灯不亮了。")
+    expect(page.locator("#text")).to_have_value("健身广场到处是小广告。")
     page.get_by_role("button", name="清空").click()
     expect(page.locator("#text")).to_have_value("")
 
