@@ -73,6 +73,9 @@ li {
   padding: var(--gap-3) var(--gap-4);
   background: var(--paper);
 }
+li > div {
+  min-width: 0;
+}
 li .button {
   flex: none;
 }
