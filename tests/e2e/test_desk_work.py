@@ -146,7 +146,7 @@ def test_a_grid_worker_checks_at_the_desk(district: District, trail: Trail, sit_
     check(desk)
     desk.keyboard.press("y")
     desk.locator("form input[type=file]").set_input_files(str(district.photo))
-    desk.get_by_label("不在现场的原因").fill("昨晚路过时看到路灯已经亮了。")
+    desk.get_by_label("位置对不上的原因").fill("昨晚路过时看到路灯已经亮了。")
     # Its colour changes once the photo is ready.
     expect(desk.locator("form button.main")).to_be_enabled()
     check(desk)

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { EvidenceFile, OrderView, TimelineEntry } from '../src/api/types'
 import { groupsOf } from '../src/case/pictures'
-import { decisiveOf, storyOf, type Line } from '../src/case/story'
+import { addedOf, decisiveOf, storyOf, type Line } from '../src/case/story'
 
 const NAMES = {
   department: (code: string) => ({ CGJ: '城管局', GDS: '供电所' })[code] ?? code,
@@ -50,7 +50,7 @@ test("a department's requests stand between the case's steps, and its result at 
   expect(storyOf(entries, [order({ history })], NAMES).map(told)).toEqual([
     '部门签收|城管局',
     '申请延期|城管局|2天|配件未到',
-    '免去协办|供电所|已断电',
+    '免去协办|承办单位：供电所|已断电',
     '部门处理完毕|城管局|已换灯泡',
   ])
 })
@@ -97,4 +97,24 @@ test('photos are labelled in the order of the story, and by cycle after a rework
     '核查时 · 第1轮',
     '处置后 · 第2轮',
   ])
+})
+
+test('what was said after the report is gathered, each answer with its question', () => {
+  const entries = [
+    entry(1, 'ask_reporter', { question: '哪栋' }),
+    entry(2, 'answer_question', { answer: '七号楼' }),
+    entry(3, 'fail_check', { reason: '灯还不亮' }),
+    entry(4, 'add_text', { text: '修错了' }),
+    entry(5, 'ask_by_department', { question: '哪一层' }),
+  ]
+  const added = addedOf(storyOf(entries, [], NAMES))
+  expect(added.map(({ question, text }) => [question, text])).toEqual([
+    ['哪栋', '七号楼'],
+    ['', '修错了'],
+  ])
+})
+
+test('a call that the hotline took names the hotline once', () => {
+  const [line] = storyOf([{ ...entry(1, 'report', { channel: 'hotline' }), role: 'hotline' }], [], NAMES)
+  expect(told(line!)).toBe('上报|热线')
 })

@@ -15,6 +15,7 @@ import Speak from '../ui/Speak.vue'
 import { caseTitle } from '../words/title'
 import { words } from '../words/words'
 import { LONGEST_HEADING, spanOf, spanOfOrder, titleOf } from './course'
+import Added from './Added.vue'
 import DeskSteps from './steps/DeskSteps.vue'
 import Due from './Due.vue'
 import Facts from './Facts.vue'
@@ -31,7 +32,7 @@ import { useRecord } from './record'
 import { markSeen } from './seen'
 import Standing from './Standing.vue'
 import Story from './Story.vue'
-import { decisiveOf, storyOf, whoOf } from './story'
+import { addedOf, decisiveOf, storyOf, whoOf, type Line } from './story'
 import { t } from './words'
 
 /**
@@ -40,7 +41,7 @@ import { t } from './words'
  */
 const props = defineProps<{ view: CaseView | null; order?: DepartmentOrder; layout: 'phone' | 'desk' | 'pane' }>()
 const step = defineModel<string>('step', { default: '' })
-defineSlots<{ now?(): unknown; default?(): unknown }>()
+defineSlots<{ now?(): unknown; default?(story: { lines: Line[] }): unknown }>()
 
 const Dangers = defineAsyncComponent(() => import('../desk/danger/Dangers.vue'))
 // A pane shows none of these.
@@ -68,8 +69,11 @@ const state = computed(() => {
 })
 const lines = computed(() => storyOf(entries.value, orders.value, names).filter(line => !(isPhone && line.isUnused)))
 const spoken = computed(() => {
-  const said = decisiveOf(lines.value, props.view?.state ?? '')?.quotes ?? []
-  return [text.value, state.value, ...said.map(quote => quote.text)].join('。')
+  const { view } = props
+  const said = decisiveOf(lines.value, view?.state ?? '')?.quotes ?? []
+  const help = isDanger.value && view?.mine ? [words.dangerSpoken, t.gas] : []
+  const question = view?.mine && allows(view, 'answer_question') ? [words.question, view.question] : []
+  return [...help, text.value, state.value, ...question, ...said.map(quote => quote.text)].join('。')
 })
 const span = computed(() =>
   props.order ? spanOfOrder(props.order, ledger.value) : spanOf(props.view!, entries.value, ledger.value),
@@ -82,6 +86,12 @@ const isDanger = computed(() =>
 const otherOrders = computed(() =>
   orders.value.filter(each => each !== props.order && (props.layout === 'desk' || each.actions?.length)),
 )
+/** After a failed check or a reopening, the department's work goes on under a new order. */
+const laterOrder = computed(() => {
+  const { order } = props
+  const later = orders.value.filter(each => each.department === order?.department && each.cycle > order.cycle)
+  return later.sort((one, other) => other.cycle - one.cycle)[0]
+})
 const hasNotes = props.layout !== 'pane' && !props.order && hasDesk.value
 
 const NOTICE_MS = 4000
@@ -131,21 +141,22 @@ const print = () => window.print()
     </template>
 
     <div class="whole">
-      <Emergency v-if="isDanger && view?.mine" :reason="words.dangerHeard" />
+      <Emergency v-if="isDanger && view?.mine" :reason="words.dangerHeard">{{ t.gas }}</Emergency>
       <Dangers v-if="may('dispatcher')" :only="caseId" />
       <DangerNotice v-else-if="isDanger && !view?.mine && !may('resident')" />
       <Course v-if="layout === 'desk' && view && !order?.sandbox" :view="view" :entries="entries" :late="!!span && span.due < now()" :who="entry => whoOf(entry, names)" />
       <Origin v-if="!order || order.urgency === 'U'" :case-id="caseId" :urgent="!!order || !!view?.danger" />
+      <p v-if="laterOrder"><a class="button" :href="`/orders/${laterOrder.order_id}`">{{ t.laterOrder(laterOrder.cycle) }}</a></p>
       <Standing v-if="view" :view="view" :lines="lines" />
       <p v-else class="soft">{{ t.handedOn }}</p>
       <template v-if="isPhone">
         <Parts v-if="order" :order="order" :names="names" />
-        <CheckForm v-if="view && allows(view, 'pass_check')" :case="view" />
         <ReporterForm v-if="view?.mine" :case="view" />
       </template>
 
       <div class="report" :class="{ card: isPhone }">
         <p v-if="isPhone || isLong" class="text">{{ text }}</p>
+        <Added :added="addedOf(lines)" />
         <Decided v-if="view?.decision" :decision="view.decision" />
         <Notice v-if="view?.confidential && (view.text || !view.withheld)" :view="view" />
         <p v-else-if="view?.withheld" class="soft">{{ words.isOfAnother }}</p>
@@ -153,11 +164,14 @@ const print = () => window.print()
         <Facts :view="view" :about="view ?? about" :names="names" />
         <Speak v-if="isPhone && !order" :text="spoken" />
       </div>
-      <CallReporter v-if="isPhone && order" :order="order" />
-      <slot />
+      <template v-if="isPhone">
+        <CheckForm v-if="view && allows(view, 'pass_check')" :case="view" />
+        <CallReporter v-if="order" :order="order" />
+        <PhoneSteps v-model="step" :view="view" :order="order" :title="text" @done="recorded" />
+      </template>
+      <slot :lines="lines" />
       <Orders :orders="otherOrders" :ledger="ledger" :names="names" :class="{ card: isPhone }" @done="recorded" />
       <Story v-if="lines.length" :lines="lines" :class="{ card: isPhone }" />
-      <PhoneSteps v-if="isPhone" v-model="step" :view="view" :order="order" :title="text" @done="recorded" />
       <Merged v-if="view" :view="view" :names="names" :class="{ card: isPhone }" />
       <Notes v-if="hasNotes" :of="caseId" :class="{ card: isPhone }" />
       <Seal v-if="layout === 'desk' && view?.seal && !order" :of="caseId" />

@@ -32,6 +32,7 @@ const isAsked = computed(() => !props.view.mine && !!props.view.question && prop
   <section v-else-if="line" class="standing" :class="{ back: isSentBack }">
     <p><strong>{{ isSentBack ? line.title : words.result }}</strong></p>
     <Told :line="line" />
+    <p v-if="view.mine && view.state === 'answered'" class="soft">{{ t.objectNow }}</p>
     <p v-if="isSentBack && view.confidential && !line.quotes.length" class="soft">{{ t.reasonWithheld }}</p>
   </section>
   <p v-if="isAsked && !ending.length" class="standing back">{{ t.noAnswer }}</p>

@@ -18,7 +18,7 @@ const within = <Item extends { code: string }>(items: Item[] | undefined, code: 
 export function useNames(): Names {
   const departments = read(() => '/reference/departments').answer
   return {
-    department: (code, at) => nameAt(within(departments.value?.items, code), at) || code,
+    department: (code, at) => nameAt(within(departments.value?.items, code), at) || (departments.value ? code : '…'),
     place: (code, at) => nameAt(within(places.value, code), at) || code,
     category: (code, at) => nameAt(within(categories.value, code), at) || code,
   }

@@ -35,7 +35,7 @@ const FACTS: Record<string, (value: string, source: Source, names: Names) => str
   category: (code, { at }, names) => names.category(code, at),
   lead: (code, { at }, names) => t.facts.lead(names.department(code, at)),
   co_handlers: (codes, { at }, names) => t.facts.coHandlers(codes.split(',').map(code => names.department(code, at))),
-  to: (code, { at }, names) => names.department(code, at),
+  to: (code, { at }, names) => t.facts.to(names.department(code, at)),
   suggested: (code, { at }, names) => t.facts.suggested(names.department(code, at)),
   grid: (code, { at }, names) => names.place(code, at),
   refusal: code => choice('reason', code),
@@ -43,7 +43,7 @@ const FACTS: Record<string, (value: string, source: Source, names: Names) => str
   suspension: code => choice('reason', code),
   resolved: value => (value === 'true' ? words.solved : words.notSolved),
   score: score => scoreOf(Number(score)),
-  channel: code => t.channels[code] ?? code,
+  channel: (code, { who }) => (t.channels[code] === who ? '' : (t.channels[code] ?? code)),
   contact_channel: (code, { detail }) => t.facts.contacted(choice('contact', code), moment(detail.contact_at!)),
   days: days => t.facts.days(days),
   due_at: at => words.dueBy(moment(at)),
@@ -106,7 +106,7 @@ function lineOf(source: Source, names: Names): Line {
   return {
     ...line,
     title: t.deeds[line.step] ?? t.orderDeeds[line.step] ?? line.step,
-    facts: Object.entries(FACTS).flatMap(([name, tell]) => (detail[name] ? tell(detail[name], source, names) : [])),
+    facts: Object.entries(FACTS).flatMap(([name, tell]) => (detail[name] && tell(detail[name], source, names)) || []),
     quotes: QUOTED.flatMap(name => (detail[name] ? { label: t.quotes[name] ?? '', text: detail[name] } : [])),
     link: linkOf(detail),
   }
@@ -140,3 +140,17 @@ const DECISIVE: Record<string, string[]> = {
 /** Return the line that explains where a case stands: why it was sent back, or the result that is to be judged. */
 export const decisiveOf = (lines: Line[], state: string): Line | undefined =>
   lines.filter(({ step, isUnused }) => !isUnused && DECISIVE[state]?.includes(step)).pop()
+
+/** Words that were added to a report, with the question that they answer, if any. */
+export type Addition = Pick<Line, 'key' | 'at' | 'who'> & { question: string; text: string }
+
+/** Return the answers and additions of a story: whoever goes to the place needs them as much as the report. */
+export function addedOf(lines: Line[]): Addition[] {
+  let asked = ''
+  return lines.flatMap(({ key, at, who, step, quotes }) => {
+    const text = quotes[quotes.length - 1]?.text ?? ''
+    if (['ask_reporter', 'ask_by_department'].includes(step)) asked = text
+    if (!text || !['answer_question', 'add_text'].includes(step)) return []
+    return { key, at, who, question: step === 'add_text' ? '' : asked, text }
+  })
+}

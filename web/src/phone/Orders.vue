@@ -21,17 +21,27 @@ const first = readList(() =>
 )
 const signed = readList(url('/department/orders', { state: 'signed', order: 'due' }))
 const pages = computed(() => [first.answer.value, search.value ? null : signed.answer.value])
-const orders = computed(() => pages.value.flatMap(page => page?.items ?? []))
+const orders = computed(() => {
+  const all = pages.value.flatMap(page => page?.items ?? [])
+  return search.value ? all : all.sort(byUrgency)
+})
 const names = computed(() => Object.assign({}, ...pages.value.map(page => page?.names)))
 for (const { answer, problem } of [signed, first])
   watch(answer, page => page && !search.value && !problem.value && keepOrders(page.items))
 
 type Order = OrderPage['items'][number]
+const dueOf = ({ due_at: due }: Order) => (due ? Date.parse(due) : Number.MAX_SAFE_INTEGER)
+const byUrgency = (one: Order, other: Order) =>
+  Number(!!other.danger) - Number(!!one.danger) || dueOf(one) - dueOf(other)
 const isLate = ({ due_at: due }: Order) => !!due && Date.parse(due) < now()
 const isOpen = ({ state }: Order) => ['offered', 'signed', 'suspended'].includes(state)
 const toneOf = (order: Order) => (isLate(order) ? 'late' : isOpen(order) ? 'waits' : 'done')
 const stateOf = (order: Order) =>
-  [words.orderStates[order.state], order.due_at && (isLate(order) ? words.late : words.dueBy(moment(order.due_at)))]
+  [
+    order.cycle > 1 && words.rework(order.cycle),
+    words.orderStates[order.state],
+    order.due_at && (isLate(order) ? words.late : words.dueBy(moment(order.due_at))),
+  ]
     .filter(Boolean)
     .join(' · ')
 </script>

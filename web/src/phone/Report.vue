@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, defineAsyncComponent, ref, watch } from 'vue'
+import { computed, defineAsyncComponent, nextTick, ref, watch } from 'vue'
 import { ReportCaseLimits } from '../api/lengths'
 import { draft } from '../outbox/draft'
 import { entries, keep } from '../outbox/outbox'
@@ -117,6 +117,11 @@ const missing = (): string => {
   return isPlaced ? '' : words.needsPlace
 }
 
+watch(missing, still => fault.value && (fault.value = still))
+
+/** The numbers would open behind the button that sticks to the bottom. */
+const showNumbers = () => nextTick(() => document.querySelector('.emergency')?.scrollIntoView({ block: 'center' }))
+
 async function submit() {
   fault.value = missing()
   if (fault.value) return document.getElementById('text')?.focus()
@@ -199,7 +204,7 @@ usePageClass('has-sticky-buttons')
       </div>
 
       <div v-if="!isSettled" class="field">
-        <label class="tick"><input v-model="fields.danger" type="checkbox"><span>{{ words.danger }}</span></label>
+        <label class="tick"><input v-model="fields.danger" type="checkbox" @change="showNumbers"><span>{{ words.danger }}</span></label>
         <Emergency v-if="fields.danger" :reason="words.dangerFirst" />
       </div>
 

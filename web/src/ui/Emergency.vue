@@ -11,6 +11,7 @@ const NUMBERS = [119, 120, 110] as const
   <div class="emergency" role="status">
     <p>{{ reason }}</p>
     <a v-for="number in NUMBERS" :key="number" class="button" :href="`tel:${number}`"><b>{{ number }}</b><small>{{ words.emergency[number] }}</small></a>
+    <p v-if="$slots.default" class="advice"><slot /></p>
   </div>
 </template>
 
@@ -28,6 +29,10 @@ p {
   color: var(--seal);
   font-weight: 650;
   grid-column: 1 / -1;
+}
+.advice {
+  color: var(--ink);
+  font-weight: 400;
 }
 .button {
   flex-direction: column;

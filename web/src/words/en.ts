@@ -111,6 +111,7 @@ export const en: typeof zh = {
   danger: 'Somebody’s life is in danger',
   emergency: { 119: 'Fire', 120: 'Ambulance', 110: 'Police' },
   dangerHeard: 'A life may be in danger. Call for help now; do not wait for our answer:',
+  dangerSpoken: 'A life may be in danger. Call now: 119 for fire, 120 for an ambulance, 110 for the police',
   dangerUnsent: 'This has not arrived yet. If somebody is in danger, call:',
   dangerFirst: 'Call for help first:',
   where: 'Exact place',
@@ -249,6 +250,7 @@ export const en: typeof zh = {
 
   orders: 'Orders',
   nothingToDo: 'No open orders.',
+  rework: cycle => `Rework, cycle ${cycle}`,
   orderStates: {
     offered: 'To be signed',
     signed: 'In progress',

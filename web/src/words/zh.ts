@@ -84,6 +84,7 @@ export const zh = {
   danger: '有人有生命危险',
   emergency: { 119: '火警', 120: '急救', 110: '报警' },
   dangerHeard: '您说的情况可能有生命危险，请马上打电话求助，不要等待答复：',
+  dangerSpoken: '可能有生命危险，请马上打电话：火警119，急救120，报警110',
   dangerUnsent: '还没有送达。如果有人有危险，请直接打电话：',
   dangerFirst: '请先拨打急救或报警电话：',
   where: '具体位置',
@@ -246,6 +247,7 @@ export const zh = {
   // A department's person in the field
   orders: '工单',
   nothingToDo: '没有待办的工单。',
+  rework: (cycle: number): string => `返工，第${cycle}轮`,
   orderStates: {
     offered: '待签收',
     signed: '处理中',

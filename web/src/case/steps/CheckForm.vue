@@ -4,7 +4,7 @@ import { FailCheckLimits, PassCheckLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { CaseView, Point } from '../../api/types'
 import { draft } from '../../outbox/draft'
-import { keep } from '../../outbox/outbox'
+import { keep, waiting } from '../../outbox/outbox'
 import { unready } from '../../outbox/photo'
 import { go } from '../../shell/router'
 import Photos from '../../ui/Photos.vue'
@@ -24,6 +24,9 @@ const form = draft(
 const { fields, shots } = form
 const here = ref<Point | null>(null)
 const fault = ref('')
+const isKept = computed(() =>
+  waiting.value.some(({ caseId, kind }) => caseId === props.case.case_id && ['check', 'failCheck'].includes(kind)),
+)
 const way = computed(() => here.value && props.case.point && wayTo(here.value, props.case.point))
 const map = computed(() => {
   const point = props.case.point
@@ -77,7 +80,7 @@ async function submit() {
 </script>
 
 <template>
-  <form class="card" novalidate @submit.prevent="submit">
+  <form v-if="!isKept" class="card" novalidate @submit.prevent="submit">
     <h2>{{ words.checkAsk }}</h2>
     <p v-if="way || map" class="way">
       <span v-if="way">{{ way }}</span>
@@ -94,7 +97,7 @@ async function submit() {
     </div>
     <button v-if="fields.afar === null" type="button" class="button plain" @click="fields.afar = ''">{{ words.notThere }}</button>
     <div v-else class="field">
-      <label for="afar">{{ words.whyAfar }}</label>
+      <label for="afar">{{ here ? words.whyAfar : t.whyNoPosition }}</label>
       <textarea id="afar" v-model="fields.afar" class="input" rows="2" v-bind="PassCheckLimits.afar_reason" />
     </div>
     <p v-if="fault" class="fault" role="alert">{{ fault }}</p>

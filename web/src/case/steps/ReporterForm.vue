@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, nextTick, ref } from 'vue'
 import { allows } from '../../api/actions'
 import { AnswerQuestionLimits } from '../../api/lengths'
 import { url, type Target } from '../../api/routes'
@@ -32,6 +32,10 @@ const mode = computed(() => {
   if (allows(props.case, 'record_satisfied')) return 'rate'
   return allows(props.case, 'reopen') ? 'reopen' : null
 })
+
+/** A choice opens more of the form, which may lie below the screen. */
+const button = ref<HTMLElement>()
+const showRest = () => nextTick(() => button.value?.scrollIntoView({ block: 'center' }))
 
 const send = <T extends Target<'post'>>(path: T, submission: Pick<Submission<NoInfer<T>>, 'kind' | 'body'>) =>
   keep<T>({
@@ -77,13 +81,13 @@ function submit() {
     </template>
     <template v-else-if="mode === 'rate'">
       <h2>{{ words.solvedAsk }}</h2>
-      <div class="choice" role="radiogroup" :aria-label="words.solvedAsk">
+      <div class="choice" role="radiogroup" :aria-label="words.solvedAsk" @change="showRest">
         <label><input v-model="fields.solved" class="unseen" type="radio" name="solved" :value="true"><span class="button">{{ words.solved }}</span></label>
         <label><input v-model="fields.solved" class="unseen" type="radio" name="solved" :value="false"><span class="button">{{ words.notSolved }}</span></label>
       </div>
       <fieldset v-if="fields.solved" class="field">
         <legend>{{ words.score }}</legend>
-        <div class="scores">
+        <div class="scores" @change="showRest">
           <label v-for="(score, index) in words.scores" :key="score"><input v-model="fields.score" class="unseen" type="radio" name="score" :value="index + 1"><span class="button">{{ score }}</span></label>
         </div>
       </fieldset>
@@ -93,7 +97,7 @@ function submit() {
       <textarea id="said" v-model="fields.text" class="input" rows="3" v-bind="AnswerQuestionLimits.text" />
     </div>
     <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
-    <button v-if="mode !== 'rate' || fields.solved === false || fields.score" class="button main" :disabled="unready > 0">{{ mode === 'reopen' ? words.reopen : words.send }}</button>
+    <button v-if="mode !== 'rate' || fields.solved === false || fields.score" ref="button" class="button main" :disabled="unready > 0">{{ mode === 'reopen' ? words.reopen : words.send }}</button>
   </form>
 </template>
 

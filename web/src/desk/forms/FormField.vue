@@ -29,6 +29,8 @@ const answer = defineModel<Answer>({ default: null })
 const files = defineModel<Shot[]>('files', { default: () => [] })
 
 const FEW = 10
+/** The department on which other software is tested; no real case goes there. */
+const SANDBOX = 'SBX'
 const label = computed(
   () => t.fields[`${props.step}.${props.field.name}`] ?? t.fields[props.field.name] ?? props.field.name,
 )
@@ -62,10 +64,12 @@ const items = computed(() => {
   }[props.field.kind as string]
   const all =
     offered?.() ??
-    (departments?.value?.items ?? []).filter(
-      ({ code }) => props.step !== 'excuse_part' || excusable.value?.includes(code),
+    (departments?.value?.items ?? []).filter(({ code }) =>
+      props.step === 'excuse_part'
+        ? excusable.value?.includes(code)
+        : ![SANDBOX, account.value?.department].includes(code),
     )
-  return all.map(each => ({ key: each.code, name: nameOf(each), hint: 'tier' in each ? '' : each.code }))
+  return all.map(each => ({ key: each.code, name: nameOf(each), hint: '' }))
 })
 
 const choices = computed((): { value: Answer; name: string }[] => {

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, defineAsyncComponent } from 'vue'
 import { allows } from '../../api/actions'
 import { read, refreshAll } from '../../api/answers'
 import { url } from '../../api/routes'
@@ -10,13 +10,15 @@ import Cap from '../Cap.vue'
 import Actions from '../forms/Actions.vue'
 import Colleague from '../queue/Colleague.vue'
 import { nameOfCode } from '../queue/names'
-import Slip from './Slip.vue'
 import { t } from './words'
 
 /** One order beside a department's list: its case, and the keys of the desk. */
 const props = defineProps<{ id: string }>()
 const step = defineModel<string>('step', { required: true })
 const emit = defineEmits<{ sign: []; done: [notice: string] }>()
+
+/** Only paper shows it, so the desk does not wait for it. */
+const Slip = defineAsyncComponent(() => import('./Slip.vue'))
 
 const found = read(() => url('/department/orders/{order_id}', { order_id: props.id }))
 const order = found.answer
@@ -39,12 +41,12 @@ async function finish(receipt: unknown) {
     <Case v-if="order" :view="order.case" :order="order" layout="pane">
       <template #now>
         <Colleague :id="order.case_id" />
-        <button v-if="allows(order, 'sign')" type="button" class="button main" @click="emit('sign')">{{ t.sign }} <Cap of="s" /></button>
+        <button v-if="!step && allows(order, 'sign')" type="button" class="button main" @click="emit('sign')">{{ t.sign }} <Cap of="s" /></button>
         <Actions v-model="step" :view="order" :without="['sign']" :keys="{ complete: 'e' }" @done="finish" />
         <Actions v-if="order.case && !order.sandbox" v-model="step" :view="order.case" @done="refreshAll" />
         <button type="button" class="button plain print" @click="print">{{ t.print }} <Cap of="p" /></button>
       </template>
-      <Slip :order="order" :place="place" />
+      <template #default="{ lines }"><Slip :order="order" :place="place" :lines="lines" /></template>
     </Case>
   </Listing>
 </template>

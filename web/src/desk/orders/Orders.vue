@@ -41,7 +41,13 @@ const lines = computed<Line[]>(() =>
   items.value.map(order => ({
     key: order.order_id,
     title: order.excerpt || named(page.value?.names, order.category),
-    note: [named(page.value?.names, order.grid), since(Date.parse(order.offered_at))].join(' · '),
+    note: [
+      order.cycle > 1 && words.rework(order.cycle),
+      named(page.value?.names, order.grid),
+      since(Date.parse(order.offered_at)),
+    ]
+      .filter(Boolean)
+      .join(' · '),
     due: dueOf(order.due_at),
     isDanger: order.danger,
     waits: order.state === 'signed' ? '' : words.orderStates[order.state]!,

@@ -1,26 +1,32 @@
 <script setup lang="ts">
-import { computed, defineAsyncComponent } from 'vue'
+import { computed } from 'vue'
 import { now } from '../../api/time'
 import type { DepartmentOrder } from '../../api/types'
+import { addedOf, decisiveOf, type Line } from '../../case/story'
 import { usePageClass } from '../../ui/pageClass'
+import QrCode from '../../ui/QrCode.vue'
 import { moment } from '../../words/time'
+import { words } from '../../words/words'
 import { nameOfCode } from '../queue/names'
 import { t as shared } from '../queue/words'
 import { t } from './words'
 
 /** 派遣单: an order on one sheet of paper, for those who go there without a phone, and for the file. Seen in print alone. */
-const props = defineProps<{ order: DepartmentOrder; place: string }>()
+const props = defineProps<{ order: DepartmentOrder; place: string; lines: Line[] }>()
 
+/** The sheet has room for so many characters, of which a later note takes at most `LONGEST_NOTE`. */
 const LONGEST = 700
-const text = computed(() => {
-  const whole = props.order.case?.text || nameOfCode(props.order.category)
-  return whole.length > LONGEST ? `${whole.slice(0, LONGEST)}…` : whole
-})
+const LONGEST_NOTE = 150
+const cut = (whole: string, most: number): string => (whole.length > most ? `${whole.slice(0, most)}…` : whole)
+const noteOf = (said: { text: string }[]): string => cut(said.map(each => each.text).join(' / '), LONGEST_NOTE)
+const added = computed(() => noteOf(addedOf(props.lines).reverse()))
+const sentBack = computed(() => noteOf(decisiveOf(props.lines, 'in_progress')?.quotes ?? []))
+const text = computed(() =>
+  cut(props.order.case?.text || nameOfCode(props.order.category), LONGEST - 2 * (added.value + sentBack.value).length),
+)
 const SIGNED = ['handler', 'head', 'reporter'] as const
 
 usePageClass('has-slip')
-/** Only paper shows it, so the desk does not wait for it. */
-const QrCode = defineAsyncComponent(() => import('../../ui/QrCode.vue'))
 </script>
 
 <template>
@@ -44,6 +50,8 @@ const QrCode = defineAsyncComponent(() => import('../../ui/QrCode.vue'))
           <tr v-if="order.co_handlers.length"><th>{{ t.coHandlers }}</th><td colspan="3">{{ order.co_handlers.map(nameOfCode).join(' ') }}</td></tr>
           <tr><th>{{ t.where }}</th><td colspan="3"><strong>{{ place }}</strong></td></tr>
           <tr class="matter"><th>{{ t.matter }}</th><td colspan="3">{{ text }}</td></tr>
+          <tr v-if="added"><th>{{ t.added }}</th><td colspan="3">{{ added }}</td></tr>
+          <tr v-if="order.cycle > 1"><th>{{ words.rework(order.cycle) }}</th><td colspan="3"><strong>{{ sentBack }}</strong></td></tr>
           <tr class="room"><th>{{ t.done }}</th><td colspan="3" /></tr>
         </tbody>
       </table>

@@ -1,0 +1,28 @@
+<script setup lang="ts">
+import { moment } from '../words/time'
+import type { Addition } from './story'
+import { t } from './words'
+
+/** Answers and additions, under the report that they complete. */
+defineProps<{ added: Addition[] }>()
+</script>
+
+<template>
+  <ul v-if="added.length" class="added">
+    <li v-for="each in added" :key="each.key">
+      <p class="soft">{{ each.who }} · {{ moment(each.at) }} · {{ each.question ? t.answerTo(each.question) : t.deeds.add_text }}</p>
+      <p>{{ each.text }}</p>
+    </li>
+  </ul>
+</template>
+
+<style scoped>
+.added {
+  display: grid;
+  gap: var(--gap-2);
+  padding: var(--gap-2) var(--gap-3);
+  border-left: 4px solid var(--lantern);
+  overflow-wrap: anywhere;
+  white-space: pre-wrap;
+}
+</style>
