@@ -9,7 +9,7 @@ from uuid import UUID
 
 import msgspec
 
-from contracts.vocabulary import Card, Evidence, Kind, SuspensionReason, Urgency
+from contracts.vocabulary import Card, DeadlineReason, Evidence, Kind, SuspensionReason, Urgency
 
 
 class WorkOrderEvent(msgspec.Struct, frozen=True, kw_only=True):
@@ -33,7 +33,7 @@ class WorkOrderOffered(WorkOrderEvent, frozen=True, kw_only=True):
     """派遣: the order is on the department's queue.
 
     `due_at` is the due time of the lead. It is `provisional` if a year has no published calendar yet.
-    A `designated` order cannot be returned.
+    A `designated` order cannot be returned. `reason` tells first work from a rework or a reopening.
     """
 
     type: ClassVar[str] = "dispatch.work_order.offered.v1"
@@ -41,6 +41,7 @@ class WorkOrderOffered(WorkOrderEvent, frozen=True, kw_only=True):
     due_at: datetime | None = None
     provisional: bool = False
     designated: bool = False
+    reason: DeadlineReason = DeadlineReason.INITIAL
 
 
 class WorkOrderOfferedAgain(WorkOrderEvent, frozen=True, kw_only=True):

@@ -33,6 +33,7 @@ class MessageView(msgspec.Struct, frozen=True, kw_only=True):
     """An in-app message 站内信. `template` names its text in the client's catalogue.
 
     A message that is not about a case has no `number`, and its `case_id` names what it is about.
+    If `danger` is true, the message says that a life may be in danger.
     """
 
     message_id: UUID
@@ -44,6 +45,7 @@ class MessageView(msgspec.Struct, frozen=True, kw_only=True):
     at: datetime
     read: bool
     vote_id: UUID | None = None
+    danger: bool = False
 
 
 class MessagePage(msgspec.Struct, frozen=True, kw_only=True):

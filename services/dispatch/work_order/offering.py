@@ -327,6 +327,7 @@ def _offer_outcome(
         due_at=lead.due_at,
         provisional=lead.provisional,
         designated=order.designated,
+        reason=reason,
     )
     return StepOutcome(
         order,

@@ -106,7 +106,7 @@ def _build_notice(
     due: DueDelivery, kind: Kind, subject: CaseSubject | None, category: Category | None
 ) -> Notice:
     template = template_of(due.template or "")
-    name = name_of_case(template, subject, category)
+    name = name_of_case(template, subject, category, number=due.number)
     text = text_of(template, number=due.number, name=name, figures=due.figures)
     return Notice(
         notice_id=uuid5(_IDS, f"{due.event_id} {due.person}"),

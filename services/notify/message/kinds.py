@@ -76,6 +76,12 @@ KINDS: dict[AnyTemplate, Kind] = {
     VoteTemplate.RESULT_PUBLISHED: Kind.OPTIONAL,
 }
 
+# They say that a life may be in danger.
+DANGERS = frozenset(
+    {Template.REPORTED_DANGER, *(each for each, kind in KINDS.items() if kind is Kind.URGENT)}
+    - {CommunityTemplate.DANGER_OVER}
+)
+
 _BY_THEMSELVES = "the recipient has just done this"
 _AT_WORK = "the recipient finds it in the work list"
 _STEP = "a step on the way, and the next message says more"

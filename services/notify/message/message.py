@@ -15,6 +15,7 @@ from services.notify.message.followers import NOBODY, CaseFollowers
 from services.notify.message.rules import NotifiedEvent, Rule, To, relations, resolve_recipient, rules_of
 from services.notify.reference.relations import Relation
 from services.notify.texts.keys import AnyTemplate
+from services.notify.texts.variants import figures_of
 
 People = Callable[[Relation], Sequence[UUID]]
 
@@ -57,12 +58,15 @@ class Received(msgspec.Struct, frozen=True):
 def notes(event: NotifiedEvent, people: People, followers: CaseFollowers = NOBODY) -> Iterator[Note]:
     """Yield the messages that an event causes: one per user, from the first rule that applies to them."""
     category = event.category if isinstance(event, WorkOrderEvent) else _category_of(event)
+    figures = figures_of(event)
     notified: set[UUID] = set()
     for rule in rules_of(event):
         concerned = _recipients(rule, event, people, followers) - notified
         notified |= concerned
         for person in sorted(concerned):
-            yield Note(person, rule.template, event.case_id, event.number, category, event.at)
+            yield Note(
+                person, rule.template, event.case_id, event.number, category, event.at, figures=figures
+            )
 
 
 def read(message: Received | None, reader: UUID, *, now: datetime) -> Received:

@@ -3,6 +3,8 @@
 from collections import defaultdict
 from uuid import UUID
 
+from msgspec.structs import replace
+
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer
@@ -11,7 +13,7 @@ from contracts.notify.queries import ListMessages, PreviewTexts
 from contracts.notify.views import MessagePage, MessageView, TextPreview, TextPreviews
 from contracts.vocabulary import Role
 from services.notify.message import repository
-from services.notify.message.kinds import KINDS, Kind
+from services.notify.message.kinds import DANGERS, KINDS, Kind
 from services.notify.message.message import UnfitNumber, reader_of
 from services.notify.message.repository import CURSORS, About, Cursor, MessageRow
 from services.notify.reference.repository import Category, names
@@ -71,19 +73,18 @@ def preview_texts(database: Database, principal: Principal, _query: PreviewTexts
         category = names(connection, [code]).get(code)
         subject = repository.subjects_of(connection, [case_id]).get(case_id)
     # An operator may not know the exact place of a case.
-    subject = subject and CaseSubject(case_id, None, subject.confidential)
+    subject = subject and replace(subject, building=None)
     items = []
     for each in sorted(TEMPLATES, key=lambda each: [*Kind, None].index(KINDS.get(each))):
-        zh, en = text_of(
-            each, number=number, name=name_of_case(each, subject, category), figures=defaultdict(int)
-        )
+        name = name_of_case(each, subject, category, number=number)
+        zh, en = text_of(each, number=number, name=name, figures=defaultdict(int))
         items.append(TextPreview(template=each.value, kind=KINDS.get(each), text_zh=zh, text_en=en))
     return TextPreviews(items=tuple(items))
 
 
 def view(line: MessageRow, subject: CaseSubject | None, category: Category | None) -> MessageView:
     """Return the view of a message, with its rendered text."""
-    name = name_of_case(line.template, subject, category)
+    name = name_of_case(line.template, subject, category, number=line.number)
     text = text_of(line.template, number=line.number, name=name, figures=line.figures)
     return MessageView(
         message_id=line.message_id,
@@ -95,6 +96,7 @@ def view(line: MessageRow, subject: CaseSubject | None, category: Category | Non
         at=line.at,
         read=line.read_at is not None,
         vote_id=line.vote_id,
+        danger=line.template in DANGERS,
     )
 
 

@@ -21,7 +21,7 @@ from services.notify.message.kinds import KINDS, Kind
 from services.notify.message.message import Note, Received
 from services.notify.message.timing import PAUSE
 from services.notify.texts.keys import AnyTemplate, template_of
-from services.notify.texts.subject import CaseSubject
+from services.notify.texts.subject import CaseSubject, SubjectChange
 
 metadata = sa.MetaData()
 _TIME = TIMESTAMP(timezone=True)
@@ -61,16 +61,24 @@ subjects = sa.Table(
     sa.Column("case_id", sa.UUID, primary_key=True),
     sa.Column("building", JSONB),
     sa.Column("confidential", sa.Boolean),
+    sa.Column("grid", sa.Text),
+    sa.Column("reported_at", _TIME),
 )
 
 _NAME = """
-INSERT INTO case_subject (case_id, building, confidential)
-SELECT case_id, building, confidential
-FROM json_to_recordset(%(rows)s::json) AS given (case_id uuid, building jsonb, confidential boolean)
+INSERT INTO case_subject (case_id, building, grid, confidential, reported_at)
+SELECT case_id, building, grid, confidential, reported_at
+FROM json_to_recordset(%(rows)s::json)
+    AS given (case_id uuid, building jsonb, grid text, confidential boolean, reported_at timestamptz)
 ON CONFLICT (case_id) DO UPDATE
-SET building = EXCLUDED.building, confidential = coalesce(EXCLUDED.confidential, case_subject.confidential)
+SET building = EXCLUDED.building, grid = EXCLUDED.grid,
+    confidential = coalesce(EXCLUDED.confidential, case_subject.confidential),
+    reported_at = coalesce(EXCLUDED.reported_at, case_subject.reported_at)
 """
-_SUBJECTS = "SELECT case_id, building, confidential FROM case_subject WHERE case_id = ANY(%(ids)s)"
+_SUBJECTS = """
+SELECT case_id, building, confidential, grid.name AS grid_name, reported_at
+FROM case_subject LEFT JOIN grid ON grid.code = case_subject.grid WHERE case_id = ANY(%(ids)s)
+"""
 _PAGE = (
     "SELECT message_id, template, case_id, number, category, at, read_at, position, vote_id, figures "
     "FROM message WHERE person = :person{unread}{about}{below} ORDER BY at DESC, position DESC LIMIT :limit"
@@ -168,18 +176,15 @@ class FollowerStore(TableStore[UUID, CaseFollowers], table=circles, lock="UPDATE
     """The followers of each case."""
 
 
-class Subjects(Journal[CaseSubject]):
+class Subjects(Journal[SubjectChange]):
     """What this unit of work has learnt about the subjects of cases."""
 
-    def write_many(self, rows: list[CaseSubject]) -> None:
+    def write_many(self, rows: list[SubjectChange]) -> None:
         """Insert or update each case's subject."""
         # One statement can change a row only once.
-        latest: dict[UUID, CaseSubject] = {}
+        latest: dict[UUID, SubjectChange] = {}
         for row in rows:
-            known = (
-                latest.get(row.case_id, row).confidential if row.confidential is None else row.confidential
-            )
-            latest[row.case_id] = CaseSubject(row.case_id, row.building, known)
+            latest[row.case_id] = row.after(latest.get(row.case_id, row))
         given = msgspec.json.encode([latest[key] for key in sorted(latest)]).decode()
         direct.execute(self.connection, _NAME, {"rows": given})
 

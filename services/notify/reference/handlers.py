@@ -2,7 +2,8 @@
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.events import on
-from contracts.registry.events import AccountOpened, CategoryDefined, RollAnswered
+from contracts.registry.events import AccountOpened, CategoryDefined, PlaceDefined, RollAnswered, Tier
+from contracts.vocabulary import Name
 from services.notify.reference.relations import Account
 from services.notify.reference.repository import (
     AccountStore,
@@ -10,6 +11,8 @@ from services.notify.reference.repository import (
     CategoryStore,
     Electorate,
     Electorates,
+    Grid,
+    GridStore,
 )
 
 
@@ -31,6 +34,12 @@ def mirror_category(event: CategoryDefined, uow: UnitOfWork) -> None:
     uow.store(CategoryStore).put(event.code, Category(event.code, event.name_zh, event.name_en))
 
 
+def mirror_grid(event: PlaceDefined, uow: UnitOfWork) -> None:
+    """Store the name of a place if it is a grid."""
+    if event.tier is Tier.GRID:
+        uow.store(GridStore).put(event.code, Grid(event.code, Name(zh=event.name_zh, en=event.name_en)))
+
+
 def mirror_roll(event: RollAnswered, uow: UnitOfWork) -> None:
     """Save the electors in a chunk of a roll, without their entitlements."""
     people = sorted({person for entry in event.entries for person in entry.electors})
@@ -40,5 +49,6 @@ def mirror_roll(event: RollAnswered, uow: UnitOfWork) -> None:
 EVENTS = (
     on(AccountOpened, mirror_account),
     on(CategoryDefined, mirror_category),
+    on(PlaceDefined, mirror_grid),
     on(RollAnswered, mirror_roll),
 )

@@ -12,7 +12,7 @@ from sqlalchemy.dialects.postgresql import JSONB
 from chassis.data import bulk, direct
 from chassis.data.store import Change, Journal, Store
 from chassis.data.table_store import TableStore
-from contracts.vocabulary import Role
+from contracts.vocabulary import Name, Role
 from services.notify.reference.relations import Account, Relation
 
 metadata = sa.MetaData()
@@ -42,6 +42,13 @@ categories = sa.Table(
     sa.Column("code", sa.Text, primary_key=True),
     sa.Column("name_zh", sa.Text, nullable=False),
     sa.Column("name_en", sa.Text, nullable=False),
+)
+
+grids = sa.Table(
+    "grid",
+    metadata,
+    sa.Column("code", sa.Text, primary_key=True),
+    sa.Column("name", JSONB, nullable=False),
 )
 
 # The people on each roll: whoever is on one can sign in, also without an account that registry announces.
@@ -111,6 +118,17 @@ class CategoryStore(TableStore[str, Category], table=categories, upsert=True):
 def names(connection: Connection, codes: list[str]) -> dict[str, Category]:
     """Return the names of categories, by code."""
     return CategoryStore.find(connection, codes)
+
+
+class Grid(msgspec.Struct, frozen=True):
+    """The name of a grid."""
+
+    code: str
+    name: Name
+
+
+class GridStore(TableStore[str, Grid], table=grids, upsert=True):
+    """The names of grids by code."""
 
 
 class Electorate(NamedTuple):

@@ -3,11 +3,13 @@
 from collections.abc import Mapping
 
 from contracts.vocabulary import WRONGDOING
+from services.notify.message.rules import RULES, To
 from services.notify.reference.repository import Category
 from services.notify.texts.community import COMMUNITY_TEXTS, CommunityTemplate
 from services.notify.texts.keys import AnyTemplate
 from services.notify.texts.subject import CaseSubject
-from services.notify.texts.templates import Template, Text, render
+from services.notify.texts.templates import Template, Text
+from services.notify.texts.variants import moment, render
 from services.notify.texts.votes import VOTE_TEXTS, VoteTemplate
 
 # Their readers may not know the exact place of a case.
@@ -18,23 +20,45 @@ _WITHOUT_BUILDING = frozenset(
         *(each for each in Template if each.startswith("case.supported_")),
     }
 )
+_FOR_RESIDENTS = frozenset(
+    rule.template for rules in RULES.values() for rule in rules if rule.to in (To.REPORTER, To.SUPPORTERS)
+)
+_LAST_DIGITS = 4
 
 
 def name_of_case(
-    template: AnyTemplate, subject: CaseSubject | None, category: Category | None
+    template: AnyTemplate, subject: CaseSubject | None, category: Category | None, *, number: str
 ) -> Text | None:
-    """Return a case's building and category, as far as they are known and the reader may know them.
+    """Return a case's place and category, as far as they are known and the reader may know them.
 
-    None means that only the number may be given: the case is confidential, or is not known not to be.
+    Staff have many cases that are alike, so they also get the end of the number. None means that only
+    the number may be given: the case is confidential, or is not known not to be.
     """
     if subject is None or subject.confidential is not False or (category and category.code == WRONGDOING):
         return None
+    parts = [each for each in (_where(template, subject), _what(subject, category)) if each is not None]
+    if not parts:
+        return None
+    zh, en = " ".join(each.zh for each in parts), ", ".join(each.en for each in parts)
+    if template in _FOR_RESIDENTS:
+        return Text(zh, en)
+    end = number[-_LAST_DIGITS:]
+    return Text(f"{zh} 尾号{end}", f"{en}, no. …{end}")
+
+
+def _where(template: AnyTemplate, subject: CaseSubject) -> Text | None:
     building = None if template in _WITHOUT_BUILDING else subject.building
-    parts = [
-        *([] if building is None else [Text(building.name.zh, building.name.en)]),
-        *([] if category is None else [Text(category.name_zh, category.name_en)]),
-    ]
-    return Text(" ".join(each.zh for each in parts), ", ".join(each.en for each in parts)) if parts else None
+    name = subject.grid_name if building is None else building.name
+    return None if name is None else Text(name.zh, name.en)
+
+
+def _what(subject: CaseSubject, category: Category | None) -> Text | None:
+    if category is not None:
+        return Text(category.name_zh, category.name_en)
+    if subject.reported_at is None:
+        return None
+    at = moment(subject.reported_at)
+    return Text(f"{at.zh}上报", f"reported {at.en}")
 
 
 def text_of(
@@ -47,4 +71,5 @@ def text_of(
         )
     if isinstance(template, VoteTemplate):
         return VOTE_TEXTS[template]
-    return render(template, Text(number, number) if name is None else Text(f"“{name.zh}”", f"“{name.en}”"))
+    subject = Text(number, number) if name is None else Text(f"“{name.zh}”", f"“{name.en}”")
+    return render(template, subject, figures or {})

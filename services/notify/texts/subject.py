@@ -1,31 +1,49 @@
 """What a message may say of its case besides the category. Pure."""
 
+from datetime import datetime
 from uuid import UUID
 
 import msgspec
 
 from contracts.intake import events as intake
 from contracts.intake.events import CaseEvent
-from contracts.vocabulary import WRONGDOING, Building
+from contracts.vocabulary import WRONGDOING, Building, Name
 
 
 class CaseSubject(msgspec.Struct, frozen=True):
-    """The building of a case, and whether it is confidential; that is None while no event has said so."""
+    """What names a case. `confidential` is None while no event has said whether it is."""
 
     case_id: UUID
     building: Building | None
     confidential: bool | None
+    grid_name: Name | None = None
+    reported_at: datetime | None = None
 
 
-def subject_after(event: CaseEvent) -> CaseSubject | None:
+class SubjectChange(msgspec.Struct, frozen=True):
+    """The place of a case after an event; `confidential` and `reported_at` are None if they stay."""
+
+    case_id: UUID
+    building: Building | None
+    grid: str
+    confidential: bool | None
+    reported_at: datetime | None = None
+
+    def after(self, earlier: "SubjectChange") -> "SubjectChange":
+        """Return both changes as one."""
+        confidential = earlier.confidential if self.confidential is None else self.confidential
+        reported_at = self.reported_at or earlier.reported_at
+        return SubjectChange(self.case_id, self.building, self.grid, confidential, reported_at)
+
+
+def subject_after(event: CaseEvent) -> SubjectChange | None:
     """Return what an event says of its case's subject, or None if it changes nothing."""
-    building = event.building or None
+    place = (event.case_id, event.building or None, event.grid)
+    reported_at = event.at if isinstance(event, intake.CaseReported | intake.CaseSettled) else None
     if getattr(event, "category", None) == WRONGDOING:
-        return CaseSubject(event.case_id, None, confidential=True)
+        return SubjectChange(event.case_id, None, event.grid, confidential=True, reported_at=reported_at)
     if isinstance(event, intake.CaseReported | intake.CaseConfidentialityChanged):
-        return CaseSubject(event.case_id, building, event.confidential)
+        return SubjectChange(*place, event.confidential, reported_at)
     if isinstance(event, intake.CaseSettled):
-        return CaseSubject(event.case_id, building, confidential=False)
-    return (
-        CaseSubject(event.case_id, building, None) if isinstance(event, intake.CasePlaceCorrected) else None
-    )
+        return SubjectChange(*place, confidential=False, reported_at=reported_at)
+    return SubjectChange(*place, None) if isinstance(event, intake.CasePlaceCorrected) else None

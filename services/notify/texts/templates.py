@@ -100,8 +100,8 @@ CATALOGUE: dict[Template, Text] = {
         "新上报的案件{subject}没有类别，请分类。", "New case {subject} has no category; please classify it."
     ),
     Template.REPORTED_DANGER: Text(
-        "已收到您的上报{subject}。如有生命危险，请立即拨打119、120或110，不要等待答复。",
-        "We have your report {subject}. If a life is in danger, call 119, 120 or 110 now; do not wait.",
+        "如有生命危险，请立即拨打119、120或110，不要等待答复。您的上报{subject}已收到。",
+        "If a life is in danger, call 119, 120 or 110 now; do not wait. We have your report {subject}.",
     ),
     Template.NO_DANGER: Text(
         "案件{subject}已排除生命危险。",
@@ -356,9 +356,3 @@ CATALOGUE: dict[Template, Text] = {
         "Red card: the order for case {subject} is overdue; please follow it up.",
     ),
 }
-
-
-def render(template: Template, subject: Text) -> Text:
-    """Return a message's text in both languages."""
-    text = CATALOGUE[template]
-    return Text(text.zh.format(subject=subject.zh), text.en.format(subject=subject.en))

@@ -239,7 +239,7 @@ def test_an_operator_reads_every_text_with_the_latest_case(database):
     hear(database, ("registry", LAMP), A_LOOP[0], ANSWERED)
     operator = Principal(subject="an operator", roles=frozenset({Role.OPERATOR}))
     texts = {each.template: each for each in preview_texts(database, operator, PreviewTexts()).items}
-    assert "“路灯故障”" in texts["order.offered"].text_zh
+    assert "“路灯故障 尾号0123”" in texts["order.offered"].text_zh
     assert [texts[each].kind for each in ("case.danger", "case.archived")] == ["urgent", None]
     with pytest.raises(Forbidden):
         preview_texts(database, person(REPORTER), PreviewTexts())

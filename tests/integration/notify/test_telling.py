@@ -16,7 +16,7 @@ from contracts.intake import events as intake
 from contracts.notify.commands import MarkRead
 from contracts.notify.queries import CountReferences, ListMessages
 from contracts.notify.views import MessagePage
-from contracts.registry.events import AccountOpened, CategoryDefined
+from contracts.registry.events import AccountOpened, CategoryDefined, PlaceDefined, Tier
 from contracts.vocabulary import Building, Kind, Name, Role, Urgency
 from services.notify.message import queries
 from services.notify.message.repository import metadata as message_tables
@@ -270,8 +270,8 @@ def test_messages_are_in_the_order_of_the_steps_time(district: Database) -> None
 def test_a_message_shows_its_categorys_name(district: Database) -> None:
     hear(district, *A_LOOP)
     (visit,) = messages(district, CLERK).items
-    assert visit.text_zh == "案件“路灯故障”已通过核查，请回访上报人。"
-    assert visit.text_en == "Case “street lamp” passed its check; please contact the reporter."
+    assert visit.text_zh == "案件“路灯故障 尾号0123”已通过核查，请回访上报人。"
+    assert visit.text_en == "Case “street lamp, no. …0123” passed its check; please contact the reporter."
 
 
 def test_an_order_is_named_by_its_building_until_its_case_becomes_confidential(district: Database) -> None:
@@ -286,10 +286,26 @@ def test_an_order_is_named_by_its_building_until_its_case_becomes_confidential(d
         ("intake", a_fact(intake.CaseReported, building=wrong)),
         ("intake", a_fact(intake.CasePlaceCorrected, building=right)),
     )
-    assert "案件“3号楼 路灯故障”由" in told()
+    assert "案件“3号楼 路灯故障 尾号0123”由" in told()
     hear(district, ("intake", a_fact(intake.CaseConfidentialityChanged)))
     hear(district, ("intake", a_fact(intake.CasePlaceCorrected)))
     assert f"案件{NUMBER}由" in told()
+
+
+def test_a_report_without_building_or_category_is_named_by_its_grid_and_time(district: Database) -> None:
+    given = {"tier": Tier.GRID, "parent": "c01", "fictional": True, "valid_from": AT.date(), "name_en": "x"}
+    grids = [PlaceDefined(code=f"c01-g0{n}", name_zh=f"第{n}网格", **given) for n in (1, 2)]
+    hear(district, *(("registry", each) for each in grids))
+    hear(district, ("intake", a_fact(intake.CaseReported, category=None)))
+    assert messages(district, REPORTER).items[0].text_zh == "您反映的问题“第1网格 6月18日09:02上报”已收到。"
+    later = AT + timedelta(hours=1)
+    hear(district, ("intake", a_fact(intake.CasePlaceCorrected, category=None, grid="c01-g02", at=later)))
+    assert "“第2网格 6月18日09:02上报 尾号0123”" in messages(district, DISPATCHER).items[0].text_zh
+
+
+def test_a_stored_message_keeps_its_new_due_time(district: Database) -> None:
+    hear(district, ("dispatch", a_fact(dispatch.WorkOrderExtended)))
+    assert messages(district, OFFICER).items[0].text_zh.endswith("请在6月18日09:02前办结。")
 
 
 def test_reading_takes_a_message_out_of_the_unread_ones(district: Database) -> None:

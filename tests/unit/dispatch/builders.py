@@ -145,6 +145,7 @@ def an_offer(
     co_handlers: tuple[str, ...] = (CO_HANDLER,),
     designated: bool = False,
     limit: str = "5wd",
+    reason: DeadlineReason = DeadlineReason.INITIAL,
     clock: Clock | None = None,
     **changes: Any,
 ) -> StepOutcome:
@@ -153,7 +154,7 @@ def an_offer(
         Step.CASE_CLASSIFIED,
         None,
         handlers=Handlers(LEAD, co_handlers, designated),
-        terms=Terms(limit, DeadlineReason.INITIAL),
+        terms=Terms(limit, reason),
         clock=clock or a_clock(),
     )
     assert decided is not None

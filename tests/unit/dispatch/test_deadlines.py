@@ -193,3 +193,10 @@ def test_a_new_row_of_the_ledger_has_its_own_cards() -> None:
 
 def test_a_suspension_is_looked_at_again_at_the_opening_of_the_day() -> None:
     assert review_at(date(2012, 10, 3), CHINA) == local("2012-10-03 08:30")
+
+
+@pytest.mark.parametrize("reason", [DeadlineReason.INITIAL, DeadlineReason.REWORK, DeadlineReason.REOPENING])
+def test_an_offer_says_whether_the_work_is_new(reason: DeadlineReason) -> None:
+    (event,) = an_offer(reason=reason).events
+    assert isinstance(event, WorkOrderOffered)
+    assert event.reason is reason

@@ -1,28 +1,33 @@
+from collections import defaultdict
 from string import Formatter
 
 import pytest
 
 from chassis.principal import Principal, the_system
+from contracts.dispatch import events as dispatch
 from contracts.errors import CODES
 from contracts.intake import events as intake
 from contracts.notify.commands import MarkRead
 from contracts.registry.events import AccountOpened
-from contracts.vocabulary import Building, Name, Role
+from contracts.vocabulary import Building, DeadlineReason, Name, Role
 from services.notify.message.message import NoSuchMessage, NotAPerson, Received, UnfitNumber, read, reader_of
 from services.notify.message.queries import view
 from services.notify.message.repository import MessageRow
 from services.notify.message.rules import RULES, To
 from services.notify.reference.relations import Account, Relation
 from services.notify.reference.repository import Category
-from services.notify.texts.keys import template_of
+from services.notify.texts.keys import TEMPLATES, template_of
 from services.notify.texts.subject import CaseSubject
 from services.notify.texts.templates import CATALOGUE, Template
+from services.notify.texts.variants import VARIANTS
 from services.notify.texts.votes import VOTE_TEXTS, VoteTemplate
 from tests.unit.notify.builders import AT, CASE, CLERK, NUMBER, REPORTER, an_event, told
 
 LAMP = Category("0202", "路灯故障", "street lamp")
 BUILDING = Building(code="c01-g01-b03", name=Name(zh="四矿小区3号楼", en="Building 3"))
-AT_THE_BUILDING = CaseSubject(CASE, BUILDING, confidential=False)
+GRID = Name(zh="桥头第一网格", en="Grid 1")
+AT_THE_BUILDING = CaseSubject(CASE, BUILDING, confidential=False, grid_name=GRID, reported_at=AT)
+IN_THE_GRID = CaseSubject(CASE, None, confidential=False, grid_name=GRID, reported_at=AT)
 
 
 def fields(text: str) -> set[str]:
@@ -60,18 +65,20 @@ def test_a_text_about_a_vote_names_neither_the_vote_nor_anybody() -> None:
 def test_every_text_names_its_case_in_words() -> None:
     for template in Template:
         shown = view(a_line(template), AT_THE_BUILDING, LAMP)
-        assert "路灯故障”" in shown.text_zh
-        assert "street lamp”" in shown.text_en
+        assert "路灯故障" in shown.text_zh
+        assert "street lamp" in shown.text_en
         assert NUMBER not in shown.text_zh + shown.text_en
 
 
 @pytest.mark.parametrize(
     ("subject", "category", "name"),
     [
-        (AT_THE_BUILDING, LAMP, "“四矿小区3号楼 路灯故障”"),
-        (AT_THE_BUILDING, None, "“四矿小区3号楼”"),
-        (CaseSubject(CASE, None, confidential=False), LAMP, "“路灯故障”"),
-        (CaseSubject(CASE, None, confidential=False), Category("0202", "{subject}", "x"), "“{subject}”"),
+        (AT_THE_BUILDING, LAMP, "“四矿小区3号楼 路灯故障 尾号0123”"),
+        (AT_THE_BUILDING, None, "“四矿小区3号楼 6月18日09:02上报 尾号0123”"),
+        (IN_THE_GRID, LAMP, "“桥头第一网格 路灯故障 尾号0123”"),
+        (IN_THE_GRID, None, "“桥头第一网格 6月18日09:02上报 尾号0123”"),
+        (CaseSubject(CASE, None, confidential=False), LAMP, "“路灯故障 尾号0123”"),
+        (IN_THE_GRID, Category("0202", "{subject}", "x"), "“桥头第一网格 {subject} 尾号0123”"),
         (CaseSubject(CASE, None, confidential=False), None, NUMBER),
     ],
 )
@@ -85,8 +92,8 @@ def test_an_alert_names_what_is_known_of_its_case(subject, category, name) -> No
 @pytest.mark.parametrize(
     ("subject", "category"),
     [
-        (CaseSubject(CASE, BUILDING, confidential=True), LAMP),
-        (CaseSubject(CASE, BUILDING, None), LAMP),
+        (CaseSubject(CASE, BUILDING, confidential=True, grid_name=GRID, reported_at=AT), LAMP),
+        (CaseSubject(CASE, BUILDING, None, GRID, AT), LAMP),
         (None, LAMP),
         (AT_THE_BUILDING, Category("0702", "检举控告", "report of wrongdoing")),
     ],
@@ -103,6 +110,58 @@ def test_nobody_is_told_a_building_who_may_not_know_the_place() -> None:
     rules = [rule for each in RULES.values() for rule in each]
     for rule in (each for each in rules if each.to in (To.SUPPORTERS, To.ARCHIVIST, To.COLLEAGUE)):
         assert "3号楼" not in view(a_line(rule.template), AT_THE_BUILDING, LAMP).text_zh
+
+
+def test_a_reporter_in_danger_reads_whom_to_call_first_and_no_digits_of_the_case() -> None:
+    assert view(a_line(Template.REPORTED_DANGER), IN_THE_GRID, None).text_zh == (
+        "如有生命危险，请立即拨打119、120或110，不要等待答复。您的上报“桥头第一网格 6月18日09:02上报”已收到。"
+    )
+
+
+def shown_for(event) -> dict[str, str]:
+    lines = (a_line(note.template)._replace(figures=note.figures) for note in told(event))
+    return {line.template.value: view(line, AT_THE_BUILDING, LAMP).text_zh for line in lines}
+
+
+@pytest.mark.parametrize(
+    ("reason", "opening"),
+    [
+        (DeadlineReason.INITIAL, "新工单"),
+        (DeadlineReason.REWORK, "返工"),
+        (DeadlineReason.REOPENING, "重新办理"),
+    ],
+)
+def test_work_that_comes_back_is_not_announced_as_new(reason, opening) -> None:
+    shown = shown_for(an_event(dispatch.WorkOrderOffered, reason=reason))
+    assert {key: text.partition("：")[0] for key, text in shown.items()} == {
+        "order.offered": opening,
+        "order.part_offered": opening,
+    }
+
+
+@pytest.mark.parametrize(
+    "kind", [dispatch.WorkOrderExtended, dispatch.WorkOrderCorrected, dispatch.WorkOrderResumed]
+)
+def test_a_message_about_a_new_due_time_gives_it_by_the_districts_clock(kind) -> None:
+    shown = shown_for(an_event(kind, due_at=AT.replace(day=21, hour=17)))
+    assert {"6月22日01:02" in text for text in shown.values()} == {True}
+
+
+def test_a_variant_has_the_same_placeholders_in_both_languages() -> None:
+    for text in VARIANTS.values():
+        assert {"subject"} <= fields(text.zh) == fields(text.en) <= {"subject", "due"}
+
+
+def test_only_messages_that_warn_of_a_danger_are_marked() -> None:
+    lines = (a_line(each)._replace(figures=defaultdict(int)) for each in TEMPLATES)
+    assert {line.template.value for line in lines if view(line, None, None).danger} == {
+        "case.danger",
+        "case.reported_danger",
+        "order.danger",
+        "announcement.danger",
+        "watch.missed",
+        "watch.worker_called",
+    }
 
 
 def test_a_note_carries_the_case_and_the_time_of_the_step() -> None:

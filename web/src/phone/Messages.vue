@@ -9,9 +9,10 @@ import { go } from '../shell/router'
 import { may } from '../shell/session'
 import Listing from '../ui/Listing.vue'
 import { since } from '../words/time'
-import { inChinese, words } from '../words/words'
+import { bilingual, inChinese, words } from '../words/words'
 import Frame from './Frame.vue'
 
+const t = bilingual({ danger: '危险警报' }, { danger: 'Danger alert' })
 const messages = readList(url('/messages', { everything: true }))
 const announcements = may('resident') ? read(() => '/announcements').answer : null
 
@@ -47,9 +48,10 @@ async function open(message: MessageView) {
     <h1>{{ words.messages }}</h1>
     <Listing :reading="messages" :empty="!messages.answer.value?.items.length" :nothing="words.noMessages">
       <ul>
-        <li v-for="message in messages.answer.value?.items" :key="message.message_id" :data-unread="!message.read || undefined">
+        <li v-for="message in messages.answer.value?.items" :key="message.message_id" :data-unread="!message.read || undefined" :data-danger="message.danger || undefined">
           <button type="button" @click="open(message)">
             <span v-if="!message.read" class="unseen">{{ words.unread }}</span>
+            <strong v-if="message.danger">{{ t.danger }}</strong>
             <span class="text">{{ inChinese() ? message.text_zh : message.text_en }}</span>
             <span v-if="announced(message)">{{ announced(message) }}</span>
             <time class="soft">{{ since(Date.parse(message.at)) }}</time>
@@ -84,5 +86,13 @@ button {
 }
 [data-unread] .text {
   font-weight: 600;
+}
+[data-danger] button {
+  border-left-color: var(--seal);
+  background: var(--seal-pale);
+}
+strong {
+  color: var(--seal);
+  font-size: var(--size-s);
 }
 </style>
