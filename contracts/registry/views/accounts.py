@@ -203,10 +203,14 @@ class ContactView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class OwnContacts(msgspec.Struct, frozen=True, kw_only=True):
-    """The caller's contact channels; `linkable` are those that they can link themselves."""
+    """The caller's contact channels.
+
+    `linkable` are those that they can link themselves, and `connected` all that the district has set up.
+    """
 
     items: tuple[ContactView, ...]
     linkable: tuple[DeliveryChannel, ...]
+    connected: tuple[DeliveryChannel, ...] = ()
 
 
 class Undelivered(msgspec.Struct, frozen=True, kw_only=True):

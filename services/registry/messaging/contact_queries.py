@@ -46,7 +46,8 @@ def own_contacts(database: Database, principal: Principal, _query: ListOwnContac
         for channel in Channel
         if channel in found and configured(channel)
     )
-    return OwnContacts(items=items, linkable=tuple(_linkable_channels(principal)))
+    connected = tuple(each for each in Channel if configured(each))
+    return OwnContacts(items=items, linkable=tuple(_linkable_channels(principal)), connected=connected)
 
 
 def undelivered(database: Database, principal: Principal, _query: ListUndelivered) -> UndeliveredList:

@@ -49,6 +49,8 @@ def test_who_comes_back_from_wechat_or_wecom_is_reached_there_until_the_link_is_
     assert accept(database, principal, state(database, principal, channel), channel) == [channel]
     found = contact_queries.own_contacts(database, principal, ListOwnContacts())
     assert found.items == (ContactView(channel=channel, address=None),)
+    assert channel in found.connected
+    assert DeliveryChannel.EMAIL not in found.connected
     assert contact_queries.remove_link(database, by(principal), RemoveLink(channel=channel)).items == ()
 
 

@@ -7,9 +7,11 @@ import { url } from '../../api/routes'
 import type { NotificationSettings } from '../../api/types'
 import { uuid } from '../../outbox/ids'
 import { go, id } from '../../shell/router'
+import { may } from '../../shell/session'
 import Switch from '../../ui/Switch.vue'
 import { words } from '../../words/words'
 import Frame from '../Frame.vue'
+import { adviceFor } from './advice'
 import { t } from './words'
 
 type Channel = NotificationSettings['channels'][number]
@@ -41,6 +43,9 @@ const channels = computed(() => {
 const toLink = computed(
   () => contacts.answer.value?.linkable.filter(each => !channels.value.some(({ channel }) => channel === each)) ?? [],
 )
+
+const advice = computed(() => contacts.answer.value && adviceFor(may('resident'), contacts.answer.value))
+const own = computed(() => (may('resident') ? t : t.staff))
 
 const update = (action: () => Promise<void>) =>
   sending.run(async () => {
@@ -111,22 +116,22 @@ void comeBack()
             <div><p class="label">{{ t.names[channel] }}</p><p v-if="browser !== channel" class="soft">{{ t.openThere(t.names[channel] ?? channel) }}</p></div>
             <button v-if="browser === channel" type="button" class="button" @click="link(channel)">{{ t.link }}</button>
           </li>
-          <li v-if="!channels.length && !toLink.length"><p>{{ t.nowhere }}</p></li>
+          <li v-if="advice"><p>{{ t.advice[advice] }}</p></li>
         </ul>
       </section>
       <section v-if="channels.length">
         <h2>{{ t.what }}</h2>
         <ul>
           <li>
-            <div><p class="label">{{ t.optional }}</p><p class="soft">{{ t.optionalHow }}</p></div>
-            <Switch :on="now.optional" :label="t.optional" @toggle="change({ optional: !now.optional })" />
+            <div><p class="label">{{ own.optional }}</p><p class="soft">{{ own.optionalHow }}</p></div>
+            <Switch :on="now.optional" :label="own.optional" @toggle="change({ optional: !now.optional })" />
           </li>
           <li v-if="now.optional">
             <div><p class="label">{{ t.daily }}</p><p class="soft">{{ t.dailyHow }}</p></div>
             <Switch :on="now.daily" :label="t.daily" @toggle="change({ daily: !now.daily })" />
           </li>
         </ul>
-        <p class="soft">{{ t.always }}</p>
+        <p class="soft">{{ own.always }}</p>
         <p class="soft">{{ t.night }}</p>
       </section>
       <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>

@@ -13,10 +13,23 @@ const zh = {
   link: '关联',
   unlink: '取消关联',
   openThere: (name: string): string => `在${name}里打开桥头，就可以关联。`,
-  nowhere: '现在只能在桥头里看消息。想收短信，请到社区服务中心登记手机号。',
+  advice: {
+    registerPhone: '现在只能在桥头里看消息。想收短信，请到社区服务中心登记手机号。',
+    noTexts: '本区还没有开通短信提醒，现在只能在桥头里看消息。',
+    askForEmail:
+      '不打开桥头，您收不到任何提醒，夜间的紧急案件也一样。工作账号不收短信；想收电子邮件，请找区里的运维人员用您的邮箱重新发一次邀请（需重设密码）。',
+    noEmail: '关联之前，不打开桥头就收不到提醒，夜间的紧急案件也一样。工作账号不收短信，本区也还没有接通电子邮件。',
+    noneConnected:
+      '不打开桥头，您收不到任何提醒，夜间的紧急案件也一样，值班时请一直开着桥头。工作账号不收短信，本区也还没有接通电子邮件、企业微信或微信；请找区里的运维人员接通。',
+  },
   what: '提醒什么',
   optional: '我的事有了进展',
   optionalHow: '处理好了、结案了、需要延期。',
+  staff: {
+    optional: '工作进展',
+    optionalHow: '即将到期、有了答复、申请有了结果。',
+    always: '新工单、工单收回或逾期，以及危及生命的案件，一定会通知负责的人。',
+  },
   always: '需要您答复的，和投票公告，一定会通知您。',
   daily: '一天只提醒一次',
   dailyHow: '每天下午6点，合成一条。',
@@ -40,11 +53,25 @@ const en: typeof zh = {
   link: 'Link',
   unlink: 'Remove the link',
   openThere: name => `Open Qiaotou in ${name} to link it.`,
-  nowhere:
-    'You only see messages here in Qiaotou. To get text messages, have your phone number registered at the service centre.',
+  advice: {
+    registerPhone:
+      'You only see messages here in Qiaotou. To get text messages, have your phone number registered at the service centre.',
+    noTexts: 'The district sends no text messages yet, so you only see messages here in Qiaotou.',
+    askForEmail:
+      "Nothing reaches you while Qiaotou is closed, not even an emergency at night. Staff accounts get no text messages. To get e-mail, ask the district's operator to invite you again at your address; you then choose a new password.",
+    noEmail:
+      'Until you link it, nothing reaches you while Qiaotou is closed, not even an emergency at night. Staff accounts get no text messages, and the district has not connected e-mail.',
+    noneConnected:
+      'Nothing reaches you while Qiaotou is closed, not even an emergency at night, so keep it open while on duty. Staff accounts get no text messages, and the district has not connected e-mail, WeCom or WeChat. Ask its operator to do so.',
+  },
   what: 'What we tell you',
   optional: 'Progress of my reports',
   optionalHow: 'Dealt with, closed, or delayed.',
+  staff: {
+    optional: 'Progress of my work',
+    optionalHow: 'Due soon, answered, or a request decided.',
+    always: 'Those responsible are always told of new, recalled and overdue orders, and of a danger to life.',
+  },
   always: 'We always tell you when we need your answer, and when a vote is announced.',
   daily: 'Once a day at most',
   dailyHow: 'Everything in one message at 6 pm.',

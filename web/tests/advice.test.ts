@@ -1,0 +1,17 @@
+import { expect, test } from 'vitest'
+import type { OwnContacts } from '../src/api/types'
+import { adviceFor } from '../src/phone/notifications/advice'
+
+const contacts = (given: Partial<OwnContacts>): OwnContacts => ({ items: [], linkable: [], connected: [], ...given })
+
+test('only a resident is sent to register a phone, and only where text messages are sent', () => {
+  expect(adviceFor(true, contacts({ connected: ['sms'] }))).toBe('registerPhone')
+  expect(adviceFor(true, contacts({ connected: ['email'] }))).toBe('noTexts')
+  expect(adviceFor(false, contacts({ connected: ['sms'] }))).toBe('noneConnected')
+})
+
+test('staff learn which way is open to them until one reaches them', () => {
+  expect(adviceFor(false, contacts({ connected: ['sms', 'email'] }))).toBe('askForEmail')
+  expect(adviceFor(false, contacts({ connected: ['wecom'], linkable: ['wecom'] }))).toBe('noEmail')
+  expect(adviceFor(false, contacts({ connected: ['email'], items: [{ channel: 'email', address: 'a' }] }))).toBeNull()
+})
