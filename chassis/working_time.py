@@ -52,6 +52,11 @@ class Limit(msgspec.Struct, frozen=True):
         return Limit((self.amount + 1) // 2, self.unit)
 
     @property
+    def is_working_time(self) -> bool:
+        """Whether only working time counts, so that extensions are in working days."""
+        return self.unit in _ON_WORKING_TIME
+
+    @property
     def days(self) -> int:
         """The limit in whole days, by which extensions are measured; eight working hours are a day."""
         if self.unit is Unit.WORKING_DAYS:
@@ -95,7 +100,7 @@ def extended(due_at: datetime, days: int, limit: Limit, calendar: Calendar) -> D
     """
     if days < 1:
         raise ValueError("an extension is at least one day")
-    if limit.unit not in _ON_WORKING_TIME:
+    if not limit.is_working_time:
         return Due(due_at.astimezone(UTC) + days * DAY, provisional=False, calendar_version=calendar.version)
     local = due_at.astimezone(calendar.zone)
     ordinal = _working_day_after(local, days, calendar)
@@ -142,7 +147,7 @@ def yellow_at(start: datetime, due_at: datetime, limit: Limit, calendar: Calenda
 
     The quarter is measured in working time if `limit` is, and otherwise in elapsed time.
     """
-    if limit.unit in _ON_WORKING_TIME:
+    if limit.is_working_time:
         end = calendar.worked_by(due_at)
         whole = end - calendar.worked_by(start)
         if whole > NOTHING:

@@ -8,6 +8,7 @@ import re
 from collections.abc import Iterator
 from typing import Any
 
+from contracts.dispatch.commands import NO_ANSWER
 from ops.cell import REPOSITORY
 
 API = REPOSITORY / "docs" / "api" / "openapi.json"
@@ -82,7 +83,7 @@ _ORDER = (
     *("address", "grid", "reason", "text", "question", "legal_basis", "suggested", "evidence", "point"),
 )
 # Any channel is accepted; these are offered.
-_USUAL_VALUES = {"contact.channel": ["phone", "door", "app"]}
+_USUAL_VALUES = {"contact.channel": ["phone", "door", "app", NO_ANSWER]}
 _FORMATS = {"date": "day", "date-time": "moment"}
 _LONGEST_LINE = 500
 

@@ -14,6 +14,8 @@ from contracts.rpc import A, Command
 from contracts.vocabulary import Evidence, SuspensionReason
 
 _Reason = Annotated[str, words(1, 5_000)]
+# The `channel` of a contact that was tried in vain.
+NO_ANSWER = "no_answer"
 
 
 class StatementKind(StrEnum):
@@ -38,7 +40,10 @@ class OrderCommand(DispatchCommand[OrderReceipt]):
 
 
 class ContactRecord(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """When and how the department contacted the reporter about the result."""
+    """When and how the department contacted the reporter about the result.
+
+    The `channel` `no_answer` says that the department rang and nobody answered; it counts as no contact.
+    """
 
     at: datetime
     channel: Code

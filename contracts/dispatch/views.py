@@ -134,11 +134,14 @@ class OrderAction(msgspec.Struct, frozen=True, kw_only=True):
     """A step that the caller may take now, named as in `/reference/terms`, and the input that it needs.
 
     `needs` can have `text` (1 to 5,000 characters), `contact`, `photo`, `document` (a PDF or a photo),
-    `legal_basis`, `department`, `days`, `reason` and `review_on`.
+    `legal_basis`, `department`, `days`, `reason` and `review_on`. With `days`, `most_days` is the most that
+    can be asked for, and `working_days` says whether they are working days or calendar days.
     """
 
     step: str
     needs: tuple[str, ...] = ()
+    most_days: int | None = None
+    working_days: bool = False
 
 
 class OrderEntry(msgspec.Struct, frozen=True, kw_only=True):

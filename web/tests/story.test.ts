@@ -55,6 +55,15 @@ test("a department's requests stand between the case's steps, and its result at 
   ])
 })
 
+test('a call that nobody answered is not told as a contact', () => {
+  const factsOf = (contact_channel: string) => {
+    const history = [{ at: at(4), step: 'complete', department: 'CGJ', detail: { contact_channel, contact_at: at(3) } }]
+    return storyOf([entry(5, 'work_order.completed', OF_ORDER)], [order({ history })], NAMES)[0]!.facts.join()
+  }
+  expect(factsOf('phone')).toMatch(/已联系（电话）$/)
+  expect(factsOf('no_answer')).toMatch(/\d 打过电话，无人接听$/)
+})
+
 test('a department that has lost the case still reads why its order ended', () => {
   const ending = { at: at(1), text: '不属我局', legal_basis: '第三条', suggested: 'GDS' }
   expect(storyOf([], [order({ state: 'returned', ending })], NAMES).map(told)).toEqual([

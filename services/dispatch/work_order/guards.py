@@ -27,7 +27,7 @@ class GuardInput(msgspec.Struct, frozen=True, kw_only=True):
     `by` is the acting role, and `asking` is the caller's department. `named` is the department being
     suggested, assigned or excused. `part` is the state of the co-handler's part that the step concerns.
     `today` is the date in the district. `limit_days` is the length of the original time limit, in working or
-    calendar days as that limit specifies.
+    calendar days as `in_working_days` says.
     """
 
     by: str
@@ -47,6 +47,7 @@ class GuardInput(msgspec.Struct, frozen=True, kw_only=True):
     other_parts_open: bool = False
     due_at: datetime | None = None
     limit_days: int = 0
+    in_working_days: bool = False
     requested: RequestKind | None = None
     extension_asked: bool = False
     days: int = 0
@@ -150,7 +151,8 @@ def days_fit(facts: GuardInput) -> None:
     if facts.days < 1:
         raise errors.DaysInvalid(field="days")
     if facts.days > facts.limit_days:
-        raise errors.TooManyDays(at_most=facts.limit_days)
+        unit = "working_days" if facts.in_working_days else "calendar_days"
+        raise errors.TooManyDays(at_most=facts.limit_days, unit=unit)
 
 
 def extension_requested(facts: GuardInput) -> None:

@@ -7,7 +7,7 @@ from msgspec import UnsetType
 
 from chassis.refusal import IllegalTransition
 from contracts.department import Change, Part
-from contracts.dispatch.commands import StatementKind
+from contracts.dispatch.commands import NO_ANSWER, StatementKind
 from contracts.dispatch.events import (
     WorkOrderCompleted,
     WorkOrderPartCompleted,
@@ -196,10 +196,10 @@ def _offline_time(order: WorkOrder, done_at: DoneAt, now: datetime) -> datetime 
 
 
 def _contacted_at(order: WorkOrder, result: Result | None) -> datetime | None:
-    """Return when the reporter was contacted, None if that was before the order was offered."""
-    if result is None or result.contact.at < order.offered_at - CLOCK_TOLERANCE:
+    """Return when the reporter was contacted, None if nobody answered or it was before the offer."""
+    if result is None or result.contact.channel == NO_ANSWER:
         return None
-    return result.contact.at
+    return None if result.contact.at < order.offered_at - CLOCK_TOLERANCE else result.contact.at
 
 
 def _done_at_detail(done: datetime | None) -> dict[str, str]:

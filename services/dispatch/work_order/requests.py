@@ -57,6 +57,7 @@ def ask_extension(
         due_at=order.parties[0].term.due_at,
         days=days,
         limit_days=order.whole.days,
+        in_working_days=order.whole.is_working_time,
         statement=named.statement,
         statement_kind=StatementKind.EXTENSION,
         statement_sha256=named.sha256,

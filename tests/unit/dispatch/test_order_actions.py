@@ -9,6 +9,7 @@ import pytest
 from chassis.lifecycle import Trigger
 from chassis.principal import Principal
 from chassis.refusal import Refusal
+from contracts.details import detail_of
 from contracts.dispatch.commands import StatementKind
 from contracts.vocabulary import SuspensionReason, Urgency
 from services.dispatch.work_order import handling, offering, requests
@@ -183,3 +184,25 @@ def test_a_test_order_is_for_its_department_alone() -> None:
     assert offered(test, DISPATCHER) == {}
     assert offered(test, officer(STRANGER)) == {}
     assert "sign" in offered(test, officer(LEAD))
+
+
+@pytest.mark.parametrize(
+    ("limit", "most", "working", "said"),
+    [
+        ("3wd", 3, True, "最多可申请3个工作日"),
+        ("16wh", 2, True, "最多可申请2个工作日"),
+        ("30d", 30, False, "最多可申请30天（含节假日）"),
+    ],
+)
+def test_an_extension_and_its_refusal_say_the_most_that_can_be_asked(limit, most, working, said) -> None:
+    order = a_signed_order(limit=limit)
+    actions = {each.step: each for each in actions_of(found(order), officer(LEAD), now=NOW)}
+    assert (actions["ask_extension"].most_days, actions["ask_extension"].working_days) == (most, working)
+    assert extension_asked(order, days=most).extension_asked
+    with pytest.raises(Refusal) as refused:
+        extension_asked(order, days=most + 1)
+    assert detail_of(refused.value.code, "", refused.value.fields, chinese=True) == said
+
+
+def test_no_extension_is_offered_where_not_even_a_day_can_be_asked_for() -> None:
+    assert "ask_extension" not in offered(a_signed_order(limit="4wh"), officer(LEAD))

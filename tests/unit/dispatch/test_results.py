@@ -134,3 +134,11 @@ def test_a_contact_before_the_order_was_offered_is_no_response_to_its_case(
     (event,) = complete(order, result, result_sha256=result.sha256, by=THE_LEAD, now=NOW).events
     assert isinstance(event, WorkOrderCompleted)
     assert event.contacted_at == (at if counts else None)
+
+
+def test_a_call_that_nobody_answered_completes_the_order_and_counts_as_no_contact() -> None:
+    order = a_signed_order()
+    result = a_result(order, contact=ContactRecord(at=order.offered_at, channel="no_answer"))
+    (event,) = complete(order, result, result_sha256=result.sha256, by=THE_LEAD, now=NOW).events
+    assert isinstance(event, WorkOrderCompleted)
+    assert event.contacted_at is None

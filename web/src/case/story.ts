@@ -44,7 +44,10 @@ const FACTS: Record<string, (value: string, source: Source, names: Names) => str
   resolved: value => (value === 'true' ? words.solved : words.notSolved),
   score: score => scoreOf(Number(score)),
   channel: (code, { who }) => (t.channels[code] === who ? '' : (t.channels[code] ?? code)),
-  contact_channel: (code, { detail }) => t.facts.contacted(choice('contact', code), moment(detail.contact_at!)),
+  contact_channel: (code, { detail }) =>
+    code === 'no_answer'
+      ? t.facts.notReached(moment(detail.contact_at!))
+      : t.facts.contacted(choice('contact', code), moment(detail.contact_at!)),
   days: days => t.facts.days(days),
   due_at: at => words.dueBy(moment(at)),
   due_on: day => words.dueBy(dayOf(day)),

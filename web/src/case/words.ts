@@ -9,7 +9,7 @@ const zh = {
   timeLeft: '还剩',
   late: '已超期',
   due: (date: string, weekday: string, clock: string): string => `${date}${weekday} ${clock} 到期`,
-  provisional: '该年节假日安排尚未公布，期限暂定',
+  provisional: '期限暂定：新一年的放假安排尚未公布，元旦调休也可能涉及12月底',
   because: {
     reported: '上报后4个工作小时内分类。',
     awaiting_reporter: '请上报人在2个工作日内补充。',
@@ -119,6 +119,7 @@ const zh = {
     suggested: (name: string): string => `建议由${name}办理`,
     score: (n: number, name: string): string => `${n}分，${name}`,
     contacted: (how: string, when: string): string => `${when} 已联系（${how}）`,
+    notReached: (when: string): string => `${when} 打过电话，无人接听`,
     days: (n: string): string => `${n}天`,
     review: (day: string): string => `${day}复查`,
   },
@@ -236,7 +237,7 @@ const en: typeof zh = {
   timeLeft: 'Time left',
   late: 'Overdue',
   due: (date, weekday, clock) => `Due ${weekday} ${date}, ${clock}`,
-  provisional: 'Provisional: the holidays of that year are not published yet',
+  provisional: "Provisional: the new year's holidays are not published yet, and can affect the end of December too",
   because: {
     reported: 'To be classified within 4 working hours of the report.',
     awaiting_reporter: 'The reporter has 2 working days to answer.',
@@ -350,6 +351,7 @@ const en: typeof zh = {
     suggested: name => `suggests ${name}`,
     score: (n, name) => `${n} of 5, ${name}`,
     contacted: (how, when) => `reporter contacted on ${when} (${how})`,
+    notReached: when => `rang the reporter on ${when}, no answer`,
     days: n => (n === '1' ? '1 day' : `${n} days`),
     review: day => `review on ${day}`,
   },

@@ -263,8 +263,8 @@ export const en: typeof zh = {
   completeAsk: 'The result',
   completeHow: 'What was done and how it is now.',
   complete: 'Complete',
-  contacted: 'The reporter was contacted',
-  contactChannels: { phone: 'By phone', door: 'In person', app: 'By message' },
+  contacted: 'Contact with the reporter',
+  contactChannels: { phone: 'By phone', door: 'In person', app: 'By message', no_answer: 'Rang, no answer' },
 
   messages: 'Messages',
   announcement: 'Announcement',

@@ -260,8 +260,8 @@ export const zh = {
   completeAsk: '处理结果',
   completeHow: '做了什么，结果怎样。',
   complete: '办结',
-  contacted: '已联系上报人',
-  contactChannels: { phone: '电话', door: '上门', app: '消息' } as Record<string, string>,
+  contacted: '与上报人的联系',
+  contactChannels: { phone: '电话', door: '上门', app: '消息', no_answer: '电话未接通' } as Record<string, string>,
 
   // Messages
   messages: '消息',

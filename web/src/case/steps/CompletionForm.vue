@@ -54,7 +54,7 @@ async function complete() {
     </div>
     <fieldset class="field">
       <legend>{{ words.contacted }}</legend>
-      <div class="choice three">
+      <div class="choice pairs">
         <label v-for="(channel, key) in words.contactChannels" :key="key"><input v-model="fields.contact" class="unseen" type="radio" name="contact" :value="key"><span class="button">{{ channel }}</span></label>
       </div>
     </fieldset>
@@ -64,7 +64,7 @@ async function complete() {
 </template>
 
 <style scoped>
-.three {
-  grid-template-columns: repeat(auto-fit, minmax(5rem, 1fr));
+.pairs {
+  grid-template-columns: 1fr 1fr;
 }
 </style>

@@ -35,6 +35,10 @@ const label = computed(
   () => t.fields[`${props.step}.${props.field.name}`] ?? t.fields[props.field.name] ?? props.field.name,
 )
 const described = computed(() => (props.fault ? `${props.id}-fault` : undefined))
+/** What the step allows at most, where this field asks for days. */
+const allowed = computed(() =>
+  props.field.name === 'days' ? props.view.actions?.find(({ step }) => step === props.step) : undefined,
+)
 const texts = computed({ get: () => (answer.value ?? '') as string, set: typed => (answer.value = typed) })
 const codes = computed({
   get: () => (Array.isArray(answer.value) ? (answer.value as string[]) : answer.value ? [answer.value as string] : []),
@@ -128,7 +132,7 @@ const isGroup = computed(() => isChoice.value || props.field.kind === 'work')
     </select>
     <PointField v-else-if="field.kind === 'point'" :id="id" v-model="point" />
     <CaseField v-else-if="field.kind === 'case'" :id="id" v-model="texts" :except="view.case_id" />
-    <input v-else-if="field.kind === 'number'" :id="id" v-model.number="answer" class="input short" type="number" :min="field.least" :max="field.most" :aria-describedby="described" :aria-invalid="!!fault">
+    <input v-else-if="field.kind === 'number'" :id="id" v-model.number="answer" class="input short" type="number" :min="field.least" :max="allowed?.most_days ?? field.most" :aria-describedby="described ?? (allowed && `${id}-most`)" :aria-invalid="!!fault">
     <input v-else-if="field.kind === 'day'" :id="id" v-model="texts" class="input short" type="date" :min="thisMinute().slice(0, 10)" :aria-describedby="described" :aria-invalid="!!fault">
     <input v-else-if="field.kind === 'past'" :id="id" v-model="texts" class="input short" type="date" :max="thisMinute().slice(0, 10)" :aria-describedby="described" :aria-invalid="!!fault">
     <input v-else-if="field.kind === 'ahead'" :id="id" v-model="texts" class="input short" type="datetime-local" :min="thisMinute()" :aria-describedby="described" :aria-invalid="!!fault">
@@ -138,6 +142,7 @@ const isGroup = computed(() => isChoice.value || props.field.kind === 'work')
     </template>
     <input v-else-if="field.kind === 'line'" :id="id" v-model="texts" class="input" :maxlength="field.most" autocomplete="off" :aria-describedby="described" :aria-invalid="!!fault">
     <PickField v-else :id="id" v-model="codes" :items="items" :label="label" :several="field.kind === 'departments'" />
+    <p v-if="allowed?.most_days" :id="`${id}-most`" class="soft">{{ t.mostDays(allowed.most_days, !!allowed.working_days) }}</p>
     <p v-if="fault" :id="`${id}-fault`" class="fault">{{ fault }}</p>
   </component>
 </template>

@@ -52,7 +52,7 @@ export type View = { [Name in keyof ViewFields]?: ViewFields[Name] | undefined }
 type ViewFields = Pick<CaseView, 'version' | 'case_id'> &
   Pick<OrderView, 'order_id' | 'parts'> &
   Pick<AgendaItem, 'meeting_id' | 'item_id'> &
-  OfVote & { actions: { step: string; needs?: string[] }[] }
+  OfVote & { actions: { step: string; needs?: string[]; most_days?: number | null; working_days?: boolean }[] }
 
 interface OfVote {
   vote_id: string

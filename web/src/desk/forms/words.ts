@@ -285,7 +285,7 @@ const zh = {
       hotline_12345: '12345热线',
       legal_aid: '法律援助',
     },
-    contact: { phone: '电话', door: '上门', app: '消息' },
+    contact: { phone: '电话', door: '上门', app: '消息', no_answer: '电话未接通' },
     reason: {
       in_court: '已进入诉讼',
       in_arbitration: '已进入仲裁',
@@ -311,6 +311,8 @@ const zh = {
   yes: '是',
   no: '否',
   optional: '可不填',
+  mostDays: (days: number, working: boolean): string =>
+    working ? `最多${days}个工作日。` : `最多${days}天，含节假日。`,
   atLeast: (n: number): string => `请至少写${n}个字。`,
   needed: '请填写。',
   choose: '选择',
@@ -622,7 +624,7 @@ const en: typeof zh = {
       hotline_12345: 'Hotline 12345',
       legal_aid: 'Legal aid',
     },
-    contact: { phone: 'By phone', door: 'In person', app: 'By message' },
+    contact: { phone: 'By phone', door: 'In person', app: 'By message', no_answer: 'Rang, no answer' },
     reason: {
       in_court: 'Already in court',
       in_arbitration: 'Already in arbitration',
@@ -648,6 +650,7 @@ const en: typeof zh = {
   yes: 'Yes',
   no: 'No',
   optional: 'optional',
+  mostDays: (days, working) => `At most ${days} ${working ? 'working' : 'calendar'} ${days === 1 ? 'day' : 'days'}.`,
   atLeast: n => `Write at least ${n} characters.`,
   needed: 'This is needed.',
   choose: 'Choose',
