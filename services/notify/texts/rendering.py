@@ -3,7 +3,6 @@
 from collections.abc import Mapping
 
 from contracts.vocabulary import WRONGDOING
-from services.notify.message.rules import RULES, To
 from services.notify.reference.repository import Category
 from services.notify.texts.community import COMMUNITY_TEXTS, CommunityTemplate
 from services.notify.texts.keys import AnyTemplate
@@ -12,16 +11,37 @@ from services.notify.texts.templates import Template, Text
 from services.notify.texts.variants import moment, render
 from services.notify.texts.votes import VOTE_TEXTS, VoteTemplate
 
+_FOR_SUPPORTERS = frozenset(each for each in Template if each.startswith("case.supported_"))
 # Their readers may not know the exact place of a case.
-_WITHOUT_BUILDING = frozenset(
-    {
-        Template.TO_ARCHIVE,
-        Template.HANDED_OVER,
-        *(each for each in Template if each.startswith("case.supported_")),
-    }
-)
+_WITHOUT_BUILDING = frozenset({Template.TO_ARCHIVE, Template.HANDED_OVER, *_FOR_SUPPORTERS})
 _FOR_RESIDENTS = frozenset(
-    rule.template for rules in RULES.values() for rule in rules if rule.to in (To.REPORTER, To.SUPPORTERS)
+    {
+        Template.REPORTED,
+        Template.REPORTED_DANGER,
+        Template.CLASSIFIED,
+        Template.STARTED,
+        Template.STOPPED,
+        Template.SUSPENDED,
+        Template.RESUMED,
+        Template.ANSWERED,
+        Template.CHECKED,
+        Template.REOPENED,
+        Template.ESCALATED,
+        Template.CLOSED,
+        Template.ARCHIVED,
+        Template.ASKED,
+        Template.ASKED_BY_DEPARTMENT,
+        Template.WITHDRAWN,
+        Template.NOT_ANSWERED,
+        Template.MERGED,
+        Template.REFUSED,
+        Template.SETTLED,
+        Template.REWORKED,
+        Template.EXTENDED,
+        Template.CATEGORY_CORRECTED,
+        Template.RESTORED,
+        *_FOR_SUPPORTERS,
+    }
 )
 _LAST_DIGITS = 4
 

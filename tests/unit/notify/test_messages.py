@@ -118,6 +118,12 @@ def test_a_reporter_in_danger_reads_whom_to_call_first_and_no_digits_of_the_case
     )
 
 
+def test_staff_get_the_end_of_the_number_and_residents_do_not() -> None:
+    for rule in (rule for each in RULES.values() for rule in each):
+        has_digits = "尾号0123" in view(a_line(rule.template), IN_THE_GRID, LAMP).text_zh
+        assert has_digits == (rule.to not in (To.REPORTER, To.SUPPORTERS)), rule.template
+
+
 def shown_for(event) -> dict[str, str]:
     lines = (a_line(note.template)._replace(figures=note.figures) for note in told(event))
     return {line.template.value: view(line, AT_THE_BUILDING, LAMP).text_zh for line in lines}
