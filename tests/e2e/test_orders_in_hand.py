@@ -6,6 +6,7 @@ from playwright.sync_api import expect
 from tests.e2e.conftest import District, SitDown
 from tests.e2e.desk import check
 from tests.e2e.district import CLERK, a_word, eventually
+from tests.e2e.phone import Handset
 from tests.e2e.walking import PHONE, RESIDENT, Trail
 
 OFFICER, COMMITTEE = "officer-cgj", "committee-c01"
@@ -106,3 +107,14 @@ def test_a_clerk_finds_signs_and_completes_the_communitys_order(
     desk.locator("form").get_by_text("电话", exact=True).click()
     desk.locator("form button.main").click()
     trail.case_when(case_id, "answered")
+
+
+@pytest.mark.slow
+def test_an_officer_reads_how_many_days_can_be_asked_for(trail: Trail, phone: Handset) -> None:
+    page = phone.sign_in(OFFICER, f"/orders/{trail.signed(trail.report())}")
+    page.get_by_role("button", name="申请延期").click()
+    expect(page.get_by_label("延长几天")).to_have_accessible_description("最多3个工作日。")
+    page.get_by_label("延长几天").fill("5")
+    page.get_by_label("延期理由").fill("配件未到")
+    page.locator("form").get_by_role("button", name="申请延期").click()
+    expect(page.get_by_text("最多可申请3个工作日")).to_be_visible()
