@@ -20,6 +20,7 @@ ALLOWED = {
         f"{each}.point"
         for each in ("CaseView", "CorrectPlace", "MediaPosition", "OwnReport", "ReportCase", "SettleOnSpot")
     },
+    "where somebody is about to report": {"ListNearbyCases.latitude_deg"},
     "where a check was made": {"PassCheck.point", "FailCheck.point"},
     "where a place is": {
         "DefinePlace.point",
