@@ -165,7 +165,8 @@ class OrderView(msgspec.Struct, frozen=True, kw_only=True):
     request was denied. `ending` says why the order was returned or recalled. If `sandbox` is true, the order
     has no case. `actions` are the steps that the caller may take now. If `danger` is true, a life may be in
     danger. `history` has the requests, denials and results that the caller may read, oldest first; it is
-    empty in lists of several cases.
+    empty in lists of several cases. `designates` tells a dispatcher that whichever department the order is
+    redirected to becomes the designated lead.
 
     The gateway adds the case's `excerpt`, `address`, `picture` and `preview`, as in a list of cases. These
     fields are None if the caller may not see the case now. `redirect_by` is when the dispatcher must have
@@ -210,6 +211,7 @@ class OrderView(msgspec.Struct, frozen=True, kw_only=True):
     preview: str | None = None
     redirect_by: datetime | None = None
     history: tuple[OrderEntry, ...] = ()
+    designates: bool = False
 
 
 class OrderPage(msgspec.Struct, frozen=True, kw_only=True):

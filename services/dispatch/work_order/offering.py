@@ -171,7 +171,7 @@ def redirect(
         is_merged=record.merged,
     )
     helpers = order.co_handlers if co_handlers is None else co_handlers
-    handlers = Handlers(to, helpers, len(record.returned_by) >= RETURNS_BEFORE_DESIGNATION)
+    handlers = Handlers(to, helpers, designates(record.returned_by))
     terms = Terms(record.limit, record.reason, record.due_on)
     due = terms.due(clock)
     former_leads = _former_leads(order, record, only_missed=starts_afresh)
@@ -193,6 +193,11 @@ def redirect(
         new=_offer_outcome(new, concerned, due=due, reason=terms.reason, clock=clock),
         memory=_record_redirect(record, new, tuple(former_leads.values())),
     )
+
+
+def designates(returned_by: tuple[str, ...]) -> bool:
+    """Return whether a redirect designates the new lead, after these departments have returned the case."""
+    return len(returned_by) >= RETURNS_BEFORE_DESIGNATION
 
 
 def mark_followed(order: WorkOrder) -> WorkOrder:

@@ -25,7 +25,8 @@ from services.dispatch.work_order import reads
 from services.dispatch.work_order.actions import actions_of
 from services.dispatch.work_order.decision import due_of
 from services.dispatch.work_order.errors import UnknownOrder
-from services.dispatch.work_order.lifecycle import OPEN, State
+from services.dispatch.work_order.lifecycle import OPEN, State, Step
+from services.dispatch.work_order.offering import designates
 from services.dispatch.work_order.party import Waiting
 from services.dispatch.work_order.visibility import SEES_DISTRICT, history_for, may_see, view_for
 from services.dispatch.work_order.work_order import WorkOrder
@@ -118,7 +119,11 @@ def count_waiting(database: Database) -> dict[str, int]:
 
 def _order_view(principal: Principal, found: reads.OrderDetails, now: datetime) -> OrderView:
     """Return an order as the caller sees it, with the steps that the caller may take."""
-    return msgspec.structs.replace(view_for(principal, found), actions=actions_of(found, principal, now=now))
+    actions = actions_of(found, principal, now=now)
+    may_redirect = any(each.step == Step.REDIRECT for each in actions)
+    return msgspec.structs.replace(
+        view_for(principal, found), actions=actions, designates=may_redirect and designates(found.returned_by)
+    )
 
 
 def _with_histories(

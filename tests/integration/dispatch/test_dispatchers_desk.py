@@ -118,6 +118,19 @@ def test_the_second_return_designates_and_nobody_returns_twice(database: Databas
     assert rows(database, "SELECT returned_by FROM work_order_case")[0][0] == [LEAD, OTHER]
 
 
+def test_the_dispatcher_is_told_beforehand_that_a_redirect_designates(database: Database) -> None:
+    def designates(order_id: UUID) -> bool:
+        return queries.get_order(database, DISPATCHER, GetOrder(order_id=order_id)).designates
+
+    departments(database)
+    hear(database, classified())
+    return_by(database, LEAD)
+    assert not designates(ORDER)
+    redirect(database, OTHER)
+    return_by(database, OTHER, SECOND_ORDER)
+    assert (designates(ORDER), designates(SECOND_ORDER)) == (False, True)
+
+
 def test_a_department_that_gets_a_case_back_does_not_return_it_again(database: Database) -> None:
     departments(database)
     hear(database, classified())
