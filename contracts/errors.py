@@ -261,6 +261,11 @@ CODES: dict[str, Problem] = {
         "The reporter's number is shown from signing the order until your part is done",
         "签收工单之后、办结之前，才能查看上报人电话",
     ),
+    "no_live_danger": Problem(
+        409,
+        "This is no longer an open danger to life; ask your question through the case",
+        "本件已不是待处置的生命危险，请通过案件询问上报人",
+    ),
     "phone_withheld": Problem(
         403,
         "This reporter's number is not given out; ask your question through the case",
@@ -294,13 +299,13 @@ CODES: dict[str, Problem] = {
     "not_the_lead": Problem(403, "Only the lead department can do this", "只有主办部门可以办理这一步"),
     "designated": Problem(
         409,
-        "Your department was designated as lead, so it cannot return this order",
-        "贵部门是指定主办，不能退回此工单",
+        "As the designated lead you cannot return this order; handle it, or call the guidance centre",
+        "贵部门是指定主办，不能退回此工单；请签收办理，确有困难请致电区指导中心",
     ),
     "returned_before": Problem(
         409,
-        "Your department returned this case once already and cannot do so again",
-        "贵部门已退回过此案件，不能再次退回",
+        "Your department returned this case once already; handle it, or call the guidance centre",
+        "贵部门已退回过此案件，不能再次退回；请签收办理，确有困难请致电区指导中心",
     ),
     "never_extended": Problem(
         409, "Urgent orders cannot be extended; please complete it on time", "紧急工单不能延期，请按时办结"

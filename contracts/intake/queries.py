@@ -216,6 +216,13 @@ class GetReporterToCall(IntakeQuery[ReporterToCall]):
     case_id: UUID
 
 
+class GetReporterInDanger(IntakeQuery[ReporterToCall]):
+    """The reporter of a danger to life that no department has answered."""
+
+    method: ClassVar[str] = "reporter_in_danger"
+    case_id: UUID
+
+
 class GetReporterForDepartment(IntakeQuery[ReporterToCall]):
     """The reporter of a case that the caller's department handles.
 

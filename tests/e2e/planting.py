@@ -148,6 +148,7 @@ class Scene:
         return {
             f"{API}/calls/search": {"q": self.words[REPORT].name},
             f"{API}/cases/nearby": {"text": self.words[REPORT].name},
+            f"{API}/cases/<uuid:case_id>/danger/contact": {},
             f"{API}/decision-rules/<code>/outcome": {"counts": {}},
             f"{API}/department/orders/<uuid:order_id>/contact": {},
             f"{API}/homes/search": {"address": ADDRESS},

@@ -44,6 +44,36 @@ def test_a_department_gets_the_number_from_signing_to_completing_and_on_record(t
     assert contact(trail, order_id) == "not_in_hand"
 
 
+def test_the_reporter_of_a_danger_can_be_rung_on_record_while_it_lasts(trail: Trail) -> None:
+    def ring(login: str) -> str:
+        told = trail.person(login).post(f"/cases/{case_id}/danger/contact", None).json()
+        return told.get("phone") or told["type"].rpartition(":")[2]
+
+    caller, worker = trail.caller(CLERK), "worker-c01-g01"
+    case_id = trail.report(CLERK, **caller)
+    assert ring("dispatcher") == "no_live_danger"
+    trail.take("dispatcher", case_id, "danger/confirmation")
+    asking = ("dispatcher", worker, "worker-c05-g01", CLERK)
+    assert [ring(each) for each in asking] == [PHONE, PHONE, "not_found", "forbidden"]
+    records = trail.person("inspector").get(f"/people/{caller['caller']}/reveals").json()["items"]
+    assert [each["reason"] for each in records] == [f"生命危险案件 {trail.case(case_id)['number']}"] * 2
+    trail.take("dispatcher", case_id, "danger/dismissal")
+    assert ring(worker) == "no_live_danger"
+
+
+def test_only_a_dispatcher_rings_the_reporter_of_a_confidential_danger(trail: Trail) -> None:
+    case_id = trail.report(confidential=True, danger=True)
+    told = [
+        trail.person(each).post(f"/cases/{case_id}/danger/contact", None).status_code
+        for each in ("dispatcher", "worker-c01-g01")
+    ]
+    trail.take("dispatcher", case_id, "danger/dismissal")
+    assert told == [200, 403]
+    reveals = f"/people/{trail.person(RESIDENT).get('/me').json()['account']['account_id']}/reveals"
+    number = trail.case(case_id)["number"]
+    assert [number in trail.person(each).get(reveals).text for each in ("inspector", CLERK)] == [True, False]
+
+
 def test_a_department_that_is_complained_about_asks_through_the_case(trail: Trail) -> None:
     case_id = trail.report(text="我要投诉城管，路灯报了三次都没有修。")
     order_id = trail.signed(case_id)

@@ -224,7 +224,10 @@ class Addition(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class MergedReport(msgspec.Struct, frozen=True, kw_only=True):
-    """A report that was merged into a main case; `excerpt` and `address` are as in `CaseSummary`."""
+    """A report that was merged into a main case; `excerpt` and `address` are as in `CaseSummary`.
+
+    `master_id` is the case into which it was merged: the main case, or another of its merged reports.
+    """
 
     case_id: UUID
     number: str
@@ -234,6 +237,7 @@ class MergedReport(msgspec.Struct, frozen=True, kw_only=True):
     reported_at: datetime
     excerpt: str
     address: str | None
+    master_id: UUID | None = None
 
 
 class CaseAction(msgspec.Struct, frozen=True, kw_only=True):
@@ -271,6 +275,8 @@ class CaseView(CaseBase, frozen=True, kw_only=True):
     `master_id` is the case into which this case was merged. `split_with` lists the other cases that were
     split from the same report. `supporters` is the number of reporters whose cases were merged into this
     case. `merged_count` is the number of merged reports, and `merged` lists those that the caller may see.
+    Both include what was merged into those reports before. `main_id` is the case that is handled in this
+    one's place: `master_id`, unless that was merged too.
 
     For a refused case, `refusal` is the reason and `lawful_channel` is the responsible office. For a
     cancelled case, `cancelled_for` is the reason. `tried` lists the attempts at a return visit. A closed case
@@ -317,6 +323,7 @@ class CaseView(CaseBase, frozen=True, kw_only=True):
     merged_count: int = 0
     merged: tuple[MergedReport, ...] = ()
     decision: CaseDecision | None = None
+    main_id: UUID | None = None
 
 
 class ReporterToCall(msgspec.Struct, frozen=True, kw_only=True):

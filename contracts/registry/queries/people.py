@@ -94,11 +94,17 @@ class RevealPerson(RegistryWritingQuery[PersonRevealed]):
 
 
 class RevealPhone(RegistryWritingQuery[PhoneRevealed]):
-    """A reporter's phone number, for whoever handles the case with this `number`. The request is recorded."""
+    """A reporter's phone number, for whoever handles the case with this `number`. The request is recorded.
+
+    With `danger`, a dispatcher or a grid worker asks because of a danger to life. `confidential` is as in
+    `RevealPerson`.
+    """
 
     method: ClassVar[str] = "reveal_phone"
     person_id: UUID
     number: str
+    danger: bool = False
+    confidential: bool = False
 
 
 class ListCorrections(RegistryQuery[CorrectionPage]):

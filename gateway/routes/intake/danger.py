@@ -1,12 +1,15 @@
 """Dangers to life: the dispatcher's decision on one, and the rules that detect them."""
 
 from typing import Any
+from uuid import UUID
 
 from flask import Response
 
 from contracts.intake.commands.danger import ConfirmDanger, DismissDanger, SaveDangerRules
-from contracts.intake.queries import GetDangerRules, ListDangers, TryDangerRules
+from contracts.intake.queries import GetDangerRules, GetReporterInDanger, ListDangers, TryDangerRules
 from contracts.intake.views.danger import DangerTrial
+from contracts.registry.queries.people import RevealPhone
+from contracts.registry.views.people import PhoneRevealed
 from contracts.vocabulary import Role
 from gateway.app_services import send_query
 from gateway.auth.access import DISPATCHER, only
@@ -65,3 +68,30 @@ routes.command(
 def try_danger_rules(body: dict[str, Any]) -> Response:
     """Return whether a text counts as a danger, by the rules in force or by unsaved draft rules."""
     return answer(send_query(TryDangerRules(**body)))
+
+
+@routes.view(
+    "POST",
+    f"{CASE}/danger/contact",
+    only(Role.DISPATCHER, Role.GRID_WORKER),
+    answer=PhoneRevealed,
+    keyed=False,
+    problems=(
+        "not_found",
+        "foreign_grid",
+        "no_live_danger",
+        "reporter_unknown",
+        "phone_withheld",
+        "no_phone",
+    ),
+)
+def phone_in_danger(case_id: UUID) -> Response:
+    """Return the reporter's phone number until a department has answered a danger. The access is logged.
+
+    For a dispatcher, and for the grid's worker unless the report is confidential.
+    """
+    reporter = send_query(GetReporterInDanger(case_id=case_id))
+    asked = RevealPhone(
+        person_id=reporter.account_id, number=reporter.number, danger=True, confidential=reporter.confidential
+    )
+    return answer(send_query(asked))

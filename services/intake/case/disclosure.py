@@ -67,6 +67,16 @@ def department_disclosure(principal: Principal, case: Case) -> Disclosure | None
     return Disclosure(exactly=True, access=Access.MASKED)
 
 
+def merged_disclosure(principal: Principal, merged: Case, main: Case) -> Disclosure | None:
+    """Return how much of a merged report the reader of its main case may see; None for nothing.
+
+    The main case's departments read it as they read the main report, unless either is confidential.
+    """
+    if (own := disclosure_for(principal, merged)) is not None:
+        return own
+    return None if merged.confidential or main.confidential else department_disclosure(principal, main)
+
+
 def visible_copy(case: Case, disclosure: Disclosure) -> Case:
     """Return a copy of a case without the fields that the caller may not read."""
     if not disclosure.exactly:

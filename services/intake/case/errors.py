@@ -39,6 +39,12 @@ class NotConfirmed(Refusal):
     code = "not_confirmed"
 
 
+class NoLiveDanger(Refusal):
+    """The case is no danger to life, or a department has answered it."""
+
+    code = "no_live_danger"
+
+
 class ReporterUnknown(Refusal):
     """The report is anonymous, so the reporter cannot be contacted."""
 

@@ -20,6 +20,7 @@ from contracts.intake.queries import (
     GetCaseForDepartment,
     GetEvidence,
     GetReporterForDepartment,
+    GetReporterInDanger,
     GetReporterToCall,
     GetSeal,
     GetTimeline,
@@ -49,6 +50,7 @@ from services.intake.case.disclosure import (
     Disclosure,
     department_disclosure,
     disclosure_for,
+    merged_disclosure,
 )
 from services.intake.case.errors import ReporterUnknown
 from services.intake.case.lifecycle import CASE, Step
@@ -56,7 +58,7 @@ from services.intake.case.lists import reads as list_reads
 from services.intake.case.lists.conditions import Listing
 from services.intake.case.lists.department_search import handled_cases
 from services.intake.case.lists.filters import CURSORS, Cursor, Filters, parse_filters
-from services.intake.case.steps.reaching import reporter_to_ring
+from services.intake.case.steps.reaching import reporter_in_danger, reporter_to_ring
 from services.intake.case.views import (
     excerpt_of,
     merged_report_view,
@@ -104,6 +106,19 @@ def reporter_to_call(database: Database, principal: Principal, query: GetReporte
     if case.reporter_id is None:
         raise ReporterUnknown
     return ReporterToCall(account_id=case.reporter_id, number=case.number, confidential=case.confidential)
+
+
+def reporter_of_danger(
+    database: Database, principal: Principal, query: GetReporterInDanger
+) -> ReporterToCall:
+    """Return the reporter's account to those who send or bring help.
+
+    Raises: NotFound, Forbidden, ForeignGrid, NoLiveDanger, ReporterUnknown, PhoneWithheld.
+    """
+    with database.reading() as connection:
+        case = _load_visible(connection, principal, query.case_id).case
+    account = reporter_in_danger(case, principal)
+    return ReporterToCall(account_id=account, number=case.number, confidential=case.confidential)
 
 
 def reporter_for_department(
@@ -319,10 +334,11 @@ def _case_view(connection: Connection, found: VisibleCase, principal: Principal)
     follows, now = view.mine or extras.supported, cell_now(connection)
     merged = reads.merged_into(connection, found.case.case_id)
     followed = bool(merged or extras.supporters)
-    seen = ((each, disclosure_for(principal, each)) for each in merged)
+    seen = ((each, merged_disclosure(principal, each, found.case)) for each in merged)
     return msgspec.structs.replace(
         view,
         actions=actions_of(found.case, principal, follows=follows, followed=followed, now=now),
+        main_id=reads.main_of(connection, found.case),
         merged_count=len(merged),
         merged=tuple(merged_report_view(each, disclosure) for each, disclosure in seen if disclosure),
     )
@@ -346,6 +362,7 @@ QUERIES = (
     answer(GetSeal, case_seal),
     answer(CountSupporters, supporters),
     answer(GetReporterToCall, reporter_to_call),
+    answer(GetReporterInDanger, reporter_of_danger),
     answer(GetReporterForDepartment, reporter_for_department),
     answer(GetCaseForDepartment, case_for_department),
     answer(FindHandledCases, handled_cases),

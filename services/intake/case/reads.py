@@ -17,6 +17,7 @@ from services.intake.case.search.similarity import NEAR_M, DraftReport
 from services.intake.case.views import CaseExtras
 
 _VERSION = sa.text("SELECT version FROM cases WHERE case_id = :case_id")
+_MASTER = sa.text("SELECT master_id FROM cases WHERE case_id = :case_id")
 _SEAL = sa.text(
     "SELECT case_id, number, sealed_at, commitments, seal FROM case_seal WHERE case_id = :case_id"
 )
@@ -39,7 +40,7 @@ WHERE closed_at IS NULL AND aside_at IS NULL AND reported_at > %(since)s AND kin
     OR (longitude_deg BETWEEN %(west)s AND %(east)s AND latitude_deg BETWEEN %(south)s AND %(north)s)
 ) ORDER BY reported_at DESC LIMIT 200
 """
-_MERGED = "WHERE master_id = %(id)s ORDER BY aside_at, case_id"
+_MERGED = "WHERE master_id = ANY(%(ids)s) ORDER BY aside_at, case_id"
 _SUPPORTED = sa.text(
     "SELECT case_id FROM case_supporter WHERE account_id = :account_id AND case_id = ANY(:ids)"
 )
@@ -79,8 +80,22 @@ def extras_of(connection: Connection, case_id: UUID, account_id: UUID | None) ->
 
 
 def merged_into(connection: Connection, case_id: UUID) -> list[Case]:
-    """Return the cases that were merged into a case, the earliest merge first."""
-    return CaseStore.read(connection, _MERGED, {"id": case_id})
+    """Return the cases that were merged into a case, then those merged into them; earliest merge first."""
+    found: list[Case] = []
+    ids = [case_id]
+    while ids:
+        merged = CaseStore.read(connection, _MERGED, {"ids": ids})
+        found += merged
+        ids = [each.case_id for each in merged]
+    return found
+
+
+def main_of(connection: Connection, case: Case) -> UUID | None:
+    """Return the case at the end of a merged case's chain of merges; None if it is not merged."""
+    main_id, above = None, case.master_id
+    while above is not None:
+        main_id, above = above, connection.scalar(_MASTER, {"case_id": above})
+    return main_id
 
 
 def redirect_due_times(connection: Connection, cases: Iterable[Case]) -> dict[UUID, datetime]:

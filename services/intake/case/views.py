@@ -80,6 +80,7 @@ def merged_report_view(case: Case, disclosure: Disclosure) -> MergedReport:
         reported_at=case.reported_at,
         excerpt=excerpt.excerpt,
         address=excerpt.address,
+        master_id=case.master_id,
     )
 
 

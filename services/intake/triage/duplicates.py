@@ -18,22 +18,25 @@ from services.intake.case.search.similarity import LATELY, NEAR_M, DraftReport, 
 from services.intake.case.search.terms import pairs_of
 
 _MOST = 3
-# Of the same community: its open cases have an index.
+# Of the same community: its open cases have an index. A crowd of new reports must not displace the cases that
+# are classified, so each kind has a limit of its own.
 _AROUND = """
 SELECT report.id, c.case_id, c.number, c.category, c.grid, c.longitude_deg, c.latitude_deg, c.text,
-    c.reported_at
+    c.reported_at, kind.is_classified
 FROM unnest(
     %(ids)s::uuid[], %(communities)s::text[], %(grids)s::text[],
     %(wests)s::float8[], %(easts)s::float8[], %(souths)s::float8[], %(norths)s::float8[]
 ) AS report (id, community, grid, west, east, south, north)
+CROSS JOIN (VALUES (false, 15), (true, 30)) AS kind (is_classified, most)
 CROSS JOIN LATERAL (
     SELECT * FROM cases
     WHERE closed_at IS NULL AND aside_at IS NULL AND community = report.community AND reported_at > %(since)s
+    AND (state NOT IN ('reported', 'awaiting_reporter')) = kind.is_classified
     AND case_id <> report.id AND (
         grid = report.grid
         OR (longitude_deg BETWEEN report.west AND report.east
             AND latitude_deg BETWEEN report.south AND report.north)
-    ) ORDER BY reported_at DESC LIMIT 30
+    ) ORDER BY reported_at DESC LIMIT kind.most
 ) AS c
 """
 
@@ -48,12 +51,16 @@ class OpenCase(NamedTuple):
     point: Point | None
     text: str
     reported_at: datetime
+    is_classified: bool
 
 
 def find_duplicates(
     connection: Connection, reports: Iterable[Case], *, now: datetime
 ) -> dict[UUID, tuple[SimilarCase, ...]]:
-    """Return up to three possible duplicates for each report, best match first."""
+    """Return up to three possible duplicates for each report, best match first.
+
+    The best match among the classified cases is always one of them.
+    """
     reports = list(reports)
     nearby = _open_cases_near(connection, reports, since=now - LATELY)
     return {each.case_id: _duplicates_of(each, nearby[each.case_id], now) for each in reports}
@@ -61,7 +68,10 @@ def find_duplicates(
 
 def _duplicates_of(report: Case, nearby: list[OpenCase], now: datetime) -> tuple[SimilarCase, ...]:
     draft = DraftReport(None, report.point, report.grid, pairs_of(report.text))
-    matches = best_matches(nearby, draft, now=now, most=_MOST)
+    ranked = best_matches(nearby, draft, now=now, most=len(nearby))
+    matches, classified = ranked[:_MOST], next((each for each in ranked if each.case.is_classified), None)
+    if classified is not None and classified not in matches:
+        matches[-1] = classified
     return tuple(_similar_case_view(each, report.community) for each in matches)
 
 
@@ -92,7 +102,7 @@ def _open_cases_near(
     }
     found: dict[UUID, list[OpenCase]] = defaultdict(list)
     for report_id, *row in direct.rows(connection, _AROUND, params):
-        case_id, number, category, grid, longitude, latitude, text, at = row
+        case_id, number, category, grid, longitude, latitude, text, at, is_classified = row
         point = None if longitude is None else Point(longitude_deg=longitude, latitude_deg=latitude)
-        found[report_id].append(OpenCase(case_id, number, category, grid, point, text, at))
+        found[report_id].append(OpenCase(case_id, number, category, grid, point, text, at, is_classified))
     return found

@@ -11,6 +11,7 @@ import sqlalchemy as sa
 from chassis.principal import Principal
 from chassis.refusal import NotFound
 from contracts.dispatch.events import WorkOrderOffered, WorkOrderReturned, WorkOrderSigned, WorkOrderSuspended
+from contracts.intake.commands.cases import MarkConfidential
 from contracts.intake.commands.corrections import AddText, RemoveEvidence, UnmergeCase
 from contracts.intake.queries import GetCase, GetEvidence, ListCases, ListExcerpts, ListOwnReports
 from contracts.intake.views.cases import CaseReceipt, CaseView, PageOrder
@@ -133,6 +134,38 @@ def test_a_main_case_lists_its_merged_reports_to_staff_and_loses_the_one_that_is
     take(intake, an_unmerging(far))
     with pytest.raises(NotFound):
         view(intake, main, NEIGHBOUR)
+
+
+def test_reports_that_were_merged_twice_belong_to_the_live_case_until_their_own_main_case_leaves(
+    intake: Intake,
+) -> None:
+    live, middle, first, second = (reported(intake) for _ in range(4))
+    for merged, main in ((first, middle), (second, middle), (middle, live)):
+        take(intake, a_merging(merged, main))
+    found = view(intake, live)
+    assert (found.merged_count, found.main_id) == (3, None)
+    assert [(each.case_id, each.master_id) for each in found.merged] == [
+        (middle.case_id, live.case_id),
+        (first.case_id, middle.case_id),
+        (second.case_id, middle.case_id),
+    ]
+    assert (view(intake, first).master_id, view(intake, first).main_id) == (middle.case_id, live.case_id)
+    take(intake, an_unmerging(middle))
+    assert [view(intake, each).merged_count for each in (live, middle)] == [0, 2]
+    assert view(intake, first).main_id == middle.case_id
+
+
+def test_a_department_reads_the_merged_reports_masked_and_nothing_confidential(intake: Intake) -> None:
+    main = reported(intake)
+    intake.tell("dispatch", an_order(WorkOrderOffered, main, uuid4()))
+    for fields in ({"text": "也停水了，电话13800138000", "address": "7号楼"}, {"confidential": True}):
+        take(intake, a_merging(reported(intake, NEIGHBOUR, **fields), main))
+    found = view(intake, main, OFFICER)
+    (listed,) = found.merged
+    assert (found.merged_count, listed.address, listed.excerpt[:4]) == (2, "7号楼", "也停水了")
+    assert "13800138000" not in listed.excerpt
+    take(intake, MarkConfidential(command_id=uuid4(), case_id=main.case_id), RESIDENT)
+    assert view(intake, main, OFFICER).merged == ()
 
 
 def test_a_merge_in_the_same_batch_keeps_its_main_case_from_being_withdrawn(intake: Intake) -> None:

@@ -108,6 +108,13 @@ def test_an_open_case_near_by_in_similar_words_may_be_the_same(intake: Intake) -
     assert similar.excerpt.startswith("街口的路灯")
 
 
+def test_a_crowd_of_new_reports_does_not_hide_the_case_that_a_department_has(intake: Intake) -> None:
+    dispatched = report(intake, point=LAMP_POST, category="0202", text="街口的路灯不亮，灯杆也歪了。")
+    intake.ask(*((a_report(category=None, point=LAMP_POST), NEIGHBOUR) for _ in range(35)))
+    similar = [each.case_id for each in triage(intake)[0].similar]
+    assert (len(similar), dispatched in similar) == (3, True)
+
+
 def test_the_pages_of_the_triage_desk_follow_each_other_oldest_first(intake: Intake) -> None:
     reported = [report(intake) for _ in range(5)]
     found, cursor = [], None

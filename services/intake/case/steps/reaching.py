@@ -1,4 +1,4 @@
-"""How a department reaches the reporter: by phone where that is safe, or by a question. Pure."""
+"""How those who help reach the reporter: by phone where that is safe, or by a question. Pure."""
 
 import re
 from datetime import datetime
@@ -7,10 +7,11 @@ from uuid import UUID
 from chassis.principal import Principal
 from contracts.intake.commands.cases import AskByDepartment
 from services.intake.case import validation
+from services.intake.case.authority import authorize
 from services.intake.case.case import Case, Outcome, actor_for, advance
-from services.intake.case.errors import PhoneWithheld, ReporterUnknown
+from services.intake.case.errors import NoLiveDanger, PhoneWithheld, ReporterUnknown
 from services.intake.case.guards import GuardInput
-from services.intake.case.lifecycle import By, Step, transition
+from services.intake.case.lifecycle import UNRESOLVED, By, Step, transition
 
 _PETITIONS = "07"
 _TAKE_REPORTS_FOR_OTHERS = frozenset({By.HOTLINE, By.CLERK})
@@ -49,6 +50,22 @@ def reporter_to_ring(case: Case, *, department_name: str, is_responsible: bool) 
     is_petitioned = (case.category or "").startswith(_PETITIONS) and not is_responsible
     if case.confidential or is_petitioned or complains_about(_words_of(case), department_name):
         raise PhoneWithheld
+    return case.reporter_id
+
+
+def reporter_in_danger(case: Case, principal: Principal) -> UUID:
+    """Return the account of a reporter who may be rung until a department has answered the danger to life.
+
+    A dispatcher may ring them, and the grid's worker unless the report is confidential.
+    Raises: Forbidden, ForeignGrid, NoLiveDanger, ReporterUnknown, PhoneWithheld.
+    """
+    by = authorize(principal, frozenset({By.DISPATCHER, By.GRID_WORKER}), case.access_scope)
+    if not case.danger or case.state not in UNRESOLVED:
+        raise NoLiveDanger
+    if case.confidential and by is not By.DISPATCHER:
+        raise PhoneWithheld
+    if case.reporter_id is None:
+        raise ReporterUnknown
     return case.reporter_id
 
 

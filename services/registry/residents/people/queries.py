@@ -112,17 +112,15 @@ def reveal(database: Database, context: Context, query: RevealPerson) -> PersonR
 
 
 def reveal_phone(database: Database, context: Context, query: RevealPhone) -> PhoneRevealed:
-    """Return a reporter's phone number to whoever handles their order, and log the disclosure.
+    """Return a reporter's phone number to whoever handles their order or danger, and log the disclosure.
 
     The gateway has asked dispatch and intake whether the caller may have it. Raises: Forbidden, NoPhone.
     """
     principal = context.required()
-    if principal.department is None:
-        raise Forbidden
     record: dict[str, Any] = {
         "revealed_to": principal.subject,
         "fields": [Revealable.PHONE],
-        "reason": f"办理工单 {query.number}（{principal.department}）",
+        "reason": _reason_to_ring(principal, query),
     }
     with database.writing(context) as uow:
         row = reads.person(uow.connection, query.person_id)
@@ -132,9 +130,20 @@ def reveal_phone(database: Database, context: Context, query: RevealPhone) -> Ph
         if row is None:
             caller_repository.log_reveal(uow.connection, caller_id=query.person_id, **record)
         else:
-            repository.log_reveal(uow.connection, person_id=query.person_id, **record)
+            repository.log_reveal(
+                uow.connection, person_id=query.person_id, confidential=query.confidential, **record
+            )
     metrics.REVEALS.inc()
     return PhoneRevealed(phone=found.phone)
+
+
+def _reason_to_ring(principal: Principal, query: RevealPhone) -> str:
+    """Return the reason that is logged for the disclosure of a phone number. Raises: Forbidden."""
+    if query.danger and principal.has(Role.DISPATCHER, Role.GRID_WORKER):
+        return f"生命危险案件 {query.number}"
+    if principal.department is None:
+        raise Forbidden
+    return f"办理工单 {query.number}（{principal.department}）"
 
 
 def _is_for_confidential_case(principal: Principal, query: RevealPerson) -> bool:
