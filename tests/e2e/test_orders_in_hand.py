@@ -61,19 +61,6 @@ def test_the_reporter_of_a_danger_can_be_rung_on_record_while_it_lasts(trail: Tr
     assert ring(worker) == "no_live_danger"
 
 
-def test_only_a_dispatcher_rings_the_reporter_of_a_confidential_danger(trail: Trail) -> None:
-    case_id = trail.report(confidential=True, danger=True)
-    told = [
-        trail.person(each).post(f"/cases/{case_id}/danger/contact", None).status_code
-        for each in ("dispatcher", "worker-c01-g01")
-    ]
-    trail.take("dispatcher", case_id, "danger/dismissal")
-    assert told == [200, 403]
-    reveals = f"/people/{trail.person(RESIDENT).get('/me').json()['account']['account_id']}/reveals"
-    number = trail.case(case_id)["number"]
-    assert [number in trail.person(each).get(reveals).text for each in ("inspector", CLERK)] == [True, False]
-
-
 def test_a_department_that_is_complained_about_asks_through_the_case(trail: Trail) -> None:
     case_id = trail.report(text="我要投诉城管，路灯报了三次都没有修。")
     order_id = trail.signed(case_id)

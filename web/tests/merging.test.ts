@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { differences } from '../src/desk/forms/merging'
+import type { SimilarCase } from '../src/api/types'
+import { classifiedFirst, differences, similarToAll } from '../src/desk/forms/merging'
 
 const MAIN = { community: 'c01', category: '0204' }
 
@@ -11,4 +12,23 @@ test('a merge warns of any report from another community or of another category'
 test('a report without a category differs from none', () => {
   expect(differences(MAIN, [{ community: 'c01', category: null }])).toEqual([])
   expect(differences({ community: 'c01', category: null }, [MAIN])).toEqual([])
+})
+
+test('the case that a department has is offered before the new reports of its matter', () => {
+  const cases = [
+    { case_id: 'own', step: 1, reported_at: '2026-03-02T01:00:00Z' },
+    { case_id: 'later', step: 1, reported_at: '2026-03-02T01:02:00Z' },
+    { case_id: 'earlier', step: 1, reported_at: '2026-03-02T01:01:00Z' },
+    { case_id: 'dispatched', step: 3, reported_at: '2026-03-02T01:03:00Z' },
+  ]
+  expect(classifiedFirst(cases, 'own').map(each => each.case_id)).toEqual(['dispatched', 'earlier', 'later'])
+})
+
+test('a selection is offered the cases outside it, the one that most of it resembles first', () => {
+  const like = (id: string, ...others: string[]) => ({
+    case_id: id,
+    similar: others.map(each => ({ case_id: each }) as SimilarCase),
+  })
+  const found = similarToAll([like('a', 'b', 'other', 'main'), like('b', 'a', 'main')])
+  expect(found.map(each => each.case_id)).toEqual(['main', 'other'])
 })

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest'
 import type { EvidenceFile, OrderView, TimelineEntry } from '../src/api/types'
 import { groupsOf } from '../src/case/pictures'
-import { addedOf, decisiveOf, storyOf, type Line } from '../src/case/story'
+import { addedOf, decisiveOf, storyOf, whoOf, type Line } from '../src/case/story'
+import { t } from '../src/case/words'
 
 const NAMES = {
   department: (code: string) => ({ CGJ: '城管局', GDS: '供电所' })[code] ?? code,
@@ -126,4 +127,15 @@ test('what was said after the report is gathered, each answer with its question'
 test('a call that the hotline took names the hotline once', () => {
   const [line] = storyOf([{ ...entry(1, 'report', { channel: 'hotline' }), role: 'hotline' }], [], NAMES)
   expect(told(line!)).toBe('上报|热线')
+})
+
+test("a recall is the dispatcher's step, and the system's reason for it is told in one language", async () => {
+  const recalled = entry(1, 'work_order.recalled', OF_ORDER)
+  expect(whoOf(recalled, NAMES)).toBe(t.roles.dispatcher)
+  const quoted = (text: string) =>
+    storyOf([recalled], [order({ state: 'recalled', ending: { at: at(1), text } })], NAMES)[0]!.quotes[0]!.text
+  await expect
+    .poll(() => quoted('上报人已撤回。 The reporter has withdrawn the report.'), { timeout: 4000 })
+    .toBe('上报人已撤回。')
+  expect(quoted('上报人已撤回。 She rang us.')).toBe('上报人已撤回。 She rang us.')
 })

@@ -13,9 +13,17 @@ from chassis.refusal import NotFound
 from contracts.dispatch.events import WorkOrderOffered, WorkOrderReturned, WorkOrderSigned, WorkOrderSuspended
 from contracts.intake.commands.cases import MarkConfidential
 from contracts.intake.commands.corrections import AddText, RemoveEvidence, UnmergeCase
-from contracts.intake.queries import GetCase, GetEvidence, ListCases, ListExcerpts, ListOwnReports
+from contracts.intake.queries import (
+    GetCase,
+    GetEvidence,
+    GetReporterInDanger,
+    ListCases,
+    ListExcerpts,
+    ListOwnReports,
+)
 from contracts.intake.views.cases import CaseReceipt, CaseView, PageOrder
 from services.intake.case import queries, timers
+from services.intake.case.errors import PhoneWithheld
 from services.intake.case.lifecycle import STILL_OPEN, State
 from services.intake.case.lists.own_reports import own_reports
 from tests.integration.intake.district import (
@@ -166,6 +174,14 @@ def test_a_department_reads_the_merged_reports_masked_and_nothing_confidential(i
     assert "13800138000" not in listed.excerpt
     take(intake, MarkConfidential(command_id=uuid4(), case_id=main.case_id), RESIDENT)
     assert view(intake, main, OFFICER).merged == ()
+
+
+def test_only_a_dispatcher_may_ring_the_reporter_of_a_confidential_danger(intake: Intake) -> None:
+    asked = GetReporterInDanger(case_id=reported(intake, confidential=True, danger=True).case_id)
+    found = queries.reporter_of_danger(intake.database, DISPATCHER, asked)
+    assert (found.account_id, found.confidential) == (RESIDENT.account, True)
+    with pytest.raises(PhoneWithheld):
+        queries.reporter_of_danger(intake.database, WORKER, asked)
 
 
 def test_a_merge_in_the_same_batch_keeps_its_main_case_from_being_withdrawn(intake: Intake) -> None:

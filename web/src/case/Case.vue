@@ -22,7 +22,6 @@ import Facts from './Facts.vue'
 import CallReporter from './handling/CallReporter.vue'
 import Decided from './handling/Decided.vue'
 import Heading from './Heading.vue'
-import Merged from './Merged.vue'
 import { useNames } from './names'
 import { stateOnDevice } from './order'
 import Orders from './Orders.vue'
@@ -44,6 +43,8 @@ const step = defineModel<string>('step', { default: '' })
 defineSlots<{ now?(): unknown; default?(story: { lines: Line[] }): unknown }>()
 
 const Dangers = defineAsyncComponent(() => import('../desk/danger/Dangers.vue'))
+const CallInDanger = defineAsyncComponent(() => import('./centre/CallInDanger.vue'))
+const Merged = defineAsyncComponent(() => import('./Merged.vue'))
 // A pane shows none of these.
 const Course = defineAsyncComponent(() => import('./Course.vue'))
 const Earlier = defineAsyncComponent(() => import('./Earlier.vue'))
@@ -94,6 +95,14 @@ const laterOrder = computed(() => {
 })
 const hasNotes = props.layout !== 'pane' && !props.order && hasDesk.value
 
+/** While the notice of a danger asks for the dispatcher's answer, the steps do not offer it again. */
+const isAskedAbove = ref(false)
+const withSteps = computed(() =>
+  props.view && isAskedAbove.value
+    ? { ...props.view, actions: props.view.actions?.filter(each => !each.step.endsWith('_danger')) ?? [] }
+    : props.view,
+)
+
 const NOTICE_MS = 4000
 const notice = ref('')
 let timer: ReturnType<typeof setTimeout> | undefined
@@ -134,7 +143,7 @@ const print = () => window.print()
         <div class="now unprinted">
           <Parts v-if="order" :order="order" :names="names" />
           <CallReporter v-if="order" :order="order" />
-          <slot name="now"><DeskSteps v-model="step" :view="view" :order="order" @done="recorded" /></slot>
+          <slot name="now"><DeskSteps v-model="step" :view="withSteps" :order="order" @done="recorded" /></slot>
         </div>
         <Earlier v-if="layout === 'desk' && !order" :of="caseId" />
       </aside>
@@ -142,8 +151,9 @@ const print = () => window.print()
 
     <div class="whole">
       <Emergency v-if="isDanger && view?.mine" :reason="words.dangerHeard">{{ t.gas }}</Emergency>
-      <Dangers v-if="may('dispatcher')" :only="caseId" />
+      <Dangers v-if="may('dispatcher')" :only="caseId" @asks="isAskedAbove = $event" />
       <DangerNotice v-else-if="isDanger && !view?.mine && !may('resident')" />
+      <CallInDanger v-if="isDanger && view && !view.mine && !order" :of="caseId" :confidential="!!view.confidential" />
       <Course v-if="layout === 'desk' && view && !order?.sandbox" :view="view" :entries="entries" :late="!!span && span.due < now()" :who="entry => whoOf(entry, names)" />
       <Origin v-if="!order || order.urgency === 'U'" :case-id="caseId" :urgent="!!order || !!view?.danger" />
       <p v-if="laterOrder"><a class="button" :href="`/orders/${laterOrder.order_id}`">{{ t.laterOrder(laterOrder.cycle) }}</a></p>
@@ -167,12 +177,12 @@ const print = () => window.print()
       <template v-if="isPhone">
         <CheckForm v-if="view && allows(view, 'pass_check')" :case="view" />
         <CallReporter v-if="order" :order="order" />
-        <PhoneSteps v-model="step" :view="view" :order="order" :title="text" @done="recorded" />
+        <PhoneSteps v-model="step" :view="withSteps" :order="order" :title="text" @done="recorded" />
       </template>
       <slot :lines="lines" />
       <Orders :orders="otherOrders" :ledger="ledger" :names="names" :class="{ card: isPhone }" @done="recorded" />
       <Story v-if="lines.length" :lines="lines" :class="{ card: isPhone }" />
-      <Merged v-if="view" :view="view" :names="names" :class="{ card: isPhone }" />
+      <Merged v-if="view?.merged_count" :view="view" :names="names" :class="{ card: isPhone }" />
       <Notes v-if="hasNotes" :of="caseId" :class="{ card: isPhone }" />
       <Seal v-if="layout === 'desk' && view?.seal && !order" :of="caseId" />
     </div>

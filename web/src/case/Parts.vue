@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, defineAsyncComponent } from 'vue'
 import type { OrderView } from '../api/types'
 import { dayOf } from '../words/time'
 import type { Names } from './names'
@@ -7,6 +7,7 @@ import { t } from './words'
 
 /** Who leads an order, who helps, and what it waits for. */
 const props = defineProps<{ order: OrderView; names: Names }>()
+const Designation = defineAsyncComponent(() => import('./centre/Designation.vue'))
 
 const nameOf = (code: string): string => props.names.department(code, props.order.offered_at)
 const parts = computed(() => (props.order.co_handlers.length ? (props.order.parts ?? []) : []))
@@ -33,6 +34,7 @@ const isTold = (department: string): boolean => !!props.order.history?.some(each
       <p v-if="part.result_text && !isTold(part.department)">{{ part.result_text }}</p>
     </li>
   </ul>
+  <Designation v-if="order.designated || order.designates || order.state === 'returned'" :order="order" />
   <p v-if="waitsFor" class="waits">{{ waitsFor }}</p>
 </template>
 

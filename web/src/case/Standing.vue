@@ -27,7 +27,7 @@ const isAsked = computed(() => !props.view.mine && !!props.view.question && prop
 <template>
   <section v-if="ending.length" class="standing">
     <p v-for="each in ending" :key="each">{{ each }}</p>
-    <p v-if="view.state === 'merged'"><a :href="`/cases/${view.master_id}`">{{ t.openMaster }}</a></p>
+    <p v-if="view.state === 'merged'"><a :href="`/cases/${view.main_id ?? view.master_id}`">{{ t.openMaster }}</a></p>
   </section>
   <section v-else-if="line" class="standing" :class="{ back: isSentBack }">
     <p><strong>{{ isSentBack ? line.title : words.result }}</strong></p>

@@ -1,5 +1,6 @@
 import type { OrderView, TimelineEntry } from '../api/types'
 import { t as forms } from '../desk/forms/words'
+import { inOneLanguage } from '../words/title'
 import { dayOf, moment } from '../words/time'
 import { words } from '../words/words'
 import type { Names } from './names'
@@ -67,8 +68,10 @@ function ofOrder(step: string, department: string, at: string, names: Names): { 
 }
 
 /** Return who took a step: the department by its name, anybody else by their role. */
-export const whoOf = ({ detail, role, at }: TimelineEntry, names: Names): string =>
-  detail.department ? names.department(detail.department, at) : (t.roles[role] ?? role)
+export function whoOf({ detail, role, at, step }: TimelineEntry, names: Names): string {
+  if (!detail.department) return t.roles[role] ?? role
+  return OF_THE_CENTRE.test(step) ? t.roles.dispatcher! : names.department(detail.department, at)
+}
 
 function fromTimeline(entry: TimelineEntry, names: Names): Source {
   const { position, at, step, late } = entry
@@ -110,7 +113,9 @@ function lineOf(source: Source, names: Names): Line {
     ...line,
     title: t.deeds[line.step] ?? t.orderDeeds[line.step] ?? line.step,
     facts: Object.entries(FACTS).flatMap(([name, tell]) => (detail[name] && tell(detail[name], source, names)) || []),
-    quotes: QUOTED.flatMap(name => (detail[name] ? { label: t.quotes[name] ?? '', text: detail[name] } : [])),
+    quotes: QUOTED.flatMap(name =>
+      detail[name] ? { label: t.quotes[name] ?? '', text: inOneLanguage(detail[name]) } : [],
+    ),
     link: linkOf(detail),
   }
 }

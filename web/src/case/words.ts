@@ -135,7 +135,6 @@ const zh = {
   askInstead: (office: string): string => `可以联系：${office}。`,
   merged: '同一件事已经有人上报，两件合在一起办理。进展请看主案。',
   openMaster: '查看主案',
-  mergedReports: (n: number): string => `已并入${n}件上报`,
   cancelled: { withdrawn: '上报人撤回了这件事。', no_answer: '没有按时收到补充，办理已结束。' } as Record<
     string,
     string
@@ -367,7 +366,6 @@ const en: typeof zh = {
   askInstead: office => `Whom to ask instead: ${office}.`,
   merged: 'Somebody has reported the same matter, and both are handled together. The main case shows the progress.',
   openMaster: 'Open the main case',
-  mergedReports: n => (n === 1 ? '1 merged report' : `${n} merged reports`),
   cancelled: { withdrawn: 'The reporter withdrew it.', no_answer: 'No answer came in time, so the case has ended.' },
   closures: {
     satisfied: 'The reporter has rated it.',

@@ -1,8 +1,8 @@
 <script setup lang="ts">
-import { onMounted, onUnmounted, ref } from 'vue'
+import { defineAsyncComponent, onMounted, onUnmounted, ref } from 'vue'
 import Ended from '../shell/Ended.vue'
 import { go, path } from '../shell/router'
-import { account } from '../shell/session'
+import { account, may } from '../shell/session'
 import Sheet from '../ui/Sheet.vue'
 import './desk.css'
 import { desksOfMine } from './desks'
@@ -14,6 +14,7 @@ import { useKeys } from './keys'
 /** What surrounds every page of the desk: the tabs, who is signed in, the keys. A page fills the rest of the window. */
 defineProps<{ title: string }>()
 
+const PendingDangers = defineAsyncComponent(() => import('./frame/PendingDangers.vue'))
 const desks = desksOfMine()
 const counts = readCounts()
 const countOf = (name: string) => counts.value?.items.find(({ desk, waiting }) => desk === name && waiting)
@@ -52,7 +53,10 @@ onUnmounted(() => {
       <button type="button" class="button plain keys" @click="helping = true">{{ t.keys }} <kbd>?</kbd></button>
       <a href="/me" class="who">{{ account?.display_name }}</a>
     </header>
-    <Ended />
+    <div>
+      <Ended />
+      <PendingDangers v-if="may('dispatcher')" />
+    </div>
     <main>
       <h1 class="unseen">{{ title }}</h1>
       <slot />
@@ -66,7 +70,7 @@ onUnmounted(() => {
   display: grid;
   min-height: 100vh;
   grid-template-columns: minmax(0, 1fr);
-  grid-template-rows: auto 1fr;
+  grid-template-rows: auto auto 1fr;
 }
 .bar {
   display: flex;
@@ -149,7 +153,6 @@ main {
   }
   main {
     overflow: auto;
-    grid-row: 3;
   }
   .desk {
     grid-template-rows: auto auto minmax(0, 1fr);

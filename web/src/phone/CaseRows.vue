@@ -3,6 +3,7 @@ import type { CasePage } from '../api/types'
 import { since } from '../words/time'
 import { caseTitle } from '../words/title'
 import { named, words } from '../words/words'
+import { isLiveDanger } from './danger'
 import Row from './Row.vue'
 
 /** The cases of a list: what was reported, when, and where it stands; for the staff also in which grid. */
@@ -24,7 +25,8 @@ const noteOf = ({ grid, category, excerpt, reported_at: reportedAt }: CasePage['
       :preview="each.preview"
       :title="caseTitle(each.excerpt, each.category)"
       :note="noteOf(each)"
-      :state="words.states[each.state] ?? each.state"
+      :state="[isLiveDanger(each) && words.danger, words.states[each.state] ?? each.state].filter(Boolean).join(' · ')"
+      :tone="isLiveDanger(each) ? 'late' : 'done'"
     />
   </ul>
 </template>

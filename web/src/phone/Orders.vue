@@ -7,6 +7,7 @@ import type { OrderPage } from '../api/types'
 import { entries } from '../outbox/outbox'
 import Listing from '../ui/Listing.vue'
 import SearchField from '../ui/SearchField.vue'
+import { inOneLanguage } from '../words/title'
 import { moment } from '../words/time'
 import { named, words } from '../words/words'
 import Frame from './Frame.vue'
@@ -59,7 +60,7 @@ const stateOf = (order: Order) =>
           :href="`/orders/${order.order_id}`"
           :step="isOpen(order) ? 3 : 4"
           :preview="order.preview"
-          :title="order.excerpt || named(names, order.category)"
+          :title="inOneLanguage(order.excerpt ?? '') || named(names, order.category)"
           :note="[named(names, order.grid), order.address].filter(Boolean).join(' ')"
           :state="stateOf(order)"
           :tone="toneOf(order)"

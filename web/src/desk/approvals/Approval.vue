@@ -3,6 +3,7 @@ import { computed, ref, watch } from 'vue'
 import { read } from '../../api/answers'
 import { attempt } from '../../api/attempt'
 import { url, type Body, type Target } from '../../api/routes'
+import Designation from '../../case/centre/Designation.vue'
 import Listing from '../../ui/Listing.vue'
 import { moment } from '../../words/time'
 import { words } from '../../words/words'
@@ -16,6 +17,7 @@ import { nameOfCode } from '../queue/names'
 import { take } from '../queue/step'
 import TimeLeft from '../queue/TimeLeft.vue'
 import Work from '../queue/Work.vue'
+import Returns from './Returns.vue'
 import { t } from './words'
 
 /** One decision of the guidance centre: who asks for what and why, and the answer. */
@@ -29,6 +31,13 @@ const step = ref('')
 const sending = attempt()
 const steps = computed(() => new Set(order.value?.actions?.map(each => each.step)))
 const suggested = computed(() => order.value?.ending?.suggested)
+/** A department that has returned the case itself is not chosen by one key. */
+const returnedBefore = ref<string[]>()
+const isDisputed = computed(() => !!returnedBefore.value?.includes(suggested.value ?? ''))
+const canFollow = computed(() => {
+  const isKnown = !order.value?.designates || !!returnedBefore.value
+  return steps.value.has('redirect') && !!suggested.value && isKnown && !isDisputed.value
+})
 const who = computed(() => nameOfCode(order.value?.department))
 const what = computed(() => {
   const { asked, state } = order.value!
@@ -61,10 +70,10 @@ function agree() {
       { review_on: order.value!.asked!.review_on! },
       t.granted,
     )
-  else if (steps.value.has('redirect') && suggested.value)
+  else if (canFollow.value)
     void decide(
       url('/orders/{order_id}/redirection', { order_id: props.id }),
-      { department: suggested.value },
+      { department: suggested.value! },
       t.redirected,
     )
 }
@@ -93,11 +102,13 @@ const finish = () => emit('done', AFTER[last]?.() ?? t.granted)
         <Colleague v-if="!order.sandbox" :id="order.case_id" />
         <TimeLeft v-if="order.due_at" :due="order.due_at" :category="order.category" :provisional="order.provisional" />
         <TimeLeft v-else :due="order.redirect_by" />
+        <Designation :order="order" />
+        <p v-if="isDisputed" class="notice">{{ t.disputed(nameOfCode(suggested)) }}</p>
         <template v-if="!step">
           <button v-if="canGrant" type="button" class="button main" :disabled="sending.busy" @click="agree">{{ t.grant }} <Cap of="y" /></button>
-          <button v-else-if="steps.has('redirect') && suggested" type="button" class="button main" :disabled="sending.busy" @click="agree">{{ t.redirectTo(nameOfCode(suggested)) }} <Cap of="y" /></button>
+          <button v-else-if="canFollow" type="button" class="button main" :disabled="sending.busy" @click="agree">{{ t.redirectTo(nameOfCode(suggested)) }} <Cap of="y" /></button>
           <button v-if="canGrant" type="button" class="button" :disabled="sending.busy" @click="deny">{{ t.deny }} <Cap of="n" /></button>
-          <button v-if="steps.has('redirect')" type="button" class="button" :class="{ main: !suggested }" @click="redirect">{{ suggested ? t.other : t.redirect }} <Cap of="r" /></button>
+          <button v-if="steps.has('redirect')" type="button" class="button" :class="{ main: !canFollow }" @click="redirect">{{ canFollow ? t.other : t.redirect }} <Cap of="r" /></button>
         </template>
         <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
         <Actions v-model="step" :view="order" :without="step ? [] : ['grant_extension', 'grant_suspension', 'deny_extension', 'deny_suspension', 'redirect']" @done="finish" />
@@ -110,6 +121,7 @@ const finish = () => emit('done', AFTER[last]?.() ?? t.granted)
           [t.askedAt, order.asked && moment(order.asked.asked_at)],
         ]"
       />
+      <Returns v-if="steps.has('redirect')" :order="order" @found="returnedBefore = $event" />
       <CaseBrief v-if="!order.sandbox" :id="order.case_id" />
     </Work>
   </Listing>

@@ -3,6 +3,7 @@ import { computed, ref } from 'vue'
 import { readList } from '../../api/answers'
 import { filteredUrl } from '../../api/routes'
 import type { OrderPage } from '../../api/types'
+import { inOneLanguage } from '../../words/title'
 import { since } from '../../words/time'
 import { named } from '../../words/words'
 import { dueOf } from '../queue/due'
@@ -53,7 +54,7 @@ const lines = computed<Line[]>(() =>
     )
     .map(({ order, names }) => ({
       key: order.order_id,
-      title: order.excerpt || named(names, order.category),
+      title: inOneLanguage(order.excerpt ?? '') || named(names, order.category),
       note: [named(names, order.department), since(timeOf(order))].join(' · '),
       due: dueOf(dueAt(order)),
       isDanger: order.danger,

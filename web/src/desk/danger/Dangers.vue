@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, onScopeDispose, ref, shallowReactive, shallowRef, watch } from 'vue'
+import { computed, defineAsyncComponent, onScopeDispose, ref, shallowReactive, shallowRef, watch } from 'vue'
 import { read, refreshAll } from '../../api/answers'
 import { attempt } from '../../api/attempt'
 import { api } from '../../api/client'
@@ -15,7 +15,9 @@ import { t } from './words'
 
 /** The dangers that no dispatcher has answered, one at a time. With `only`, that of one case, and without keys. */
 const props = defineProps<{ only?: string }>()
-const emit = defineEmits<{ answered: [caseId: string] }>()
+const emit = defineEmits<{ answered: [caseId: string]; asks: [isAsking: boolean] }>()
+
+const CallInDanger = defineAsyncComponent(() => import('../../case/centre/CallInDanger.vue'))
 
 /** A key that was meant for the danger before must not answer the next one. */
 const READING_MS = 700
@@ -35,7 +37,10 @@ const nameOf = (code: string): string => named(reading.answer.value?.names, code
 let shownAt = 0
 watch(
   () => first.value?.case_id,
-  () => (shownAt = Date.now()),
+  id => {
+    shownAt = Date.now()
+    emit('asks', !!id)
+  },
 )
 
 const clock = ref(now())
@@ -106,6 +111,7 @@ if (!props.only) {
           <p>{{ [nameOf(first.community), nameOf(first.grid), first.address, since(Date.parse(first.reported_at))].filter(Boolean).join(' · ') }} · <a :href="`/cases/${first.case_id}`">{{ t.openCase }}</a></p>
         </template>
         <p>{{ standing }} <b v-if="first.withheld">{{ t.withheld }}</b></p>
+        <CallInDanger v-if="!only" :key="first.case_id" :of="first.case_id" />
       </div>
       <div class="answers">
         <button type="button" class="button main" :disabled="sending.busy" @click="answer(first, true)">{{ t.confirm }} <Cap v-if="!only" of="y" /></button>

@@ -7,7 +7,7 @@ import { url } from '../../api/routes'
 import type { CasePage } from '../../api/types'
 import { caseTitle } from '../../words/title'
 import { words } from '../../words/words'
-import { differences } from './merging'
+import { classifiedFirst, differences } from './merging'
 import { t } from './words'
 
 /** Another open case, found by its number or by its words. */
@@ -16,13 +16,12 @@ const chosen = defineModel<string>({ required: true })
 
 const MOST = 6
 const PAUSE_MS = 200
-const OPEN = 5
+/** So many are asked for, because the new reports of one matter can be dozens. */
+const SEARCHED = 100
 
 const search = ref('')
 const found = ref<CasePage['items'] | null>(null)
-const offered = computed(() =>
-  (found.value ?? []).filter(({ case_id, step }) => case_id !== props.except && step > 0 && step < OPEN).slice(0, MOST),
-)
+const offered = computed(() => classifiedFirst(found.value ?? [], props.except).slice(0, MOST))
 const own = read(() => url('/cases/{case_id}', { case_id: props.except! })).answer
 const doubts = computed(() => {
   const main = offered.value.find(({ case_id }) => case_id === chosen.value)
@@ -34,7 +33,8 @@ watch(search, text => {
   clearTimeout(timer)
   if (text.trim().length < ListCasesQueryLimits.q.minlength) return void (found.value = null)
   timer = setTimeout(async () => {
-    const page = await api.get(url('/cases', { limit: 20, q: text.trim() })).catch(() => null)
+    // A list by due time has open cases only.
+    const page = await api.get(url('/cases', { limit: SEARCHED, order: 'due', q: text.trim() })).catch(() => null)
     if (text === search.value) found.value = page?.items ?? []
   }, PAUSE_MS)
 })
@@ -45,7 +45,7 @@ watch(search, text => {
     <input :id="id" v-model="search" class="input" type="search" :placeholder="t.findCase" autocomplete="off" :maxlength="ListCasesQueryLimits.q.maxlength" @keydown.enter.prevent>
     <label v-for="each in offered" :key="each.case_id" :class="{ checked: each.case_id === chosen }">
       <input v-model="chosen" type="radio" :name="id" :value="each.case_id">
-      <span>{{ caseTitle(each.excerpt, each.category) }}<small class="soft">{{ each.number }} · {{ words.states[each.state] }}</small></span>
+      <span>{{ caseTitle(each.excerpt, each.category) }}<small class="soft">{{ [each.number, each.address, words.states[each.state]].filter(Boolean).join(' · ') }}</small></span>
     </label>
     <p v-for="each in doubts" :key="each" class="notice late" role="alert">{{ t.differs[each] }}</p>
     <p v-if="found && !offered.length" class="soft" role="status">{{ t.noCase }}</p>

@@ -1,3 +1,5 @@
+import type { CaseSummary, SimilarCase, TriageItem } from '../../api/types'
+
 /** What is compared of a report and the case that it is to be merged into. */
 export interface Compared {
   community?: string | undefined
@@ -11,3 +13,24 @@ export const differences = (main: Compared, reports: readonly Compared[]): Diffe
   (['community', 'category'] as const).filter(name =>
     reports.some(report => main[name] && report[name] && main[name] !== report[name]),
   )
+
+/** Return the cases that `except` can be merged into: those that are classified, then new reports, each oldest first. */
+export const classifiedFirst = <Case extends Pick<CaseSummary, 'case_id' | 'step' | 'reported_at'>>(
+  cases: readonly Case[],
+  except: string | undefined,
+): Case[] =>
+  cases
+    .filter(each => each.case_id !== except)
+    .sort((a, b) => Number(b.step > 1) - Number(a.step > 1) || a.reported_at.localeCompare(b.reported_at))
+
+const MOST_SIMILAR = 3
+
+/** Return the cases outside a selection that most of its reports resemble. */
+export function similarToAll(reports: readonly Pick<TriageItem, 'case_id' | 'similar'>[]): SimilarCase[] {
+  const selected = new Set(reports.map(each => each.case_id))
+  const all = reports.flatMap(each => each.similar ?? []).filter(each => !selected.has(each.case_id))
+  const countOf = (id: string): number => all.filter(each => each.case_id === id).length
+  return [...new Map(all.map(each => [each.case_id, each])).values()]
+    .sort((a, b) => countOf(b.case_id) - countOf(a.case_id))
+    .slice(0, MOST_SIMILAR)
+}

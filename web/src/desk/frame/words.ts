@@ -31,6 +31,8 @@ const zh = {
   desk: '工作台',
   keys: '快捷键',
   keyNames: { arrowdown: '↓', arrowup: '↑', enter: 'Enter', escape: 'Esc', ctrl: 'Ctrl' } as Record<string, string>,
+  dangers: (n: number): string => `${n}件生命危险待确认`,
+  answerNow: '立即处理',
   help: '显示快捷键',
   late: (n: number): string => (n ? `${n}件已超时` : ''),
 }
@@ -66,6 +68,8 @@ const en: typeof zh = {
   desk: 'Desk',
   keys: 'Keys',
   keyNames: { arrowdown: '↓', arrowup: '↑', enter: 'Enter', escape: 'Esc', ctrl: 'Ctrl' },
+  dangers: n => (n === 1 ? 'A danger to life is waiting' : `${n} dangers to life are waiting`),
+  answerNow: 'Answer now',
   help: 'Show the keys',
   late: n => (n ? `${n} overdue` : ''),
 }

@@ -4,6 +4,7 @@ import { readList } from '../../api/answers'
 import { explain } from '../../api/attempt'
 import { filteredUrl, url, type Filter } from '../../api/routes'
 import SearchField from '../../ui/SearchField.vue'
+import { inOneLanguage } from '../../words/title'
 import { since } from '../../words/time'
 import { named, words } from '../../words/words'
 import Cap from '../Cap.vue'
@@ -40,7 +41,7 @@ const isToSign = (key: string) => items.value.some(({ order_id, state }) => orde
 const lines = computed<Line[]>(() =>
   items.value.map(order => ({
     key: order.order_id,
-    title: order.excerpt || named(page.value?.names, order.category),
+    title: inOneLanguage(order.excerpt ?? '') || named(page.value?.names, order.category),
     note: [
       order.cycle > 1 && words.rework(order.cycle),
       named(page.value?.names, order.grid),

@@ -1,6 +1,7 @@
 import type { CasePage, OrderPage } from '../../api/types'
 import { now } from '../../api/time'
 import { may } from '../../shell/session'
+import { inOneLanguage } from '../../words/title'
 import { caseTitle } from '../../words/title'
 import { named, words } from '../../words/words'
 
@@ -59,7 +60,7 @@ const ORDERS: Source = {
     (page as OrderPage).items.map(each => ({
       id: each.order_id,
       to: `/desk/orders#${each.order_id}`,
-      title: each.excerpt || named(page.names, each.category),
+      title: inOneLanguage(each.excerpt ?? '') || named(page.names, each.category),
       note: noteOf(each.number, named(page.names, each.grid), named(page.names, each.category)),
       state: words.orderStates[each.state] ?? each.state,
       isLate: isLate(each.due_at),

@@ -8,7 +8,7 @@ import type { CaseDetails } from './details'
 import { t } from './words'
 
 /** Open cases that may be the same, beside each other; one of them is the one to merge into. */
-defineProps<{ cases: SimilarCase[]; opened: Map<string, CaseDetails> }>()
+defineProps<{ cases: SimilarCase[]; opened: Map<string, CaseDetails>; selected: number }>()
 const marked = defineModel<number>({ required: true })
 const emit = defineEmits<{ merge: [] }>()
 
@@ -26,12 +26,14 @@ const pictureOf = (found: CaseDetails | undefined): string | null | undefined =>
         <button type="button" class="card" :aria-pressed="index === marked" @click="marked = index">
           <img v-if="pictureOf(opened.get(each.case_id))" :src="pictureOf(opened.get(each.case_id))!" alt="">
           <span class="text">{{ caseTitle(opened.get(each.case_id)?.view.text ?? each.excerpt, opened.get(each.case_id)?.view.category) }}</span>
+          <span v-if="opened.get(each.case_id)?.view.address">{{ opened.get(each.case_id)!.view.address }}</span>
+          <span class="soft">{{ each.number }}</span>
           <span class="soft">
             {{ each.distance_m === null ? '' : t.away(words.metres(each.distance_m)) }}
             <template v-if="opened.get(each.case_id)">{{ moment(opened.get(each.case_id)!.view.reported_at) }} · {{ words.states[opened.get(each.case_id)!.view.state] }}</template>
           </span>
         </button>
-        <button v-if="index === marked" type="button" class="button" @click="emit('merge')">{{ t.mergeInto }} <Cap of="m" /></button>
+        <button v-if="index === marked" type="button" class="button" @click="emit('merge')">{{ selected > 1 ? t.mergeAllInto(selected) : t.mergeInto }} <Cap v-if="selected < 2" of="m" /></button>
       </li>
     </ul>
   </section>

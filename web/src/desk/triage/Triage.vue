@@ -15,7 +15,7 @@ import Waiting from '../confidential/Waiting.vue'
 import { t as ofConfidential } from '../confidential/words'
 import Dangers from '../danger/Dangers.vue'
 import ActionForm from '../forms/ActionForm.vue'
-import { differences, type Compared, type Difference } from '../forms/merging'
+import { differences, similarToAll, type Compared, type Difference } from '../forms/merging'
 import { t as ofForms } from '../forms/words'
 import Frame from '../Frame.vue'
 import { useKeys } from '../keys'
@@ -24,7 +24,7 @@ import Ask from './Ask.vue'
 import Asked from './Asked.vue'
 import { decide, refusals, resume, stuck, undo, waiting, type Step, type StepBody } from './decisions'
 import List from './List.vue'
-import { opened } from './details'
+import { fetchAhead, opened } from './details'
 import { useQueue } from './queue'
 import Refuse from './Refuse.vue'
 import Report from './Report.vue'
@@ -64,7 +64,6 @@ const heading = computed(() => {
 const view = computed(() => opened.get(current.value?.case_id ?? '')?.view)
 const canSplit = computed(() => !selected.size && !!view.value && allows(view.value, 'split'))
 const names = computed(() => reading.answer.value?.names ?? {})
-const similar = computed(() => current.value?.similar ?? [])
 /** What is hardly likely is no help. */
 const LEAST_SHARE = 0.02
 const suggestions = computed(() => current.value?.suggestions?.filter(({ share }) => share >= LEAST_SHARE) ?? [])
@@ -73,6 +72,7 @@ const refusal = computed(() => refusals.get(current.value?.case_id ?? ''))
 const targets = computed(() =>
   selected.size ? items.value.filter(each => selected.has(each.case_id)) : current.value ? [current.value] : [],
 )
+const similar = computed(() => similarToAll(targets.value))
 const offered = computed(() => {
   const known = new Map(departments.answer.value?.items.map(each => [each.code, nameOf(each)]))
   return categories.value
@@ -85,6 +85,13 @@ const offered = computed(() => {
 })
 
 watch(current, () => (marked.value = 0))
+watch(
+  () => selected.size,
+  () => {
+    marked.value = 0
+    fetchAhead(similar.value.map(({ case_id }) => ({ case_id, version: 0 })))
+  },
+)
 // What somebody else has decided meanwhile is gone from the list: one sentence says so.
 watch(reading.answer, page => {
   const left = new Set(page?.items.map(each => each.case_id))
@@ -140,23 +147,32 @@ function classify(category: string) {
 /** A merge across communities or categories, which waits for the dispatcher's confirmation. */
 const doubted = shallowRef<{ why: Difference[]; merge: () => void }>()
 
-function mergeInto(main: Compared & { case_id: string }, reports: readonly TriageItem[]) {
+/** The last merge: its notice leads to the main case. */
+const merged = shallowRef<{ into: string; notice: string }>()
+
+function mergeInto(main: Compared & { case_id: string; number: string }, reports: readonly TriageItem[]) {
   const send = () => {
     doubted.value = undefined
-    take('merge', { master: main.case_id }, t.done.merge(), reports)
+    const wasSelection = selected.size > 1
+    take('merge', { master: main.case_id }, t.done.merge(main.number), reports)
+    if (waiting.size) merged.value = { into: main.case_id, notice: notice.value }
+    // A main case that still waits is the next to classify.
+    if (wasSelection && items.value.some(each => each.case_id === main.case_id)) choose(main.case_id)
   }
   const why = differences(main, reports)
   if (why.length) doubted.value = { why, merge: send }
   else send()
 }
 
-function merge() {
-  if (selected.size > 1) {
-    const [main, ...others] = [...targets.value].sort((a, b) => a.reported_at.localeCompare(b.reported_at))
-    return mergeInto(main!, others)
-  }
+function mergeIntoSimilar() {
   const main = similar.value[marked.value]
   if (main) mergeInto(main, targets.value)
+}
+
+function merge() {
+  if (selected.size < 2) return mergeIntoSimilar()
+  const [main, ...others] = [...targets.value].sort((a, b) => a.reported_at.localeCompare(b.reported_at))
+  mergeInto(main!, others)
 }
 
 function finishSplit() {
@@ -228,7 +244,7 @@ useKeys([
           <p v-if="isGone" class="notice" role="status">{{ t.gone(current.number) }}</p>
           <Colleague v-else :id="current.case_id" :key="current.case_id" />
           <Report :item="current" :names="names" :opened="opened.get(current.case_id)" />
-          <Similar v-if="similar.length" v-model="marked" :cases="similar" :opened="opened" @merge="merge" />
+          <Similar v-if="similar.length" v-model="marked" :cases="similar" :opened="opened" :selected="selected.size" @merge="mergeIntoSimilar" />
           <AtTriage :id="current.case_id" ref="confidentiality" :key="`of ${current.case_id}`" :view="view" />
         </div>
         <div v-else-if="reading.answer.value && !reading.answer.value.next_cursor" class="done"><h2>{{ t.allDone }}</h2><p class="soft">{{ t.allDoneHow }}</p></div>
@@ -250,7 +266,7 @@ useKeys([
       </section>
     </div>
 
-    <p class="told" role="status"><template v-if="stuck.size">{{ t.sendingLater(stuck.size) }}</template><template v-else-if="notice">{{ notice }} <button v-if="waiting.size" type="button" @click="takeBack">{{ t.undo }} <Cap of="z" /></button></template></p>
+    <p class="told" role="status"><template v-if="stuck.size">{{ t.sendingLater(stuck.size) }}</template><template v-else-if="notice">{{ notice }} <a v-if="merged?.notice === notice" :href="`/cases/${merged.into}`">{{ t.openMain }}</a> <button v-if="waiting.size" type="button" @click="takeBack">{{ t.undo }} <Cap of="z" /></button></template></p>
 
     <Sheet v-model="choosing" :title="t.choose"><Finder :items="offered" :label="t.category" @chosen="classify($event.key)" /></Sheet>
     <Sheet v-model="refusing" :title="t.refuse"><Refuse @refuse="take('refusal', $event, t.done.refusal())" /></Sheet>
@@ -353,11 +369,13 @@ blockquote {
 .told:empty {
   display: none;
 }
+.told a,
 .told button {
   margin-left: var(--gap-3);
   padding: 0;
   border: 0;
   background: none;
+  color: inherit;
   font-weight: 650;
   text-decoration: underline;
   cursor: pointer;

@@ -55,6 +55,8 @@ const zh = {
   thisReport: '本件',
   away: (metres: string): string => `相距${metres}`,
   mergeInto: '并入此案',
+  mergeAllInto: (n: number): string => `已选的${n}件并入此案`,
+  openMain: '打开主案',
   mergeAnyway: '是同一件事，并案',
   nextSimilar: '选下一件相似案件',
 
@@ -89,7 +91,7 @@ const zh = {
   // What was done
   done: {
     classification: (what: string): string => `已分类：${what}`,
-    merge: (): string => '已并案',
+    merge: (number: string): string => `已并入${number}`,
     refusal: (): string => '已不予受理',
     question: (): string => '已请上报人补充',
   },
@@ -165,6 +167,8 @@ const en: typeof zh = {
   thisReport: 'This report',
   away: metres => `${metres} away`,
   mergeInto: 'Merge into this one',
+  mergeAllInto: n => `Merge all ${n} into this one`,
+  openMain: 'Open the main case',
   mergeAnyway: 'It is the same matter: merge',
   nextSimilar: 'Choose the next similar case',
 
@@ -196,7 +200,7 @@ const en: typeof zh = {
 
   done: {
     classification: what => `Sorted: ${what}`,
-    merge: () => 'Merged',
+    merge: number => `Merged into ${number}`,
     refusal: () => 'Refused',
     question: () => 'The reporter is asked',
   },

@@ -1,0 +1,89 @@
+"""A dispatcher's hard day: a crowd of reports, a case that nobody wants, and a danger in between."""
+
+import re
+from uuid import uuid4
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.e2e.conftest import District, SitDown
+from tests.e2e.desk import check
+from tests.e2e.district import CLERK, eventually
+from tests.e2e.phone import WAIT_MS, Handset
+from tests.e2e.sorting import choose
+from tests.e2e.walking import DISPATCHER, PHONE, Trail
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.fixture
+def trail(district: District) -> Trail:
+    return Trail(district)
+
+
+def test_a_crowd_is_merged_twice_and_taken_out_again(trail: Trail, sit_down: SitDown) -> None:
+    mark = uuid4().hex[:8]
+    live = trail.report(text=f"主管爆裂 {mark}")
+    middle, *crowd = (trail.report(category=None, text=f"路口冒水 {mark}") for _ in range(3))
+    desk = sit_down(DISPATCHER, "/desk/triage")
+    for case_id in (middle, *crowd):
+        choose(desk, case_id)
+        desk.keyboard.press("x")
+    desk.keyboard.press("m")
+    expect(desk.get_by_text(f"2件已并入{trail.case(middle)['number']}")).to_be_visible()
+    expect(desk.locator(f"article[data-case='{middle}']")).to_be_visible()
+    desk.get_by_role("link", name="打开主案").click()
+    eventually(lambda: trail.case(middle)["merged_count"], lambda count: count == 2)
+    desk.get_by_role("button", name="并案", exact=True).click()
+    desk.locator("form input[type=search]").fill(mark)
+    expect(desk.locator("form").get_by_role("radio")).to_have_count(1, timeout=WAIT_MS)
+    desk.get_by_role("radio", name="主管爆裂").check()
+    desk.locator("form.asked button.main").click()
+    trail.case_when(middle, "merged")
+    desk.goto(f"{trail.district.base}/cases/{crowd[0]}")
+    desk.get_by_role("link", name="查看主案").click()
+    expect(desk.get_by_role("heading", name="已并入3件上报")).to_be_visible(timeout=WAIT_MS)
+    assert live in desk.url
+    desk.get_by_role("button", name="撤销并案").first.click()
+    expect(desk.get_by_text("2件上报会随它一起移出")).to_be_visible(timeout=WAIT_MS)
+    check(desk)
+    desk.locator("form.asked textarea").fill("不是同一处")
+    desk.locator("form.asked button.main").click()
+    expect(desk.get_by_role("heading", name="已并入")).to_have_count(0, timeout=WAIT_MS)
+    trail.take(DISPATCHER, middle, "classification", {"category": "0202"})
+
+
+def test_the_dispatcher_reads_both_returns_before_designating_a_lead(trail: Trail, sit_down: SitDown) -> None:
+    case_id = trail.report()
+    first = trail.offered(case_id, "case.classified")
+    returned = {"text": "是线路的问题", "legal_basis": "职责清单第三条", "suggested": "GDS"}
+    trail.by_hand(first, "offered command return returned", "return", returned)
+    assert trail.person(DISPATCHER).post(f"/orders/{first}/redirection", {"department": "GDS"}).ok
+    second = trail.person(DISPATCHER).get(f"/cases/{case_id}/orders").json()["items"][0]["order_id"]
+    returned |= {"text": "是灯具的问题", "suggested": "CGJ"}
+    trail.by_hand(second, "offered command return returned", "return", returned)
+    desk = sit_down(DISPATCHER, f"/desk/approvals#{second}")
+    for text in ("是灯具的问题", "是线路的问题", "已退回过本案", "新部门即为指定主办"):
+        expect(desk.get_by_text(text)).to_be_visible(timeout=WAIT_MS)
+    expect(desk.get_by_role("button", name="改派给")).to_have_count(0)
+    assert trail.person(DISPATCHER).post(f"/orders/{second}/redirection", {"department": "CGJ"}).ok
+    desk.goto(f"{trail.district.base}/cases/{case_id}")
+    expect(desk.get_by_text("指定主办，不能退回。")).to_be_visible(timeout=WAIT_MS)
+
+
+def test_a_danger_shows_on_any_desk_page_and_its_reporter_can_be_rung(
+    trail: Trail, sit_down: SitDown, phone: Handset
+) -> None:
+    desk = sit_down(DISPATCHER, "/desk/search")
+    case_id = trail.report(CLERK, **trail.caller(CLERK), text="楼道里有很浓的煤气味，我头晕", category=None)
+    expect(desk).to_have_title(re.compile("生命危险待确认"), timeout=WAIT_MS)
+    desk.get_by_role("link", name="生命危险待确认").click()
+    expect(desk.locator("[data-danger]")).to_be_visible(timeout=WAIT_MS)
+    page = phone.sign_in(DISPATCHER, f"/cases/{case_id}")
+    page.get_by_role("button", name="查看上报人电话").click()
+    expect(page.get_by_role("link", name=PHONE)).to_have_attribute("href", f"tel:{PHONE}", timeout=WAIT_MS)
+    expect(page.locator(f"[data-danger='{case_id}']")).to_be_visible(timeout=WAIT_MS)
+    expect(page.get_by_role("button", name="更正地点")).to_be_visible(timeout=WAIT_MS)
+    expect(page.get_by_role("button", name="确认危险")).to_have_count(1)
+    trail.take(DISPATCHER, case_id, "danger/dismissal")
+    trail.take(DISPATCHER, case_id, "classification", {"category": "0202"})

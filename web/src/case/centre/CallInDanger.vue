@@ -1,0 +1,41 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { attempt } from '../../api/attempt'
+import { Problem } from '../../api/call'
+import { api } from '../../api/client'
+import { url } from '../../api/routes'
+import { may } from '../../shell/session'
+import { t as ofCalls } from '../handling/words'
+import { t } from './words'
+
+/** The reporter's number, for those who send or bring help to a danger. It is fetched on request, and never stored. */
+const props = defineProps<{ of: string; confidential?: boolean }>()
+
+const UNKNOWN = ['reporter_unknown', 'no_phone']
+const phone = ref('')
+const asking = attempt()
+const show = () =>
+  asking.run(
+    async () => (phone.value = (await api.post(url('/cases/{case_id}/danger/contact', { case_id: props.of }))).phone),
+    error => error instanceof Problem && UNKNOWN.includes(error.code) && (asking.fault = t.noNumber),
+  )
+</script>
+
+<template>
+  <div v-if="may('dispatcher') || (may('grid_worker') && !confidential)" class="call unprinted">
+    <a v-if="phone" class="button" :href="`tel:${phone}`">{{ ofCalls.call(phone) }}</a>
+    <button v-else type="button" class="button" :disabled="asking.busy" @click="show">{{ ofCalls.show }}</button>
+    <p v-if="asking.fault" role="alert">{{ asking.fault }}</p>
+    <p v-else class="soft">{{ t.recordedInDanger }}</p>
+  </div>
+  <p v-else-if="may('grid_worker')" class="soft">{{ t.centreRings }}</p>
+</template>
+
+<style scoped>
+.call {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: var(--gap-1) var(--gap-3);
+}
+</style>

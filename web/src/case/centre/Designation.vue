@@ -1,0 +1,15 @@
+<script setup lang="ts">
+import type { OrderView } from '../../api/types'
+import { may } from '../../shell/session'
+import { t } from './words'
+
+/** Who decides where a returned order goes, and whether its department can return it. */
+defineProps<{ order: OrderView }>()
+</script>
+
+<template>
+  <p v-if="order.designates"><strong>{{ t.designates }}</strong></p>
+  <p v-else-if="order.designated && order.state === 'offered' && may('department')">{{ t.youAreDesignated }}</p>
+  <p v-else-if="order.designated && !may('resident')" class="soft">{{ t.designated }}</p>
+  <p v-else-if="order.state === 'returned' && order.ending?.suggested && may('department')" class="soft">{{ t.onlySuggested }}</p>
+</template>

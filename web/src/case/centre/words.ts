@@ -1,0 +1,36 @@
+import { bilingual } from '../../words/words'
+
+const zh = {
+  reports: (n: number): string => `已并入${n}件上报`,
+  through: (number: string): string => `随${number}并入`,
+  unlisted: (n: number): string => `其中${n}件保密或不在您的查看范围内，不在此列出。`,
+  takeOut: '撤销并案',
+  takesAlong: (n: number): string => `此前并入这一件的${n}件上报会随它一起移出。`,
+  recordedInDanger: '仅用于处置这次危险，每次查看都有记录。',
+  noNumber: '没有上报人的电话，请按上报的地点查找。',
+  centreRings: '这是保密件。需要联系上报人时，请致电区指导中心。',
+  designates: '本案已被退回两次。改派后，新部门即为指定主办，不能再退回。',
+  designated: '指定主办，不能退回。',
+  youAreDesignated: '本工单已指定主办，不能退回。请签收办理；确有困难，请致电区指导中心。',
+  onlySuggested: '改派给谁由区指导中心决定，建议仅供参考。建议有误的，请致电区指导中心。',
+}
+
+const en: typeof zh = {
+  reports: n => (n === 1 ? '1 merged report' : `${n} merged reports`),
+  through: number => `came with ${number}`,
+  unlisted: n => `Not listed, because confidential or not yours to read: ${n}`,
+  takeOut: 'Undo the merge',
+  takesAlong: n =>
+    n === 1 ? 'The report merged into this one goes with it.' : `The ${n} reports merged into this one go with it.`,
+  recordedInDanger: 'For this danger only. Every look-up is recorded.',
+  noNumber: 'There is no number for this reporter. Search from the reported place.',
+  centreRings: 'This report is confidential. To reach the reporter, call the guidance centre.',
+  designates:
+    'This case has been returned twice. The next department becomes the designated lead and cannot return it.',
+  designated: 'Designated lead: it cannot return the order.',
+  youAreDesignated: 'The lead is designated, so this order cannot be returned. Handle it, or call the guidance centre.',
+  onlySuggested: 'The guidance centre decides who gets the case. If your suggestion was wrong, call the centre.',
+}
+
+/** The texts of what the guidance centre decides about a case: merges, dangers, the designated lead. */
+export const t = bilingual(zh, en)

@@ -1,0 +1,9 @@
+/** What the system writes where people's words go. It is stored in both languages, for the software of departments. */
+export const SENTENCES = [
+  '区指导中心已更正类别或承办部门。 The guidance centre has corrected the category or the departments.',
+  '上报人已撤回。 The reporter has withdrawn the report.',
+  '主案已撤销，本件单独办理。 The main case was cancelled; this report goes on by itself.',
+  '保密件：内容由区指导中心转写后显示。 Confidential: the guidance centre will say here what it is about.',
+  '会议决议交办：具体内容见决议。 Work assigned by a meeting; see its resolution for the details.',
+  '邻里守望：一位居民过了约定时间两小时仍未报平安，请立即上门。 Neighbour watch: no sign of a resident two hours after the agreed time. Please go there now.',
+]
