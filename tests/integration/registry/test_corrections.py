@@ -8,7 +8,7 @@ from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from contracts.registry.commands.people import ImportRows
-from contracts.registry.queries.people import ListCorrections, RevealPerson
+from contracts.registry.queries.people import ListCorrections, ListReveals, RevealPerson, RevealPhone
 from contracts.registry.views.people import ImportKind, Relation, Revealable
 from contracts.vocabulary import Role
 from services.registry.privacy.key_rotation import reseal
@@ -160,3 +160,16 @@ def test_a_file_names_another_head_of_a_household(estate: Database, flower: UUID
     assert by_file(estate, *swapped)["corrected"] == 2
     heads = "SELECT person_id FROM residence WHERE relation = 'head' AND person_id <> :id"
     assert len(rows(estate, heads, id=flower)) == 1
+
+
+def test_ringing_about_a_confidential_danger_is_on_record_for_inspectors_alone(
+    estate: Database, flower: UUID
+) -> None:
+    dispatcher, inspector = (
+        Principal(subject=str(uuid4()), roles=frozenset({role})) for role in (Role.DISPATCHER, Role.INSPECTOR)
+    )
+    asked = RevealPhone(person_id=flower, number="140303-1", danger=True, confidential=True)
+    told = queries.reveal_phone(estate, Context(principal=dispatcher, correlation_id="t"), asked)
+    assert told.phone == "19912345678"
+    logs = (queries.reveals(estate, each, ListReveals(person_id=flower)).items for each in (inspector, CLERK))
+    assert [[each.reason for each in log] for log in logs] == [["生命危险案件 140303-1"], []]
