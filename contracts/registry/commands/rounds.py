@@ -62,6 +62,27 @@ class TakeErrand(RegistryCommand[CommitmentReceipt]):
     )
 
 
+class CorrectErrand(RegistryCommand[CommitmentReceipt]):
+    """更正代办: name who has signed an errand's authorisation, or correct its terms.
+
+    Omitted fields are left unchanged. The earlier version is kept. A change of anything but `person_id` needs
+    a new signature. An errand that moves to another `household` no longer names anybody unless you say so.
+    """
+
+    method: ClassVar[str] = "correct_errand"
+    command_id: UUID
+    commitment_id: UUID
+    person_id: Annotated[UUID, described("Who has signed.")] | UnsetType | None = UNSET
+    household: _Household | UnsetType = UNSET
+    about: Annotated[str, words(2, 200)] | UnsetType = UNSET
+    scope: Annotated[str, words(2, 200)] | UnsetType = UNSET
+    until: date | UnsetType = UNSET
+    deputy: Annotated[str, words(2, 64)] | UnsetType = UNSET
+    originals: _Papers | UnsetType = UNSET
+    copies: _Papers | UnsetType = UNSET
+    signed: Annotated[bool, described("Whether the corrected authorisation is signed.")] = False
+
+
 class HandInErrand(RegistryCommand[CommitmentReceipt]):
     """递交: record that the papers were submitted to an office; its processing time is not the agent's."""
 
@@ -93,7 +114,8 @@ class WriteEntry(RegistryCommand[DiaryReceipt]):
     """记日志: write a diary entry about a household or the grid.
 
     With `met`, it records a visit, whose result determines the date of the next. A promise appears in the
-    round on its due date; `keeps` names a promise that has been kept.
+    round on its due date; `keeps` names a promise that has been kept. With `every_days` and `visits_about`,
+    it schedules regular visits, or changes those that the household has; its own visit is the first of them.
     """
 
     method: ClassVar[str] = "write_entry"
@@ -108,6 +130,11 @@ class WriteEntry(RegistryCommand[DiaryReceipt]):
     done_at: DoneAt | None = None
     person_id: _Speaker | UnsetType | None = UNSET
     confidential: _Confidential | UnsetType = UNSET
+    every_days: Annotated[int, limited(minimum=1, maximum=180)] | UnsetType = UNSET
+    visits_about: (
+        Annotated[str, words(2, 200), described("Why regular visits are made; never confidential.")]
+        | UnsetType
+    ) = UNSET
 
 
 class WriteEntryOfCase(WriteEntry):
@@ -121,7 +148,8 @@ class CorrectEntry(RegistryCommand[DiaryReceipt]):
     """更正日志: correct an entry of your own grid, or one that you wrote in a grid that you still look after.
 
     Omitted fields are left unchanged. The earlier version is kept. An entry that moves to another
-    `household` takes its promise and its visit along, and no longer names who spoke unless you say so.
+    `household` takes along its promise, its visit and the regular visits that it began, and no longer names
+    who spoke unless you say so.
     """
 
     method: ClassVar[str] = "correct_entry"

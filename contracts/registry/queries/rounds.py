@@ -10,6 +10,8 @@ from contracts.registry.views.community import CommunityLife, Directory
 from contracts.registry.views.rounds import (
     DiaryPage,
     Doorsteps,
+    ErrandPage,
+    ErrandView,
     GridLedger,
     HomeLedger,
     Round,
@@ -41,6 +43,22 @@ class ListEntries(RegistryQuery[DiaryPage]):
     since: date | None = None
     cursor: Cursor | None = None
     limit: PageSize = 20
+
+
+class ListErrands(RegistryQuery[ErrandPage]):
+    """The errands of your grids, finished ones too, newest first."""
+
+    method: ClassVar[str] = "errands"
+    household: Code | None = None
+    cursor: Cursor | None = None
+    limit: PageSize = 20
+
+
+class GetErrand(RegistryQuery[ErrandView]):
+    """An errand of your grids."""
+
+    method: ClassVar[str] = "errand"
+    commitment_id: UUID
 
 
 class GetHomeLedger(RegistryQuery[HomeLedger]):

@@ -74,7 +74,8 @@ class Errand(msgspec.Struct, frozen=True, kw_only=True):
 class CommitmentView(msgspec.Struct, frozen=True, kw_only=True):
     """A commitment to a household or a grid; `seen_on` is the day of the last visit.
 
-    An errand has `lapsed` when the person has died: its papers go back to the relatives.
+    An errand has `lapsed` when the person has died: its papers go back to the relatives. It
+    `lacks_principal` until somebody has noted who signed it.
     """
 
     commitment_id: UUID
@@ -89,6 +90,7 @@ class CommitmentView(msgspec.Struct, frozen=True, kw_only=True):
     errand: Errand | None
     lapsed: bool = False
     confidential: bool = False
+    lacks_principal: bool = False
 
 
 class DayWritten(msgspec.Struct, frozen=True, kw_only=True):
@@ -174,6 +176,47 @@ class DiaryPage(msgspec.Struct, frozen=True, kw_only=True):
     """A page of the diary, newest first."""
 
     items: tuple[DiaryEntryView, ...]
+    next_cursor: str | None
+
+
+class ErrandVersionView(msgspec.Struct, frozen=True, kw_only=True):
+    """An errand before a correction, and the name of the person who corrected it."""
+
+    address: Name | None
+    principal: Dweller | None
+    about: str
+    due_on: date
+    errand: Errand
+    corrected_at: datetime
+    corrected_by: str
+
+
+class ErrandView(msgspec.Struct, frozen=True, kw_only=True):
+    """An errand with its `principal`, who has signed, its `agent`, and its `earlier` versions, latest first.
+
+    In the state `kept`, its papers were given back against signature at `ended_at`.
+    """
+
+    commitment_id: UUID
+    state: CommitmentState
+    household: str | None
+    address: Name | None
+    principal: Dweller | None
+    agent: str
+    about: str
+    due_on: date
+    errand: Errand
+    lapsed: bool
+    taken_at: datetime
+    ended_at: datetime | None
+    reason: str | None
+    earlier: tuple[ErrandVersionView, ...]
+
+
+class ErrandPage(msgspec.Struct, frozen=True, kw_only=True):
+    """A page of errands, newest first."""
+
+    items: tuple[ErrandView, ...]
     next_cursor: str | None
 
 

@@ -11,12 +11,14 @@ from chassis import spreadsheet
 from chassis.refusal import Invalid
 from contracts.registry.commands import rounds
 from contracts.registry.queries.rounds import (
+    GetErrand,
     GetGridLedger,
     GetHomeLedger,
     GetRound,
     GetServiceCard,
     ListDoorsteps,
     ListEntries,
+    ListErrands,
     ListServiceCards,
 )
 from contracts.registry.views.rounds import Met
@@ -46,6 +48,8 @@ routes.query("/round", GetRound, _CARERS)
 routes.query("/round/homes", ListDoorsteps, _CARERS)
 routes.query("/round/homes/<string:household>", GetHomeLedger, _CARERS, problems=("not_found",))
 routes.query("/round/people", GetGridLedger, only(Role.GRID_WORKER))
+routes.query("/round/errands", ListErrands, _CARERS, problems=("malformed_cursor",))
+routes.query("/round/errands/<uuid:commitment_id>", GetErrand, _CARERS, problems=("not_found",))
 routes.query("/round/cards", ListServiceCards, _CARERS)
 routes.query("/cards/<string:code>", GetServiceCard, PUBLIC, problems=("not_found",))
 routes.query("/diary", ListEntries, _CARERS, problems=("malformed_cursor",))
@@ -106,6 +110,13 @@ routes.command(
         "originals": ["身份证"],
         "copies": ["病历"],
     },
+)
+routes.command(
+    "/round/errands/<uuid:commitment_id>/corrections",
+    rounds.CorrectErrand,
+    _CARERS,
+    problems=("not_found", "unknown_household", "evidence_missing", *WORDS),
+    example={"originals": ["身份证", "户口簿"], "signed": True},
 )
 routes.command(
     "/round/<uuid:commitment_id>/submission",

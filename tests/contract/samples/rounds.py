@@ -2,6 +2,7 @@
 
 from contracts.registry.commands.rounds import (
     CorrectEntry,
+    CorrectErrand,
     EndCommitment,
     FinishErrand,
     HandInErrand,
@@ -10,7 +11,7 @@ from contracts.registry.commands.rounds import (
     WriteEntry,
     WriteEntryOfCase,
 )
-from contracts.registry.queries.rounds import GetRound, ListDoorsteps, ListEntries
+from contracts.registry.queries.rounds import GetErrand, GetRound, ListDoorsteps, ListEntries, ListErrands
 from contracts.registry.views.rounds import (
     CommitmentKind,
     CommitmentReceipt,
@@ -23,6 +24,9 @@ from contracts.registry.views.rounds import (
     Doorstep,
     Doorsteps,
     Errand,
+    ErrandPage,
+    ErrandVersionView,
+    ErrandView,
     Met,
     Round,
 )
@@ -37,6 +41,32 @@ _ERRAND = Errand(
     originals=("身份证",),
     copies=("病历",),
     office="区残联窗口",
+)
+_FINISHED = ErrandView(
+    commitment_id=ORDER,
+    state=CommitmentState.KEPT,
+    household=_HOME,
+    address=_ADDRESS,
+    principal=None,
+    agent="桥头第一网格网格员",
+    about="补办残疾人证",
+    due_on=DAY,
+    errand=_ERRAND,
+    lapsed=False,
+    taken_at=AT,
+    ended_at=LATER,
+    reason=None,
+    earlier=(
+        ErrandVersionView(
+            address=_ADDRESS,
+            principal=None,
+            about="补办老年证",
+            due_on=DAY,
+            errand=_ERRAND,
+            corrected_at=AT,
+            corrected_by="桥头第一网格网格员",
+        ),
+    ),
 )
 COMMANDS = (
     PlanVisits(
@@ -59,6 +89,9 @@ COMMANDS = (
         originals=_ERRAND.originals,
         copies=_ERRAND.copies,
     ),
+    CorrectErrand(
+        command_id=COMMAND, commitment_id=ORDER, person_id=MASTER, about="补办残疾人证", signed=True
+    ),
     HandInErrand(command_id=COMMAND, commitment_id=ORDER, office="区残联窗口"),
     FinishErrand(command_id=COMMAND, commitment_id=ORDER, signed=True),
     EndCommitment(command_id=COMMAND, commitment_id=ORDER, reason="已搬到女儿家"),
@@ -79,11 +112,15 @@ COMMANDS = (
 QUERIES = (
     GetRound(),
     ListDoorsteps(),
+    ListErrands(household=_HOME, cursor="WzFd", limit=5),
+    GetErrand(commitment_id=ORDER),
     ListEntries(household=_HOME, case_id=CASE, since=DAY, cursor="WzFd", limit=5),
 )
 ANSWERS = (
     CommitmentReceipt(commitment_id=ORDER, state=CommitmentState.OPEN, due_on=DAY),
     DiaryReceipt(entry_id=MASTER),
+    _FINISHED,
+    ErrandPage(items=(_FINISHED,), next_cursor="WzFd"),
     Round(
         today=DAY,
         items=(

@@ -8,7 +8,7 @@ from contracts.registry.views.rounds import Met
 from services.registry.care.rounds import queries
 from tests.integration.registry.test_confidences import PROMISE, TOLD, correct, diary, notes, told
 from tests.integration.registry.test_people import HOME, NEXT_DOOR
-from tests.integration.registry.test_rounds import GRID, WORKER, planned, the_round, today
+from tests.integration.registry.test_rounds import GRID, WORKER, planned, the_round, today, wrote
 from tests.integration.registry.test_watches import DAUGHTER, ELDER, town
 from tests.support.messages import rows
 
@@ -66,6 +66,34 @@ def test_visits_agreed_without_knowing_of_earlier_ones_amend_those(town: Databas
     (visits,) = the_round(town).items
     assert again["commitment_id"] == first["commitment_id"]
     assert (visits.every_days, visits.about) == (7, "独居，腿脚不便；刚出院")
+
+
+WEEKLY = {"met": Met.SPOKE, "every_days": 7, "visits_about": "刚出院"}
+OPEN_VISITS = "SELECT household, every_days, due_on, seen_on FROM commitment WHERE state = 'open'"
+
+
+def test_the_visit_at_which_regular_visits_are_agreed_is_the_first_of_them(town: Database) -> None:
+    told(town, **WEEKLY)
+    assert rows(town, OPEN_VISITS) == [(HOME, 7, today(town) + timedelta(days=7), today(town))]
+    assert wrote(town, heard=TOLD, every_days=7, visits_about="刚出院")["code"] == "invalid"
+    assert wrote(town, heard=TOLD, household=HOME, every_days=7)["code"] == "invalid"
+
+
+def test_a_moved_entry_takes_along_the_regular_visits_that_it_began(town: Database) -> None:
+    entry_id = told(town, **WEEKLY)
+    assert correct(town, entry_id, household=NEXT_DOOR) == "done"
+    assert rows(town, OPEN_VISITS) == [(NEXT_DOOR, 7, today(town) + timedelta(days=7), today(town))]
+    assert correct(town, entry_id, household=None) == "done"
+    assert rows(town, OPEN_VISITS) == []
+
+
+def test_regular_visits_that_move_to_a_visited_household_amend_its_own(town: Database) -> None:
+    planned(town, NEXT_DOOR)
+    entry_id = told(town, **WEEKLY)
+    assert correct(town, entry_id, household=NEXT_DOOR) == "done"
+    assert rows(town, OPEN_VISITS) == [(NEXT_DOOR, 7, today(town) + timedelta(days=7), today(town))]
+    assert correct(town, entry_id, household=HOME) == "done"
+    assert [each[0] for each in rows(town, OPEN_VISITS)] == [NEXT_DOOR]
 
 
 def test_a_household_is_listed_with_its_building(town: Database) -> None:

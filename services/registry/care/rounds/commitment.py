@@ -2,20 +2,22 @@
 
 from collections.abc import Iterable
 from datetime import date, datetime, timedelta
+from typing import TypeVar
 from uuid import UUID
 
 import msgspec
+from msgspec import UNSET, UnsetType
 
 from chassis.local_time import local_day
 from chassis.refusal import Invalid
-from contracts.registry.commands.rounds import TakeErrand
+from contracts.registry.commands.rounds import CorrectErrand, TakeErrand
 from contracts.registry.views.rounds import CommitmentKind as Kind
 from contracts.registry.views.rounds import CommitmentState as State
 from contracts.registry.views.rounds import Errand, Met
 from contracts.registry.views.watches import WatchEnding, WatchRole
 from contracts.vocabulary import Role
 from services.registry.care.rounds.authority import Carer
-from services.registry.care.rounds.lifecycle import GuardInput, Row, Step, transition
+from services.registry.care.rounds.lifecycle import GuardInput, Row, Step, is_signed, transition
 from services.wording import fit_text
 
 SHORTEST_ABOUT, LONGEST_ABOUT = 2, 200
@@ -24,6 +26,7 @@ MOST_DAYS = 180
 # Whoever declines is asked again after half a year. Otherwise the next visit is due as agreed.
 _WAITS = {Met.NOT_HOME: timedelta(days=1), Met.DECLINED: timedelta(days=182)}
 _FARTHEST = timedelta(days=366)
+_Value = TypeVar("_Value")
 
 
 class Home(msgspec.Struct, frozen=True, kw_only=True):
@@ -46,6 +49,28 @@ class Watch(msgspec.Struct, frozen=True, kw_only=True):
     cases: tuple[UUID, ...] = ()
     away_reported_by: WatchRole | None = None
     ending: WatchEnding | None = None
+
+
+class ErrandVersion(msgspec.Struct, frozen=True, kw_only=True):
+    """An errand before a correction."""
+
+    household: str | None
+    person_id: UUID | None
+    about: str
+    due_on: date
+    terms: Errand
+    corrected_at: datetime
+    corrected_by: UUID
+
+
+class ErrandRecord(Errand, frozen=True, kw_only=True):
+    """The terms of an errand with its earlier versions, latest first."""
+
+    earlier: tuple[ErrandVersion, ...] = ()
+
+    def terms(self) -> Errand:
+        """Return the present terms alone."""
+        return Errand(**{name: getattr(self, name) for name in Errand.__struct_fields__})
 
 
 class Commitment(msgspec.Struct, frozen=True, kw_only=True):
@@ -71,7 +96,7 @@ class Commitment(msgspec.Struct, frozen=True, kw_only=True):
     seen_on: date | None = None
     reason: str | None = None
     ended_at: datetime | None = None
-    errand: Errand | None = None
+    errand: ErrandRecord | None = None
     person_id: UUID | None = None
     helpers: tuple[UUID, ...] = ()
     watch: Watch | None = None
@@ -138,7 +163,7 @@ def take_errand(command: TakeErrand, home: Home, *, by: Carer, now: datetime) ->
     Raises: Forbidden, EvidenceMissing, Invalid, TextTooShort, TextTooLong.
     """
     row = transition(None, Step.TAKE, GuardInput(by=by.role, kind=Kind.ERRAND, signed=command.signed))
-    errand = Errand(
+    errand = ErrandRecord(
         scope=fit_text(command.scope, "scope", SHORTEST_ABOUT, LONGEST_ABOUT),
         deputy=fit_text(command.deputy, "deputy", SHORTEST_ABOUT, LONGEST_NAME),
         originals=_validate_papers(command.originals, "originals"),
@@ -156,6 +181,52 @@ def take_errand(command: TakeErrand, home: Home, *, by: Carer, now: datetime) ->
         errand=errand,
         person_id=command.person_id,
     )
+
+
+def correct_errand(
+    found: Commitment, command: CorrectErrand, home: Home, *, by: Carer, now: datetime
+) -> Commitment:
+    """更正代办: return the corrected errand with its earlier version, or the same if nothing changed.
+
+    Raises: EvidenceMissing, Invalid, TextTooShort, TextTooLong.
+    """
+    record = found.errand
+    assert record is not None, "only errands have terms"
+    until = _given(command.until, found.due_on)
+    terms = msgspec.structs.replace(
+        record,
+        scope=fit_text(_given(command.scope, record.scope), "scope", SHORTEST_ABOUT, LONGEST_ABOUT),
+        deputy=fit_text(_given(command.deputy, record.deputy), "deputy", SHORTEST_ABOUT, LONGEST_NAME),
+        originals=_validate_papers(_given(command.originals, record.originals), "originals"),
+        copies=_validate_papers(_given(command.copies, record.copies), "copies"),
+    )
+    corrected = msgspec.structs.replace(
+        found,
+        about=fit_text(_given(command.about, found.about), "about", SHORTEST_ABOUT, LONGEST_ABOUT),
+        due_on=until if until == found.due_on else validate_due_date(until, "until", now=now),
+        errand=terms,
+        **msgspec.structs.asdict(home),
+    )
+    if corrected != found:
+        is_signed(GuardInput(by=by.role, kind=Kind.ERRAND, signed=command.signed))
+    principal = _given(command.person_id, found.person_id if home.household == found.household else None)
+    if (corrected, principal) == (found, found.person_id):
+        return found
+    earlier = ErrandVersion(
+        household=found.household,
+        person_id=found.person_id,
+        about=found.about,
+        due_on=found.due_on,
+        terms=record.terms(),
+        corrected_at=now,
+        corrected_by=by.account_id,
+    )
+    kept = msgspec.structs.replace(terms, earlier=(earlier, *record.earlier))
+    return msgspec.structs.replace(corrected, person_id=principal, errand=kept)
+
+
+def _given(value: _Value | UnsetType, present: _Value) -> _Value:
+    return present if value is UNSET else value
 
 
 def hand_in(commitment: Commitment, *, office: str, by: Role) -> Commitment:
@@ -211,14 +282,31 @@ def recount(
 
 
 def amend_visits(visits: Commitment, planned: Commitment) -> Commitment:
-    """Give regular visits the interval of a new plan, and add its reason to theirs if there is room."""
+    """Give regular visits the interval of a new plan, and add its reason to theirs if there is room.
+
+    Having been agreed twice, they no longer follow the entry that began them.
+    """
     both = visits.about if planned.about in visits.about else f"{visits.about}；{planned.about}"
     return msgspec.structs.replace(
         visits,
         about=both if len(both) <= LONGEST_ABOUT else planned.about,
         every_days=planned.every_days,
+        entry_id=None,
         due_on=min(visits.due_on, planned.due_on + timedelta(days=planned.every_days or 0)),
     )
+
+
+def move_visits(
+    visits: Commitment, home: Home, theirs: Commitment | None, *, by: Role, at: datetime
+) -> tuple[Commitment, ...]:
+    """Return what becomes of regular visits whose entry moves to `home`, which may have visits: `theirs`.
+
+    They move too, or amend those. Without a household they end.
+    """
+    if home.household is not None and theirs is None:
+        return (msgspec.structs.replace(visits, **msgspec.structs.asdict(home)),)
+    ended = msgspec.structs.replace(visits, state=row_for(visits, Step.END, by).target, ended_at=at)
+    return (ended,) if theirs is None else (ended, amend_visits(theirs, visits))
 
 
 def fulfil(commitment: Commitment, *, by: Role, at: datetime) -> Commitment:

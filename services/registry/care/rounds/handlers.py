@@ -3,6 +3,7 @@
 from uuid import UUID, uuid5
 
 import structlog
+from msgspec import UNSET
 from msgspec.structs import replace
 
 from chassis.data.engine import Database
@@ -12,6 +13,7 @@ from chassis.processing.commands import CommandRoute, command
 from chassis.refusal import IllegalTransition, Invalid
 from contracts.registry.commands.rounds import (
     CorrectEntry,
+    CorrectErrand,
     EndCommitment,
     FinishErrand,
     HandInErrand,
@@ -83,6 +85,25 @@ def take_errand(command: TakeErrand, uow: UnitOfWork) -> CommitmentReceipt:
     return save(decisions.take_errand(command, home, by=by, now=uow.now), uow)
 
 
+def correct_errand(command: CorrectErrand, uow: UnitOfWork) -> CommitmentReceipt:
+    """更正代办: name an errand's principal or correct its terms, and keep its earlier version.
+
+    Raises: Forbidden, UnknownCommitment, UnknownHousehold, EvidenceMissing, Invalid, a text's length.
+    """
+    found, by = load_commitment_for_carer(command.commitment_id, uow)
+    if found.errand is None:
+        raise UnknownCommitment
+    home = Home(community=found.community, grid=found.grid, household=found.household)
+    if command.household is not UNSET and command.household != found.household:
+        home, by = load_place_for_carer(command.household, uow)
+        if home.household is None:
+            raise UnknownHousehold(household=command.household)
+    corrected = decisions.correct_errand(found, command, home, by=by, now=uow.now)
+    if (corrected.person_id, corrected.household) != (found.person_id, found.household):
+        _check_speaker(corrected.person_id, corrected.household, uow)
+    return save(corrected, uow)
+
+
 def hand_in_errand(command: HandInErrand, uow: UnitOfWork) -> CommitmentReceipt:
     """递交: record that an errand's papers were submitted to an office.
 
@@ -151,7 +172,7 @@ def write_entry(command: WriteEntry, uow: UnitOfWork) -> DiaryReceipt:
         # How a confidential promise was kept tells what it was.
         confidential=bool(command.confidential) or (kept is not None and kept.confidential),
     )
-    _update_commitments(entry, kept, by, uow)
+    _update_commitments(entry, _visits_after(command, entry, home, by, uow), kept, by, uow)
     if command.promise is not None and command.promise_by is not None:
         promised = decisions.promise(
             uuid5(entry.entry_id, Kind.PROMISE),
@@ -200,7 +221,9 @@ def correct_entry(command: CorrectEntry, uow: UnitOfWork) -> DiaryReceipt:
 
 
 def _move_visit(found: Entry, corrected: Entry, uow: UnitOfWork) -> Entry:
-    """Return a corrected entry in its household's grid, and reschedule the visits that it counted for.
+    """Return a corrected entry in its household's grid, with the regular visits that it began.
+
+    The visits that it counted for are scheduled anew.
 
     Raises: UnknownHousehold.
     """
@@ -208,8 +231,20 @@ def _move_visit(found: Entry, corrected: Entry, uow: UnitOfWork) -> Entry:
     if home.household != corrected.household:
         raise UnknownHousehold(household=corrected.household)
     store = uow.store(Commitments)
-    for household in sorted({each.household for each in (found, corrected) if each.household and each.met}):
-        for visits in store.visits_of(household):
+    households = sorted({each.household for each in (found, corrected) if each.household})
+    plans = {visits.household: visits for each in households for visits in store.visits_of(each)}
+    visited = {each.household for each in (found, corrected) if each.met}
+    begun = plans.get(found.household)
+    if begun is not None and begun.entry_id == found.entry_id and home.household != found.household:
+        del plans[found.household]
+        for each in decisions.move_visits(begun, home, plans.get(home.household), by=by.role, at=uow.now):
+            store.put(each.commitment_id, each)
+            if each.state is CommitmentState.OPEN:
+                plans[each.household] = each
+        if found.met:
+            visited.add(home.household)
+    for household, visits in plans.items():
+        if household in visited:
             others = (each for each in uow.store(Entries).visited(visits) if each.entry_id != found.entry_id)
             made = [
                 (each.met, local_day(each.at))
@@ -243,13 +278,42 @@ def _save_promise(promised: Commitment, entry: Entry, uow: UnitOfWork) -> None:
     uow.store(Commitments).put(promised.commitment_id, promised)
 
 
-def _update_commitments(entry: Entry, promised: Commitment | None, by: Carer, uow: UnitOfWork) -> None:
+def _visits_after(
+    command: WriteEntry, entry: Entry, home: Home, by: Carer, uow: UnitOfWork
+) -> Commitment | None:
+    """Return the regular visits of an entry's household, with those that the entry agrees.
+
+    Raises: Invalid, TextTooShort, TextTooLong.
+    """
+    agreed = uow.store(Commitments).visits_of(home.household) if home.household else []
+    if command.every_days is UNSET and command.visits_about is UNSET:
+        return agreed[0] if agreed else None
+    if home.household is None:
+        raise Invalid("regular visits are to a household", field="household")
+    if command.every_days is UNSET or command.visits_about is UNSET:
+        missing = "every_days" if command.every_days is UNSET else "visits_about"
+        raise Invalid("regular visits have an interval and a reason", field=missing)
+    planned = decisions.plan_visits(
+        uuid5(entry.entry_id, Kind.VISIT),
+        home,
+        every_days=command.every_days,
+        about=command.visits_about,
+        first_on=None,
+        by=by,
+        now=entry.at,
+    )
+    return decisions.amend_visits(agreed[0], planned) if agreed else replace(planned, entry_id=entry.entry_id)
+
+
+def _update_commitments(
+    entry: Entry, visits: Commitment | None, promised: Commitment | None, by: Carer, uow: UnitOfWork
+) -> None:
     """Record the entry's visit in the household's schedule, and mark its promise as kept."""
     store = uow.store(Commitments)
-    if entry.met is not None and entry.household is not None:
-        for visits in store.visits_of(entry.household):
-            seen = decisions.visit(visits, entry.met, by=by.role, on=local_day(entry.at))
-            store.put(seen.commitment_id, seen)
+    if visits is not None:
+        if entry.met is not None:
+            visits = decisions.visit(visits, entry.met, by=by.role, on=local_day(entry.at))
+        store.put(visits.commitment_id, visits)
     # A colleague may have kept it while the entry waited for a network.
     if promised is not None and promised.state is not CommitmentState.KEPT:
         store.put(promised.commitment_id, decisions.fulfil(promised, by=by.role, at=entry.at))
@@ -306,6 +370,7 @@ def save(commitment: Commitment, uow: UnitOfWork) -> CommitmentReceipt:
 COMMANDS: tuple[CommandRoute, ...] = (
     command(PlanVisits, plan_visits),
     command(TakeErrand, take_errand),
+    command(CorrectErrand, correct_errand),
     command(HandInErrand, hand_in_errand),
     command(FinishErrand, finish_errand),
     command(EndCommitment, end_commitment),

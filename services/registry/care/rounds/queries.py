@@ -1,4 +1,4 @@
-"""Query handlers for grid workers and clerks: due commitments, households and the diary."""
+"""Query handlers for grid workers and clerks: due commitments, households, errands and the diary."""
 
 from collections.abc import Sequence
 from datetime import datetime, timedelta
@@ -15,11 +15,13 @@ from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Invalid, NotFound
 from contracts.registry.queries.rounds import (
+    GetErrand,
     GetGridLedger,
     GetHomeLedger,
     GetRound,
     ListDoorsteps,
     ListEntries,
+    ListErrands,
 )
 from contracts.registry.views.rounds import (
     CommitmentView,
@@ -28,6 +30,9 @@ from contracts.registry.views.rounds import (
     DiaryPage,
     Doorsteps,
     EntryVersionView,
+    ErrandPage,
+    ErrandVersionView,
+    ErrandView,
     GridLedger,
     HomeLedger,
     Round,
@@ -41,6 +46,7 @@ from services.registry.care.rounds.authority import (
     require_carer,
     worked_grids,
 )
+from services.registry.care.rounds.commitment import Commitment
 from services.registry.care.rounds.entry import Entry
 from services.registry.care.rounds.repository import Reader
 
@@ -50,7 +56,7 @@ _AHEAD = timedelta(days=2)
 
 
 class Cursor(NamedTuple):
-    """The last entry of a page."""
+    """The last entry or errand of a page."""
 
     at: datetime
     entry_id: UUID
@@ -88,9 +94,10 @@ def get_round(database: Database, principal: Principal, _query: GetRound) -> Rou
                 due_on=each.due_on,
                 every_days=each.every_days,
                 seen_on=each.seen_on,
-                errand=each.errand,
+                errand=each.errand.terms() if each.errand else None,
                 lapsed=each.commitment_id in lapsed,
                 confidential=each.confidential,
+                lacks_principal=each.errand is not None and each.person_id is None,
             )
             for each in found
         ),
@@ -199,6 +206,82 @@ def _entry_views(
     )
 
 
+def list_errands(database: Database, principal: Principal, query: ListErrands) -> ErrandPage:
+    """Return the errands of the caller's grids, newest first. Raises: Forbidden, Invalid, MalformedCursor."""
+    require_carer(principal)
+    if not 1 <= query.limit <= LARGEST_PAGE:
+        raise Invalid(f"1 to {LARGEST_PAGE}", field="limit")
+    with database.reading() as connection:
+        found = repository.errands(
+            connection,
+            _read_scope(connection, principal),
+            household=query.household,
+            behind=CURSORS.decode(query.cursor),
+            limit=query.limit + 1,
+        )
+        errands, further = CURSORS.page(
+            found, query.limit, lambda last: Cursor(last.made_at, last.commitment_id)
+        )
+        items = _errand_views(connection, errands)
+    residents.log_note_access(database, principal, errands)
+    return ErrandPage(items=items, next_cursor=further)
+
+
+def get_errand(database: Database, principal: Principal, query: GetErrand) -> ErrandView:
+    """Return an errand of the caller's grids. Raises: Forbidden, NotFound."""
+    require_carer(principal)
+    with database.reading() as connection:
+        found = repository.errands(connection, _read_scope(connection, principal), only=query.commitment_id)
+        if not found:
+            raise NotFound
+        (view,) = _errand_views(connection, found)
+    residents.log_note_access(database, principal, found)
+    return view
+
+
+def _errand_views(connection: Connection, found: Sequence[Commitment]) -> tuple[ErrandView, ...]:
+    versions = [version for each in found if each.errand for version in each.errand.earlier]
+    addresses = repository.addresses(
+        connection, {each.household for each in found} | {each.household for each in versions}
+    )
+    staff = {each.made_by for each in found} | {each.corrected_by for each in versions}
+    named = {each.person_id for each in found} | {each.person_id for each in versions}
+    names = repository.names(connection, staff)
+    principals = residents.speakers(connection, named, today=local_day(cell_now(connection)))
+    lapsed = repository.lapsed_errands(connection, found)
+    return tuple(
+        ErrandView(
+            commitment_id=each.commitment_id,
+            state=each.state,
+            household=each.household,
+            address=addresses.get(each.household),
+            principal=principals.get(each.person_id),
+            agent=names.get(each.made_by, ""),
+            about=each.about,
+            due_on=each.due_on,
+            errand=each.errand.terms(),
+            lapsed=each.commitment_id in lapsed,
+            taken_at=each.made_at,
+            ended_at=each.ended_at,
+            reason=each.reason,
+            earlier=tuple(
+                ErrandVersionView(
+                    address=addresses.get(version.household),
+                    principal=principals.get(version.person_id),
+                    about=version.about,
+                    due_on=version.due_on,
+                    errand=version.terms,
+                    corrected_at=version.corrected_at,
+                    corrected_by=names.get(version.corrected_by, ""),
+                )
+                for version in each.errand.earlier
+            ),
+        )
+        for each in found
+        if each.errand
+    )
+
+
 def _read_scope(connection: Connection, principal: Principal) -> Reader:
     return Reader(
         principal.account, list(grids_in_care(connection, principal)), list(worked_grids(principal))
@@ -220,4 +303,6 @@ QUERIES = (
     answer(GetRound, get_round),
     answer(ListDoorsteps, list_doorsteps),
     answer(ListEntries, list_entries),
+    answer(ListErrands, list_errands),
+    answer(GetErrand, get_errand),
 )

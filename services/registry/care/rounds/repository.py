@@ -148,6 +148,13 @@ AND (%(case_id)s::uuid IS NULL OR case_id = %(case_id)s)
 AND (%(at)s::timestamptz IS NULL OR (at, entry_id) < (%(at)s, %(last)s))
 ORDER BY at DESC, entry_id DESC LIMIT %(limit)s
 """
+_ERRANDS = f"""
+WHERE kind = 'errand' AND {_READABLE.format(author="made_by")}
+AND (%(household)s::text IS NULL OR household = %(household)s)
+AND (%(only)s::uuid IS NULL OR commitment_id = %(only)s)
+AND (%(at)s::timestamptz IS NULL OR (made_at, commitment_id) < (%(at)s, %(last)s))
+ORDER BY made_at DESC, commitment_id DESC LIMIT %(limit)s
+"""
 _ADDRESSES = sa.text("SELECT code, name_zh, name_en FROM place WHERE code = ANY(:codes)")
 _NAMES = sa.text("SELECT account_id, display_name FROM account WHERE account_id = ANY(:ids)")
 
@@ -228,6 +235,21 @@ def doorsteps(connection: Connection, grids: Sequence[str]) -> tuple[Doorstep, .
 def due(connection: Connection, reader: Reader, *, until: date, limit: int) -> list[Commitment]:
     """Return the commitments due by `until` in a reader's grids, earliest first."""
     return Commitments.read(connection, _DUE, {**reader._asdict(), "until": until, "limit": limit})
+
+
+def errands(
+    connection: Connection,
+    reader: Reader,
+    *,
+    only: UUID | None = None,
+    household: str | None = None,
+    behind: tuple[datetime, UUID] | None = None,
+    limit: int = 1,
+) -> list[Commitment]:
+    """Return the errands in a reader's grids, newest first, or `only` one of them."""
+    at, last = behind or (None, None)
+    given = {**reader._asdict(), "only": only, "household": household, "at": at, "last": last}
+    return Commitments.read(connection, _ERRANDS, {**given, "limit": limit})
 
 
 def delete_for_departed(connection: Connection) -> set[UUID]:
