@@ -17,6 +17,7 @@ from tests.e2e.desk import PICTURES, check, picture
 from tests.e2e.district import Person, eventually
 from tests.e2e.neighbours import seeded, sign_in_by_code
 from tests.e2e.phone import Handset, handset, has_no_barriers, show_as
+from tests.e2e.walking import Trail
 from tests.support import clock
 from tests.support.cells import own_cell, start
 from tests.support.pictures import retake
@@ -144,7 +145,7 @@ def test_a_grid_workers_day(district, phone, neighbour):
     page.get_by_text("现在没有需要您去看的").wait_for()
 
     let_it_be(district, 18)
-    phone.open("/today").get_by_text("已走访2户，记了3条，办到1件答应的事，上报1件").wait_for()
+    phone.open("/today").get_by_text("已走访2户，记了3条，办到1件答应的事，从日志上报1件").wait_for()
     assert urgent_cases(district) == []
 
 
@@ -190,6 +191,7 @@ def visits_without_a_network(district, phone):
         page.get_by_role("option", name="四矿小区1号楼2单元102").click()
         page.get_by_role("button", name="保存并上报").click()
         page.get_by_text(f"2单元102 · {DARK}").wait_for()
+        expect(page.get_by_role("listitem").filter(has_text="带手电筒上门")).to_contain_text("明天")
 
     written = eventually(lambda: entries(person), lambda found: {HEARD, DARK} <= found.keys())
     assert (written[HEARD]["met"], written[HEARD]["household"]) == ("spoke", HOME)
@@ -200,20 +202,23 @@ def visits_without_a_network(district, phone):
 
     page.get_by_role("link", name="带手电筒上门").click()
     page.get_by_role("button", name="保存", exact=True).click()
-    page.get_by_text("已走访2户，记了3条，办到1件答应的事，上报1件").wait_for()
+    page.get_by_text("已走访2户，记了3条，办到1件答应的事，从日志上报1件").wait_for()
     homes = {each["code"]: each["visits"] for each in person.get("/round/homes").json()["items"]}
     assert homes[written[DARK]["household"]]
+    expect(page.get_by_text("老两口都八十多了")).to_have_count(0)
     phone.open(f"/cases/{case['case_id']}").get_by_text("来自民情日志").wait_for()
 
 
 def papers_go_out_and_come_back(district: District, phone: Handset) -> None:
     page = phone.open("/errands/new")
     page.get_by_role("button", name="选择住户").click()
-    page.get_by_role("combobox").fill("3单元301")
+    page.get_by_role("combobox").fill("1-3-301")
     page.get_by_role("option", name="四矿小区1号楼3单元301").click()
+    page.get_by_label("可以代做什么").fill("代为提交申请")
+    page.get_by_role("button", name="保存").click()
+    expect(page.get_by_role("alert")).to_have_text("还没有填好：“办什么事”“本人不能去时，由谁代办”。")
     for label, words in (
         ("办什么事", "补办残疾人证"),
-        ("可以代做什么", "代为提交申请"),
         ("本人不能去时", "李晓明"),
         ("收到的原件", "身份证\n户口簿"),
     ):
@@ -235,6 +240,16 @@ def papers_go_out_and_come_back(district: District, phone: Handset) -> None:
         lambda: district.person(WORKER).get("/round").json()["items"],
         lambda due: not any(each["errand"] for each in due),
     )
+    page.get_by_role("link", name="代办记录").click()
+    page.get_by_role("link", name="材料已全部退还并签收").click()
+    page.get_by_role("button", name="更正").click()
+    page.get_by_text("户主").click()
+    page.get_by_label("收到的原件").fill("身份证")
+    page.get_by_text("更正后的授权书").click()
+    page.get_by_role("button", name="保存").click()
+    page.get_by_text("查看原来的内容").click()
+    expect(page.get_by_role("article")).to_contain_text(re.compile("委托人.*岁.*身份证.*改过1次.*户口簿"))
+    has_no_barriers(page)
 
 
 def test_a_confidence_is_written_without_a_network_and_corrected_and_leaves_the_phone(district, phone):
@@ -272,6 +287,20 @@ def test_a_confidence_is_written_without_a_network_and_corrected_and_leaves_the_
     expect(card).to_contain_text(re.compile(f"2单元202{HEARD}.*原来记在：{ADDRESS}见到了"))
     exported = district.person(WORKER).get("/diary/file").text
     assert (HEARD in exported, "挨打" in exported) == (True, False)
+
+
+def test_the_photos_of_a_check_are_there_without_a_network_from_the_first_visit_on(district, browser):
+    trail = Trail(district)
+    case_id = trail.report(grid="c02-g01", evidence=[district.person("resident").photo()])
+    trail.answered(case_id)
+    with handset(browser, district.base) as phone:
+        page = phone.sign_in(WORKER, "/today")
+        page.wait_for_function("() => !!navigator.serviceWorker.controller")
+        phone.has_stored()
+        phone.context.new_cdp_session(page).send("Network.clearBrowserCache")
+        with phone.offline():
+            page.locator(f'main a[href="/cases/{case_id}"]').click()
+            expect(page.locator('.pictures img[src^="data:image/jpeg"]')).to_have_count(2)
 
 
 def test_a_sign_that_nobody_gives_becomes_an_urgent_case_whose_address_the_dispatcher_sees(

@@ -7,18 +7,24 @@ import { fakeServer, json, offline, refusal, type Received } from './server'
 const HOUR_MS = 3_600_000
 const [CASE, ORDER] = [{ case_id: 'c1' }, { order_id: 'o1' }]
 
+vi.mock('../src/outbox/photo', () => ({ reduce: async (address: string) => `reduced ${address}` }))
+
 /** A grid with a check, and two households of which one is due. */
 function district() {
-  const state = { version: 1, due: 'due' }
+  const state = { version: 1, due: 'due', photo: 'before' }
   const answers = (): Record<string, object> => ({
     '/desks/checks': { items: [{ ...CASE, version: state.version }], next_cursor: null },
     '/department/orders': { items: [{ ...ORDER, ...CASE, version: 1 }], next_cursor: null },
+    '/cases/c1/evidence': { items: [{ media_id: state.photo, kind: 'photo', stage: 'report', url: state.photo }] },
+    '/department/orders/o1/evidence': { items: [{ media_id: 'm', kind: 'photo', stage: 'report', url: state.photo }] },
     '/round': { items: [{ kind: 'visit', household: state.due }] },
     '/round/homes': {
       items: ['due', 'other'].map(code => ({ code, name_zh: `${code} flat`, visits: `${code} visits` })),
     },
     '/round/people': { households: { due: [{ name: 'due name' }], other: [{ name: 'other name' }] } },
-    '/diary': { items: ['due', 'other'].map(household => ({ household, heard: `${household} words` })) },
+    '/diary': {
+      items: ['due', 'other'].map(household => ({ entry_id: household, household, heard: `${household} words` })),
+    },
   })
   const server = fakeServer(({ path }: Received) =>
     json(answers()[path.split('?')[0]!] ?? { path, version: state.version }),
@@ -57,6 +63,7 @@ test.each([
   [true, url('/cases/{case_id}', CASE)],
   [true, url('/cases/{case_id}/timeline', CASE)],
   [true, '/round/homes' as const],
+  [true, url('/cases', { mine: true, limit: 20 })],
   [false, url('/department/orders/{order_id}', ORDER)],
 ])("the day's work opens without a network and without having been opened (%s, %s)", async (isWorker, address) => {
   const { server } = district()
@@ -76,6 +83,33 @@ test('a check is fetched again only when it has changed', async () => {
     counts.push(fetched())
   }
   expect(counts).toEqual([1, 1, 2])
+})
+
+test.each([true, false])("the photos of the day's work are kept, and expire with it (%s)", async isWorker => {
+  district()
+  const page = await openPage()
+  await page.keepDay(isWorker)
+  expect(await page.stored()).toContain('reduced before')
+  vi.setSystemTime(Date.now() + 73 * HOUR_MS)
+  await (await import('../src/api/copies')).eraseExpiredCopies()
+  expect(await page.stored()).not.toContain('reduced')
+})
+
+test('a photo that is no longer listed is deleted', async () => {
+  const { state } = district()
+  const page = await openPage()
+  await page.keepDay(true)
+  Object.assign(state, { version: 2, photo: 'after' })
+  vi.setSystemTime(Date.now() + HOUR_MS / 2)
+  await page.keepDay(true)
+  expect((await page.stored()).match(/reduced \w+/g)).toEqual(['reduced after'])
+})
+
+test('the diary has the entries of the households that are due without having been opened', async () => {
+  district()
+  await (await openPage()).keepDay(true)
+  const { storedEntries } = await import('../src/phone/round/stored')
+  expect((await storedEntries()).map(({ heard }) => heard)).toEqual(['due words'])
 })
 
 test('of a household that is not due, or no longer, only the address is stored', async () => {

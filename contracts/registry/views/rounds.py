@@ -9,6 +9,7 @@ from enum import StrEnum
 from uuid import UUID
 
 import msgspec
+from msgspec import UNSET, UnsetType
 
 from contracts.registry.views.people import Relation
 from contracts.vocabulary import Name
@@ -90,7 +91,7 @@ class CommitmentView(msgspec.Struct, frozen=True, kw_only=True):
     errand: Errand | None
     lapsed: bool = False
     confidential: bool = False
-    lacks_principal: bool = False
+    lacks_principal: bool | UnsetType = UNSET
 
 
 class DayWritten(msgspec.Struct, frozen=True, kw_only=True):

@@ -161,6 +161,7 @@ const zh = {
   removeFile: (n: number): string => `删除上报时的第${n}张`,
   picture: (stage: string, n: number): string => `${stage}，第${n}张`,
   document: '打开文件',
+  pictureMissing: '照片没能打开，联网后再看',
 
   // Where
   reported: '上报',
@@ -390,6 +391,7 @@ const en: typeof zh = {
 
   picture: (stage, n) => `${stage}, picture ${n}`,
   document: 'Open the document',
+  pictureMissing: 'This photo did not load. Try again with a network',
 
   reported: 'Reported',
   channels: {

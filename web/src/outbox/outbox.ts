@@ -48,7 +48,7 @@ type WithoutFilled<B> = {
 export interface Submission<T> extends Omit<Request, 'path' | 'body' | 'next'> {
   path: T
   body: NoInfer<WithoutFilled<Body<T>>>
-  next?: (Submission<Url<'/cases/{case_id}/diary'>> | Submission<'/round/visits'>)[]
+  next?: Submission<Url<'/cases/{case_id}/diary'>>[]
 }
 
 /** Return the URL of a step on a case that has no id yet. */

@@ -18,6 +18,7 @@ const LONGER_SIDE = 1600
 const SHORTER_SIDE = 800
 const LONGEST_SIDE = 16_000
 const PREVIEW_SIDE = 160
+const PATIENCE_MS = 30_000
 
 /** The number of files that are being made ready. A form that is sent meanwhile would leave them out. */
 export const unready = shallowRef(0)
@@ -59,6 +60,14 @@ async function shrink(file: File): Promise<Shot> {
   } finally {
     URL.revokeObjectURL(address)
   }
+}
+
+/** Fetch a picture and return it reduced, as a data address. Throws if it does not come. */
+export async function reduce(address: string, longerSide: number): Promise<string> {
+  const picture = new Image()
+  picture.src = address
+  await Promise.race([picture.decode(), new Promise((_, reject) => setTimeout(reject, PATIENCE_MS))])
+  return addressOf(await paint(picture, [picture.naturalWidth, picture.naturalHeight], longerSide))
 }
 
 const longerSideOf = (width: number, height: number): number =>

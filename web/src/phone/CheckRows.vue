@@ -1,28 +1,38 @@
 <script setup lang="ts">
+import { computed } from 'vue'
 import { now } from '../api/time'
 import type { CasePage } from '../api/types'
+import { waiting } from '../outbox/outbox'
 import { moment } from '../words/time'
 import { caseTitle } from '../words/title'
 import { named, words } from '../words/words'
+import { t } from './round/words'
 import Row from './Row.vue'
 
-/** The cases that a grid worker has to check, with the time that is left. */
-defineProps<{ page: CasePage | null }>()
+/** The cases that a grid worker has to check, with the time that is left; last, those whose check waits to be sent. */
+const { page } = defineProps<{ page: CasePage | null }>()
+const isChecked = (id: string) =>
+  waiting.value.some(({ kind, caseId }) => caseId === id && (kind === 'check' || kind === 'failCheck'))
+const rows = computed(() =>
+  (page?.items ?? [])
+    .map(each => ({ ...each, isChecked: isChecked(each.case_id) }))
+    .sort((one, other) => Number(one.isChecked) - Number(other.isChecked)),
+)
 const isLate = (due: string | null | undefined) => !!due && Date.parse(due) < now()
 </script>
 
 <template>
   <ul>
     <Row
-      v-for="each in page?.items"
+      v-for="each in rows"
       :key="each.case_id"
       :href="`/cases/${each.case_id}`"
       :step="each.step"
       :preview="each.preview"
       :title="caseTitle(each.excerpt, each.category)"
       :note="each.address || named(page?.names, each.category)"
-      :state="each.due_at ? (isLate(each.due_at) ? words.late : words.dueBy(moment(each.due_at))) : ''"
-      :tone="isLate(each.due_at) ? 'late' : 'waits'"
+      :state="each.isChecked ? t.checkWaits : each.due_at ? (isLate(each.due_at) ? words.late : words.dueBy(moment(each.due_at))) : ''"
+      :tone="each.isChecked ? 'done' : isLate(each.due_at) ? 'late' : 'waits'"
     />
   </ul>
 </template>

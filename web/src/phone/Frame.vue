@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { connection, entries, send, waiting } from '../outbox/outbox'
+import { connection, entries, refused, send, waiting } from '../outbox/outbox'
 import { isAtRisk } from '../outbox/store'
 import { path } from '../shell/router'
 import { account, may, places, renewing } from '../shell/session'
@@ -45,7 +45,7 @@ function tabsOf(): (keyof typeof ICONS)[] {
     </header>
     <div v-if="connection === 'unreachable' || connection === 'signed-out'" class="notice" role="status">
       <p v-if="connection === 'signed-out'">{{ words.signedOut }}</p>
-      <p v-else><strong>{{ words.offline }}</strong>{{ waiting.length ? words.offlineKept(waiting.length) : words.keptAll }}</p>
+      <p v-else><strong>{{ words.offline }}</strong>{{ waiting.length ? words.offlineKept(waiting.length) : words.keptAll }}{{ refused.length ? words.offlineHeld(refused.length) : '' }}</p>
       <button v-if="connection === 'signed-out'" class="button" type="button" @click="renewing = true">{{ words.signIn }}</button>
       <button v-else-if="waiting.length" class="button" type="button" @click="send">{{ words.sendNow }}</button>
     </div>

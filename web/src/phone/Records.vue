@@ -38,12 +38,13 @@ const isUnsent = computed(() =>
       (body.danger || state === 'refused' || (state === 'waiting' && connection.value === 'unreachable')),
   ),
 )
+const isTicked = computed(() => kept.value.some(({ state, body }) => state !== 'arrived' && body.danger))
 </script>
 
 <template>
   <Frame>
     <h1>{{ words.records }}</h1>
-    <Emergency v-if="hasDanger || isUnsent" :reason="hasDanger ? words.dangerHeard : words.dangerUnsent" />
+    <Emergency v-if="hasDanger || isUnsent" :calm="!hasDanger && !isTicked" :reason="hasDanger ? words.dangerHeard : words.dangerUnsent" />
     <Kept :entries="kept" />
     <Listing :reading="cases" :empty="!cases.answer.value?.items.length && !kept.length" :nothing="words.nothingYet">
       <CaseRows :page="cases.answer.value" />

@@ -3,7 +3,9 @@ import { callerId, Problem } from '../api/call'
 import { api } from '../api/client'
 import { ageOf, copiesAt, copyOf, dropCopy, keepCopy } from '../api/copies'
 import { url, type Answer, type Target } from '../api/routes'
-import type { CasePage, DiaryPage, OrderPage, Round } from '../api/types'
+import { now } from '../api/time'
+import type { CasePage, DiaryPage, EvidenceFile, EvidenceFiles, OrderPage, Round } from '../api/types'
+import { keepOnly, keepPicture, keptPicture, worthKeeping } from './keptPictures'
 import { dueIn, lastEntries, storedDiary, storedHomes, storedLedger } from './round/stored'
 
 /** What has not changed is fetched again after this time, so that it lasts nearly three days from the last network. */
@@ -19,9 +21,9 @@ const [DAY, HOUSEHOLDS] = ['day', 'households']
 let turn: Promise<void> = Promise.resolve()
 
 /** Do one thing at a time, which leaves the line to the open page. What fails is tried again the next time. */
-function inTurn(work: () => Promise<void>): Promise<void> {
+function inTurn(work: () => Promise<unknown>): Promise<void> {
   const owner = callerId()
-  return (turn = turn.then(() => (owner === callerId() ? work() : undefined)).catch(() => {}))
+  return (turn = turn.then(async () => void (owner === callerId() && (await work()))).catch(() => {}))
 }
 
 /** Fetch and store an answer; null if it is refused, as for a case that has moved on. Throws: Unreachable, Problem. */
@@ -55,20 +57,41 @@ async function fetchPage(own: Target<'get'>, version: number, others: Target<'ge
 
 const storyOf = (of: { case_id: string }) => [url('/cases/{case_id}/timeline', of), url('/cases/{case_id}/orders', of)]
 
-async function fetchChecks(checks: CasePage['items']): Promise<void> {
+/** Keep the photos of lists of evidence that have been fetched, and return them. */
+async function fetchPhotos(lists: Target<'get'>[]): Promise<EvidenceFile[]> {
+  const photosOf = async (list: string) => worthKeeping((await copyOf<EvidenceFiles>(list))?.answer.items ?? [])
+  const all: EvidenceFile[] = []
+  for (const list of lists) {
+    // A photo's link lasts only for a while.
+    for (const photo of await photosOf(list))
+      if (Date.parse(photo.expires_at ?? '') < now() && !(await keptPicture(photo))) {
+        await fetchCopy(list)
+        break
+      }
+    for (const photo of await photosOf(list)) {
+      await keepPicture(photo)
+      all.push(photo)
+    }
+  }
+  return all
+}
+
+async function fetchChecks(checks: CasePage['items']): Promise<EvidenceFile[]> {
   for (const each of checks)
     await fetchPage(url('/cases/{case_id}', each), each.version, [
       ...storyOf(each),
       url('/cases/{case_id}/evidence', each),
     ])
+  return fetchPhotos(checks.map(each => url('/cases/{case_id}/evidence', each)))
 }
 
-async function fetchOrders(orders: OrderPage['items']): Promise<void> {
+async function fetchOrders(orders: OrderPage['items']): Promise<EvidenceFile[]> {
   for (const each of orders)
     await fetchPage(url('/department/orders/{order_id}', each), each.version, [
       ...storyOf(each),
       url('/department/orders/{order_id}/evidence', each),
     ])
+  return fetchPhotos(orders.map(each => url('/department/orders/{order_id}/evidence', each)))
 }
 
 /** Fetch the addresses of all households and the rest of those that are due; forget the rest of those that were. */
@@ -100,11 +123,15 @@ export const keepDay = (isGridWorker: boolean): Promise<void> =>
       const round = await fetchCopy('/round')
       await fetchCopy('/watches')
       if (round) await fetchHouseholds(round)
-      await fetchChecks(checks?.items ?? [])
-    } else
+      await fetchCopy(url('/cases', { mine: true, limit: ROWS }))
+      await keepOnly(await fetchChecks(checks?.items ?? []))
+    } else {
+      const orders: OrderPage['items'] = []
       for (const state of ['signed', 'offered'] as const)
-        await fetchOrders(
-          (await fetchCopy(url('/department/orders', { state, order: 'due', limit: ROWS })))?.items ?? [],
+        orders.push(
+          ...((await fetchCopy(url('/department/orders', { state, order: 'due', limit: ROWS })))?.items ?? []),
         )
+      await keepOnly(await fetchOrders(orders))
+    }
     await keepCopy(DAY, true)
   })

@@ -4,9 +4,11 @@ import { attempt, explain } from '../api/attempt'
 import { api } from '../api/client'
 import { url } from '../api/routes'
 import { readHomes } from '../phone/round/stored'
+import { t } from '../phone/round/words'
 import { may } from '../shell/session'
 import Finder from '../ui/Finder.vue'
 import { nameOf, words } from '../words/words'
+import { isAddress } from './address'
 import type { Home } from './place'
 
 /** One of the households of a building. A grid worker has them without a network. */
@@ -34,6 +36,6 @@ const fault = computed(() => loading.fault || (own?.problem.value ? explain(own.
 </script>
 
 <template>
-  <Finder v-if="homes" :items="items" :label="words.search" @chosen="emit('chosen', $event.home)" />
+  <Finder v-if="homes" :items="items" :label="words.search" :way="{ finds: isAddress, hint: t.findHomeHow }" @chosen="emit('chosen', $event.home)" />
   <p v-else class="soft" role="status">{{ fault ? [fault, words.writeTheFlat].join(' ') : words.loading }}</p>
 </template>

@@ -13,6 +13,7 @@ const PHONE: Record<string, Page> = {
   '/today': () => import('../phone/round/Today.vue'),
   '/diary': () => import('../phone/round/Diary.vue'),
   '/diary/:id': () => import('../phone/round/Entry.vue'),
+  '/errands': () => import('../phone/round/Errands.vue'),
   '/errands/:id': () => import('../phone/round/Errand.vue'),
   '/watches': () => import('../phone/care/WatchPage.vue'),
   '/watches/:id': () => import('../phone/care/AgreeWatch.vue'),

@@ -1,14 +1,14 @@
 <script setup lang="ts">
 import { words } from '../words/words'
 
-/** The emergency numbers, each of which dials with one tap. `reason` says why they are shown. */
-defineProps<{ reason: string }>()
+/** The emergency numbers, each of which dials with one tap. `reason` says why they are shown; `calm`, that no danger is known. */
+defineProps<{ reason: string; calm?: boolean }>()
 
 const NUMBERS = [119, 120, 110] as const
 </script>
 
 <template>
-  <div class="emergency" role="status">
+  <div class="emergency" :class="{ calm }" role="status">
     <p>{{ reason }}</p>
     <a v-for="number in NUMBERS" :key="number" class="button" :href="`tel:${number}`"><b>{{ number }}</b><small>{{ words.emergency[number] }}</small></a>
     <p v-if="$slots.default" class="advice"><slot /></p>
@@ -30,7 +30,11 @@ p {
   font-weight: 650;
   grid-column: 1 / -1;
 }
-.advice {
+.calm {
+  background: var(--sunk);
+}
+.advice,
+.calm p {
   color: var(--ink);
   font-weight: 400;
 }

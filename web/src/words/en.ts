@@ -179,6 +179,7 @@ export const en: typeof zh = {
     watch: 'Neighbour watch',
   },
   offline: 'You are offline',
+  offlineHeld: n => ` ${n} more ${n === 1 ? 'waits' : 'wait'} for your changes.`,
   offlineKept: n => `${n === 1 ? '1 item is' : `${n} items are`} saved on this phone and will be sent automatically.`,
   notStored: 'This phone has no room to store this. Keep the page open until everything has been sent.',
   keptAll: 'Carry on as usual. Everything is sent once you are back online.',

@@ -173,6 +173,7 @@ export const zh = {
     watch: '邻里守望',
   },
   offline: '现在没有网络',
+  offlineHeld: (n: number): string => `另有${n}件等您修改。`,
   offlineKept: (n: number): string => `${n}件已存在手机里，有网时自动发送。`,
   keptAll: '可以照常使用，有网时自动发送。',
   notStored: '手机没有地方存了，发送完之前请不要关闭本页。',

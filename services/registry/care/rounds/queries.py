@@ -5,6 +5,7 @@ from datetime import datetime, timedelta
 from typing import NamedTuple
 from uuid import UUID
 
+from msgspec import UNSET
 from sqlalchemy import Connection
 
 from chassis.cursors import Cursors
@@ -97,7 +98,7 @@ def get_round(database: Database, principal: Principal, _query: GetRound) -> Rou
                 errand=each.errand.terms() if each.errand else None,
                 lapsed=each.commitment_id in lapsed,
                 confidential=each.confidential,
-                lacks_principal=each.errand is not None and each.person_id is None,
+                lacks_principal=each.person_id is None if each.errand else UNSET,
             )
             for each in found
         ),

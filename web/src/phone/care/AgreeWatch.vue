@@ -5,6 +5,8 @@ import { draft } from '../../outbox/draft'
 import { keep } from '../../outbox/outbox'
 import { go } from '../../shell/router'
 import Frame from '../Frame.vue'
+import { readHomes } from '../round/stored'
+import { t as ofRound } from '../round/words'
 import Person from './Person.vue'
 import { t } from './words'
 
@@ -14,6 +16,7 @@ const people = [0, 1, 2].map(() => ({ household: null as string | null, id: null
 const form = draft('watch', { people, weekdays: [1, 2, 3, 4, 5, 6, 7], hour: 9, about: '', kin: '', signed: false }, [])
 const fields = form.fields
 const fault = ref('')
+const homes = readHomes().answer
 
 async function agree() {
   const { people: chosen, kin, ...terms } = fields.value
@@ -34,7 +37,11 @@ async function agree() {
 
 <template>
   <Frame back="/today">
-    <form class="stack" @submit.prevent="agree">
+    <div v-if="homes?.items.length === 0" class="stack">
+      <h1>{{ t.agree }}</h1>
+      <p class="card" role="status">{{ ofRound.noHomes }}</p>
+    </div>
+    <form v-else class="stack" @submit.prevent="agree">
       <h1>{{ t.agree }}</h1>
       <Person v-for="(each, at) in fields.people" :key="at" v-model="each.id" v-model:household="each.household" :label="[t.elder, ...t.neighbours][at]!" />
       <fieldset class="field">

@@ -4,7 +4,11 @@ import Household from '../round/Household.vue'
 import { nameOfDweller, readDwellers } from './dwellers'
 
 /** Somebody whom one looks after: first the household, then one of those who live there. */
-defineProps<{ label: string }>()
+defineProps<{
+  label: string
+  /** What to say if the residents cannot be read. */
+  unavailable?: string
+}>()
 const person = defineModel<string | null>({ required: true })
 const household = defineModel<string | null>('household', { default: null })
 const { people, fault } = readDwellers(() => household.value)
@@ -22,6 +26,7 @@ watch(people, found => found.length === 1 && (person.value = found[0]!.person_id
         <input v-model="person" class="unseen" type="radio" :name="name" :value="each.person_id"><span class="button">{{ nameOfDweller(each) }}</span>
       </label>
     </div>
-    <p v-if="fault" class="soft" role="status">{{ fault }}</p>
+    <p v-if="fault" class="soft" role="status">{{ unavailable ?? fault }}</p>
+    <slot v-else />
   </div>
 </template>

@@ -47,7 +47,7 @@ const save = () =>
   <details class="fold" :open="isOpen" @toggle="isOpen = ($event.target as HTMLDetailsElement).open">
     <summary>{{ t.correct }}</summary>
     <form v-if="isOpen" class="stack" @submit.prevent="save">
-      <Household v-model="fields.household" none @update:model-value="fields.person_id = null" />
+      <Household v-model="fields.household" :none="t.noHome" @update:model-value="fields.person_id = null" />
       <p v-if="entry.case_id && fields.household !== entry.household" class="soft">{{ t.caseStays }}</p>
       <fieldset v-if="fields.household" class="field">
         <legend>{{ t.met }}</legend>

@@ -1,20 +1,31 @@
 <script setup lang="ts">
+import { shallowRef, watch } from 'vue'
 import { readList } from '../../api/answers'
 import { attempt } from '../../api/attempt'
+import { Unreachable } from '../../api/call'
 import { download } from '../../api/client'
 import { url } from '../../api/routes'
 import { localDay } from '../../api/time'
+import type { DiaryEntryView } from '../../api/types'
 import { entries } from '../../outbox/outbox'
 import Listing from '../../ui/Listing.vue'
 import Frame from '../Frame.vue'
 import Kept from '../Kept.vue'
 import Correction from './Correction.vue'
 import Entries from './Entries.vue'
-import { storedDiary } from './stored'
+import { storedDiary, storedEntries } from './stored'
 import { t } from './words'
 
 const diary = readList('/diary', undefined, { stored: storedDiary })
 const sending = attempt()
+/** What the device has, if the diary has not been read since the page was opened. */
+const atHand = shallowRef<DiaryEntryView[] | null>(null)
+const openedAt = Date.now()
+const isCutOff = () => diary.problem.value instanceof Unreachable && diary.at.value < openedAt
+watch(diary.problem, async () => {
+  const found = isCutOff() && (await storedEntries())
+  atHand.value = found && isCutOff() ? found : null
+})
 </script>
 
 <template>
@@ -23,7 +34,11 @@ const sending = attempt()
     <button type="button" class="button plain" @click="sending.run(() => download(url('/diary/file', { since: localDay(-90) })))">{{ t.export }}</button>
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
     <Kept :entries="entries.filter(({ kind, state }) => kind === 'diary' && state !== 'arrived')" />
-    <Listing :reading="diary" :empty="!diary.answer.value?.items.length" :nothing="t.nothingWritten">
+    <template v-if="atHand">
+      <p class="soft" role="status">{{ t.diaryAtHand }}</p>
+      <Entries :items="atHand" places />
+    </template>
+    <Listing v-else :reading="diary" :empty="!diary.answer.value?.items.length" :nothing="t.nothingWritten">
       <Entries v-slot="{ entry }" :items="diary.answer.value?.items ?? []" places>
         <Correction v-if="entry.correctable" :key="entry.corrected_at ?? ''" :entry="entry" @corrected="diary.refresh" />
       </Entries>

@@ -3,7 +3,7 @@ import { computed, ref } from 'vue'
 import { read } from '../../api/answers'
 import { isTooShort } from '../../api/limits'
 import { localDay } from '../../api/time'
-import { PlanVisitsLimits, WriteEntryLimits } from '../../api/lengths'
+import { WriteEntryLimits } from '../../api/lengths'
 import type { WriteEntry } from '../../api/types'
 import { draft } from '../../outbox/draft'
 import { keep, pendingCaseUrl, type Submission } from '../../outbox/outbox'
@@ -65,7 +65,7 @@ function faultOf(reports: boolean): string {
   const { met, heard, isKept, promises, promise: owed, promiseBy, everyDays, why } = fields.value
   if (reports && !heard.trim()) return t.needsReportWords
   if (promises && (isTooShort(owed, WriteEntryLimits.promise) || !promiseBy)) return t.needsPromise
-  if (everyDays && fields.value.household && isTooShort(why, PlanVisitsLimits.about)) return t.needsWhy
+  if (everyDays && fields.value.household && isTooShort(why, WriteEntryLimits.visits_about)) return t.needsWhy
   return (met && fields.value.household) || promises || isKept || heard.trim() ? '' : t.needsSomething
 }
 
@@ -87,23 +87,12 @@ async function submit(reports: boolean) {
       ...(fields.value.person && { person_id: fields.value.person }),
       ...(confidential && { confidential }),
       ...(promises && { promise: owed.trim(), promise_by: promiseBy }),
+      ...(everyDays && visited && { every_days: everyDays, visits_about: why.trim() }),
       ...(isKept && { keeps: promised }),
     },
     times: { done_at: Date.now() },
     isPrivate: confidential,
   }
-  // Without a network the phone does not know of visits that are not due.
-  const plans: Submission<'/round/visits'>[] =
-    everyDays && visited
-      ? [
-          {
-            kind: 'visits',
-            path: '/round/visits',
-            title: [address, why.trim()].join(' · '),
-            body: { household: visited, every_days: everyDays, about: why.trim(), amends: true },
-          },
-        ]
-      : []
   if (reports) {
     const grid = home.value?.grid ?? account.value?.grid ?? null
     await keep({
@@ -121,9 +110,9 @@ async function submit(reports: boolean) {
       isPrivate: confidential,
       times: { occurred_at: Date.now() },
       draft: form,
-      next: [{ ...entry, path: pendingCaseUrl('diary') }, ...plans],
+      next: [{ ...entry, path: pendingCaseUrl('diary') }],
     })
-  } else await keep({ ...entry, path: '/diary', draft: form, next: plans })
+  } else await keep({ ...entry, path: '/diary', draft: form })
   go('/today')
 }
 
@@ -138,7 +127,7 @@ usePageClass('has-sticky-buttons')
         <p v-if="visits" class="soft">{{ visits.about }}</p>
       </header>
       <p v-if="promise" class="card"><label class="tick"><input v-model="fields.isKept" type="checkbox"><span>{{ t.isKept }}<small class="soft">{{ promise.about }}</small></span></label></p>
-      <Household v-if="!household || (isCorrected && !promised)" v-model="fields.household" none @update:model-value="fields.person = null" />
+      <Household v-if="!household || (isCorrected && !promised)" v-model="fields.household" :none="t.noHome" @update:model-value="fields.person = null" />
       <fieldset v-if="fields.household && !promised" class="field">
         <legend>{{ t.met }}</legend>
         <Choices v-model="fields.met" class="choice" :values="MET" :names="t.metHow" />
@@ -162,7 +151,7 @@ usePageClass('has-sticky-buttons')
       <fieldset v-if="fields.household && !home?.visits && !promised" class="field">
         <legend>{{ t.visitAgain }}</legend>
         <Choices v-model="fields.everyDays" class="periods" :values="PERIODS" :names="t.everyDays" />
-        <input v-if="fields.everyDays" v-model="fields.why" class="input" v-bind="PlanVisitsLimits.about" :aria-label="t.why" :placeholder="t.whyHow">
+        <input v-if="fields.everyDays" v-model="fields.why" class="input" v-bind="WriteEntryLimits.visits_about" :aria-label="t.why" :placeholder="t.whyHow">
         <p v-if="fields.everyDays && isConfidential" class="soft">{{ t.whyIsOpen }}</p>
       </fieldset>
       <p v-if="isConfidential && !promised" class="soft">{{ t.reportedInConfidence }}</p>

@@ -3,6 +3,7 @@ import { computed, watch } from 'vue'
 import { read, readList } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { CommitmentView } from '../../api/types'
+import { localDay } from '../../api/time'
 import { entries } from '../../outbox/outbox'
 import { wide } from '../../shell/router'
 import { may } from '../../shell/session'
@@ -16,6 +17,8 @@ import { keepChecks, keepHouseholds } from '../day'
 import Item from '../decide/Item.vue'
 import Frame from '../Frame.vue'
 import Kept from '../Kept.vue'
+import Row from '../Row.vue'
+import { stateOf } from './errand'
 import { t } from './words'
 
 /** What a grid worker has to do today: places to check, households to visit, promises to keep. */
@@ -43,12 +46,19 @@ const isWritten = (each: CommitmentView) =>
   )
 const items = computed(() => round.answer.value?.items.filter(each => !isWritten(each)) ?? [])
 const due = computed(() => items.value.filter(({ kind }) => kind !== 'errand'))
-const errands = computed(() => items.value.filter(({ kind }) => kind === 'errand'))
+const errands = computed(() => items.value.flatMap(each => (each.errand ? [{ ...each, errand: each.errand }] : [])))
+/** The promises of entries that the system does not have yet. */
+const promised = computed(() =>
+  written.value.flatMap(({ key, body: { promise, promise_by: by } }) =>
+    promise ? [{ key, about: String(promise), by: String(by) }] : [],
+  ),
+)
 
 const DAYS = [t.today, t.tomorrow, t.dayAfter]
 const daysUntil = ({ due_on: day }: CommitmentView) =>
   (Date.parse(day) - Date.parse(round.answer.value!.today)) / 86_400_000
 const whenOf = (each: CommitmentView) => (daysUntil(each) < 0 ? t.late : (DAYS[daysUntil(each)] ?? dayOf(each.due_on)))
+const dayNamed = (day: string) => DAYS.find((_, ahead) => localDay(ahead) === day) ?? dayOf(day)
 const noteOf = ({ kind, seen_on: seen, household, confidential }: CommitmentView, address: string) =>
   kind === 'visit'
     ? seen
@@ -65,6 +75,10 @@ const addressOf = ({ kind, commitment_id: id, household }: CommitmentView) =>
     <h1>{{ words.today }}</h1>
     <p v-if="round.answer.value?.written.entries" class="soft">{{ t.done(round.answer.value.written) }}</p>
     <Watches />
+    <div class="links first">
+      <a class="button main" href="/diary/new">{{ t.write }}</a>
+      <a class="button" href="/errands/new">{{ t.takeErrand }}</a>
+    </div>
     <Kept :entries="written" />
     <section v-if="checks && (checks.answer.value?.items.length || wide.matches)">
       <h2><a v-if="wide.matches" href="/desk/checks">{{ words.checks }}</a><template v-else>{{ words.checks }}</template></h2>
@@ -72,7 +86,10 @@ const addressOf = ({ kind, commitment_id: id, household }: CommitmentView) =>
     </section>
     <section>
       <h2>{{ t.due }}</h2>
-      <Listing :reading="round" :empty="!due.length" :nothing="t.nothingDue">
+      <ul v-if="promised.length">
+        <Row v-for="each in promised" :key="each.key" :title="each.about" :note="t.promiseWaits" :state="dayNamed(each.by)" tone="waits" />
+      </ul>
+      <Listing :reading="round" :empty="!due.length && !promised.length" :nothing="t.nothingDue">
         <ul>
           <Item
             v-for="each in due"
@@ -95,16 +112,15 @@ const addressOf = ({ kind, commitment_id: id, household }: CommitmentView) =>
           :key="each.commitment_id"
           :href="`/errands/${each.commitment_id}`"
           :title="each.about"
-          :note="named(each)"
-          :state="each.lapsed ? t.lapsed : each.errand?.office ? t.withOffice(each.errand.office) : t.untilDay(dayOf(each.due_on))"
-          :late="!each.errand?.office && daysUntil(each) < 0"
+          :note="[named(each), each.lacks_principal && t.noPrincipal].filter(Boolean).join(' · ')"
+          :state="stateOf(each)"
+          :late="!each.errand.office && daysUntil(each) < 0"
         />
       </ul>
     </section>
-    <div class="last">
-      <a class="button main" href="/diary/new">{{ t.write }}</a>
-      <a class="button" href="/errands/new">{{ t.takeErrand }}</a>
+    <div class="links">
       <a class="button plain" href="/diary">{{ t.diary }}</a>
+      <a class="button plain" href="/errands">{{ t.allErrands }}</a>
       <a class="button plain" href="/watches/new">{{ care.agree }}</a>
       <a class="button plain" href="/volunteers">{{ care.volunteers }}<template v-if="requests"> ({{ requests }})</template></a>
       <a class="button plain" href="/cards">{{ care.cards }}</a>
@@ -121,10 +137,13 @@ ul {
   gap: var(--gap-3);
   margin-top: var(--gap-3);
 }
-.last {
+.links {
   display: grid;
   gap: var(--gap-2);
   margin-top: var(--gap-6);
   grid-template-columns: repeat(auto-fit, minmax(max(8rem, 40%), 1fr));
+}
+.first {
+  margin-top: var(--gap-3);
 }
 </style>

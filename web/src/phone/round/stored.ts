@@ -1,8 +1,8 @@
 /** What of the round may stay on a device. Of households that are not on the day's list, that is only the address. */
 import { read, type Reading } from '../../api/answers'
-import { copyOf } from '../../api/copies'
+import { copiesAt, copyOf } from '../../api/copies'
 import { url } from '../../api/routes'
-import type { DiaryPage, Doorsteps, GridLedger, Round } from '../../api/types'
+import type { DiaryEntryView, DiaryPage, Doorsteps, GridLedger, Round } from '../../api/types'
 
 /** Return the households with a visit or a promise on the day's list. */
 export const dueIn = (round: Round | undefined): string[] => [
@@ -31,6 +31,18 @@ export async function storedDiary(page: DiaryPage): Promise<DiaryPage> {
       .filter(({ confidential, household }) => !confidential && (!household || listed.has(household)))
       .map(each => ({ ...each, earlier: each.earlier?.filter(version => !version.confidential) ?? [] })),
   }
+}
+
+/** Return the entries that this device has of any page of the diary, newest first, each as it was read last. */
+export async function storedEntries(): Promise<DiaryEntryView[]> {
+  const copies = await Promise.all((await copiesAt('/diary')).map(address => copyOf<DiaryPage>(address)))
+  const found = copies
+    .flatMap(copy => copy ?? [])
+    .sort((one, other) => one.at - other.at)
+    .flatMap(({ answer }) => answer.items)
+  return [...new Map(found.map(each => [each.entry_id, each])).values()].sort(
+    (one, other) => Date.parse(other.at) - Date.parse(one.at),
+  )
 }
 
 /** Read the households that somebody looks after. */

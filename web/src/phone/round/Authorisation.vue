@@ -1,0 +1,41 @@
+<script setup lang="ts">
+import { dayOf } from '../../words/time'
+import { linesOf, type Terms } from './errand'
+import { t } from './words'
+
+/** 授权委托书, as it is printed. */
+defineProps<{ terms: Terms; agent: string; address: string }>()
+const BLANK = '＿＿＿＿'
+</script>
+
+<template>
+  <section class="paper">
+    <h1>{{ t.authorisation }}</h1>
+    <p>{{ t.authorise(agent || BLANK, terms.deputy || BLANK) }}</p>
+    <p>{{ t.matter }}：{{ terms.about || BLANK }}</p>
+    <p>{{ t.scope }}：{{ terms.scope || BLANK }}</p>
+    <p>{{ t.until }}：{{ terms.until ? dayOf(terms.until) : BLANK }}</p>
+    <p v-for="each in linesOf(terms.originals)" :key="each">{{ t.originals }}：{{ each }}</p>
+    <p>{{ t.principal }}：{{ address || BLANK }}</p>
+    <p class="sign">{{ t.signature }}＿＿＿＿＿＿　{{ t.signedOn }}＿＿＿＿＿＿</p>
+  </section>
+</template>
+
+<style scoped>
+.paper {
+  display: none;
+}
+@media print {
+  .paper {
+    display: grid;
+    gap: 1.5em;
+    font-size: 14pt;
+  }
+  h1 {
+    text-align: center;
+  }
+  .sign {
+    margin-top: 3em;
+  }
+}
+</style>

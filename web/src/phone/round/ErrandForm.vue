@@ -1,0 +1,119 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { attempt } from '../../api/attempt'
+import { TakeErrandLimits } from '../../api/lengths'
+import { url } from '../../api/routes'
+import { localDay } from '../../api/time'
+import type { ErrandView } from '../../api/types'
+import { take } from '../../desk/queue/step'
+import { draft } from '../../outbox/draft'
+import { keep } from '../../outbox/outbox'
+import { prefilled } from '../../shell/prefill'
+import { go, id } from '../../shell/router'
+import { account } from '../../shell/session'
+import { inWords, nameOf } from '../../words/words'
+import Person from '../care/Person.vue'
+import Authorisation from './Authorisation.vue'
+import { bodyOf, missingIn, termsOf, type Terms } from './errand'
+import { readHomes } from './stored'
+import { t } from './words'
+
+/** The authorisation of a new errand, or the correction of one that is `taken`. */
+const { taken } = defineProps<{ taken?: ErrandView }>()
+const emit = defineEmits<{ closed: [] }>()
+
+const DAYS = 30
+const before: Terms = taken
+  ? termsOf(taken)
+  : { household: null, about: '', scope: '', deputy: '', until: localDay(DAYS), originals: '', copies: '' }
+const begun = prefilled()
+const form = draft(
+  taken ? `errand-correction ${taken.commitment_id} ${taken.earlier.length}` : `errand ${id.value}`,
+  { ...before, person: taken?.principal?.person_id ?? null, signed: false },
+  [],
+  // What was left unfinished for somebody else does not belong into this authorisation.
+  'person' in begun,
+)
+const { fields } = form
+Object.assign(fields.value, begun)
+const fault = ref('')
+const sending = attempt()
+
+const homes = readHomes()
+const address = computed(
+  () =>
+    nameOf(homes.answer.value?.items.find(({ code }) => code === fields.value.household)) || inWords(taken?.address),
+)
+/** Naming who has signed changes nothing on the paper. */
+const needsSignature = computed(() => !taken || JSON.stringify(bodyOf(fields.value)) !== JSON.stringify(bodyOf(before)))
+
+function faultOf(): string {
+  if (!fields.value.household && homes.answer.value?.items.length === 0) return t.errandNeedsHome
+  const missing = missingIn(fields.value)
+  if (missing.length) return t.missing(missing)
+  return needsSignature.value && !fields.value.signed ? t.needsSignature : ''
+}
+
+function close() {
+  form.clear()
+  emit('closed')
+}
+
+async function save() {
+  fault.value = faultOf()
+  if (fault.value) return
+  const body = { ...bodyOf(fields.value), person_id: fields.value.person, signed: fields.value.signed }
+  if (taken) return sending.run(() => take(url('/round/errands/{commitment_id}/corrections', taken), body).then(close))
+  const title = [address.value, body.about].join(' · ')
+  await keep({ kind: 'errand', path: '/round/errands', title, body, draft: form })
+  go('/today')
+}
+const print = () => window.print()
+</script>
+
+<template>
+  <form class="unprinted" novalidate @submit.prevent="save">
+    <h1>{{ taken ? t.correctErrand : t.takeErrand }}</h1>
+    <Person v-model="fields.person" v-model:household="fields.household" :label="t.home" :unavailable="t.principalLater">
+      <p v-if="fields.household" class="soft">{{ fields.person ? t.principalReads : t.choosePrincipal }}</p>
+    </Person>
+    <div class="field">
+      <label for="about">{{ t.matter }}</label>
+      <input id="about" v-model="fields.about" class="input" v-bind="TakeErrandLimits.about" :placeholder="t.matterHow">
+    </div>
+    <div class="field">
+      <label for="scope">{{ t.scope }}</label>
+      <input id="scope" v-model="fields.scope" class="input" v-bind="TakeErrandLimits.scope" :placeholder="t.scopeHow">
+    </div>
+    <div class="field">
+      <label for="deputy">{{ t.deputy }}</label>
+      <input id="deputy" v-model="fields.deputy" class="input" v-bind="TakeErrandLimits.deputy">
+    </div>
+    <div class="field">
+      <label for="until">{{ t.until }}</label>
+      <input id="until" v-model="fields.until" class="input" type="date">
+    </div>
+    <div class="field">
+      <label for="originals">{{ t.originals }}</label>
+      <textarea id="originals" v-model="fields.originals" class="input" rows="2" :placeholder="t.originalsHow" />
+    </div>
+    <div class="field">
+      <label for="copies">{{ t.copies }}</label>
+      <textarea id="copies" v-model="fields.copies" class="input" rows="2" :placeholder="t.copiesHow" />
+    </div>
+    <button type="button" class="button" @click="print">{{ t.printIt }}</button>
+    <label v-if="needsSignature" class="tick"><input v-model="fields.signed" type="checkbox"><span>{{ taken ? t.isSignedAgain : t.isSigned }}</span></label>
+    <p v-if="taken" class="soft">{{ t.earlierStays }}</p>
+    <p v-if="fault || sending.fault" class="fault" role="alert">{{ fault || sending.fault }}</p>
+    <button class="button main" :disabled="sending.busy">{{ t.save }}</button>
+    <button v-if="taken" type="button" class="button plain" @click="close">{{ t.leaveAsItIs }}</button>
+  </form>
+  <Authorisation :terms="fields" :agent="taken?.agent ?? account?.display_name ?? ''" :address="address" />
+</template>
+
+<style scoped>
+form {
+  display: grid;
+  gap: var(--gap-6);
+}
+</style>

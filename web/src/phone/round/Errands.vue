@@ -1,0 +1,44 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { readList } from '../../api/answers'
+import { url } from '../../api/routes'
+import Listing from '../../ui/Listing.vue'
+import { inWords } from '../../words/words'
+import Item from '../decide/Item.vue'
+import Frame from '../Frame.vue'
+import { stateOf } from './errand'
+import Household from './Household.vue'
+import { t } from './words'
+
+/** All errands of the last year, with the finished ones; they do not stay on the device. */
+const household = ref<string | null>(null)
+const errands = readList(() => url('/round/errands', { household: household.value }), undefined, { isPrivate: true })
+</script>
+
+<template>
+  <Frame back="/today">
+    <h1>{{ t.allErrands }}</h1>
+    <Household v-model="household" :none="t.allHomes" />
+    <Listing :reading="errands" :empty="!errands.answer.value?.items.length" :nothing="t.noErrands">
+      <ul>
+        <Item
+          v-for="each in errands.answer.value?.items"
+          :key="each.commitment_id"
+          :href="`/errands/${each.commitment_id}`"
+          :title="each.about"
+          :note="inWords(each.address)"
+          :state="stateOf(each)"
+          :waits="!each.ended_at"
+        />
+      </ul>
+    </Listing>
+  </Frame>
+</template>
+
+<style scoped>
+ul {
+  display: grid;
+  gap: var(--gap-3);
+  margin-top: var(--gap-3);
+}
+</style>

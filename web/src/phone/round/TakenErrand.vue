@@ -1,0 +1,93 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { read } from '../../api/answers'
+import { explain } from '../../api/attempt'
+import { isTooShort } from '../../api/limits'
+import { HandInErrandLimits } from '../../api/lengths'
+import { url, type Target } from '../../api/routes'
+import { draft } from '../../outbox/draft'
+import { keep, type Submission } from '../../outbox/outbox'
+import { go } from '../../shell/router'
+import { moment } from '../../words/time'
+import { inWords, words } from '../../words/words'
+import Authorisation from './Authorisation.vue'
+import End from './End.vue'
+import { stateOf, termsOf, type Known } from './errand'
+import ErrandForm from './ErrandForm.vue'
+import ErrandTerms from './ErrandTerms.vue'
+import { t } from './words'
+
+/** An errand with its next steps, or the record of a finished one. Without a network it is as the day's list has it. */
+const { id } = defineProps<{ id: string }>()
+const { fields } = draft(`errand ${id}`, { signed: false, office: '' }, [])
+const isCorrecting = ref(false)
+
+const whole = read(() => url('/round/errands/{commitment_id}', { commitment_id: id }), { isPrivate: true })
+const round = read(() => '/round')
+const errand = computed((): Known | undefined => {
+  const listed = round.answer.value?.items.find(({ commitment_id: each }) => each === id)
+  return whole.answer.value ?? (listed?.errand ? { ...listed, errand: listed.errand } : undefined)
+})
+
+async function step<T extends Target<'post'>>(path: T, body: Submission<NoInfer<T>>['body']) {
+  await keep<T>({ kind: 'errand', path, title: errand.value!.about, body })
+  go('/today')
+}
+
+async function corrected() {
+  await whole.refresh()
+  isCorrecting.value = false
+  scrollTo(0, 0)
+}
+const print = () => window.print()
+</script>
+
+<template>
+  <ErrandForm v-if="isCorrecting && whole.answer.value" :taken="whole.answer.value" @closed="corrected" />
+  <template v-else-if="errand">
+    <article class="unprinted">
+      <header>
+        <h1>{{ errand.about }}</h1>
+        <p class="soft">{{ inWords(errand.address) }}</p>
+        <p v-if="errand.taken_at" class="soft">{{ t.takenBy(errand.agent!, moment(errand.taken_at)) }}</p>
+        <p class="label">{{ [stateOf(errand), errand.reason].filter(Boolean).join('：') }}</p>
+      </header>
+      <ErrandTerms :of="errand" />
+      <p v-if="errand.principal === null" class="soft">{{ t.principalMissing }}</p>
+      <div class="choice">
+        <button v-if="whole.answer.value" type="button" class="button" @click="isCorrecting = true">{{ errand.principal ? t.correct : t.namePrincipal }}</button>
+        <button type="button" class="button" @click="print">{{ t.printIt }}</button>
+      </div>
+      <p v-if="!whole.answer.value && whole.problem.value" class="soft">{{ t.correctLater }}</p>
+      <template v-if="!errand.ended_at">
+        <form v-if="errand.state === 'open' && !errand.lapsed" class="card" @submit.prevent="step(url('/round/{commitment_id}/submission', errand), { office: fields.office.trim() })">
+          <label for="office" class="label">{{ t.office }}</label>
+          <input id="office" v-model="fields.office" class="input" v-bind="HandInErrandLimits.office">
+          <button class="button" :disabled="isTooShort(fields.office, HandInErrandLimits.office)">{{ t.handIn }}</button>
+        </form>
+        <form class="card" @submit.prevent="step(url('/round/{commitment_id}/completion', errand), { signed: true })">
+          <label class="tick"><input v-model="fields.signed" type="checkbox"><span>{{ t.returned }}</span></label>
+          <button class="button main" :disabled="!fields.signed">{{ t.finish }}</button>
+        </form>
+        <End v-if="!errand.errand.originals.length" :id="id" :title="errand.about" />
+      </template>
+      <details v-if="errand.earlier?.length" class="fold">
+        <summary>{{ t.versions(errand.earlier.length) }}</summary>
+        <div v-for="(version, at) in errand.earlier" :key="at" class="stack">
+          <p>{{ version.about }} · {{ inWords(version.address) }}</p>
+          <ErrandTerms :of="version" />
+          <p class="soft">{{ t.correctedBy(version.corrected_by, moment(version.corrected_at)) }}</p>
+        </div>
+      </details>
+    </article>
+    <Authorisation :terms="termsOf(errand)" :agent="errand.agent ?? ''" :address="inWords(errand.address)" />
+  </template>
+  <p v-else role="status">{{ whole.problem.value ? explain(whole.problem.value) : words.loading }}</p>
+</template>
+
+<style scoped>
+article {
+  display: grid;
+  gap: var(--gap-6);
+}
+</style>
