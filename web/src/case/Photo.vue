@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { ref, watch } from 'vue'
 import type { EvidenceFile } from '../api/types'
-import { keptPicture } from '../phone/keptPictures'
 import { t } from './words'
 
 /** A photo of a case. Without a network it is the reduced one that this device has kept, which a tap enlarges. */
@@ -12,16 +11,20 @@ const kept = ref<string | undefined>()
 
 watch(
   () => props.file,
-  async file => {
-    hasFailed.value = false
-    kept.value = await keptPicture(file)
-  },
-  { immediate: true },
+  () => (hasFailed.value = false),
 )
+
+async function fallBack() {
+  kept.value = await import('../phone/keptPictures').then(
+    ({ keptPicture }) => keptPicture(props.file),
+    () => undefined,
+  )
+  hasFailed.value = true
+}
 </script>
 
 <template>
-  <a v-if="!hasFailed" :href="file.url!" target="_blank" rel="noreferrer"><img :src="file.url!" :alt="label" loading="lazy" :style="kept && { backgroundImage: `url(${kept})` }" @error="hasFailed = true"></a>
+  <a v-if="!hasFailed" :href="file.url!" target="_blank" rel="noreferrer"><img :src="file.url!" :alt="label" loading="lazy" @error="fallBack"></a>
   <button v-else-if="kept" type="button" :class="{ large: isLarge }" :aria-pressed="isLarge" @click="isLarge = !isLarge"><img :src="kept" :alt="label"></button>
   <p v-else class="soft">{{ t.pictureMissing }}</p>
 </template>
@@ -32,7 +35,7 @@ p {
   width: 100%;
   height: calc(var(--picture-width, 9rem) * 0.75);
   border-radius: var(--round);
-  background: var(--sunk) center / cover;
+  background: var(--sunk);
   object-fit: cover;
 }
 p {
