@@ -2,6 +2,7 @@
 
 import os
 import re
+import time
 from collections.abc import Iterator
 from datetime import timedelta
 
@@ -12,6 +13,7 @@ from chassis.local_time import first_moment, local_day
 from contracts.registry.views.people import Relation
 from demo.community_life import community_life
 from demo.district.people import person_id_of
+from gateway.clock import READ_AGAIN_S
 from tests.e2e.conftest import District
 from tests.e2e.desk import PICTURES, check, picture
 from tests.e2e.district import Person, eventually
@@ -121,6 +123,8 @@ def test_a_grid_workers_day(district, phone, neighbour):
         page.get_by_role("button", name="保存").click()
 
     let_it_be(district, 8, days=1)
+    # The phone dates what it writes offline by the time that the gateway has told it last.
+    time.sleep(READ_AGAIN_S)
     visits_without_a_network(district, phone)
     papers_go_out_and_come_back(district, phone)
 

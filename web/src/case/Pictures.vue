@@ -3,7 +3,7 @@ import { computed, ref } from 'vue'
 import { allows } from '../api/actions'
 import type { CaseView, EvidenceFile } from '../api/types'
 import ActionForm from '../desk/forms/ActionForm.vue'
-import Photo from './Photo.vue'
+import CasePhoto from '../phone/CasePhoto.vue'
 import { groupsOf } from './pictures'
 import { t } from './words'
 
@@ -29,7 +29,7 @@ function removed() {
         <li v-for="(file, index) in group.files" :key="file.media_id" :class="{ removing: file.media_id === removing }">
           <a v-if="file.kind === 'document'" :href="file.url!" target="_blank" rel="noreferrer" class="document">{{ t.document }}</a>
           <video v-else-if="file.kind === 'video'" :src="file.url!" :poster="file.poster_url ?? undefined" :aria-label="t.picture(group.label, index + 1)" controls preload="none" />
-          <Photo v-else :file="file" :label="t.picture(group.label, index + 1)" />
+          <CasePhoto v-else :file="file" :label="t.picture(group.label, index + 1)" />
           <button v-if="canRemove && file.stage === 'report'" type="button" class="button plain unprinted" :aria-label="t.removeFile(index + 1)" @click="removing = file.media_id">{{ t.remove }}</button>
         </li>
       </ul>

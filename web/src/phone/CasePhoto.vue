@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref, watch } from 'vue'
 import type { EvidenceFile } from '../api/types'
-import { t } from './words'
+import { t } from '../case/words'
 
 /** A photo of a case. Without a network it is the reduced one that this device has kept, which a tap enlarges. */
 const props = defineProps<{ file: EvidenceFile; label: string }>()
@@ -15,7 +15,7 @@ watch(
 )
 
 async function fallBack() {
-  kept.value = await import('../phone/keptPictures').then(
+  kept.value = await import('./keptPictures').then(
     ({ keptPicture }) => keptPicture(props.file),
     () => undefined,
   )
