@@ -19,12 +19,9 @@ import Added from './Added.vue'
 import DeskSteps from './steps/DeskSteps.vue'
 import Due from './Due.vue'
 import Facts from './Facts.vue'
-import CallReporter from './handling/CallReporter.vue'
-import Decided from './handling/Decided.vue'
 import Heading from './Heading.vue'
 import { useNames } from './names'
 import { stateOnDevice } from './order'
-import Orders from './Orders.vue'
 import Parts from './Parts.vue'
 import Pictures from './Pictures.vue'
 import { useRecord } from './record'
@@ -44,6 +41,9 @@ defineSlots<{ now?(): unknown; default?(story: { lines: Line[] }): unknown }>()
 
 const Dangers = defineAsyncComponent(() => import('../desk/danger/Dangers.vue'))
 const CallInDanger = defineAsyncComponent(() => import('./centre/CallInDanger.vue'))
+const CallReporter = defineAsyncComponent(() => import('./handling/CallReporter.vue'))
+const Decided = defineAsyncComponent(() => import('./handling/Decided.vue'))
+const Orders = defineAsyncComponent(() => import('./Orders.vue'))
 const Merged = defineAsyncComponent(() => import('./Merged.vue'))
 // A pane shows none of these.
 const Course = defineAsyncComponent(() => import('./Course.vue'))
@@ -180,7 +180,7 @@ const print = () => window.print()
         <PhoneSteps v-model="step" :view="withSteps" :order="order" :title="text" @done="recorded" />
       </template>
       <slot :lines="lines" />
-      <Orders :orders="otherOrders" :ledger="ledger" :names="names" :class="{ card: isPhone }" @done="recorded" />
+      <Orders v-if="otherOrders.length" :orders="otherOrders" :ledger="ledger" :names="names" :class="{ card: isPhone }" @done="recorded" />
       <Story v-if="lines.length" :lines="lines" :class="{ card: isPhone }" />
       <Merged v-if="view?.merged_count" :view="view" :names="names" :class="{ card: isPhone }" />
       <Notes v-if="hasNotes" :of="caseId" :class="{ card: isPhone }" />
