@@ -4,14 +4,12 @@ import { allows } from '../api/actions'
 import { refreshAll } from '../api/answers'
 import { now } from '../api/time'
 import type { CaseView, DepartmentOrder } from '../api/types'
-import Notice from '../desk/confidential/Notice.vue'
 import { Origin } from '../phone/care/origin'
 import { isLiveDanger } from '../phone/danger'
 import { hasDesk } from '../shell/router'
 import { categories, may } from '../shell/session'
 import DangerNotice from '../ui/DangerNotice.vue'
 import Emergency from '../ui/Emergency.vue'
-import Speak from '../ui/Speak.vue'
 import { caseTitle } from '../words/title'
 import { words } from '../words/words'
 import { LONGEST_HEADING, spanOf, spanOfOrder, titleOf } from './course'
@@ -43,6 +41,7 @@ const Dangers = defineAsyncComponent(() => import('../desk/danger/Dangers.vue'))
 const CallInDanger = defineAsyncComponent(() => import('./centre/CallInDanger.vue'))
 const CallReporter = defineAsyncComponent(() => import('./handling/CallReporter.vue'))
 const Decided = defineAsyncComponent(() => import('./handling/Decided.vue'))
+const Notice = defineAsyncComponent(() => import('../desk/confidential/Notice.vue'))
 const Orders = defineAsyncComponent(() => import('./Orders.vue'))
 const Merged = defineAsyncComponent(() => import('./Merged.vue'))
 // A pane shows none of these.
@@ -51,6 +50,7 @@ const Earlier = defineAsyncComponent(() => import('./Earlier.vue'))
 const Notes = defineAsyncComponent(() => import('./Notes.vue'))
 const Seal = defineAsyncComponent(() => import('./Seal.vue'))
 const CheckForm = defineAsyncComponent(() => import('./steps/CheckForm.vue'))
+const Speak = defineAsyncComponent(() => import('../ui/Speak.vue'))
 const PhoneSteps = defineAsyncComponent(() => import('./steps/PhoneSteps.vue'))
 const ReporterForm = defineAsyncComponent(() => import('./steps/ReporterForm.vue'))
 const isPhone = props.layout === 'phone'
