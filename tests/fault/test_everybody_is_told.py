@@ -26,6 +26,7 @@ from tests.support.cells import own_cell, start
 from tests.support.tencent import CODE, tencent_server
 
 KILLED = ["notify"] * 5 + ["sink"] * 5 + ["registry"] * 5 + ["rabbitmq"]
+RUBBISH = "0101"
 BURST = "供水主管爆裂，停水到今晚8点。小区东门有送水车，行动不便的居民请联系网格员送水上门。"
 
 
@@ -82,14 +83,15 @@ def none_left(district, service, sql):
         time.sleep(0.3)
 
 
-def reported(district):
-    return resident(district).post("/cases", a_report(occurred_at=clock.now(district).isoformat())).json()
+def reported(district, **changes):
+    report = a_report(occurred_at=clock.now(district).isoformat(), **changes)
+    return resident(district).post("/cases", report).json()
 
 
 def answered(district):
-    case = reported(district)
-    district.handle("CGJ", case["case_id"])
-    return case["number"]
+    """Have a street lamp repaired, and return how a message names it."""
+    district.handle("CGJ", reported(district)["case_id"])
+    return "桥头第一网格 路灯故障"
 
 
 def taken(wechat):
@@ -108,7 +110,7 @@ def test_an_open_page_shows_the_answer_within_two_seconds_and_a_closed_one_leave
     district, wechat, playwright
 ):
     let_it_be(district, 10)
-    seen = reported(district)
+    seen = reported(district, category=RUBBISH)
     with launch(playwright) as browser:
         page = handset(browser, district.base).sign_in("resident")
         page.get_by_role("link", name="消息").click()

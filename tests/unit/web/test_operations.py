@@ -15,7 +15,7 @@ FOR_PROGRAMS = {
     "plan_visits": "programs; on the phone, the diary entry that agrees regular visits carries them",
     "make_sandbox_order": "whoever tests a department's software",
     "import_rows": "scripts; the page imports through a job, which takes files of any length",
-    "add_piece": "a part of the tus protocol, which `outbox/resumable.ts` sends to the address that it is given",
+    "add_piece": "a part of the tus protocol, which `outbox/resumable.ts` sends to the address it is given",
     "give_upload_up": "a part of the tus protocol; an upload that nobody finishes is deleted after a week",
     "rule_outcome": "changes nothing: it computes an outcome for counts that are made up",
 }
@@ -41,7 +41,8 @@ KNOWN_GAPS = {
 }
 
 SOURCES = [COMMENT.sub("", each.read_text("utf-8")) for each in (*COMPONENTS, *MODULES)]
-_READING = r"(?:\bread\w*\(\s*(?:\(\) =>)?|\bapi\.get\(|\bgetResponse\(|filteredUrl\(|Filter<)\s*(?:url\()?\s*$"
+_READERS = r"\bread\w*\(\s*(?:\(\) =>)?|\bapi\.get\(|\bgetResponse\(|filteredUrl\(|Filter<"
+_READING = rf"(?:{_READERS})\s*(?:url\()?\s*$"
 
 
 def is_sent(operation: Operation, source: str) -> bool:
