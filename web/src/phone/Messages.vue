@@ -9,10 +9,9 @@ import { go } from '../shell/router'
 import { may } from '../shell/session'
 import Listing from '../ui/Listing.vue'
 import { since } from '../words/time'
-import { bilingual, inChinese, words } from '../words/words'
+import { inChinese, words } from '../words/words'
 import Frame from './Frame.vue'
 
-const t = bilingual({ danger: '危险警报' }, { danger: 'Danger alert' })
 const messages = readList(url('/messages', { everything: true }))
 const announcements = may('resident') ? read(() => '/announcements').answer : null
 
@@ -51,7 +50,7 @@ async function open(message: MessageView) {
         <li v-for="message in messages.answer.value?.items" :key="message.message_id" :data-unread="!message.read || undefined" :data-danger="message.danger || undefined">
           <button type="button" @click="open(message)">
             <span v-if="!message.read" class="unseen">{{ words.unread }}</span>
-            <strong v-if="message.danger">{{ t.danger }}</strong>
+            <strong v-if="message.danger">{{ words.dangerAlert }}</strong>
             <span class="text">{{ inChinese() ? message.text_zh : message.text_en }}</span>
             <span v-if="announced(message)">{{ announced(message) }}</span>
             <time class="soft">{{ since(Date.parse(message.at)) }}</time>

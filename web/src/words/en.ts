@@ -272,6 +272,7 @@ export const en: typeof zh = {
   warning: 'Warning',
   whatIsNear: 'What is near',
   volunteers: 'Volunteers',
+  dangerAlert: 'Danger alert',
   noMessages: 'No messages yet. You hear here when there is progress.',
   unread: 'Unread',
 

@@ -270,6 +270,7 @@ export const zh = {
   warning: '紧急通知',
   whatIsNear: '便民服务',
   volunteers: '志愿服务',
+  dangerAlert: '危险警报',
   noMessages: '还没有消息。办理有进展，会在这里告诉您。',
   unread: '未读',
 

@@ -1,1 +1,0 @@
-import{Nt as e,an as t,rn as n,rt as r}from"./index-QWuknOin.js";function i(i){let a=r({concurrent:!0});async function o(r,o){let s;return await a.run(()=>t(r,{body:o,key:e()}),e=>s=e instanceof n?e.code:`unreachable`),i(),s}return{act:o,sending:a}}export{i as t};

@@ -1,1 +1,0 @@
-import{hn as e,st as t,vn as n}from"./index-QWuknOin.js";var r=(r,i)=>r||e(t.value.find(({code:e})=>e===i))||n.noWords;export{r as t};
