@@ -20,6 +20,13 @@ REASON = "又不亮了, 请再派人来看看。"
 STEPS = [
     Taken("/withdrawal", "resident", {}, intake.WithdrawCase, {}),
     Taken("/question", "dispatcher", {"question": REASON}, intake.AskReporter, {"question": REASON}),
+    Taken(
+        "/department-question",
+        "department",
+        {"question": REASON},
+        intake.AskByDepartment,
+        {"question": REASON},
+    ),
     Taken("/answer", "hotline", {"text": REASON}, intake.AnswerQuestion, {"text": REASON, "evidence": ()}),
     Taken("/evidence", "department", {}, intake.AddEvidence, {"evidence": ()}),
     Taken("/place", "grid_worker", {"reason": REASON}, intake.CorrectPlace, {"reason": REASON, "grid": None}),
