@@ -63,7 +63,8 @@ class Station:
             each.stop()
 
     def _administrator(self) -> str:
-        name, password = "administrator", self.cell.secret("administrator")
+        # rabbitmqctl would read a password that begins with a dash as options.
+        name, password = "administrator", f"x{self.cell.secret('administrator')}"
         node = self.node()
         if name not in node._list_users():
             node.ctl("add_user", name, password)
