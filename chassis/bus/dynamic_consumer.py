@@ -9,6 +9,8 @@ from chassis.bus.inbound import Inbound
 from chassis.bus.link import Link
 
 DISCOVERY_INTERVAL_S, MAX_DISCOVERY_INTERVAL_S = 2.0, 60.0
+# No valid message comes near this size.
+OVERSIZED_BYTES, REST_S = 64 * 1024, 60.0
 
 
 class _Backoff(NamedTuple):
@@ -28,6 +30,9 @@ class DynamicConsumer(Consumer):
     and some queues existed only in an older cell.
 
     At most `window` messages of each queue are in progress, so a long queue does not block the others.
+    A queue that delivers an oversized message rests for a minute, so it fills up and the broker rejects more.
+    Emptied as fast as it is filled, it would keep up the broker's memory alarm, which blocks every publisher.
+
     Deleting a queue closes the connection; the next one is opened without it.
     """
 
@@ -55,6 +60,16 @@ class DynamicConsumer(Consumer):
         super()._process_next_batch(link)
         if time.monotonic() - self._discovered_at > DISCOVERY_INTERVAL_S:
             self._discover_queues(link)
+
+    def _handle_pending(self, link: Link) -> None:
+        for queue in {each.queue for each in self._pending if len(each.body) > OVERSIZED_BYTES}:
+            self._rest(link, queue)
+        super()._handle_pending(link)
+
+    def _rest(self, link: Link, queue: str) -> None:
+        if (tag := self._tags.pop(queue, None)) is not None:
+            link.cancel(tag)
+            self._backoffs[queue] = _Backoff(time.monotonic() + REST_S, DISCOVERY_INTERVAL_S)
 
     def _discover_queues(self, link: Link) -> None:
         for queue in self._find():

@@ -18,7 +18,7 @@ from tests.support.toy.process import eventually
 OWN, REPLIES_QUEUE = naming.department_queue(MISBEHAVING), naming.reply_queue(MISBEHAVING)
 # Measured on two cores: at most 0.6 s and 0.1 s. Behind the flood, answers would take minutes.
 SIGNED_WITHIN_S, ASKED_WITHIN_S = 6.0, 3.0
-# 4.5 s: dispatch reads 16 messages of 8 MiB before it comes to another department's.
+# The broker's memory alarm blocks all publishers until the queue of 8 MiB messages is full and rests.
 BEHIND_HUGE_MESSAGES_S = 45.0
 HEAD_START_S, ROUNDS = 1.5, 4
 

@@ -28,7 +28,8 @@ class Clock:
 class Arrival:
     """Messages that lie on the socket from a moment on."""
 
-    def __init__(self, at: float, count: int = 1, *, queue: str = "toy.inbox.0") -> None:
+    def __init__(self, at: float, count: int = 1, *, queue: str = "toy.inbox.0", size: int = 0) -> None:
+        self.size = size
         self.at = at
         self.count = count
         self.queue = queue
@@ -84,7 +85,7 @@ class ScriptedLink:
                 return
             for _ in range(arrival.count):
                 self._tags += 1
-                body = str(self._tags).encode()
+                body = str(self._tags).encode().ljust(arrival.size)
                 self._socket.append(Inbound(body, arrival.queue, "", {}, delivery_tag=self._tags))
             self._script.popleft()
 

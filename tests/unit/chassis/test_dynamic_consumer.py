@@ -17,8 +17,9 @@ OLD, NEW = "dispatch.replies", "dispatch.replies.NEU"
 class Broker(ScriptedLink):
     """A link to a broker that has `queues`, each from a moment on; when it was asked for which is noted."""
 
-    def __init__(self, clock: Clock, over: Callable[[], None], *, ends_at: float) -> None:
-        super().__init__(clock, [Arrival(ends_at, queue=NEW)], over)
+    def __init__(self, clock: Clock, over: Callable[[], None], *, ends_at: float, size: int) -> None:
+        first = [Arrival(0.0, queue=NEW, size=size)] if size else []
+        super().__init__(clock, [*first, Arrival(ends_at, queue=NEW)], over)
         self.queues: dict[str, float] = {NEW: 0.0}
         self.looks: list[tuple[str, float]] = []
 
@@ -31,11 +32,11 @@ class Broker(ScriptedLink):
         return [at for name, at in self.looks if name == queue]
 
 
-def seen(monkeypatch: pytest.MonkeyPatch, *, ends_at: float, **queues: float) -> Broker:
+def seen(monkeypatch: pytest.MonkeyPatch, *, ends_at: float, size: int = 0, **queues: float) -> Broker:
     """Run a consumer of both queues until `ends_at`; `old` and `new` are there from a moment on."""
     clock = Clock()
     stopping = threading.Event()
-    broker = Broker(clock, stopping.set, ends_at=ends_at)
+    broker = Broker(clock, stopping.set, ends_at=ends_at, size=size)
     broker.queues |= {OLD if name == "old" else NEW: at for name, at in queues.items()}
     monkeypatch.setattr(consumer_module, "Link", lambda _uri: broker)
     for each in (consumer_module, module):
@@ -69,3 +70,10 @@ def test_a_queue_that_comes_at_last_is_found_within_a_minute(monkeypatch: pytest
 
 def test_a_queue_that_is_consumed_is_not_looked_for_again(monkeypatch: pytest.MonkeyPatch) -> None:
     assert len(seen(monkeypatch, ends_at=600.0).looks_for(NEW)) == 1
+
+
+def test_a_queue_rests_after_an_oversized_message(monkeypatch: pytest.MonkeyPatch) -> None:
+    broker = seen(monkeypatch, ends_at=600.0, size=module.OVERSIZED_BYTES + 1)
+    first, again = broker.looks_for(NEW)
+    assert module.REST_S <= again - first <= module.REST_S + DISCOVERY_INTERVAL_S + 1.0
+    assert broker.did.index(f"cancel tag of {NEW}") < broker.did.index("ack 1")
