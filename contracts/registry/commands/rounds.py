@@ -60,6 +60,7 @@ class TakeErrand(RegistryCommand[CommitmentReceipt]):
     person_id: Annotated[UUID, described("Who has signed. Nobody else has it in their own data.")] | None = (
         None
     )
+    done_at: DoneAt | None = None
 
 
 class CorrectErrand(RegistryCommand[CommitmentReceipt]):
@@ -99,6 +100,7 @@ class FinishErrand(RegistryCommand[CommitmentReceipt]):
     command_id: UUID
     commitment_id: UUID
     signed: Annotated[bool, described("Whether the papers' receipt is signed.")]
+    done_at: DoneAt | None = None
 
 
 class EndCommitment(RegistryCommand[CommitmentReceipt]):

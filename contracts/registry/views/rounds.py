@@ -120,6 +120,8 @@ class Doorstep(msgspec.Struct, frozen=True, kw_only=True):
     grid: str
     visits: UUID | None = None
     building: str | None = None
+    visits_every_days: int | None = None
+    visits_due_on: date | None = None
 
 
 class Doorsteps(msgspec.Struct, frozen=True, kw_only=True):

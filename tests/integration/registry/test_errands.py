@@ -4,6 +4,7 @@ from datetime import timedelta
 from typing import Any
 from uuid import UUID, uuid4
 
+from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from contracts.registry.commands.rounds import CorrectErrand, FinishErrand, TakeErrand
@@ -18,7 +19,7 @@ from tests.integration.registry.test_watches import ELDER, town
 __all__ = ["town"]
 
 
-def taken(town: Database) -> UUID:
+def taken(town: Database, **changes: Any) -> UUID:
     command = TakeErrand(
         command_id=uuid4(),
         commitment_id=uuid4(),
@@ -29,6 +30,7 @@ def taken(town: Database) -> UUID:
         deputy="李晓明",
         signed=True,
         originals=("身份证",),
+        **changes,
     )
     do(town, command, by=WORKER)
     return command.commitment_id
@@ -54,6 +56,15 @@ def test_a_finished_errand_is_found_with_the_papers_that_were_given_back(town: D
     found = errand(town, finished)
     assert (found.state, found.errand.originals, found.ended_at is None) == ("kept", ("身份证",), False)
     assert queries.list_errands(town, WORKER, ListErrands(household=NEXT_DOOR)).items == ()
+
+
+def test_an_errand_that_is_sent_later_keeps_the_times_of_the_day(town: Database) -> None:
+    with town.reading() as connection:
+        morning = cell_now(connection) - timedelta(hours=9)
+    errand_id, noon = taken(town, done_at=morning), morning + timedelta(hours=3)
+    do(town, FinishErrand(command_id=uuid4(), commitment_id=errand_id, signed=True, done_at=noon), by=WORKER)
+    found = errand(town, errand_id)
+    assert (found.taken_at, found.ended_at) == (morning, noon)
 
 
 def test_an_errand_is_only_for_those_who_look_after_its_household(town: Database) -> None:

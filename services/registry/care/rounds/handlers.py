@@ -82,7 +82,8 @@ def take_errand(command: TakeErrand, uow: UnitOfWork) -> CommitmentReceipt:
         raise UnknownHousehold(household=command.household)
     if command.person_id is not None and residents.home_of(uow.connection, command.person_id) != home:
         raise Invalid(field="person_id")
-    return save(decisions.take_errand(command, home, by=by, now=uow.now), uow)
+    at = counted_at(command.done_at, after=uow.now - LONGEST_AGO, now=uow.now) or uow.now
+    return save(decisions.take_errand(command, home, by=by, now=at), uow)
 
 
 def correct_errand(command: CorrectErrand, uow: UnitOfWork) -> CommitmentReceipt:
@@ -121,7 +122,8 @@ def finish_errand(command: FinishErrand, uow: UnitOfWork) -> CommitmentReceipt:
     Raises: Forbidden, UnknownCommitment, IllegalTransition, EvidenceMissing.
     """
     found, by = load_commitment_for_carer(command.commitment_id, uow)
-    return save(decisions.finish(found, signed=command.signed, by=by.role, at=uow.now), uow)
+    at = counted_at(command.done_at, after=found.made_at, now=uow.now) or uow.now
+    return save(decisions.finish(found, signed=command.signed, by=by.role, at=at), uow)
 
 
 def end_commitment(command: EndCommitment, uow: UnitOfWork) -> CommitmentReceipt:

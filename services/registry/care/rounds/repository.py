@@ -124,8 +124,9 @@ WITH RECURSIVE below AS (
     UNION ALL SELECT p.code, p.parent, p.tier, p.name_zh, p.name_en, p.valid_to
     FROM place p JOIN below ON p.parent = below.code
 )
-SELECT below.code, below.name_zh, below.name_en,
-    place_above(below.code, 'grid'), c.commitment_id, doorway.parent
+SELECT below.code, below.name_zh, below.name_en, place_above(below.code, 'grid') AS grid,
+    c.commitment_id AS visits, doorway.parent AS building,
+    c.every_days AS visits_every_days, c.due_on AS visits_due_on
 FROM below JOIN place doorway ON doorway.code = below.parent
 LEFT JOIN commitment c ON c.household = below.code AND c.kind = 'visit' AND c.state = 'open'
 WHERE below.tier = 'household' AND below.valid_to IS NULL ORDER BY below.code
@@ -226,10 +227,7 @@ def grids_of(connection: Connection, community: str) -> tuple[str, ...]:
 def doorsteps(connection: Connection, grids: Sequence[str]) -> tuple[Doorstep, ...]:
     """Return the households of these grids."""
     rows = connection.execute(_DOORSTEPS, {"grids": list(grids)})
-    return tuple(
-        Doorstep(code=row[0], name_zh=row[1], name_en=row[2], grid=row[3], visits=row[4], building=row[5])
-        for row in rows
-    )
+    return tuple(Doorstep(**row) for row in rows.mappings())
 
 
 def due(connection: Connection, reader: Reader, *, until: date, limit: int) -> list[Commitment]:
