@@ -72,6 +72,19 @@ def test_a_department_that_is_complained_about_asks_through_the_case(trail: Trai
     assert (seen["state"], seen["answer"]) == ("in_progress", "东门口那一盏")
 
 
+def test_a_number_that_is_given_in_an_answer_reaches_the_crew(trail: Trail, phone: Handset) -> None:
+    case_id = trail.report()
+    order_id = trail.signed(case_id)
+    assert contact(trail, order_id) == "no_phone"
+    trail.case_when(case_id, "in_progress")
+    trail.take(OFFICER, case_id, "department-question", {"question": "请留一个电话"})
+    trail.take(RESIDENT, case_id, "answer", {"text": "5号楼502，电话199 0000 0007，下午在家"})
+    assert "0007" not in trail.person(OFFICER).get(f"/department/cases/{case_id}").json()["answer"]
+    page = phone.sign_in(OFFICER, f"/orders/{order_id}")
+    page.get_by_role("button", name="查看上报人电话").click()
+    expect(page.get_by_role("link", name="19900000007")).to_have_attribute("href", "tel:19900000007")
+
+
 def test_a_communitys_own_work_is_for_its_own_staff_alone(trail: Trail) -> None:
     case_id = trail.report(category=PLUMBING)
     order_id, other = (

@@ -327,11 +327,15 @@ class CaseView(CaseBase, frozen=True, kw_only=True):
 
 
 class ReporterToCall(msgspec.Struct, frozen=True, kw_only=True):
-    """The account of the reporter, who may be called about the case with this number."""
+    """The account of the reporter, who may be called about the case with this number.
+
+    `stated_phone` is a number that they gave in answer to a question.
+    """
 
     account_id: UUID
     number: str
     confidential: bool = False
+    stated_phone: str | None = None
 
 
 class HeldEvidence(Evidence, frozen=True, kw_only=True):

@@ -97,7 +97,7 @@ class RevealPhone(RegistryWritingQuery[PhoneRevealed]):
     """A reporter's phone number, for whoever handles the case with this `number`. The request is recorded.
 
     With `danger`, a dispatcher or a grid worker asks because of a danger to life. `confidential` is as in
-    `RevealPerson`.
+    `RevealPerson`. `stated_phone` is a number that the reporter gave in the case.
     """
 
     method: ClassVar[str] = "reveal_phone"
@@ -105,6 +105,7 @@ class RevealPhone(RegistryWritingQuery[PhoneRevealed]):
     number: str
     danger: bool = False
     confidential: bool = False
+    stated_phone: str | None = None
 
 
 class ListCorrections(RegistryQuery[CorrectionPage]):

@@ -147,9 +147,13 @@ class PersonRevealed(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=Tr
 
 
 class PhoneRevealed(msgspec.Struct, frozen=True, kw_only=True):
-    """A reporter's phone number. The disclosure is logged."""
+    """A reporter's phone number. The disclosure is logged.
+
+    `stated_phone` is another number, which the reporter gave in answer to a question.
+    """
 
     phone: str
+    stated_phone: str | None = None
 
 
 class CallerFound(msgspec.Struct, frozen=True, kw_only=True):

@@ -49,7 +49,10 @@ def phone_of_reporter(order_id: UUID) -> Response:
     reporter = send_query(
         GetReporterForDepartment(case_id=order.case_id, department_name="" if name is None else name.zh)
     )
-    return answer(send_query(RevealPhone(person_id=reporter.account_id, number=reporter.number)))
+    reveal = RevealPhone(
+        person_id=reporter.account_id, number=reporter.number, stated_phone=reporter.stated_phone
+    )
+    return answer(send_query(reveal))
 
 
 def _department_at_work(order: OrderView) -> str:

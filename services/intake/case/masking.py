@@ -29,6 +29,7 @@ _MASKED = (
     r"[0-9]{7,}[Xx]?",
 )
 _NUMBER = re.compile(rf"(?<![0-9])(?:(?P<kept>{'|'.join(_KEPT)})|{'|'.join(_MASKED)})(?![0-9])")
+_PHONE = re.compile(r"(?:(?:00)?86)?(?P<number>1[3-9][0-9]{9}|0[0-9]{9,11}|[2-9][0-9]{6,7})")
 _DIGITS_ONLY = str.maketrans(_FULL_WIDTH)
 
 # For PostgreSQL, on a text as the search index has it. It matches at least what `masked` hides.
@@ -40,6 +41,13 @@ def masked(text: str) -> str:
     """Mask the phone and identity numbers in a text, but not dates, amounts or flat numbers."""
     # Digits go first: in "张三13800000000" the name is no part of the number.
     return _mask_numbers(_mask_numbers(text, _DIGITS_ONLY), _PLAIN)
+
+
+def phones_in(text: str) -> list[str]:
+    """Return the mobile and landline numbers in a text, as digits that can be dialled."""
+    found = (each[0] for each in _NUMBER.finditer(text.translate(_DIGITS_ONLY)) if each["kept"] is None)
+    digits = (_PHONE.fullmatch(re.sub("[^0-9Xx]", "", each)) for each in found)
+    return [each["number"] for each in digits if each]
 
 
 def _mask_numbers(text: str, spelling: dict[int, str]) -> str:

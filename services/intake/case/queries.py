@@ -58,7 +58,7 @@ from services.intake.case.lists import reads as list_reads
 from services.intake.case.lists.conditions import Listing
 from services.intake.case.lists.department_search import handled_cases
 from services.intake.case.lists.filters import CURSORS, Cursor, Filters, parse_filters
-from services.intake.case.steps.reaching import reporter_in_danger, reporter_to_ring
+from services.intake.case.steps.reaching import reporter_in_danger, reporter_to_ring, stated_phone
 from services.intake.case.views import (
     excerpt_of,
     merged_report_view,
@@ -133,9 +133,10 @@ def reporter_for_department(
         if case is None or department_disclosure(principal, case) is None:
             raise NotFound
         categories = CategoryStore.find(connection, [case.category or ""]).values()
+        timeline = reads.timeline_of(connection, case.case_id)
     is_responsible = any(each.department == principal.department for each in categories)
     account = reporter_to_ring(case, department_name=query.department_name, is_responsible=is_responsible)
-    return ReporterToCall(account_id=account, number=case.number)
+    return ReporterToCall(account_id=account, number=case.number, stated_phone=stated_phone(timeline))
 
 
 def case_for_department(database: Database, principal: Principal, query: GetCaseForDepartment) -> CaseView:

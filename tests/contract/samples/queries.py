@@ -175,7 +175,13 @@ QUERIES = (
     GetCalendarYear(year=2012),
     registry.GetPerson(person_id=WORKER),
     registry.ListPersons(place="c01-g03", **_PAGE),
-    registry.RevealPhone(person_id=WORKER, number="140303-20260302-000001", danger=True, confidential=True),
+    registry.RevealPhone(
+        person_id=WORKER,
+        number="140303-20260302-000001",
+        danger=True,
+        confidential=True,
+        stated_phone="19900000002",
+    ),
     registry.RevealPerson(
         person_id=WORKER, fields=(Revealable.PHONE,), reason="电话回访, 核实漏水情况", confidential=True
     ),

@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from services.intake.case.masking import INDEXED_NUMBER, masked
+from services.intake.case.masking import INDEXED_NUMBER, masked, phones_in
 from services.intake.case.search.terms import normalise
 
 NUMBERS = [
@@ -79,3 +79,15 @@ def test_flats_dates_amounts_and_case_numbers_stay(text: str) -> None:
 @pytest.mark.parametrize("address", ["长安路288-1502", "238/1502室", "28栋302 1501"])
 def test_a_house_number_with_a_flat_is_no_phone_number(address: str) -> None:
     assert masked(f"{address}，电话2881502，3号楼138 0000 0000") == f"{address}，电话****，3号楼****"
+
+
+@pytest.mark.parametrize(
+    ("text", "phones"),
+    [
+        ("电话199 0000 0007，下午在家", ["19900000007"]),
+        ("+86 １９９００００００07 或 0353-2012345", ["19900000007", "03532012345"]),
+        ("5号楼502，2026-03-02 在家，身份证140303199001011234", []),
+    ],
+)
+def test_the_phone_numbers_of_a_text_can_be_dialled(text, phones):
+    assert phones_in(text) == phones

@@ -1,6 +1,7 @@
 """How those who help reach the reporter: by phone where that is safe, or by a question. Pure."""
 
 import re
+from collections.abc import Sequence
 from datetime import datetime
 from uuid import UUID
 
@@ -8,10 +9,11 @@ from chassis.principal import Principal
 from contracts.intake.commands.cases import AskByDepartment
 from services.intake.case import validation
 from services.intake.case.authority import authorize
-from services.intake.case.case import Case, Outcome, actor_for, advance
+from services.intake.case.case import Case, Entry, Outcome, actor_for, advance
 from services.intake.case.errors import NoLiveDanger, PhoneWithheld, ReporterUnknown
 from services.intake.case.guards import GuardInput
 from services.intake.case.lifecycle import UNRESOLVED, By, Step, transition
+from services.intake.case.masking import phones_in
 
 _PETITIONS = "07"
 _TAKE_REPORTS_FOR_OTHERS = frozenset({By.HOTLINE, By.CLERK})
@@ -51,6 +53,12 @@ def reporter_to_ring(case: Case, *, department_name: str, is_responsible: bool) 
     if case.confidential or is_petitioned or complains_about(_words_of(case), department_name):
         raise PhoneWithheld
     return case.reporter_id
+
+
+def stated_phone(timeline: Sequence[Entry]) -> str | None:
+    """Return the last phone number that was given in an answer; departments read the answer without it."""
+    answers = (each.detail.get("answer", "") for each in timeline if each.step is Step.ANSWER_QUESTION)
+    return next(reversed([phone for each in answers for phone in phones_in(each)]), None)
 
 
 def reporter_in_danger(case: Case, principal: Principal) -> UUID:

@@ -125,7 +125,8 @@ def reveal_phone(database: Database, context: Context, query: RevealPhone) -> Ph
     with database.writing(context) as uow:
         row = reads.person(uow.connection, query.person_id)
         found = callers.kept(uow, query.person_id) if row is None else person_of(row, person_settings().vault)
-        if found is None or found.phone is None:
+        phone = (found.phone if found else None) or query.stated_phone
+        if phone is None:
             raise NoPhone
         if row is None:
             caller_repository.log_reveal(uow.connection, caller_id=query.person_id, **record)
@@ -134,7 +135,9 @@ def reveal_phone(database: Database, context: Context, query: RevealPhone) -> Ph
                 uow.connection, person_id=query.person_id, confidential=query.confidential, **record
             )
     metrics.REVEALS.inc()
-    return PhoneRevealed(phone=found.phone)
+    return PhoneRevealed(
+        phone=phone, stated_phone=None if query.stated_phone == phone else query.stated_phone
+    )
 
 
 def _reason_to_ring(principal: Principal, query: RevealPhone) -> str:

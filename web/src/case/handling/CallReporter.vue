@@ -4,7 +4,7 @@ import { attempt } from '../../api/attempt'
 import { Problem } from '../../api/call'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
-import type { OrderView } from '../../api/types'
+import type { OrderView, PhoneRevealed } from '../../api/types'
 import { account, may } from '../../shell/session'
 import { t } from './words'
 
@@ -23,22 +23,25 @@ const isAtWork = computed(() => {
   return !sandbox && isOpen && ['signed', 'suspended'].includes(state)
 })
 
-const phone = ref('')
+const found = ref<PhoneRevealed>()
 const asking = attempt()
 const show = () =>
   asking.run(
-    async () => (phone.value = (await api.post(url('/department/orders/{order_id}/contact', props.order))).phone),
+    async () => (found.value = await api.post(url('/department/orders/{order_id}/contact', props.order))),
     error => error instanceof Problem && error.code === 'reporter_unknown' && (asking.fault = t.anonymous),
   )
 watch(
   () => props.order.order_id,
-  () => (phone.value = asking.fault = ''),
+  () => ([found.value, asking.fault] = [undefined, '']),
 )
 </script>
 
 <template>
   <div v-if="isAtWork" class="call unprinted">
-    <a v-if="phone" class="button" :href="`tel:${phone}`">{{ t.call(phone) }}</a>
+    <template v-if="found">
+      <a class="button" :href="`tel:${found.phone}`">{{ t.call(found.phone) }}</a>
+      <a v-if="found.stated_phone" class="button" :href="`tel:${found.stated_phone}`">{{ t.callStated(found.stated_phone) }}</a>
+    </template>
     <button v-else type="button" class="button" :disabled="asking.busy" @click="show">{{ t.show }}</button>
     <p v-if="asking.fault" role="alert">{{ asking.fault }}</p>
     <p v-else class="soft">{{ t.recorded }}</p>

@@ -6,6 +6,7 @@ const dayIn = (locale: string, day: string): string =>
 const zh = {
   show: '查看上报人电话',
   call: (phone: string): string => `拨打 ${phone}`,
+  callStated: (phone: string): string => `拨打答复里留的 ${phone}`,
   recorded: '仅用于办理本工单，每次查看都有记录。',
   anonymous: '这是匿名上报，无法联系上报人。找不到地点时，请联系社区或区指导中心。',
   origins: {
@@ -21,6 +22,7 @@ const zh = {
 const en: typeof zh = {
   show: 'Show the reporter’s number',
   call: phone => `Call ${phone}`,
+  callStated: phone => `Call ${phone}, given in an answer`,
   recorded: 'For this order only. Every look-up is recorded.',
   anonymous: 'This report is anonymous. If you cannot find the place, ask the community or the guidance centre.',
   origins: {
