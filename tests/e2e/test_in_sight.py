@@ -5,7 +5,7 @@ from playwright.sync_api import Browser, expect
 
 from tests.e2e.conftest import District, SitDown
 from tests.e2e.district import WORKER, a_word
-from tests.e2e.phone import Handset, handset
+from tests.e2e.phone import Handset, choose, handset, write
 from tests.e2e.walking import RESIDENT, Trail
 
 pytestmark = pytest.mark.slow
@@ -39,6 +39,17 @@ def test_the_emergency_numbers_open_where_they_can_be_tapped(phone: Handset) -> 
     tick.check()
     fire = page.locator("a[href='tel:119']").element_handle()
     page.wait_for_function(IS_ON_TOP, arg=fire, timeout=10_000)
+    expect(page.get_by_text("不要开关电器")).to_be_visible()
+
+
+def test_a_grid_worker_is_asked_for_the_photo_before_the_report_is_kept(phone: Handset) -> None:
+    page = phone.sign_in(WORKER)
+    write(page, "路灯不亮")
+    choose(page, "0202")
+    page.locator("form button.main").click()
+    expect(page.get_by_role("alert")).to_contain_text("请拍一张现场照片")
+    page.get_by_label("有人有生命危险").check()
+    expect(page.get_by_role("alert")).to_have_count(0)
 
 
 def test_an_objection_reaches_the_checker_and_the_rework_reaches_the_crew(
@@ -53,6 +64,7 @@ def test_an_objection_reaches_the_checker_and_the_rework_reaches_the_crew(
     objection, form = page.get_by_text("三单元的还黑着").first, page.locator("form.card")
     expect(objection).to_be_visible()
     assert objection.bounding_box()["y"] < form.bounding_box()["y"]
+    expect(form).to_contain_text("又说：修错了")
 
     check = {
         "evidence": [trail.person(WORKER).photo()],

@@ -210,6 +210,7 @@ def visits_without_a_network(district, phone):
     homes = {each["code"]: each["visits"] for each in person.get("/round/homes").json()["items"]}
     assert homes[written[DARK]["household"]]
     expect(page.get_by_text("老两口都八十多了")).to_have_count(0)
+    expect(phone.open(f"/diary/{written[DARK]['household']}").get_by_text("天走访一次，下次")).to_be_visible()
     phone.open(f"/cases/{case['case_id']}").get_by_text("来自民情日志").wait_for()
 
 
@@ -220,10 +221,10 @@ def papers_go_out_and_come_back(district: District, phone: Handset) -> None:
     page.get_by_role("option", name="四矿小区1号楼3单元301").click()
     page.get_by_label("可以代做什么").fill("代为提交申请")
     page.get_by_role("button", name="保存").click()
-    expect(page.get_by_role("alert")).to_have_text("还没有填好：“办什么事”“本人不能去时，由谁代办”。")
+    expect(page.get_by_role("alert")).to_have_text("还没有填好：“办什么事”“您不能去时，由谁代办”。")
     for label, words in (
         ("办什么事", "补办残疾人证"),
-        ("本人不能去时", "李晓明"),
+        ("您不能去时", "李晓明"),
         ("收到的原件", "身份证\n户口簿"),
     ):
         page.get_by_label(label).fill(words)
@@ -265,8 +266,14 @@ def test_a_confidence_is_written_without_a_network_and_corrected_and_leaves_the_
         page.get_by_role("checkbox", name="保密").check()
         looks_well(page, "entry")
         page.get_by_role("button", name="保存并上报").click()
+        page.get_by_role("button", name="修改").first.click()
+        expect(page.get_by_label("听到什么，做了什么")).to_have_value(told)
+        page.go_back()
         page.get_by_text("保密日志").first.wait_for()
     expect(page.get_by_text("保密日志")).to_have_count(0, timeout=30_000)
+    at_the_door = phone.open(f"/diary/{HOME}")
+    expect(at_the_door.get_by_text("保密日志")).to_be_visible()
+    expect(at_the_door.get_by_text(told)).to_be_hidden()
 
     page = phone.open("/diary")
     card = page.get_by_role("listitem").filter(has_text="挨打")

@@ -72,7 +72,7 @@ const lines = computed(() => storyOf(entries.value, orders.value, names).filter(
 const spoken = computed(() => {
   const { view } = props
   const said = decisiveOf(lines.value, view?.state ?? '')?.quotes ?? []
-  const help = isDanger.value && view?.mine ? [words.dangerSpoken, t.gas] : []
+  const help = isDanger.value && view?.mine ? [words.dangerSpoken, words.gas] : []
   const question = view?.mine && allows(view, 'answer_question') ? [words.question, view.question] : []
   return [...help, text.value, state.value, ...question, ...said.map(quote => quote.text)].join('。')
 })
@@ -150,7 +150,7 @@ const print = () => window.print()
     </template>
 
     <div class="whole">
-      <Emergency v-if="isDanger && view?.mine" :reason="words.dangerHeard">{{ t.gas }}</Emergency>
+      <Emergency v-if="isDanger && view?.mine" :reason="words.dangerHeard" />
       <Dangers v-if="may('dispatcher')" :only="caseId" @asks="isAskedAbove = $event" />
       <DangerNotice v-else-if="isDanger && !view?.mine && !may('resident')" />
       <CallInDanger v-if="isDanger && view && !view.mine && !order" :of="caseId" :confidential="!!view.confidential" />
@@ -166,6 +166,7 @@ const print = () => window.print()
 
       <div class="report" :class="{ card: isPhone }">
         <p v-if="isPhone || isLong" class="text">{{ text }}</p>
+        <p v-if="view?.merged_count" class="soft">{{ t.alsoReported(view.merged_count) }}</p>
         <Added :added="addedOf(lines)" />
         <Decided v-if="view?.decision" :decision="view.decision" />
         <Notice v-if="view?.confidential && (view.text || !view.withheld)" :view="view" />
@@ -175,7 +176,7 @@ const print = () => window.print()
         <Speak v-if="isPhone && !order" :text="spoken" />
       </div>
       <template v-if="isPhone">
-        <CheckForm v-if="view && allows(view, 'pass_check')" :case="view" />
+        <CheckForm v-if="view && allows(view, 'pass_check')" :case="view" :lines="lines" />
         <CallReporter v-if="order" :order="order" />
         <PhoneSteps v-model="step" :view="withSteps" :order="order" :title="text" @done="recorded" />
       </template>

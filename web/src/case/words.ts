@@ -19,7 +19,7 @@ const zh = {
     initial: '按这一类别的时限。',
     extension: '已准予延期。',
     resume: '挂起结束后，接着算剩下的时间。',
-    rework: '返工，时限为原来的一半。',
+    rework: '返工，时限减半，不足一天或一小时的向上取整。',
     reopening: '重新办理，时限从头算。',
   } as Record<string, string>,
   limit: (category: string, limit: string): string => `${category}的时限是${limit}。`,
@@ -133,6 +133,8 @@ const zh = {
   // Why it stands where it does
   refused: (reason: string): string => `不予受理的原因：${reason}。`,
   askInstead: (office: string): string => `可以联系：${office}。`,
+  addedSince: (who: string): string => `部门办结后，${who}又说：`,
+  alsoReported: (n: number): string => `另有${n}件上报反映同一件事。`,
   merged: '同一件事已经有人上报，两件合在一起办理。进展请看主案。',
   openMaster: '查看主案',
   cancelled: { withdrawn: '上报人撤回了这件事。', no_answer: '没有按时收到补充，办理已结束。' } as Record<
@@ -148,7 +150,6 @@ const zh = {
   } as Record<string, string>,
   answerTo: (question: string): string => `答复“${question}”`,
   objectNow: '修错了或没修好？请点下面的“补充说明”，来核查的网格员会看到。',
-  gas: '如果闻到燃气味：不要开关电器，不要用火，先到室外再打电话。',
   laterOrder: (n: number): string => `这一轮已经结束，请打开第${n}轮的工单`,
   whyNoPosition: '手机没有定位，请写明您在哪里核查。',
   noAnswer: '已请上报人补充，还没有回复。',
@@ -247,7 +248,7 @@ const en: typeof zh = {
     initial: 'The limit of this category.',
     extension: 'An extension was granted.',
     resume: 'After the suspension, the time that was left.',
-    rework: 'Rework has half of the limit.',
+    rework: 'Rework has half of the limit, rounded up.',
     reopening: 'Reopened, with the whole limit.',
   },
   limit: (category, limit) => `The limit for ${category} is ${limit}.`,
@@ -365,6 +366,8 @@ const en: typeof zh = {
 
   refused: reason => `Why it was refused: ${reason}.`,
   askInstead: office => `Whom to ask instead: ${office}.`,
+  addedSince: who => `Added since the department answered (${who}): `,
+  alsoReported: n => `Other reports of the same matter: ${n}.`,
   merged: 'Somebody has reported the same matter, and both are handled together. The main case shows the progress.',
   openMaster: 'Open the main case',
   cancelled: { withdrawn: 'The reporter withdrew it.', no_answer: 'No answer came in time, so the case has ended.' },
@@ -378,7 +381,6 @@ const en: typeof zh = {
   answerTo: question => `in answer to “${question}”`,
   objectNow:
     'Not repaired, or the wrong thing? Choose “Add details” below, and the grid worker who checks will see it.',
-  gas: 'If you smell gas: touch no switch, light no flame, and go outside before you call.',
   laterOrder: n => `This cycle has ended. Open the order of cycle ${n}`,
   whyNoPosition: 'Your phone gave no position. Say where you made the check.',
   noAnswer: 'The reporter has been asked, and has not answered yet.',

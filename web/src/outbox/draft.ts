@@ -1,6 +1,7 @@
 import { onScopeDispose, ref, toRaw, watch, type Ref } from 'vue'
 import { callerId } from '../api/call'
 import { uuid } from './ids'
+import { releaseIfUnchanged } from './outbox'
 import type { Shot } from './photo'
 import { fact, learn, learnFiles, type Form } from './store'
 
@@ -86,12 +87,20 @@ export function draft<Fields extends object>(
     for (const shot of taken) shot.bytes = null
   }
 
+  const form = (): Form => ({
+    name,
+    address: location.pathname + location.hash,
+    said: JSON.parse(JSON.stringify(fields.value)),
+    shots: withoutBytes(shots.value),
+  })
+
   void read()
   watch(fields, write, { deep: true })
   watch(shots, writeFiles, { deep: 1 })
   onScopeDispose(() => {
     // What was changed in the moment of leaving has not been watched yet.
     write()
+    if (isRead && name.endsWith(key)) releaseIfUnchanged(key, form())
     isRead = false
   })
 
@@ -99,12 +108,7 @@ export function draft<Fields extends object>(
     fields,
     shots,
     key: () => key,
-    form: () => ({
-      name,
-      address: location.pathname + location.hash,
-      said: JSON.parse(JSON.stringify(fields.value)),
-      shots: withoutBytes(shots.value),
-    }),
+    form,
     clear() {
       ;[key, last] = [uuid(), '']
       fields.value = JSON.parse(nothing)

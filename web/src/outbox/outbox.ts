@@ -172,6 +172,19 @@ export async function release({ key, form }: Entry): Promise<void> {
   void send()
 }
 
+/** Whoever only looked at what waits, and changed nothing, still wants it sent. */
+export function releaseIfUnchanged(key: string, form: Form): void {
+  const entry = entries.value.find(each => each.key === key)
+  if (entry?.form && !entry.problem && isSame(entry.form, form) && shotKeys(entry.form) === shotKeys(form))
+    void release(entry)
+}
+
+const shotKeys = ({ shots }: Form): string =>
+  Object.values(shots)
+    .flat()
+    .map(({ key }) => key)
+    .join()
+
 /** Delete an entry, and what was to follow it. */
 export async function discard(entry: Entry): Promise<void> {
   await store.discard([entry, ...(await followersOf(entry))])

@@ -21,6 +21,7 @@ import Announced from './Announced.vue'
 import Frame from './Frame.vue'
 
 const OFFERED = 3
+const VISIBLE_KINDS = ['E', 'C']
 
 /** What a resident can vote on now; fetched after the form. */
 const Waiting = defineAsyncComponent(() => import('./decide/Waiting.vue'))
@@ -81,6 +82,17 @@ const isSettled = computed(() => fields.value.settled && !!maySettle.value)
 /** Photos show what was mended in public, before and after. */
 const showsBoth = computed(() => isSettled.value && !!chosen.value?.photos)
 
+/** A grid worker shows what can be seen, unless it is urgent: the system would refuse the report otherwise. */
+const needsPicture = computed(
+  () =>
+    may('grid_worker') &&
+    !isSettled.value &&
+    !fields.value.danger &&
+    VISIBLE_KINDS.includes(chosen.value?.kind ?? '') &&
+    chosen.value?.urgency !== 'U' &&
+    !shots.value.evidence!.length,
+)
+
 const items = computed(() => [
   { key: '', name: words.unsure, hint: '' },
   ...kinds.value.map(kind => ({
@@ -110,6 +122,7 @@ const missing = (): string => {
     ? showsBoth.value
     : danger || (!!chosen.value && shots.value.evidence!.length > 0)
   if (!text.trim() && !needsNoWords) return simple || isSettled.value ? words.needsWords : words.needsWordsOrCategory
+  if (needsPicture.value) return words.needsPicture
   if (showsBoth.value && !(shots.value.evidence!.length && shots.value.after!.length)) return words.needsPhotos
   if (isSettled.value && !confirmed) return words.needsAgreement
   const isPlaced =

@@ -11,10 +11,11 @@ import Photos from '../../ui/Photos.vue'
 import { caseTitle } from '../../words/title'
 import { words } from '../../words/words'
 import { offset, wayTo, whereAmI } from '../../phone/place'
+import { addedOf, decisiveOf, type Line } from '../story'
 import { t } from '../words'
 
 /** 核查: the grid worker looks at the place and says whether it has been done. */
-const props = defineProps<{ case: CaseView }>()
+const props = defineProps<{ case: CaseView; lines: Line[] }>()
 
 const form = draft(
   `check ${props.case.case_id}`,
@@ -27,6 +28,11 @@ const fault = ref('')
 const isKept = computed(() =>
   waiting.value.some(({ caseId, kind }) => caseId === props.case.case_id && ['check', 'failCheck'].includes(kind)),
 )
+/** What was added since the department answered may say that the work is not done. */
+const addedSince = computed(() => {
+  const result = decisiveOf(props.lines, props.case.state)
+  return result ? addedOf(props.lines.slice(props.lines.indexOf(result))) : []
+})
 const way = computed(() => here.value && props.case.point && wayTo(here.value, props.case.point))
 const map = computed(() => {
   const point = props.case.point
@@ -82,6 +88,7 @@ async function submit() {
 <template>
   <form v-if="!isKept" class="card" novalidate @submit.prevent="submit">
     <h2>{{ words.checkAsk }}</h2>
+    <p v-for="each in addedSince" :key="each.key" class="fault">{{ t.addedSince(each.who) }}{{ each.text }}</p>
     <p v-if="way || map" class="way">
       <span v-if="way">{{ way }}</span>
       <a v-if="map" :href="map" target="_blank" rel="noreferrer">{{ words.openMap }}</a>

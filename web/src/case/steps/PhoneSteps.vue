@@ -20,6 +20,12 @@ const OF_ORDERS = ['sign', 'complete', 'complete_part']
 const OF_CASES = ['add_evidence', 'pass_check', 'fail_check', 'mark_confidential', 'lift_confidentiality']
 const OF_REPORTERS = ['answer_question', 'record_satisfied', 'record_dissatisfied', 'reopen', 'withdraw']
 
+/** While a question waits, the reporter has one box to write in, so that the answer counts as one. */
+const without = computed(() =>
+  props.view?.mine
+    ? [...OF_CASES, ...OF_REPORTERS, ...(allows(props.view, 'answer_question') ? ['add_text'] : [])]
+    : OF_CASES,
+)
 const state = computed(() => props.order && stateOnDevice(props.order))
 const isPart = computed(() => !!props.order && allows(props.order, 'complete_part'))
 const canComplete = computed(() => {
@@ -65,7 +71,7 @@ const withdraw = () =>
     <Actions v-if="state === order.state" v-model="step" :view="order" :without="OF_ORDERS" class="steps" @done="emit('done')" />
   </template>
   <template v-if="view && !order?.sandbox">
-    <Actions v-model="step" :view="view" :without="view.mine ? [...OF_CASES, ...OF_REPORTERS] : OF_CASES" class="steps" @done="emit('done')" />
+    <Actions v-model="step" :view="view" :without="without" class="steps" @done="emit('done')" />
     <AddEvidence v-if="allows(view, 'add_evidence') && !canComplete && state !== 'offered'" :case="view" />
     <div class="wrap">
       <button v-if="canWithdraw" type="button" class="button plain" @click="withdraw">{{ words.withdraw }}</button>

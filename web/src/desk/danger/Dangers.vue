@@ -121,8 +121,8 @@ if (!props.only) {
     <p v-if="sending.fault" class="fault line" role="alert">{{ sending.fault }}</p>
     <p v-else-if="lastDecision" class="line" role="status">
       {{ (lastDecision.isConfirmed ? t.confirmed : t.dismissed)(lastDecision.danger.number) }}
-      <a v-if="lastDecision.isChange" :href="`/cases/${lastDecision.danger.case_id}`">{{ t.checkDepartment }}</a>
-      <button v-else type="button" class="button plain" @click="answer(lastDecision.danger, !lastDecision.isConfirmed, true)">{{ lastDecision.isConfirmed ? t.dismissInstead : t.confirmInstead }}</button>
+      <a v-if="lastDecision.isChange || (!lastDecision.isConfirmed && !UNCLASSIFIED.includes(lastDecision.danger.state))" :href="`/cases/${lastDecision.danger.case_id}`">{{ t.checkDepartment }}</a>
+      <button v-if="!lastDecision.isChange" type="button" class="button plain" @click="answer(lastDecision.danger, !lastDecision.isConfirmed, true)">{{ lastDecision.isConfirmed ? t.dismissInstead : t.confirmInstead }}</button>
     </p>
   </div>
 </template>

@@ -13,6 +13,7 @@ const zh = {
   dueIn: (when: string): string => `${when}到期`,
   late: (when: string): string => `${when}已到期`,
   returned: '没有办成',
+  cameBack: (n: number): string => `有${n}件未能处理，点此查看`,
 
   // The case
   noPictures: '没有照片',
@@ -128,6 +129,7 @@ const en: typeof zh = {
   dueIn: when => `due ${when}`,
   late: when => `was due ${when}`,
   returned: 'Not done',
+  cameBack: n => `${n} could not be decided; open the first`,
 
   noPictures: 'No pictures',
   place: 'Place',

@@ -53,7 +53,10 @@ const save = () =>
         <legend>{{ t.met }}</legend>
         <Choices v-model="fields.met" class="choice" :values="MET" :names="t.metHow" />
       </fieldset>
-      <textarea v-model="fields.heard" class="input" rows="3" v-bind="CorrectEntryLimits.heard" :required="!!entry.heard" :aria-label="t.heard" />
+      <div class="field">
+        <label :for="entry.entry_id">{{ t.heard }}</label>
+        <textarea :id="entry.entry_id" v-model="fields.heard" class="input" rows="3" v-bind="CorrectEntryLimits.heard" :required="!!entry.heard" />
+      </div>
       <Speaker v-if="fields.household" v-model="fields.person_id" :household="fields.household" :named="fields.household === entry.household ? entry.speaker : null" :confidential="fields.confidential" />
       <label class="tick"><input v-model="fields.confidential" type="checkbox"><span>{{ t.confidential }}<small class="soft">{{ t.confidentialHow }}</small></span></label>
       <p class="soft">{{ t.earlierStays }}</p>

@@ -8,7 +8,7 @@ import { go } from '../../shell/router'
 import { t } from './words'
 
 /** Ends visits, a promise or an errand, with the reason. */
-const props = defineProps<{ id: string; title: string }>()
+const props = defineProps<{ id: string; title: string; label?: string }>()
 const form = draft(`end ${props.id}`, { reason: null as string | null }, [])
 const { fields } = form
 
@@ -25,7 +25,7 @@ async function end() {
 </script>
 
 <template>
-  <button v-if="fields.reason === null" type="button" class="button plain" @click="fields.reason = ''">{{ t.noLonger }}</button>
+  <button v-if="fields.reason === null" type="button" class="button plain" @click="fields.reason = ''">{{ label ?? t.noLonger }}</button>
   <div v-else class="card">
     <label for="reason" class="label">{{ t.whyEnd }}</label>
     <input id="reason" v-model="fields.reason" class="input" v-bind="EndCommitmentLimits.reason">

@@ -10,6 +10,7 @@ import { keep, pendingCaseUrl, type Submission } from '../../outbox/outbox'
 import { go, id } from '../../shell/router'
 import { account } from '../../shell/session'
 import { usePageClass } from '../../ui/pageClass'
+import { dayOf } from '../../words/time'
 import { nameOf } from '../../words/words'
 import Watches from '../care/Watches.vue'
 import Frame from '../Frame.vue'
@@ -52,6 +53,8 @@ const fault = ref('')
 const homes = readHomes()
 const round = read(() => '/round')
 const earlier = read(() => lastEntries(fields.value.household || null), { stored: storedDiary })
+/** This page is open at the door, where the family can see it. */
+const confided = computed(() => earlier.answer.value?.items.filter(each => each.confidential) ?? [])
 const home = computed(() => homes.answer.value?.items.find(({ code }) => code === fields.value.household))
 const promise = computed(() => round.answer.value?.items.find(({ commitment_id: each }) => each === promised))
 /** What this page can end: the promise, or the regular visits. */
@@ -125,6 +128,7 @@ usePageClass('has-sticky-buttons')
       <header>
         <h1>{{ nameOf(home) || t.write }}</h1>
         <p v-if="visits" class="soft">{{ visits.about }}</p>
+        <p v-if="home?.visits_due_on" class="soft">{{ t.plan(home.visits_every_days!, dayOf(home.visits_due_on)) }}</p>
       </header>
       <p v-if="promise" class="card"><label class="tick"><input v-model="fields.isKept" type="checkbox"><span>{{ t.isKept }}<small class="soft">{{ promise.about }}</small></span></label></p>
       <Household v-if="!household || (isCorrected && !promised)" v-model="fields.household" :none="t.noHome" @update:model-value="fields.person = null" />
@@ -161,10 +165,14 @@ usePageClass('has-sticky-buttons')
         <button v-if="!promised" id="report" class="button">{{ t.saveAndReport }}</button>
       </div>
       <Watches v-if="fields.household" :of="{ household: fields.household }" />
-      <End v-if="ending" :id="ending" :title="promise?.about ?? nameOf(home)" />
-      <section v-if="earlier.answer.value?.items.length">
+      <End v-if="ending" :id="ending" :title="promise?.about ?? nameOf(home)" :label="promised ? t.noLonger : t.noMoreVisits" />
+      <section v-if="fields.household && earlier.answer.value?.items.length">
         <h2>{{ t.earlier }}</h2>
-        <Entries :items="earlier.answer.value.items" />
+        <Entries :items="earlier.answer.value.items.filter(each => !each.confidential)" />
+        <details v-if="confided.length" class="fold">
+          <summary>{{ t.confidentialEntry }}</summary>
+          <Entries :items="confided" />
+        </details>
       </section>
     </form>
   </Frame>

@@ -65,7 +65,7 @@ async function save() {
   const body = { ...bodyOf(fields.value), person_id: fields.value.person, signed: fields.value.signed }
   if (taken) return sending.run(() => take(url('/round/errands/{commitment_id}/corrections', taken), body).then(close))
   const title = [address.value, body.about].join(' · ')
-  await keep({ kind: 'errand', path: '/round/errands', title, body, draft: form })
+  await keep({ kind: 'errand', path: '/round/errands', title, body, times: { done_at: Date.now() }, draft: form })
   go('/today')
 }
 const print = () => window.print()

@@ -2,10 +2,12 @@
 import { ref } from 'vue'
 import { readList } from '../../api/answers'
 import { url } from '../../api/routes'
+import { entries } from '../../outbox/outbox'
 import Listing from '../../ui/Listing.vue'
 import { inWords } from '../../words/words'
 import Item from '../decide/Item.vue'
 import Frame from '../Frame.vue'
+import Kept from '../Kept.vue'
 import { stateOf } from './errand'
 import Household from './Household.vue'
 import { t } from './words'
@@ -18,6 +20,8 @@ const errands = readList(() => url('/round/errands', { household: household.valu
 <template>
   <Frame back="/today">
     <h1>{{ t.allErrands }}</h1>
+    <Kept :entries="entries.filter(({ kind, state }) => kind === 'errand' && state !== 'arrived')" />
+    <p v-if="errands.problem.value" class="soft"><a href="/today">{{ t.errandsAtHand }}</a></p>
     <Household v-model="household" :none="t.allHomes" />
     <Listing :reading="errands" :empty="!errands.answer.value?.items.length" :nothing="t.noErrands">
       <ul>

@@ -4,9 +4,9 @@ import { read } from '../../api/answers'
 import { explain } from '../../api/attempt'
 import { isTooShort } from '../../api/limits'
 import { HandInErrandLimits } from '../../api/lengths'
-import { url, type Target } from '../../api/routes'
+import { url } from '../../api/routes'
 import { draft } from '../../outbox/draft'
-import { keep, type Submission } from '../../outbox/outbox'
+import { keep } from '../../outbox/outbox'
 import { go } from '../../shell/router'
 import { moment } from '../../words/time'
 import { inWords, words } from '../../words/words'
@@ -29,8 +29,16 @@ const errand = computed((): Known | undefined => {
   return whole.answer.value ?? (listed?.errand ? { ...listed, errand: listed.errand } : undefined)
 })
 
-async function step<T extends Target<'post'>>(path: T, body: Submission<NoInfer<T>>['body']) {
-  await keep<T>({ kind: 'errand', path, title: errand.value!.about, body })
+async function handIn() {
+  const path = url('/round/{commitment_id}/submission', { commitment_id: id })
+  await keep({ kind: 'errand', path, title: errand.value!.about, body: { office: fields.value.office.trim() } })
+  go('/today')
+}
+
+async function finish() {
+  const path = url('/round/{commitment_id}/completion', { commitment_id: id })
+  const times = { done_at: Date.now() }
+  await keep({ kind: 'errand', path, title: errand.value!.about, body: { signed: true }, times })
   go('/today')
 }
 
@@ -60,12 +68,12 @@ const print = () => window.print()
       </div>
       <p v-if="!whole.answer.value && whole.problem.value" class="soft">{{ t.correctLater }}</p>
       <template v-if="!errand.ended_at">
-        <form v-if="errand.state === 'open' && !errand.lapsed" class="card" @submit.prevent="step(url('/round/{commitment_id}/submission', errand), { office: fields.office.trim() })">
+        <form v-if="errand.state === 'open' && !errand.lapsed" class="card" @submit.prevent="handIn">
           <label for="office" class="label">{{ t.office }}</label>
           <input id="office" v-model="fields.office" class="input" v-bind="HandInErrandLimits.office">
           <button class="button" :disabled="isTooShort(fields.office, HandInErrandLimits.office)">{{ t.handIn }}</button>
         </form>
-        <form class="card" @submit.prevent="step(url('/round/{commitment_id}/completion', errand), { signed: true })">
+        <form class="card" @submit.prevent="finish">
           <label class="tick"><input v-model="fields.signed" type="checkbox"><span>{{ t.returned }}</span></label>
           <button class="button main" :disabled="!fields.signed">{{ t.finish }}</button>
         </form>

@@ -11,10 +11,12 @@ export const dueIn = (round: Round | undefined): string[] => [
 
 const due = async (): Promise<Set<string>> => new Set(dueIn((await copyOf<Round>('/round'))?.answer))
 
+const NO_VISITS = { visits: null, visits_every_days: null, visits_due_on: null }
+
 /** Regular visits tell that somebody needs care. */
 export async function storedHomes({ items }: Doorsteps): Promise<Doorsteps> {
   const listed = await due()
-  return { items: items.map(each => (listed.has(each.code) ? each : { ...each, visits: null })) }
+  return { items: items.map(each => (listed.has(each.code) ? each : { ...each, ...NO_VISITS })) }
 }
 
 export async function storedLedger({ households }: GridLedger): Promise<GridLedger> {

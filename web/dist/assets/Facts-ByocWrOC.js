@@ -1,1 +1,0 @@
-import{Jn as e,Kn as t,On as n,Pn as r,Rn as i,jn as a,n as o,pr as s}from"./index-DLkK1JYd.js";var c=o(i({__name:`Facts`,props:{items:{}},setup(i){return(o,c)=>(t(),r(`dl`,null,[(t(!0),r(n,null,e(i.items.filter(e=>e[1]),([e,n])=>(t(),r(`div`,{key:e},[a(`dt`,null,s(e),1),a(`dd`,null,s(n),1)]))),128))]))}}),[[`__scopeId`,`data-v-ef15c4ad`]]);export{c as t};

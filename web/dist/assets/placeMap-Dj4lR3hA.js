@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/PlaceMap-DMCTptNy.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index-DLkK1JYd.js","assets/index-DPqYg-Bq.css","assets/shapes-BtrOoK28.js","assets/PlaceMap-CHn-vqbd.css"])))=>i.map(i=>d[i]);
-import{Ln as e,vn as t,yn as n}from"./index-DLkK1JYd.js";var r=e({loader:()=>n(()=>import(`./PlaceMap-DMCTptNy.js`),__vite__mapDeps([0,1,2,3,4,5])),errorComponent:()=>t.noMapNow});export{r as t};

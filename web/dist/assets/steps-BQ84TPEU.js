@@ -1,1 +1,0 @@
-import{Nt as e,an as t,nt as n,rn as r}from"./index-DLkK1JYd.js";function i(i){let a=n({concurrent:!0});async function o(n,o){let s;return await a.run(()=>t(n,{body:o,key:e()}),e=>s=e instanceof r?e.code:`unreachable`),i(),s}return{act:o,sending:a}}export{i as t};
