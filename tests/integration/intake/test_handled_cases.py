@@ -64,8 +64,13 @@ def test_open_cases_are_found_behind_any_number_of_newer_closed_ones(
     assert found(intake, OFFICER, "路灯", unfinished=True) == {waiting.case_id}
 
 
+def test_a_communitys_staff_do_not_find_a_departments_work(intake: Intake) -> None:
+    lamp = reported(intake)
+    assert [found(intake, each, "路灯") for each in (OFFICER, CLERK)] == [{lamp.case_id}, set()]
+
+
 def test_only_departments_search_like_this_and_only_for_words(intake: Intake) -> None:
-    for principal in (CLERK, DISPATCHER, RESIDENT):
+    for principal in (DISPATCHER, RESIDENT):
         with pytest.raises(Forbidden):
             found(intake, principal, "路灯")
     with pytest.raises(Invalid) as refused:
