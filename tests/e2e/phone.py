@@ -1,6 +1,7 @@
 """Phones: real browsers at a running cell."""
 
 import os
+import re
 import shutil
 import signal
 from collections.abc import Iterator
@@ -10,7 +11,7 @@ from typing import Any, Self
 
 import psutil
 from axe_playwright_python.base import AXE_SCRIPT, AxeResults
-from playwright.sync_api import Browser, BrowserContext, Error, Page, Playwright
+from playwright.sync_api import Browser, BrowserContext, Error, Page, Playwright, expect
 
 from gateway.routing.authentication import COOKIE
 from ops.servers.debian import CHROMIUM, HEADLESS_SHELL
@@ -177,9 +178,14 @@ def resize(page: Page, size: Any) -> None:
     page.evaluate("() => new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))")
 
 
+def has_loaded(page: Page) -> None:
+    """Wait until no ellipsis stands for something that is on its way; one before digits shortens a number."""
+    expect(page.get_by_text(re.compile("…(?![0-9])"))).to_have_count(0, timeout=30_000)
+
+
 def has_no_barriers(page: Page) -> None:
     """Check that a page fits the phone, and that axe finds nothing."""
-    page.get_by_text("…").wait_for(state="detached")
+    has_loaded(page)
     too_wide = page.evaluate("() => document.documentElement.scrollWidth > innerWidth")
     assert not too_wide, f"{page.url} is wider than the phone"
     check_by_axe(page)
