@@ -43,6 +43,10 @@ REASONS = {
     ),
     "before_birth": Text("is before the date of birth", "早于出生日期"),
     "before_leaving": Text("is before this person moved out", "早于上次迁出的日期"),
+    "character_lost": Text(
+        "has a question mark where a rare character was lost; type it again, and save the file as .xlsx",
+        "有生僻字在保存时变成了问号；请重新输入，并保存为 .xlsx 文件",
+    ),
     "check_digit": Text(
         "has a mistyped digit; please compare it with the card", "有一位输错了，请对照证件核对"
     ),

@@ -1,7 +1,13 @@
 """Validation of the length of user-written texts. Pure."""
 
+import re
+
 from chassis.refusal import Invalid
 from services.refusals import TextTooLong, TextTooShort
+
+# Characters of names that Python does not count as printable: those of private use, in which police and bank
+# systems write rare characters, and the CJK extensions that are newer than its Unicode tables.
+_RARE = re.compile("[\ue000-\uf8ff\U00020000-\U0002fffd\U00030000-\U0003347f\U000f0000-\U000ffffd]")
 
 
 def fit_text(text: str, field: str, at_least: int, at_most: int) -> str:
@@ -20,4 +26,4 @@ def fit_text(text: str, field: str, at_least: int, at_most: int) -> str:
 
 def is_words(text: str, longest: int) -> bool:
     """Return whether `text` is one printable line of limited length, without surrounding spaces."""
-    return 1 <= len(text) <= longest and text == text.strip() and text.isprintable()
+    return 1 <= len(text) <= longest and text == text.strip() and _RARE.sub("", text).isprintable()

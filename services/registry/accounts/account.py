@@ -19,6 +19,7 @@ from services.refusals import UnknownDepartment, UnknownGrid
 from services.registry.accounts.errors import UnfitPlace, UnfitRoles
 from services.registry.places.organisation.department import Department
 from services.registry.places.organisation.place import Place
+from services.wording import is_words
 
 SHORTEST_PASSWORD, LONGEST_PASSWORD = 12, 128
 LONGEST_NAME = 64
@@ -153,7 +154,7 @@ def check(account: Account, posting: Posting) -> None:
 
 def check_name(name: str) -> None:
     """Check the name of an account. Raises: Invalid."""
-    if not 1 <= len(name) <= LONGEST_NAME or name != name.strip() or not name.isprintable():
+    if not is_words(name, LONGEST_NAME):
         raise Invalid(f"1 to {LONGEST_NAME} printable characters", field="display_name")
 
 

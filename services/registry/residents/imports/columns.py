@@ -5,6 +5,7 @@ from collections.abc import Callable
 from typing import TypeVar
 
 from contracts.registry.views.people import RowFault, UnitUse
+from services.registry.residents.people.id_number import in_present_form
 from services.registry.tables.cells import compact
 from services.registry.tables.errors import Unreadable
 from services.registry.tables.reader import Line
@@ -24,6 +25,9 @@ USES: dict[str, UnitUse] = {
 _POWER = re.compile(r"\d(\.\d+)?E\+\d+", re.ASCII | re.IGNORECASE)
 # What a spreadsheet shows instead of the result of a formula.
 _FORMULA_FAILED = re.compile(r"#(N/A|REF!|VALUE!|NAME\?|DIV/0!|NULL!|NUM!|####*)", re.IGNORECASE)
+# What a program saves in place of a character that the file's encoding does not have.
+_LOST = re.compile("[?\ufffd]")
+_NAMES = frozenset({"name", "address", "owner_name", "owner_organisation"})
 
 
 class Faults:
@@ -45,12 +49,14 @@ class Faults:
         return any((row, column) in self._cells for column in columns) if columns else row in self._rows
 
     def check(self, line: Line) -> None:
-        """Record a fault for duplicate columns that disagree, and for cells whose formula failed."""
+        """Record a fault for duplicate columns that disagree, failed formulas and lost characters."""
         for column in sorted(line.differing):
             self.add(line.number, column, "columns_differ")
         for column, cell in line.cells.items():
             if _FORMULA_FAILED.fullmatch(cell.text):
                 self.add(line.number, column, "formula_failed")
+            elif column in _NAMES and _LOST.search(cell.text):
+                self.add(line.number, column, "character_lost")
 
     def required(self, line: Line, column: str, read: Callable[[str], str] = str) -> str:
         """Return the content of a column, and record a fault if it is empty."""
@@ -75,12 +81,17 @@ class Faults:
         """Return the identity number in a cell, or None.
 
         A numeric cell is recorded as a fault, because spreadsheets drop the last digits of long numbers.
+        An old number of 15 digits is whole there.
         """
         cell = line.cells.get(column)
-        if cell is not None and (cell.numeric or _POWER.fullmatch(compact(cell.text))):
+        if cell is None:
+            return None
+        written = id_number_of(cell.text)
+        number = in_present_form(written)
+        if (cell.numeric and number == written) or _POWER.fullmatch(compact(cell.text)):
             self.add(line.number, column, "numeric_cell")
             return None
-        return None if cell is None else id_number_of(cell.text)
+        return number
 
     def ordered(self) -> tuple[RowFault, ...]:
         """Return the faults in the order of the rows."""

@@ -8,6 +8,7 @@ import msgspec
 
 from contracts.registry.commands.people import CorrectPerson
 from services.registry.residents.people import masking
+from services.registry.residents.people.id_number import in_present_form
 from services.registry.residents.people.person import Person, Residence
 
 _OF_PERSON = ("name", "birthday", "id_number", "phone", "address", "died_on")
@@ -35,6 +36,8 @@ class Correction(msgspec.Struct, frozen=True, kw_only=True):
 def corrected_person(person: Person, command: CorrectPerson) -> Person:
     """Return a person with a command's corrections applied."""
     said = {name: getattr(command, name) for name in _OF_PERSON if getattr(command, name) is not None}
+    if command.id_number is not None:
+        said["id_number"] = in_present_form(command.id_number)
     return msgspec.structs.replace(person, **said | dict.fromkeys(map(str, command.remove)))
 
 

@@ -17,6 +17,7 @@ from services.registry.residents.people.errors import (
     UnknownHousehold,
     UnknownPerson,
 )
+from services.registry.residents.people.id_number import in_present_form
 from services.registry.residents.people.identity import DoubtfulPerson, RegisteredPerson
 from services.registry.residents.people.persistence import queue_account_review, save_person
 from services.registry.residents.people.person import Person, Residence, Resident, check, merge_details, move
@@ -39,7 +40,7 @@ def register_person(message: RegisterPerson, uow: UnitOfWork) -> PersonReceipt:
         person_id=message.person_id,
         name=message.name,
         birthday=message.birthday,
-        id_number=message.id_number,
+        id_number=message.id_number and in_present_form(message.id_number),
         phone=message.phone,
         address=message.address,
     )

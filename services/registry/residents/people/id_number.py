@@ -4,6 +4,7 @@ import re
 from datetime import date
 
 _FORM = re.compile(r"[1-9][0-9]{5}[0-9]{8}[0-9]{3}[0-9X]")
+_OLD_FORM = re.compile(r"[1-9][0-9]{14}")
 _WEIGHTS = (7, 9, 10, 5, 8, 4, 2, 1, 6, 3, 7, 9, 10, 5, 8, 4, 2)
 _CHECK = "10X98765432"
 # An unassigned region code: such numbers belong to nobody.
@@ -14,6 +15,17 @@ def check_digit(first_seventeen: str) -> str:
     """Return the eighteenth character according to ISO 7064 MOD 11-2."""
     total = sum(int(digit) * weight for digit, weight in zip(first_seventeen, _WEIGHTS, strict=True))
     return _CHECK[total % 11]
+
+
+def in_present_form(text: str) -> str:
+    """Return an old number of 15 digits with its century and check digit, and any other text as it is.
+
+    Fifteen digits that also read as the beginning of a present number may have been cut off, and stay.
+    """
+    if not _OLD_FORM.fullmatch(text) or (text[6:8] in {"19", "20"} and _birthday_or_none(text)):
+        return text
+    longer = f"{text[:6]}19{text[6:]}"
+    return longer + check_digit(longer) if _birthday_or_none(longer) else text
 
 
 def fault_of(text: str, *, demo: bool, today: date) -> str | None:
