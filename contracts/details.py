@@ -9,6 +9,7 @@ from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from datetime import datetime, timedelta, timezone
 
+from contracts import reference_faults
 from contracts.plan_faults import PLAN_FAULTS
 from contracts.row_faults import row_faults
 from contracts.terms import TERMS
@@ -245,6 +246,7 @@ SENTENCES = {
         "视频含有多路画面或声音，请用手机相机重新拍摄"
     ),
     "the video is incomplete; send it again": "视频不完整，请重新上传",
+    "outlines hold from today on": "边界导入后立即生效，请不要另选生效日期",
     "what exists can only change from today on": "已有的内容只能从今天起变更",
     "up to 40 letters, digits, hyphens and inner spaces": "名称最多40个字，只用文字、数字、连字符和空格",
     "write a few words": "这一项还没有填，请写几个字",
@@ -279,6 +281,8 @@ def detail_of(code: str, sentence: str, fields: Mapping[str, Field], *, chinese:
     """Return a refusal's detail text; empty if its title and fields already say everything."""
     if code in ("broken_rows", "unfit_reference") and (rows := row_faults(fields, chinese=chinese)):
         return rows
+    if code == "unfit_reference" and chinese and (reason := reference_faults.in_chinese(fields)):
+        return reason
     own = SENTENCES.get(sentence, "") if chinese else sentence
     return own or (
         _describe_invalid_fields(fields, chinese)

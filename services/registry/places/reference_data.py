@@ -13,7 +13,7 @@ from contracts.vocabulary import Kind, Urgency
 from services.registry.places.calendar.published import known_years
 from services.registry.places.organisation.category import Category, check_categories
 from services.registry.places.organisation.department import Department, check_departments
-from services.registry.places.organisation.errors import ReferenceDataError
+from services.registry.places.organisation.errors import ReferenceDataError, UnreadableTableError
 from services.registry.places.organisation.place import Place, check_tree
 from services.registry.tables.errors import UnfitFile, Unreadable
 from services.registry.tables.reader import records
@@ -65,11 +65,11 @@ def _read_data_file(name: str, value_of: Callable[[Row], T]) -> list[T]:
     try:
         return [value_of(row) for row in records(content, _COLUMNS[name].split())]
     except UnfitFile as error:
-        raise ReferenceDataError(name, f"cannot be read: {error.fields}") from error
+        raise UnreadableTableError(name, error) from error
     except ReferenceDataError:
         raise
     except ValueError as error:
-        raise ReferenceDataError(name, f"has a row that cannot be read: {error}") from error
+        raise ReferenceDataError(name, "unreadable", cause=str(error), cause_zh=str(error)) from error
 
 
 def _parse_date(text: str) -> date:
@@ -79,7 +79,7 @@ def _parse_date(text: str) -> date:
     except Unreadable:
         found = None
     if found is None:
-        raise ReferenceDataError(text or "an empty cell", "is not a date such as 2012-06-01")
+        raise ReferenceDataError(text or "an empty cell", "no_date")
     return found
 
 
@@ -88,7 +88,7 @@ def _parse_integer(text: str) -> int:
     try:
         return int(number_of(text).removesuffix(".0"))
     except ValueError as error:
-        raise ReferenceDataError(text or "an empty cell", "is not a whole number") from error
+        raise ReferenceDataError(text or "an empty cell", "no_number") from error
 
 
 def place_of(row: Row) -> Place:

@@ -62,7 +62,7 @@ def imported(kind: str, content: bytes) -> Any:
     if kind == "calendar":
         return year_of_file(content)
     if kind not in list(ImportKind):
-        return definitions_of(content, on=TODAY, known=lambda *_: None)
+        return list(definitions_of(content, on=TODAY, known=lambda *_: None).values())
     faults, table = Faults(), read(content, LAYOUTS[ImportKind(kind)], most_rows=10, largest_bytes=100_000)
     if kind == "units":
         found = [
@@ -153,4 +153,6 @@ def test_a_row_of_reference_data_is_named_in_both_languages() -> None:
     with pytest.raises(ReferenceDataError) as refusal:
         definitions_of("code,zh\nc01-g09,九\n".encode(), on=TODAY, known=lambda *_: None)
     told = UnfitReference.because(refusal.value)
-    assert detail_of(told.code, str(told), told.fields, chinese=True) == "请核对第2行"
+    assert detail_of(told.code, str(told), told.fields, chinese=True).startswith(
+        "第2行：还没有编码为 c01-g09 的地点"
+    )

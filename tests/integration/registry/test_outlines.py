@@ -69,6 +69,10 @@ def test_a_demo_draws_each_community_and_grid_until_the_district_brings_its_own(
     assert drawn(staffed) == before | {"c01-g01": (False, 113.5)}
 
 
+def test_an_outline_finds_its_place_by_name(founded: Database) -> None:
+    assert [each.code for each in load(founded, "桥头第一网格")] == ["c01-g01"]
+
+
 def test_outlines_of_a_chinese_map_are_stored_where_they_are(founded: Database) -> None:
     assert drawn(founded) == {}
     load(founded, "c01", coordinates=Coordinates.GCJ_02)

@@ -1,5 +1,7 @@
 """The district changes its own reference data, each change from a day on."""
 
+import re
+import time
 from collections.abc import Callable
 from datetime import UTC, date, datetime, timedelta
 from typing import Any
@@ -14,6 +16,7 @@ from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.commands import Request
 from chassis.refusal import Refusal
+from contracts.details import detail_of
 from contracts.registry.commands.reference import (
     DefineCategory,
     DefineDepartment,
@@ -378,6 +381,9 @@ def test_a_broken_file_changes_nothing_and_its_row_is_named(
     with pytest.raises(Refusal) as refusal:
         load(district, text)
     assert (refusal.value.code, refusal.value.fields["item"]) == ("unfit_reference", named)
+    assert re.fullmatch(
+        r"第[23]行.*：.*[一-龥]{2}.*", detail_of("unfit_reference", "", refusal.value.fields, chinese=True)
+    )
     assert rows(district, "SELECT 1 FROM reference_version") == []
 
 
@@ -409,3 +415,40 @@ def test_only_operators_change_reference_data_and_read_who_did(district: Databas
     assert [(each.code, each.by) for each in listed.items] == [("0101", OPERATOR.subject)]
     with pytest.raises(Refusal):
         queries.list_changes(district, clerk, ListReferenceChanges())
+
+
+@pytest.mark.parametrize(
+    ("written", "limit"),
+    [
+        ("3个工作日", "3wd"),
+        ("三个工作日内", "3wd"),
+        ("４ 工作小时", "4wh"),
+        ("两小时", "2h"),
+        ("30天", "30d"),
+    ],
+)
+def test_a_limit_is_understood_in_chinese(district, written, limit):
+    (found,) = check(district, f"编码,时限\n0101,{written}\n".encode()).items
+    assert [(each.field, each.after) for each in found.fields] == [("limit", limit)]
+
+
+def test_a_place_without_an_english_name_goes_by_its_chinese_one(district):
+    load(district, "编码,层级,上级编码,中文名称\nc01-g91,网格,c01,示例网格\n")
+    renamed = check(district, "编码,中文名称\nc01-g91,河畔网格\nc01-g01,河东网格\n".encode()).items
+    assert [each.name_en == each.name_zh for each in renamed] == [True, False]
+
+
+def flats(mark, count):
+    homes = (f"{mark}-h{each},household,{mark},{each}室\n" for each in range(count))
+    return f"code,tier,parent,zh\n{mark},doorway,c01-g01-b01,一单元\n{''.join(homes)}"
+
+
+def test_checking_flats_costs_little_more_when_many_were_entered_before(district):
+    def cost_s():
+        began = time.process_time()
+        assert len(check(district, flats("new", 3000).encode()).items) == 3001
+        return time.process_time() - began
+
+    at_first = cost_s()
+    load(district, flats("old", 3000))
+    assert cost_s() < 5 * at_first

@@ -12,8 +12,11 @@ import chinese_calendar
 from holidays import country_holidays
 
 from chassis.working_calendar import Year, is_weekend
-from contracts.details import detail_of
-from services.registry.places.organisation.errors import ReferenceDataError, UnreadableCellError
+from services.registry.places.organisation.errors import (
+    ReferenceDataError,
+    UnreadableCellError,
+    UnreadableTableError,
+)
 from services.registry.tables.cells import compact
 from services.registry.tables.errors import UnfitFile, Unreadable
 from services.registry.tables.heading import Layout
@@ -64,16 +67,14 @@ def provisional_year(year: int) -> Year:
 def published_year(year: int) -> Year:
     """Return one year from chinesecalendar. Raises: UnpublishedYearError."""
     if not any(day.year == year for day in chinese_calendar.holidays):
-        raise UnpublishedYearError(
-            str(year), "is not in the installed chinesecalendar; name a file that has it"
-        )
+        raise UnpublishedYearError(str(year), "year_unpublished")
     return _year_from_package(year)
 
 
 def year_of_file(content: bytes) -> Year:
     """Read a year from a table with the columns `date` and `works` (`yes` or `no`); others are ignored.
 
-    A holiday may include weekends, as in the notice. Raises: UnreadableYearError, UnreadableCellError.
+    A holiday may include weekends, as in the notice. Raises: ReferenceDataError.
     """
     lines = _read_lines(content)
     days = {}
@@ -84,23 +85,18 @@ def year_of_file(content: bytes) -> Year:
         days[day] = works
     years = sorted({day.year for day in days})
     if len(years) != 1 or len(days) != len(lines):
-        raise UnreadableYearError(str(years), "are not the days of one year, each named once")
-    try:
-        return _build_year(
-            years[0],
-            off=(day for day, works in days.items() if not works),
-            on=(day for day, works in days.items() if works),
-        )
-    except ValueError as error:
-        raise UnreadableYearError(str(years[0]), str(error)) from error
+        raise UnreadableYearError(str(years), "not_one_year")
+    worked = [day for day, works in days.items() if works]
+    if weekdays := [day for day in worked if not is_weekend(day)]:
+        raise UnreadableYearError(str(weekdays[0]), "weekday_worked")
+    return _build_year(years[0], off=(day for day, works in days.items() if not works), on=worked)
 
 
 def _read_lines(content: bytes) -> list[Line]:
     try:
         return read(content, _LAYOUT, most_rows=_MOST_DAYS, largest_bytes=_LARGEST_BYTES).lines
     except UnfitFile as error:
-        reason = detail_of(error.code, "", error.fields, chinese=False)
-        raise UnreadableYearError("the table", f"cannot be read: {reason}") from error
+        raise UnreadableTableError("the table", error) from error
 
 
 def _parse_date(line: Line) -> date:

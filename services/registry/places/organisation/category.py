@@ -40,7 +40,7 @@ class Category(msgspec.Struct, frozen=True, kw_only=True):
         if self.parent is None:
             return None
         if self.kind is None or self.department is None or self.urgency is None or self.limit is None:
-            raise UnclassifiableError(self.code, "needs kind, department, urgency and limit")
+            raise UnclassifiableError(self.code, "task_missing")
         return CategoryDefined(
             code=self.code,
             parent=self.parent,
@@ -62,7 +62,7 @@ def check_categories(categories: Iterable[Category], *, departments: Collection[
     by_code: dict[str, Category] = {}
     for category in categories:
         if category.code in by_code:
-            raise UnclassifiableError(category.code, "is defined twice")
+            raise UnclassifiableError(category.code, "defined_twice")
         by_code[category.code] = category
     first = {code for code, category in by_code.items() if category.parent is None}
     for category in by_code.values():
@@ -75,16 +75,16 @@ def check_categories(categories: Iterable[Category], *, departments: Collection[
 def _check_first_level(category: Category) -> None:
     details = (category.kind, category.department, category.urgency, category.limit)
     if _FIRST.fullmatch(category.code) is None or any(detail is not None for detail in details):
-        raise UnclassifiableError(category.code, "is of the first level and has a two-digit code and a name")
+        raise UnclassifiableError(category.code, "unfit_first_level")
 
 
 def _check_second_level(category: Category, *, first: Collection[str], departments: Collection[str]) -> None:
     category.event()
     if category.parent not in first or category.code[:2] != category.parent:
-        raise UnclassifiableError(category.code, "does not stand below its first level")
+        raise UnclassifiableError(category.code, "first_level_missing")
     if _SECOND.fullmatch(category.code) is None:
-        raise UnclassifiableError(category.code, "needs a four-digit code")
+        raise UnclassifiableError(category.code, "four_digits")
     if category.department not in departments:
-        raise UnclassifiableError(category.code, "names a department that does not exist")
+        raise UnclassifiableError(category.code, "unknown_department")
     if _LIMIT.fullmatch(category.limit or "") is None:
-        raise UnclassifiableError(category.code, "has a limit that is none")
+        raise UnclassifiableError(category.code, "no_limit")

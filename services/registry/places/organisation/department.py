@@ -7,6 +7,7 @@ import msgspec
 
 from contracts.registry.events import DepartmentDefined
 from services.registry.places.organisation.errors import UnfitDepartmentError
+from services.wording import is_words
 
 # The code is part of a queue, a broker user, a routing key and a login, so it must be valid in all of them.
 _CODE = re.compile(r"[A-Z]{3,8}")
@@ -33,14 +34,10 @@ def check_departments(departments: Iterable[Department], *, known: Collection[st
     seen = set(known)
     for department in departments:
         if _CODE.fullmatch(department.code) is None:
-            raise UnfitDepartmentError(
-                department.code, "is no code of a department: three to eight of A to Z"
-            )
+            raise UnfitDepartmentError(department.code, "no_department_code")
         if department.code in seen:
-            raise UnfitDepartmentError(department.code, "is a department already")
+            raise UnfitDepartmentError(department.code, "department_exists")
         for name in (department.name_zh, department.name_en):
-            if not 1 <= len(name) <= LONGEST_NAME or name != name.strip() or not name.isprintable():
-                raise UnfitDepartmentError(
-                    department.code, f"needs names of 1 to {LONGEST_NAME} printable characters"
-                )
+            if not is_words(name, LONGEST_NAME):
+                raise UnfitDepartmentError(department.code, "unfit_name", longest=LONGEST_NAME)
         seen.add(department.code)

@@ -2,24 +2,37 @@
 
 from collections.abc import Mapping
 
+from chassis.refusal import Refusal
+from contracts.details import detail_of
+from contracts.reference_faults import REASONS
 from contracts.row_faults import row_fault
 
 
 class ReferenceDataError(ValueError):
-    """The base class of errors in data files; the message is for the maintainer of the files."""
+    """The base class of errors in reference data. `why` is a key of `REASONS`, and `values` fill its text."""
 
-    def __init__(self, code: str, reason: str) -> None:
-        super().__init__(f"{code} {reason}")
+    def __init__(self, code: str, why: str, /, **values: str | int) -> None:
+        super().__init__(f"{code} {REASONS[why].en.format_map(values)}")
         self.code = code
-        self.faults: Mapping[str, str] = {}
+        self.faults: Mapping[str, str | int] = {"why": why, **values}
 
 
 class UnreadableCellError(ReferenceDataError):
     """A cell of a file cannot be read; `fault` is the reason as a code word."""
 
     def __init__(self, row: int, column: str, fault: str) -> None:
-        super().__init__(f"row {row}", f"cannot be read: {row_fault(column, fault, chinese=False)}")
+        super().__init__(f"row {row}", "unreadable", cause=row_fault(column, fault, chinese=False))
         self.faults = {f"{row}.{column}": fault}
+
+
+class UnreadableTableError(ReferenceDataError):
+    """A whole table cannot be read."""
+
+    def __init__(self, name: str, refusal: Refusal) -> None:
+        cause, cause_zh = (
+            detail_of(refusal.code, "", refusal.fields, chinese=each) for each in (False, True)
+        )
+        super().__init__(name, "unreadable", cause=cause, cause_zh=cause_zh)
 
 
 class MisplacedError(ReferenceDataError):

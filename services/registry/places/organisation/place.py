@@ -87,7 +87,7 @@ def check_tree(places: Iterable[Place]) -> None:
     by_code: dict[str, Place] = {}
     for place in places:
         if place.code in by_code:
-            raise MisplacedError(place.code, "is defined twice")
+            raise MisplacedError(place.code, "defined_twice")
         by_code[place.code] = place
     for place in by_code.values():
         _check_period(place)
@@ -97,27 +97,27 @@ def check_tree(places: Iterable[Place]) -> None:
 
 def _check_period(place: Place) -> None:
     if not is_code(place.code):
-        raise MisplacedError(place.code, "is no code")
+        raise MisplacedError(place.code, "no_code")
     if place.valid_to is not None and place.valid_to <= place.valid_from:
-        raise MisplacedError(place.code, "ends before it begins")
+        raise MisplacedError(place.code, "ends_first")
 
 
 def _check_parent(place: Place, by_code: Mapping[str, Place]) -> None:
     above = ABOVE[place.tier]
     if above is None:
         if place.parent is not None:
-            raise MisplacedError(place.code, "is a district and has nothing above it")
+            raise MisplacedError(place.code, "district_with_parent")
         return
     parent = by_code.get(place.parent or "")
     if parent is None or parent.tier is not above or parent.street_office:
-        raise MisplacedError(place.code, f"needs a {above} above it")
+        raise MisplacedError(place.code, "parent_missing", tier=above.value)
     ends_later = parent.valid_to is not None and (place.valid_to is None or place.valid_to > parent.valid_to)
     # A building is older than its grid once the grid was divided or replaced.
     begins_earlier = (
         place.tier is not Tier.BUILDING and (place.parent_since or place.valid_from) < parent.valid_from
     )
     if begins_earlier or ends_later:
-        raise MisplacedError(place.code, "exists when what is above it does not")
+        raise MisplacedError(place.code, "outlives_parent")
 
 
 def _check_successor(place: Place, by_code: Mapping[str, Place]) -> None:
@@ -125,6 +125,6 @@ def _check_successor(place: Place, by_code: Mapping[str, Place]) -> None:
         return
     successor = by_code.get(place.successor)
     if place.valid_to is None or successor is None or successor.tier is not place.tier:
-        raise MisplacedError(place.code, "has a successor that cannot take its place")
+        raise MisplacedError(place.code, "unfit_successor")
     if not successor.exists_on(place.valid_to):
-        raise MisplacedError(place.code, "has a successor that does not exist when it ends")
+        raise MisplacedError(place.code, "late_successor")

@@ -102,7 +102,7 @@ def changes(versions: Iterable[Version]) -> list[ReferenceChange]:
     """Return every change, the latest first."""
     found = [
         version.view(before)
-        for history in _versions_by_code(versions)
+        for history in versions_by_code(versions)
         for before, version in zip((None, *(each.definition for each in history)), history, strict=False)
         if version.since != ALWAYS
     ]
@@ -112,7 +112,7 @@ def changes(versions: Iterable[Version]) -> list[ReferenceChange]:
 def earlier_names(versions: Iterable[Version]) -> dict[tuple[ReferenceKind, str], tuple[EarlierName, ...]]:
     """Return the former names of renamed items by kind and code, oldest first."""
     found = {}
-    for history in _versions_by_code(each for each in versions if each.number is not None):
+    for history in versions_by_code(each for each in versions if each.number is not None):
         names = [(each.since, *_display_names(each.definition)) for each in history]
         earlier = tuple(
             EarlierName(until=until, name_zh=name_zh, name_en=name_en)
@@ -124,7 +124,7 @@ def earlier_names(versions: Iterable[Version]) -> dict[tuple[ReferenceKind, str]
     return found
 
 
-def _versions_by_code(versions: Iterable[Version]) -> Iterator[list[Version]]:
+def versions_by_code(versions: Iterable[Version]) -> Iterator[list[Version]]:
     """Yield the versions of each code in order."""
     for _, history in groupby(sorted(versions, key=lambda each: each.key), key=lambda each: each.key[:2]):
         yield list(history)

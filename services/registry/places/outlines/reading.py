@@ -1,15 +1,20 @@
 """Reads outlines from a GeoJSON file. Pure."""
 
-from collections.abc import Iterable, Iterator, Sized
-from typing import Annotated, Literal
+from collections import defaultdict, deque
+from collections.abc import Callable, Iterable, Iterator, Sequence, Sized
+from operator import itemgetter
+from typing import Annotated
 
 import msgspec
 from msgspec import Meta
 
 from contracts.registry.views.outlines import Coordinates, Polygons, Position, Ring
-from services.registry.places.organisation.errors import ReferenceDataError
+from services.registry.places.organisation.errors import ReferenceDataError, UnreadableTableError
 from services.registry.places.outlines.gcj02 import to_wgs84
 from services.registry.places.outlines.thinning import area_m2, simplify
+from services.registry.tables.cells import compact
+from services.registry.tables.errors import UnfitFile
+from services.registry.tables.text_file import decode
 
 LARGEST_BYTES = 5 * 1024 * 1024
 _MOST_READ, _MOST_KEPT = 5_000, 150
@@ -17,7 +22,10 @@ _WITHIN_M = 2.0
 _SMALLEST_RING = 4
 # China, in longitude and latitude.
 _WEST, _EAST, _SOUTH, _NORTH = 73, 136, 3, 54
-_CODES = ("code", "编码", "代码")
+_MOST_DEGREES = 360
+# The properties that say whose outline it is. A grid's feature often names its community too.
+_LABELS = ("code", "编码", "代码", "网格编码", "网格代码", "name", "name_zh", "名称", "网格名称")
+_LABELS_OF_COMMUNITIES = ("社区编码", "社区代码", "社区名称")
 
 # GeoJSON allows a height, which no map of a district shows.
 _Position = Annotated[list[float], Meta(min_length=2, max_length=4)]
@@ -36,18 +44,41 @@ class _MultiPolygon(msgspec.Struct, tag_field="type", tag="MultiPolygon"):
     coordinates: list[_Polygon]
 
 
-class _Feature(msgspec.Struct):
+class _Geometries(msgspec.Struct, tag_field="type", tag="GeometryCollection"):
+    """A GeoJSON GeometryCollection."""
+
+    geometries: list["_Geometry"]
+
+
+class _Point(msgspec.Struct, tag_field="type", tag="Point"):
+    """A geometry without an area, such as the position of a label."""
+
+
+class _Points(_Point, tag="MultiPoint"):
+    """A GeoJSON MultiPoint."""
+
+
+class _Line(_Point, tag="LineString"):
+    """A GeoJSON LineString."""
+
+
+class _Lines(_Point, tag="MultiLineString"):
+    """A GeoJSON MultiLineString."""
+
+
+_Geometry = _OnePolygon | _MultiPolygon | _Geometries | _Point | _Points | _Line | _Lines
+
+
+class _Feature(msgspec.Struct, tag_field="type", tag="Feature"):
     """A GeoJSON Feature."""
 
-    type: Literal["Feature"]
-    properties: dict[str, object] | None
-    geometry: _OnePolygon | _MultiPolygon
+    properties: dict[str, object] | None = None
+    geometry: _Geometry | None = None
 
 
-class _Collection(msgspec.Struct):
+class _Collection(msgspec.Struct, tag_field="type", tag="FeatureCollection"):
     """A GeoJSON FeatureCollection."""
 
-    type: Literal["FeatureCollection"]
     features: list[_Feature]
 
 
@@ -65,47 +96,74 @@ class Outline(msgspec.Struct, frozen=True, kw_only=True):
         return round(sum(outside - inside for outside, inside in areas) / 10_000)
 
 
-def outlines_of(content: bytes, coordinates: Coordinates) -> list[Outline]:
-    """Return the outlines in a FeatureCollection. Raises: ReferenceDataError."""
-    if len(content) > LARGEST_BYTES:
-        raise ReferenceDataError("the file", f"is larger than {LARGEST_BYTES >> 20} MB")
-    try:
-        collection = msgspec.json.decode(content.removeprefix(b"\xef\xbb\xbf"), type=_Collection)
-    except (msgspec.MsgspecError, UnicodeDecodeError) as error:
-        raise ReferenceDataError("the file", f"is no GeoJSON with polygons: {error}") from error
-    found: dict[str, Outline] = {}
-    for number, feature in enumerate(collection.features, start=1):
-        code = _place_code(feature, number)
-        if code in found:
-            raise ReferenceDataError(code, "has two outlines")
-        found[code] = Outline(code=code, polygons=_simplified_polygons(feature, code, coordinates))
+def outlines_of(
+    content: bytes, coordinates: Coordinates, code_of: Callable[[Sequence[str]], str] = itemgetter(0)
+) -> list[Outline]:
+    """Return the outlines in a file; several features of one place make one outline.
+
+    `code_of` finds a place by what a feature calls it, codes before names. Raises: ReferenceDataError.
+    """
+    found: dict[str, list[_Polygon]] = defaultdict(list)
+    for number, feature in enumerate(_features_of(content), start=1):
+        labels = _labels_of(feature)
+        if not labels:
+            raise ReferenceDataError(f"feature {number}", "unnamed")
+        found[code_of(labels)] += _polygons_of(feature.geometry)
     if not found:
-        raise ReferenceDataError("the file", "has no features")
-    return list(found.values())
+        raise ReferenceDataError("the file", "no_features")
+    return [
+        Outline(code=code, polygons=_simplified_polygons(given, code, coordinates))
+        for code, given in found.items()
+    ]
 
 
-def _place_code(feature: _Feature, number: int) -> str:
-    named = (str((feature.properties or {}).get(name) or "").strip() for name in _CODES)
-    code = next(filter(None, named), None)
-    if code is None:
-        raise ReferenceDataError(f"feature {number}", "has no property `code` with the code of its place")
-    return code
+def _features_of(content: bytes) -> list[_Feature]:
+    if len(content) > LARGEST_BYTES:
+        raise ReferenceDataError("the file", "too_large", most_mb=LARGEST_BYTES >> 20)
+    try:
+        read: _Collection | _Feature = msgspec.json.Decoder(_Collection | _Feature).decode(decode(content))
+    except UnfitFile as error:
+        raise UnreadableTableError("the file", error) from error
+    except RecursionError as error:
+        raise ReferenceDataError("the file", "too_deep") from error
+    except msgspec.MsgspecError as error:
+        raise ReferenceDataError("the file", "no_geojson", cause=str(error)) from error
+    return read.features if isinstance(read, _Collection) else [read]
 
 
-def _simplified_polygons(feature: _Feature, code: str, coordinates: Coordinates) -> Polygons:
-    """Return a feature's polygons, simplified just enough to stay within the limit on positions."""
-    geometry = feature.geometry
-    given = [geometry.coordinates] if isinstance(geometry, _OnePolygon) else geometry.coordinates
+def _labels_of(feature: _Feature) -> list[str]:
+    given = {name.lower(): value for name, value in (feature.properties or {}).items()}
+    names = _LABELS if any(map(given.get, _LABELS)) else _LABELS_OF_COMMUNITIES
+    values = (given.get(name) for name in names)
+    return [label for each in values if isinstance(each, str | int) and (label := compact(str(each)))]
+
+
+def _polygons_of(geometry: _Geometry | None) -> list[_Polygon]:
+    found: list[_Polygon] = []
+    waiting = deque([geometry])
+    while waiting:
+        match waiting.popleft():
+            case _OnePolygon(polygon):
+                found.append(polygon)
+            case _MultiPolygon(polygons):
+                found += polygons
+            case _Geometries(geometries):
+                waiting += geometries
+    return found
+
+
+def _simplified_polygons(given: list[_Polygon], code: str, coordinates: Coordinates) -> Polygons:
+    """Return a place's polygons, each once, simplified just enough to stay within the limit on positions."""
     if _count_positions(given) > _MOST_READ:
-        raise ReferenceDataError(code, f"has an outline of more than {_MOST_READ} positions")
-    exact = [[_parse_ring(ring, code, coordinates) for ring in polygon] for polygon in given]
+        raise ReferenceDataError(code, "too_many_positions", most=_MOST_READ)
+    exact = [*{tuple(_parse_ring(ring, code, coordinates) for ring in polygon): None for polygon in given}]
     within_m = _WITHIN_M
     kept = _simplify(exact, within_m)
     while _count_positions(kept) > _MOST_KEPT:
         within_m *= 2
         kept = _simplify(exact, within_m)
     if not kept:
-        raise ReferenceDataError(code, "has an outline without an area")
+        raise ReferenceDataError(code, "no_area")
     return kept
 
 
@@ -113,20 +171,24 @@ def _count_positions(polygons: Iterable[Iterable[Sized]]) -> int:
     return sum(len(ring) for polygon in polygons for ring in polygon)
 
 
-def _simplify(polygons: list[list[Ring]], within_m: float) -> Polygons:
+def _simplify(polygons: Iterable[Iterable[Ring]], within_m: float) -> Polygons:
     rings = ([simplify(ring, within_m=within_m) for ring in polygon] for polygon in polygons)
     return tuple(tuple(filter(None, each)) for each in rings if each and each[0])
 
 
 def _parse_ring(given: list[_Position], code: str, coordinates: Coordinates) -> Ring:
-    if len(given) < _SMALLEST_RING or given[0] != given[-1]:
-        raise ReferenceDataError(code, "has a ring that is not closed: its last position must be its first")
-    return tuple(_parse_positions(given, code, coordinates))
+    ring = tuple(_parse_positions(given, code, coordinates))
+    closed = ring if ring[:1] == ring[-1:] else (*ring, ring[0])
+    if len(closed) < _SMALLEST_RING:
+        raise ReferenceDataError(code, "no_area")
+    return closed
 
 
 def _parse_positions(given: list[_Position], code: str, coordinates: Coordinates) -> Iterator[Position]:
     for longitude, latitude, *_ in given:
         if not (_WEST <= longitude <= _EAST and _SOUTH <= latitude <= _NORTH):
-            at = f"{longitude:g}, {latitude:g}"
-            raise ReferenceDataError(code, f"has a position outside China: {at}. Longitude comes first")
+            at = f"{longitude:.10g}, {latitude:.10g}"
+            if abs(longitude) > _MOST_DEGREES:
+                raise ReferenceDataError(code, "in_metres", at=at)
+            raise ReferenceDataError(code, "outside_china", at=at)
         yield to_wgs84(longitude, latitude) if coordinates is Coordinates.GCJ_02 else (longitude, latitude)

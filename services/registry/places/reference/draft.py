@@ -10,6 +10,7 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import local_day
 from chassis.principal import SYSTEM
 from chassis.refusal import Invalid
+from contracts.registry.events import Tier
 from contracts.registry.views.reference import ReferenceChange, ReferenceKind
 from services.registry.places.calendar.repository import WorkingHoursStore
 from services.registry.places.organisation.errors import ReferenceDataError
@@ -21,6 +22,7 @@ from services.registry.places.organisation.version import (
     Version,
     check,
     in_force_on,
+    versions_by_code,
 )
 from services.registry.places.organisation.version_repository import Versions, current_definitions
 from services.registry.places.reference import change as changing
@@ -39,6 +41,9 @@ class Draft:
         self._present = current_definitions(uow)
         self._hours = uow.store(WorkingHoursStore).all()
         self._versions = {each.key: each for each in uow.store(Versions).all()}
+        self._histories = {
+            (each[0].kind, each[0].code): each for each in versions_by_code(self._versions.values())
+        }
 
     def before(self, kind: ReferenceKind, code: str) -> Any:
         """Return the definition in force on the effective date before these changes; None for a new code."""
@@ -96,7 +101,7 @@ class Draft:
                 self._check_names(new)
                 self._check_day(new, old)
                 yield self._build_version(new, self._on)
-                if isinstance(new, Place) and new.valid_to is not None:
+                if isinstance(new, Place) and new.valid_to is not None and new.tier is Tier.GRID:
                     yield from self._versions_of_moved_buildings(new, new.valid_to)
 
     def _versions_of_moved_buildings(self, closed: Place, on: date) -> Iterator[Version]:
@@ -108,21 +113,19 @@ class Draft:
         """Check that both names are printable and of valid length. Raises: UnfitReference."""
         names = [getattr(new, name, "-") for name in ("name_zh", "name_en")]
         if not all(is_words(each, _LONGEST_NAME) for each in names):
-            raise UnfitReference(
-                f"{new.code} needs a name in Chinese and in English, of printable signs", item=new.code
-            )
+            raise UnfitReference.because(ReferenceDataError(new.code, "unfit_name", longest=_LONGEST_NAME))
 
     def _check_day(self, new: Definition, old: Definition | None) -> None:
         """Check that a change does not alter the past. Raises: Invalid, UnfitReference."""
         if old is None:
             if KINDS[type(new)] is ReferenceKind.DEPARTMENT:
-                raise UnfitReference("./qiaotou department add creates a department", item=new.code)
+                raise UnfitReference.because(ReferenceDataError(new.code, "new_department"))
             return
         if self._on < self._today:
             raise Invalid("what exists can only change from today on", field="on")
         end = getattr(new, "valid_to", None)
         if end is not None and end != getattr(old, "valid_to", None) and end < self._on:
-            raise UnfitReference(f"{new.code} cannot end before {self._on}", item=new.code)
+            raise UnfitReference.because(ReferenceDataError(new.code, "ends_in_the_past", day=str(self._on)))
 
     def _build_version(self, definition: Definition, since: date) -> Version:
         by = self._uow.principal.subject
@@ -149,8 +152,7 @@ class Draft:
         return begun[-1].definition if begun else self._current_definition(new.kind, new.code)
 
     def _versions_of(self, kind: ReferenceKind, code: str) -> list[Version]:
-        found = [each for each in self._versions.values() if (each.kind, each.code) == (kind, code)]
-        return sorted(found, key=lambda each: each.since)
+        return self._histories.get((kind, code), [])
 
     def _current_definition(self, kind: ReferenceKind, code: str) -> Any:
         held: dict[ReferenceKind, Any] = {

@@ -92,7 +92,11 @@ def load(command: asks.LoadReference, uow: UnitOfWork) -> ReferenceChanges:
         found = definitions_of(command.content, on=on, known=draft.before)
     except ReferenceDataError as error:
         raise UnfitReference.because(error) from error
-    items = tuple(draft.save(found))
+    try:
+        items = tuple(draft.save(found.values()))
+    except UnfitReference as refusal:
+        rows = {each.code: row for row, each in found.items()}
+        raise refusal.in_row(rows.get(str(refusal.fields["item"]))) from None
     return ReferenceChanges(version=uow.store(Versions).last_number(), items=items)
 
 

@@ -89,12 +89,25 @@ _WORDS: Mapping[str, Mapping[str, str]] = {
         "信访": Urgency.PETITION,
     },
 }
+_LIMIT_UNITS = {
+    "工作日": "wd",
+    "工作小时": "wh",
+    "工作时": "wh",
+    "小时": "h",
+    "天": "d",
+    "日": "d",
+    "自然日": "d",
+}
+_AMOUNTS = {"两": 2, "十五": 15, "二十": 20, "三十": 30, "六十": 60} | {
+    word: number for number, word in enumerate("一二三四五六七八九十", start=1)
+}
+_LIMIT = re.compile(rf"(?P<amount>[0-9]+|{'|'.join(_AMOUNTS)})个?(?P<unit>{'|'.join(_LIMIT_UNITS)})以?内?")
 
 
 def definitions_of(
     content: bytes, *, on: date, known: Callable[[ReferenceKind, str], Definition | None]
-) -> list[Definition]:
-    """Parse the rows of a file into definitions.
+) -> dict[int, Definition]:
+    """Parse a file into definitions, by the numbers of their rows.
 
     Missing columns keep the values of the existing definition, which `known(kind, code)` returns. New items
     start `on` that day, unless their row gives another. Raises: UnfitFile; ReferenceDataError, which names
@@ -102,18 +115,15 @@ def definitions_of(
     """
     table = read(content, LAYOUT, most_rows=_MOST_ROWS, largest_bytes=_LARGEST_BYTES)
     columns = [column.name for column in table.columns if column.name is not None]
-    found: dict[str, Definition] = {}
+    found: dict[int, Definition] = {}
+    codes: set[str] = set()
     for line in table.lines:
-        try:
-            definition = _parse_definition(line, columns, on=on, known=known)
-        except UnreadableCellError:
-            raise
-        except ValueError as error:
-            raise ReferenceDataError(f"row {line.number}", f"cannot be read: {error}") from error
-        if definition.code in found:
-            raise ReferenceDataError(f"row {line.number}", f"defines {definition.code} a second time")
-        found[definition.code] = definition
-    return list(found.values())
+        definition = _parse_definition(line, columns, on=on, known=known)
+        if definition.code in codes:
+            raise ReferenceDataError(f"row {line.number}", "code_twice", code=definition.code)
+        codes.add(definition.code)
+        found[line.number] = definition
+    return found
 
 
 def text_of(kind: ReferenceKind, definitions: Iterable[Definition]) -> str:
@@ -128,7 +138,9 @@ def text_of(kind: ReferenceKind, definitions: Iterable[Definition]) -> str:
 def _parse_definition(
     line: Line, columns: Iterable[str], *, on: date, known: Callable[[ReferenceKind, str], Definition | None]
 ) -> Definition:
-    kind, code = _parse_code(line.text("code") or "")
+    if not (written := _read_cell(line, "code")):
+        raise ReferenceDataError(f"row {line.number}", "code_missing")
+    kind, code = _parse_code(written)
     before = known(kind, code)
     row = dict.fromkeys(COLUMNS[kind], "") | {"valid_from": on.isoformat()}
     if before is not None:
@@ -137,8 +149,13 @@ def _parse_definition(
     if not given.get("valid_from", "x"):
         del given["valid_from"]
     if kind is ReferenceKind.PLACE and not (row | given)["tier"]:
-        raise ValueError(f"{code!r} is not on record, and a new place needs its tier")
-    return _READ[kind](row | given | {"code": code})
+        raise ReferenceDataError(f"row {line.number}", "tier_missing", code=code)
+    row |= given
+    # What has no English name goes by its Chinese one, also after it is renamed.
+    is_untranslated = before is not None and "en" not in given and row["en"] == _format_cell(before, "zh")
+    if not row["en"] or is_untranslated:
+        row["en"] = row["zh"]
+    return _READ[kind](row | {"code": code})
 
 
 def _parse_code(text: str) -> tuple[ReferenceKind, str]:
@@ -148,8 +165,6 @@ def _parse_code(text: str) -> tuple[ReferenceKind, str]:
         return ReferenceKind.CATEGORY, plain.zfill(len(plain) + len(plain) % 2)
     if _DEPARTMENT_CODE.fullmatch(plain):
         return ReferenceKind.DEPARTMENT, plain
-    if not plain:
-        raise ValueError("it has no code")
     return ReferenceKind.PLACE, code_of(plain)
 
 
@@ -161,14 +176,14 @@ def _read_cell(line: Line, column: str) -> str:
 
 
 def _normalise_cell(column: str, text: str) -> str:
-    """Normalise a cell to the format of the bundled data files. Raises: ValueError, Unreadable."""
+    """Normalise a cell to the format of the bundled data files. Raises: Unreadable."""
     if column in _DAYS:
         return _normalise_date(text) if text else ""
     if column in _FLAGS:
         return _normalise_yes_no(text)
     if column in _WORDS:
         text = _WORDS[column].get(text, text)
-    if column in ("parent", "successor"):
+    if column in ("code", "parent", "successor"):
         return _parse_code(text)[1] if text else ""
     if column in ("zh", "en", "former"):
         return name_of(text)
@@ -178,7 +193,15 @@ def _normalise_cell(column: str, text: str) -> str:
     plain = plain.upper() if column in _CAPITALS else plain.lower()
     if plain and column in _WORDS and plain not in _WORDS[column].values():
         raise Unreadable("not_one_of_these")
-    return plain
+    return _normalise_limit(plain) if column == "limit" else plain
+
+
+def _normalise_limit(text: str) -> str:
+    """Return `3个工作日` and `三个工作日` as `3wd`, and anything else as it is."""
+    found = _LIMIT.fullmatch(text)
+    if found is None:
+        return text
+    return f"{_AMOUNTS.get(found['amount'], found['amount'])}{_LIMIT_UNITS[found['unit']]}"
 
 
 def _normalise_degrees(text: str, most: int) -> str:

@@ -1,0 +1,127 @@
+"""Why reference data is refused, in words for people. Pure.
+
+A refusal has its subject in the field `item`, the reason in `why`, and the row of a file, if known, in `row`.
+"""
+
+import re
+from collections.abc import Mapping
+
+from contracts.text import Text
+
+# Each text follows the name of its subject.
+REASONS = {
+    # Places
+    "defined_twice": Text("is defined twice", "出现了两次，请只保留一处"),
+    "no_code": Text("is no code", "不能用作编码；编码由字母、数字和连字符组成，最多32位，如 c01-g01"),
+    "ends_first": Text("ends before it begins", "结束日期须晚于开始日期"),
+    "district_with_parent": Text("is a district and has nothing above it", "是区，不能填上级编码"),
+    "parent_missing": Text("needs a {tier} above it", "上级编码须是已有的{tier}，请核对"),
+    "outlives_parent": Text(
+        "exists when what is above it does not", "比上级开始得早或结束得晚，请核对两者的起止日期"
+    ),
+    "unfit_successor": Text(
+        "has a successor that cannot take its place", "接替编码须是已有的同级地点，并且要填结束日期"
+    ),
+    "late_successor": Text(
+        "has a successor that does not exist when it ends", "接替它的地点在结束日期那天还不存在，请核对日期"
+    ),
+    "tier_missing": Text(
+        "names {code}, which is not on record, and a new place needs its tier",
+        "还没有编码为 {code} 的地点；要新增，请填写层级，如“网格”",
+    ),
+    # Categories
+    "task_missing": Text(
+        "needs kind, department, urgency and limit", "类型、责任部门、紧急程度和时限都要填写"
+    ),
+    "unfit_first_level": Text(
+        "is of the first level and has a two-digit code and a name",
+        "没有上级编码的是大类，只填两位编码和名称；如果是小类，请填上级编码",
+    ),
+    "first_level_missing": Text(
+        "does not stand below its first level", "上级编码须是已有的大类，并且与本编码的前两位相同"
+    ),
+    "four_digits": Text("needs a four-digit code", "小类的编码是四位数字，如 0101"),
+    "unknown_department": Text(
+        "names a department that does not exist", "责任部门不存在，请填写部门列表里的编码，如 CGJ"
+    ),
+    "no_limit": Text("has a limit that is none", "时限请写成“2小时”“4个工作小时”“3个工作日”或“30天”"),
+    # Departments
+    "no_department_code": Text(
+        "is no code of a department: three to eight of A to Z", "部门编码是3至8个大写字母，如 CGJ"
+    ),
+    "department_exists": Text("is a department already", "已经有这个部门，请换一个编码"),
+    "new_department": Text(
+        "is new, and ./qiaotou department add creates a department",
+        "还没有这个部门；请核对编码，或请运维人员先添加部门",
+    ),
+    # Anything in a table
+    "unfit_name": Text(
+        "needs names of 1 to {longest} printable characters",
+        "名称须为1至{longest}个字，不能含有换行等无法显示的字符",
+    ),
+    "ends_in_the_past": Text("cannot end before {day}", "结束日期不能早于{day}"),
+    "code_missing": Text("has no code", "没有填写编码"),
+    "code_twice": Text("defines {code} a second time", "编码 {code} 在前面已经出现过，请只保留一行"),
+    "unreadable": Text("cannot be read: {cause}", "无法读取：{cause_zh}"),
+    "no_date": Text("is not a date such as 2012-06-01", "不是日期，请写成 2012-06-01"),
+    "no_number": Text("is not a whole number", "请填写整数"),
+    # The calendar
+    "year_unpublished": Text(
+        "is not in the installed chinesecalendar; name a file that has it",
+        "还没有这一年的放假安排，请导入文件",
+    ),
+    "not_one_year": Text(
+        "are not the days of one year, each named once", "一个文件只能写同一年的日期，每天只写一次"
+    ),
+    "weekday_worked": Text(
+        "makes no difference: it is a working day anyway", "本来就是工作日；“上班”只填调休的周六、周日"
+    ),
+    # Outlines
+    "too_large": Text("is larger than {most_mb} MB", "超过{most_mb} MB，请按社区分成几个文件"),
+    "too_deep": Text("is nested too deeply", "嵌套层数太多，请只保留编码和名称两项属性，重新导出"),
+    "no_geojson": Text(
+        "is no GeoJSON with polygons: {cause}", "不是 GeoJSON，请在地图软件里把面图层导出为 GeoJSON"
+    ),
+    "no_features": Text("has no features", "没有任何图形，请重新导出"),
+    "unnamed": Text(
+        "has no property `code` or `name` that says whose outline it is",
+        "没有注明是哪个社区或网格，请加上“编码”或“名称”属性",
+    ),
+    "not_outlined": Text(
+        "is no community or grid on record", "不是已登记的社区或网格，请核对编码或名称，或先导入这个地点"
+    ),
+    "several_places": Text(
+        "is the name of several places; give the code", "有几个地点都叫这个名称，请加上“编码”属性"
+    ),
+    "too_many_positions": Text(
+        "has an outline of more than {most} positions", "边界超过{most}个点，请先在地图软件里简化"
+    ),
+    "no_area": Text("has an outline without an area", "边界没有围成一块面，请导出面图层，而不是点或线"),
+    "in_metres": Text(
+        "has a position in metres: {at}. Export longitude and latitude in degrees",
+        "坐标 {at} 是以米为单位的投影坐标，请导出为经纬度（CGCS2000 或 WGS-84）",
+    ),
+    "outside_china": Text(
+        "has a position outside China: {at}. Longitude comes first",
+        "坐标 {at} 不在中国境内；经度在前，纬度在后",
+    ),
+}
+_TIERS = {"district": "区", "community": "社区", "grid": "网格", "building": "楼栋", "doorway": "单元"}
+_SUBJECTS = (
+    (re.compile(r"^row (\d+)$"), r"第\1行"),
+    (re.compile(r"^feature (\d+)$"), r"第\1个图形"),
+    (re.compile(r"^the (file|table)$"), "文件"),
+)
+
+
+def in_chinese(fields: Mapping[str, object]) -> str:
+    """Return a refusal's detail text, as in `第3行：没有填写编码`; empty if it has no reason."""
+    reason = REASONS.get(str(fields.get("why")))
+    if reason is None:
+        return ""
+    subject = str(fields.get("item"))
+    for pattern, chinese in _SUBJECTS:
+        subject = pattern.sub(chinese, subject)
+    if "row" in fields:
+        subject = f"第{fields['row']}行（{subject}）"
+    return f"{subject}：{reason.zh.format_map({**fields, 'tier': _TIERS.get(str(fields.get('tier')))})}"
