@@ -52,6 +52,7 @@ class ImportView(msgspec.Struct, frozen=True, kw_only=True):
     faults: tuple[RowFault, ...]
     columns: tuple[ColumnRead, ...]
     passed_over: Annotated[tuple[int, ...], described("Rows with totals, notes or a repeated heading.")]
+    other_phones: Annotated[tuple[int, ...], described("Rows whose phone differs from the record.")] = ()
 
 
 class ImportFile(msgspec.Struct, frozen=True, kw_only=True):

@@ -75,7 +75,8 @@ class ColumnRead(msgspec.Struct, frozen=True, kw_only=True):
 class ImportReport(msgspec.Struct, frozen=True, kw_only=True):
     """The result of checking or importing a file. If it has any fault, nothing is imported.
 
-    `passed_over` are the rows with totals, notes or a repeated heading.
+    `passed_over` are the rows with totals, notes or a repeated heading. `other_phones` are the rows of known
+    persons whose phone differs from the record, which only a correcting import changes.
     """
 
     kind: str
@@ -86,6 +87,7 @@ class ImportReport(msgspec.Struct, frozen=True, kw_only=True):
     columns: tuple[ColumnRead, ...] = ()
     passed_over: tuple[int, ...] = ()
     corrected: int = 0
+    other_phones: tuple[int, ...] = ()
 
 
 class EarlierValue(msgspec.Struct, frozen=True, kw_only=True):

@@ -89,6 +89,13 @@ def test_a_file_of_persons_is_tried_then_taken_and_taken_again_changes_nothing(e
     assert (head.name, head.since, head.born_in) == ("王*", date(2013, 1, 2), 1970)
 
 
+def test_a_phone_that_differs_from_the_record_is_pointed_out(estate: Database) -> None:
+    taken(estate, a_csv(PERSONS, *COUPLE))
+    head, spouse = COUPLE
+    assert tried(estate, a_csv(PERSONS, head, spouse)).other_phones == ()
+    assert tried(estate, a_csv(PERSONS, head, (*spouse[:5], "12000007777", *spouse[6:]))).other_phones == (3,)
+
+
 def test_a_workbook_is_taken_as_a_csv_is(estate: Database) -> None:
     assert taken(estate, a_workbook(PERSONS, *COUPLE))["new"] == 2
 

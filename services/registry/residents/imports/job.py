@@ -123,4 +123,5 @@ def view(job: Job, progress: Progress) -> ImportView:
         faults=report.faults,
         columns=report.columns,
         passed_over=report.passed_over,
+        other_phones=report.other_phones,
     )

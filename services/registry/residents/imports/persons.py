@@ -25,10 +25,14 @@ class ExistingRecords(NamedTuple):
 
 
 class Outcome(NamedTuple):
-    """The persons that a file adds, and those that it corrects."""
+    """The persons that a file adds, and those that it corrects.
+
+    `other_phones` are the rows whose phone differs from the record and is not taken.
+    """
 
     newcomers: list[RegisteredPerson]
     changes: list[Change]
+    other_phones: list[int]
 
 
 def check(
@@ -47,6 +51,7 @@ def check(
     """
     fresh: dict[int, RegisteredPerson] = {}
     changes: dict[int, Change] = {}
+    other_phones: list[int] = []
     done = set[UUID]()
     doubts = AmbiguityResolver(newcomers, known.register, known.households, community, correct=correct)
     for each in newcomers:
@@ -63,13 +68,15 @@ def check(
             if change is not None:
                 changes[each.row] = change
                 done.add(found.person.person_id)
+            elif each.person.phone not in {None, found.person.phone}:
+                other_phones.append(each.row)
         else:
             arrival = _with_new_residence(each, found, known.households[each.household], faults, today=today)
             fresh[each.row] = arrival
             done.add(arrival.person.person_id)
             known.register.add(arrival)
     _check_heads(fresh, changes, set(known.heads), faults)
-    return Outcome([*fresh.values()], [*changes.values()])
+    return Outcome([*fresh.values()], [*changes.values()], other_phones)
 
 
 def _match_fault(

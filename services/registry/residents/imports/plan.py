@@ -74,11 +74,11 @@ def compare_rows(
         return Plan(_build_report(table, len(fresh), len(deeds), faults, terms), [], [], fresh)
     newcomers = YieldingList(parse_newcomer(line, faults, demo=demo, today=today) for line in pace(lines))
     known = _load_existing(connection, newcomers)
-    new, changes = persons.check(
+    new, changes, other_phones = persons.check(
         newcomers, known, faults, community=terms.community, today=today, correct=terms.correct
     )
     report = _build_report(table, len(new), len(newcomers), faults, terms, corrected=len(changes))
-    return Plan(report, new, changes, [])
+    return Plan(msgspec.structs.replace(report, other_phones=tuple(other_phones)), new, changes, [])
 
 
 def compare_valid_rows(

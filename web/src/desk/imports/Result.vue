@@ -21,7 +21,9 @@ const counts = computed(() =>
 const hasMore = computed(() => new Set(props.job.faults.map(({ row }) => row)).size < props.job.faulty)
 const isWorthIt = computed(() => props.job.new + props.job.corrected > 0)
 const canTake = computed(() => props.job.dry_run && props.job.state === 'done' && isWorthIt.value)
-const passedOver = computed(() => props.job.passed_over.join(inChinese() ? '、' : ', '))
+const MOST_LISTED = 50
+const listed = (rows: readonly number[]): string => rows.join(inChinese() ? '、' : ', ')
+const passedOver = computed(() => listed(props.job.passed_over))
 </script>
 
 <template>
@@ -35,6 +37,7 @@ const passedOver = computed(() => props.job.passed_over.join(inChinese() ? '、'
     <dl v-else class="counts">
       <div v-for="each in counts" :key="each"><dt class="soft">{{ t.counts[each] }}</dt><dd>{{ job[each] }}</dd></div>
     </dl>
+    <p v-if="job.other_phones?.length">{{ t.otherPhones(job.other_phones.length, listed(job.other_phones.slice(0, MOST_LISTED))) }}</p>
     <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
     <div class="actions">
       <button v-if="canTake && file" type="button" class="button main" :disabled="busy" @click="emit('take')">{{ job.faulty ? t.takeRight(job.rows - job.faulty) : t.take }}</button>

@@ -47,6 +47,8 @@ const zh = {
   more: '这里只列出一部分，其余在下载的表格中。',
   columns: '每一列读作',
   ignored: '未使用',
+  otherPhones: (count: number, rows: string): string =>
+    `有${count}人的电话与登记的不同，没有改动，请核对这些行：${rows}。要以文件为准，请勾选“更正已登记的内容”后重新导入。`,
   passedOver: (rows: string): string => `没有当作居民或房屋的行（如合计、备注）：${rows}`,
   fields: {
     address: '户籍地址',
@@ -117,6 +119,8 @@ const en: typeof zh = {
   more: 'These are only some. The others are in the table that you can download.',
   columns: 'How each column was read',
   ignored: 'not used',
+  otherPhones: (count, rows) =>
+    `Phones that differ from the record and were not changed: ${count}. See rows ${rows}. To take them, import the file again with corrections.`,
   passedOver: rows => `Rows that are no person or flat, such as totals and notes: ${rows}`,
   fields: {
     address: 'registered address',
