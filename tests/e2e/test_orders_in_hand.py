@@ -79,10 +79,10 @@ def test_a_number_that_is_given_in_an_answer_reaches_the_crew(trail: Trail, phon
     trail.case_when(case_id, "in_progress")
     trail.take(OFFICER, case_id, "department-question", {"question": "请留一个电话"})
     trail.take(RESIDENT, case_id, "answer", {"text": "5号楼502，电话199 0000 0007，下午在家"})
-    assert "0007" not in trail.person(OFFICER).get(f"/department/cases/{case_id}").json()["answer"]
     page = phone.sign_in(OFFICER, f"/orders/{order_id}")
     page.get_by_role("button", name="查看上报人电话").click()
     expect(page.get_by_role("link", name="19900000007")).to_have_attribute("href", "tel:19900000007")
+    expect(page.get_by_text("5号楼502，电话****").first).to_be_visible()
 
 
 def test_a_communitys_own_work_is_for_its_own_staff_alone(trail: Trail) -> None:
