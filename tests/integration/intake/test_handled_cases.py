@@ -39,7 +39,7 @@ def given_to(intake: Intake, lead: str, *co_handlers: str, **fields: Any) -> Cas
 def test_a_department_finds_what_it_handles_by_text_address_and_number(intake: Intake) -> None:
     lamp = reported(intake, address="赛鱼路 15 号")
     gate = given_to(intake, "ZJJ", text="大门坏了两天，请来看看。")
-    for typed in ("路灯", "赛鱼路", "赛鱼 路灯", lamp.number, lamp.number[-6:]):
+    for typed in ("路灯", "赛鱼路", "赛鱼 路灯", lamp.number, lamp.number[-6:], f"尾号{lamp.number[-4:]}"):
         assert found(intake, OFFICER, typed) == {lamp.case_id}, typed
         assert found(intake, FOREIGN_OFFICER, typed) == set(), typed
     assert found(intake, OFFICER, "大门") == set()

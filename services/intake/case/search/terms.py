@@ -5,6 +5,7 @@ adjacent characters. The index narrows a search to a few cases, whose text is th
 word.
 """
 
+import re
 from collections.abc import Iterable, Iterator
 from datetime import datetime
 from re import compile as pattern
@@ -21,6 +22,8 @@ from services.intake.case.search.tags import tag, tags_of_time
 LONGEST = 40
 # Normalising can make a text eighteen times as long; nobody types this much.
 _LONGEST_TYPED = 400
+# Messages name a case by the end of its number: 尾号0007.
+_END_OF_NUMBER = re.compile("尾号(?=[0-9]{4})")
 _RUN = pattern(r"[^\W_]+")
 _DIGITS = pattern(r"[0-9]{3,}")
 _PAIR, _TRIPLE = 2, 3
@@ -101,7 +104,7 @@ def parse_search(typed: str) -> SearchTerms:
 
     Punctuation separates words. A single character is accepted only together with a longer word.
     """
-    text = normalise(typed[: _LONGEST_TYPED + 1])
+    text = normalise(_END_OF_NUMBER.sub(" ", typed[: _LONGEST_TYPED + 1]))
     if len(typed) > _LONGEST_TYPED or len(text) > LONGEST:
         raise _invalid_search("too_long")
     words = tuple(dict.fromkeys(text.split()))
