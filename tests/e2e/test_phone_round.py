@@ -210,7 +210,8 @@ def visits_without_a_network(district, phone):
     homes = {each["code"]: each["visits"] for each in person.get("/round/homes").json()["items"]}
     assert homes[written[DARK]["household"]]
     expect(page.get_by_text("老两口都八十多了")).to_have_count(0)
-    expect(phone.open(f"/diary/{written[DARK]['household']}").get_by_text("天走访一次，下次")).to_be_visible()
+    plan = phone.open(f"/diary/{written[DARK]['household']}").locator("form header")
+    expect(plan).to_contain_text(re.compile("老两口都八十多了.*天走访一次，下次"))
     phone.open(f"/cases/{case['case_id']}").get_by_text("来自民情日志").wait_for()
 
 
@@ -265,12 +266,21 @@ def test_a_confidence_is_written_without_a_network_and_corrected_and_leaves_the_
         page.get_by_label("听到什么，做了什么").fill(told)
         page.get_by_role("checkbox", name="保密").check()
         looks_well(page, "entry")
+        page.get_by_role("checkbox", name="答应了要办的事").check()
+        page.get_by_role("textbox", name="答应了要办的事").fill("联系妇联")
         page.get_by_role("button", name="保存并上报").click()
         page.get_by_role("button", name="修改").first.click()
         expect(page.get_by_label("听到什么，做了什么")).to_have_value(told)
         page.go_back()
         page.get_by_text("保密日志").first.wait_for()
     expect(page.get_by_text("保密日志")).to_have_count(0, timeout=30_000)
+    expect(page.get_by_role("link", name="保密事项")).to_be_visible()
+    expect(page.get_by_text("联系妇联")).to_have_count(0)
+    page.get_by_role("link", name="保密事项").click()
+    expect(page.get_by_text("联系妇联").first).to_be_visible()
+    page.get_by_role("button", name="保存", exact=True).click()
+    page.get_by_role("heading", name="今天", exact=True).wait_for()
+    expect(page.get_by_text("保密")).to_have_count(0)
     at_the_door = phone.open(f"/diary/{HOME}")
     expect(at_the_door.get_by_text("保密日志")).to_be_visible()
     expect(at_the_door.get_by_text(told)).to_be_hidden()

@@ -112,7 +112,7 @@ class Round(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Doorstep(msgspec.Struct, frozen=True, kw_only=True):
-    """A household's address and regular visits, without any data about its residents."""
+    """A household's address and regular visits, without its residents."""
 
     code: str
     name_zh: str
@@ -122,6 +122,7 @@ class Doorstep(msgspec.Struct, frozen=True, kw_only=True):
     building: str | None = None
     visits_every_days: int | None = None
     visits_due_on: date | None = None
+    visits_about: str | None = None
 
 
 class Doorsteps(msgspec.Struct, frozen=True, kw_only=True):

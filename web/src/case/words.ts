@@ -123,7 +123,7 @@ const zh = {
     days: (n: string): string => `${n}天`,
     review: (day: string): string => `${day}复查`,
   },
-  quotes: { legal_basis: '职责依据：', afar_reason: '位置对不上的原因：', contact_note: '上报人的意见：' } as Record<
+  quotes: { legal_basis: '职责依据：', afar_reason: '核查地点的说明：', contact_note: '上报人的意见：' } as Record<
     string,
     string
   >,

@@ -11,7 +11,7 @@ const NUMBERS = [119, 120, 110] as const
   <div class="emergency" :class="{ calm }" role="status">
     <p>{{ reason }}</p>
     <a v-for="number in NUMBERS" :key="number" class="button" :href="`tel:${number}`"><b>{{ number }}</b><small>{{ words.emergency[number] }}</small></a>
-    <p v-if="!calm" class="advice">{{ words.gas }}</p>
+    <p class="advice">{{ words.gas }}</p>
   </div>
 </template>
 

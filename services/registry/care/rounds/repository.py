@@ -131,6 +131,7 @@ FROM below JOIN place doorway ON doorway.code = below.parent
 LEFT JOIN commitment c ON c.household = below.code AND c.kind = 'visit' AND c.state = 'open'
 WHERE below.tier = 'household' AND below.valid_to IS NULL ORDER BY below.code
 """)
+_BY_ID = "WHERE commitment_id = ANY(%(ids)s::uuid[])"
 _OF_PERSON = """
 WHERE person_id = %(person_id)s AND NOT confidential AND (%(grids)s::text[] IS NULL OR grid = ANY(%(grids)s))
 """
@@ -226,8 +227,10 @@ def grids_of(connection: Connection, community: str) -> tuple[str, ...]:
 
 def doorsteps(connection: Connection, grids: Sequence[str]) -> tuple[Doorstep, ...]:
     """Return the households of these grids."""
-    rows = connection.execute(_DOORSTEPS, {"grids": list(grids)})
-    return tuple(Doorstep(**row) for row in rows.mappings())
+    rows = connection.execute(_DOORSTEPS, {"grids": list(grids)}).mappings().all()
+    plans = Commitments.read(connection, _BY_ID, {"ids": [row["visits"] for row in rows if row["visits"]]})
+    reasons = {each.commitment_id: each.about for each in plans}
+    return tuple(Doorstep(**row, visits_about=reasons.get(row["visits"])) for row in rows)
 
 
 def due(connection: Connection, reader: Reader, *, until: date, limit: int) -> list[Commitment]:

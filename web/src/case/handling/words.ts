@@ -9,6 +9,8 @@ const zh = {
   callStated: (phone: string): string => `拨打答复里留的 ${phone}`,
   recorded: '仅用于办理本工单，每次查看都有记录。',
   anonymous: '这是匿名上报，无法联系上报人。找不到地点时，请联系社区或区指导中心。',
+  notOurs: '签收后才发现不归本单位的，请联系区指导中心收回改派。',
+  reallyWithdrawDanger: '这件事可能有生命危险，撤回后不会再有人来。确定已经没有危险了吗？',
   origins: {
     conference: '联席会议决议交办。',
     hearing: '居民听证会交办。',
@@ -25,6 +27,8 @@ const en: typeof zh = {
   callStated: phone => `Call ${phone}, given in an answer`,
   recorded: 'For this order only. Every look-up is recorded.',
   anonymous: 'This report is anonymous. If you cannot find the place, ask the community or the guidance centre.',
+  notOurs: 'If it turns out not to be yours after signing, ask the guidance centre to recall it.',
+  reallyWithdrawDanger: 'A life may be in danger, and nobody will come if you withdraw. Is the danger over?',
   origins: {
     conference: 'Decided by the joint conference.',
     hearing: 'Decided after a hearing.',
@@ -35,5 +39,5 @@ const en: typeof zh = {
   read: 'Read the decision',
 }
 
-/** The texts for those at work on an order: ringing the reporter, and the origin of decided work. */
+/** The texts for work on a case that only some pages load: ringing the reporter, decided work, withdrawal. */
 export const t = bilingual(zh, en)

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, watch } from 'vue'
 import { allows } from '../../api/actions'
 import { url } from '../../api/routes'
 import type { CaseView, OrderView } from '../../api/types'
@@ -9,6 +9,7 @@ import { words } from '../../words/words'
 import AddEvidence from './AddEvidence.vue'
 import CompletionForm from './CompletionForm.vue'
 import Confidentiality from './Confidentiality.vue'
+import { t } from '../handling/words'
 import { stateOnDevice } from '../order'
 
 /** What can be done on a phone. The steps that are taken in the field have forms that work without a network. */
@@ -44,6 +45,12 @@ const canWithdraw = computed(
     ),
 )
 
+// Words that were added at the foot of the page can raise the warning at its top.
+watch(
+  () => !!props.view?.mine && !!props.view.danger,
+  isDanger => isDanger && scrollTo(0, 0),
+)
+
 const sign = () =>
   keep({
     kind: 'sign',
@@ -54,7 +61,7 @@ const sign = () =>
   })
 
 const withdraw = () =>
-  confirm(words.reallyWithdraw) &&
+  confirm(props.view!.danger ? t.reallyWithdrawDanger : words.reallyWithdraw) &&
   keep({
     kind: 'withdraw',
     path: url('/cases/{case_id}/withdrawal', props.view!),

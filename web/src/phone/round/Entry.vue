@@ -59,9 +59,6 @@ const home = computed(() => homes.answer.value?.items.find(({ code }) => code ==
 const promise = computed(() => round.answer.value?.items.find(({ commitment_id: each }) => each === promised))
 /** What this page can end: the promise, or the regular visits. */
 const ending = computed(() => promised ?? (household && home.value?.visits))
-const visits = computed(() =>
-  round.answer.value?.items.find(each => each.kind === 'visit' && each.household === fields.value.household),
-)
 const isConfidential = computed(() => fields.value.confidential || !!promise.value?.confidential)
 
 function faultOf(reports: boolean): string {
@@ -127,7 +124,7 @@ usePageClass('has-sticky-buttons')
     <form novalidate @submit.prevent="submit($event.submitter?.id === 'report')">
       <header>
         <h1>{{ nameOf(home) || t.write }}</h1>
-        <p v-if="visits" class="soft">{{ visits.about }}</p>
+        <p v-if="home?.visits_about" class="soft">{{ home.visits_about }}</p>
         <p v-if="home?.visits_due_on" class="soft">{{ t.plan(home.visits_every_days!, dayOf(home.visits_due_on)) }}</p>
       </header>
       <p v-if="promise" class="card"><label class="tick"><input v-model="fields.isKept" type="checkbox"><span>{{ t.isKept }}<small class="soft">{{ promise.about }}</small></span></label></p>

@@ -49,8 +49,8 @@ const due = computed(() => items.value.filter(({ kind }) => kind !== 'errand'))
 const errands = computed(() => items.value.flatMap(each => (each.errand ? [{ ...each, errand: each.errand }] : [])))
 /** The promises of entries that the system does not have yet. */
 const promised = computed(() =>
-  written.value.flatMap(({ key, body: { promise, promise_by: by } }) =>
-    promise ? [{ key, about: String(promise), by: String(by) }] : [],
+  written.value.flatMap(({ key, body: { promise, promise_by: by, confidential } }) =>
+    promise ? [{ key, about: confidential ? t.confidentialPromise : String(promise), by: String(by) }] : [],
   ),
 )
 
@@ -64,7 +64,7 @@ const noteOf = ({ kind, seen_on: seen, household, confidential }: CommitmentView
     ? seen
       ? t.seen(dayOf(seen))
       : t.neverSeen
-    : [t.promised, confidential && t.confidential, household && address].filter(Boolean).join(' · ')
+    : [t.promised, household && !confidential && address].filter(Boolean).join(' · ')
 const named = ({ address }: CommitmentView) => inWords(address)
 const addressOf = ({ kind, commitment_id: id, household }: CommitmentView) =>
   `/diary/${household ?? 'new'}${kind === 'promise' ? `#${id}` : ''}`
@@ -95,7 +95,7 @@ const addressOf = ({ kind, commitment_id: id, household }: CommitmentView) =>
             v-for="each in due"
             :key="each.commitment_id"
             :href="addressOf(each)"
-            :title="each.kind === 'visit' ? named(each) : each.about"
+            :title="each.kind === 'visit' ? named(each) : each.confidential ? t.confidentialPromise : each.about"
             :note="[each.kind === 'visit' && each.about, noteOf(each, named(each))].filter(Boolean).join(' · ')"
             :state="whenOf(each)"
             :waits="!daysUntil(each)"

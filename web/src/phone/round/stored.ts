@@ -11,7 +11,7 @@ export const dueIn = (round: Round | undefined): string[] => [
 
 const due = async (): Promise<Set<string>> => new Set(dueIn((await copyOf<Round>('/round'))?.answer))
 
-const NO_VISITS = { visits: null, visits_every_days: null, visits_due_on: null }
+const NO_VISITS = { visits: null, visits_every_days: null, visits_due_on: null, visits_about: null }
 
 /** Regular visits tell that somebody needs care. */
 export async function storedHomes({ items }: Doorsteps): Promise<Doorsteps> {

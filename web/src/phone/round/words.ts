@@ -44,6 +44,7 @@ const zh = {
   confidential: '保密',
   confidentialHow: '只有您和本网格的网格员能看到。不导出，反映人的手机上也不显示。',
   confidentialEntry: '保密日志',
+  confidentialPromise: '保密事项，点开查看',
   reportedInConfidence: '如果上报，案件也保密：区指导中心能看到原话，部门只看到转办稿。',
   whyIsOpen: '走访原因服务中心也能看到，请不要写保密的内容。',
   needsSomething: '请写一句，或选择走访结果。',
@@ -174,6 +175,7 @@ const en: typeof zh = {
   confidentialHow:
     'Only you and the workers of this grid read it. It is not exported, and not shown even on the speaker’s phone.',
   confidentialEntry: 'Confidential entry',
+  confidentialPromise: 'Confidential; open it to read',
   reportedInConfidence:
     'A case made of it is confidential too: the guidance centre reads your words, and departments only the dispatcher’s version.',
   whyIsOpen: 'The service centre reads this reason too. Leave out what is confidential.',

@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/PlaceMap-I7KadtYH.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index-C5ERFcRz.js","assets/index-DPqYg-Bq.css","assets/shapes-BtrOoK28.js","assets/PlaceMap-CHn-vqbd.css"])))=>i.map(i=>d[i]);
-import{Rn as e,bn as t,yn as n}from"./index-C5ERFcRz.js";var r=e({loader:()=>t(()=>import(`./PlaceMap-I7KadtYH.js`),__vite__mapDeps([0,1,2,3,4,5])),errorComponent:()=>n.noMapNow});export{r as t};
