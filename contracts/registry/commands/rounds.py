@@ -60,7 +60,7 @@ class TakeErrand(RegistryCommand[CommitmentReceipt]):
     person_id: Annotated[UUID, described("Who has signed. Nobody else has it in their own data.")] | None = (
         None
     )
-    done_at: DoneAt | None = None
+    done_at: DoneAt | UnsetType = UNSET
 
 
 class CorrectErrand(RegistryCommand[CommitmentReceipt]):
@@ -100,7 +100,7 @@ class FinishErrand(RegistryCommand[CommitmentReceipt]):
     command_id: UUID
     commitment_id: UUID
     signed: Annotated[bool, described("Whether the papers' receipt is signed.")]
-    done_at: DoneAt | None = None
+    done_at: DoneAt | UnsetType = UNSET
 
 
 class EndCommitment(RegistryCommand[CommitmentReceipt]):
