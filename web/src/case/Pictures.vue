@@ -2,7 +2,7 @@
 import { computed, ref } from 'vue'
 import { allows } from '../api/actions'
 import type { CaseView, EvidenceFile } from '../api/types'
-import ActionForm from '../desk/forms/ActionForm.vue'
+import { ActionForm } from '../desk/forms/lazyForm'
 import CasePhoto from '../phone/CasePhoto.vue'
 import { groupsOf } from './pictures'
 import { t } from './words'

@@ -3,7 +3,7 @@ import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { CaseReceipt } from '../../api/types'
 import Listing from '../../ui/Listing.vue'
-import ActionForm from '../forms/ActionForm.vue'
+import { ActionForm } from '../forms/lazyForm'
 import { t as ofForms } from '../forms/words'
 import { withRedaction } from './redaction'
 

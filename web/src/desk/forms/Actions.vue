@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import Cap from '../Cap.vue'
-import ActionForm from './ActionForm.vue'
+import { ActionForm } from './lazyForm'
 import { formOf, usualStep, type View } from './form'
 import { t } from './words'
 
