@@ -130,6 +130,8 @@ NAMES = {
     "places": Text("grids or buildings", "网格或楼栋"),
     "pledges": Text("promises", "共建事项"),
     "point": Text("position", "位置"),
+    "promise": Text("promise", "答应的事"),
+    "promise_by": Text("day of the promise", "哪天办好"),
     "q": Text("search", "搜索内容"),
     "reason": Text("reason", "理由"),
     "review_on": Text("review date", "复查日期"),

@@ -151,7 +151,7 @@ class CorrectEntry(RegistryCommand[DiaryReceipt]):
 
     Omitted fields are left unchanged. The earlier version is kept. An entry that moves to another
     `household` takes along its promise, its visit and the regular visits that it began, and no longer names
-    who spoke unless you say so.
+    who spoke unless you say so. `promise` and `promise_by` correct the promise that the entry made.
     """
 
     method: ClassVar[str] = "correct_entry"
@@ -162,3 +162,12 @@ class CorrectEntry(RegistryCommand[DiaryReceipt]):
     confidential: _Confidential | UnsetType = UNSET
     household: _Household | UnsetType | None = UNSET
     met: Met | UnsetType | None = UNSET
+    promise: Annotated[str, words(2, 200)] | UnsetType = UNSET
+    promise_by: date | UnsetType = UNSET
+    reopens: (
+        Annotated[
+            bool,
+            described("The entry kept no promise after all. It is due again, unless another entry keeps it."),
+        ]
+        | UnsetType
+    ) = UNSET

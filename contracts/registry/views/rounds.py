@@ -143,7 +143,7 @@ class Dweller(msgspec.Struct, frozen=True, kw_only=True):
 class EntryVersionView(msgspec.Struct, frozen=True, kw_only=True):
     """An entry's content before a correction, and the name of the person who corrected it.
 
-    `address` and `met` are given only where the correction changed them.
+    `address`, `met`, the promise and `keeps` are given only where the correction changed them.
     """
 
     heard: str
@@ -153,10 +153,17 @@ class EntryVersionView(msgspec.Struct, frozen=True, kw_only=True):
     corrected_by: str
     address: Name | None = None
     met: Met | None = None
+    promise: str | UnsetType = UNSET
+    promise_by: date | UnsetType = UNSET
+    keeps: UUID | UnsetType = UNSET
 
 
 class DiaryEntryView(msgspec.Struct, frozen=True, kw_only=True):
-    """A diary entry with its author's name and its `earlier` versions, latest first."""
+    """A diary entry with its author's name and its `earlier` versions, latest first.
+
+    `promise_state` is what became of its own promise. `keeps` is a promise that it notes as kept, and
+    `kept_promise` has the words of that one, unless they are more confidential than the entry.
+    """
 
     entry_id: UUID
     at: datetime
@@ -174,6 +181,9 @@ class DiaryEntryView(msgspec.Struct, frozen=True, kw_only=True):
     confidential: bool = False
     correctable: bool = False
     earlier: tuple[EntryVersionView, ...] = ()
+    promise_state: CommitmentState | UnsetType = UNSET
+    keeps: UUID | UnsetType = UNSET
+    kept_promise: str | UnsetType = UNSET
 
 
 class DiaryPage(msgspec.Struct, frozen=True, kw_only=True):

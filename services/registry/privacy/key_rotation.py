@@ -49,7 +49,7 @@ _TABLES = (
     _EncryptedTable("noted_caller", "caller_id", ("phone", "name")),
     _EncryptedTable("commitment", "commitment_id", ("about", "reason", "errand", "watch")),
     _EncryptedTable("diary_entry", "entry_id", ("heard", "promise")),
-    _EncryptedTable("diary_version", "version_id", ("heard",)),
+    _EncryptedTable("diary_version", "version_id", ("heard", "promise")),
     _EncryptedTable("agreement", "agreement_id", ("contact",)),
     _EncryptedTable("party_offer", "offer_id", ("terms", "services")),
     _EncryptedTable("data_request", "request_id", ("text", "answer")),

@@ -314,6 +314,11 @@ def fulfil(commitment: Commitment, *, by: Role, at: datetime) -> Commitment:
     return msgspec.structs.replace(commitment, state=row_for(commitment, Step.KEEP, by).target, ended_at=at)
 
 
+def reopen(promised: Commitment, *, by: Role) -> Commitment:
+    """撤销办到: open a promise again that was marked as kept. Raises: Forbidden, IllegalTransition."""
+    return msgspec.structs.replace(promised, state=row_for(promised, Step.REOPEN, by).target, ended_at=None)
+
+
 def end(commitment: Commitment, *, reason: str, by: Role, at: datetime) -> Commitment:
     """结束: end a commitment, giving a reason.
 

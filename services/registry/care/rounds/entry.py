@@ -1,18 +1,19 @@
 """An entry of the diary 民情日志. Pure."""
 
 from datetime import date, datetime
-from uuid import UUID
+from uuid import UUID, uuid5
 
 import msgspec
 from msgspec import UNSET
 
 from chassis.refusal import Invalid
 from contracts.registry.commands.rounds import CorrectEntry
-from contracts.registry.views.rounds import Met
+from contracts.registry.views.rounds import CommitmentKind, Met
 from services.registry.care.rounds.errors import NothingWritten
 from services.wording import fit_text
 
 SHORTEST_TEXT, LONGEST_TEXT = 1, 5_000
+SHORTEST_PROMISE, LONGEST_PROMISE = 2, 200
 
 
 class Entry(msgspec.Struct, frozen=True, kw_only=True):
@@ -34,9 +35,14 @@ class Entry(msgspec.Struct, frozen=True, kw_only=True):
     person_id: UUID | None = None
     confidential: bool = False
 
+    @property
+    def promise_id(self) -> UUID:
+        """The id of the commitment that its promise is, if it made one."""
+        return uuid5(self.entry_id, CommitmentKind.PROMISE)
+
 
 class Version(msgspec.Struct, frozen=True, kw_only=True):
-    """The content of an entry before a correction; `household` and `met` only if it changed them."""
+    """The content of an entry before a correction; the fields from `household` on only if it changed them."""
 
     version_id: UUID
     entry_id: UUID
@@ -47,6 +53,9 @@ class Version(msgspec.Struct, frozen=True, kw_only=True):
     corrected_by: UUID
     household: str | None = None
     met: Met | None = None
+    promise: str | None = None
+    promise_by: date | None = None
+    keeps: UUID | None = None
 
 
 def check(
@@ -76,8 +85,12 @@ def correct(entry: Entry, command: CorrectEntry, *, by: UUID, now: datetime) -> 
     household = entry.household if command.household is UNSET else command.household
     is_moved = household != entry.household
     speaker, met = None if is_moved else entry.person_id, entry.met if household else None
+    promise, promise_by = _corrected_promise(entry, command)
     corrected = msgspec.structs.replace(
         entry,
+        promise=promise,
+        promise_by=promise_by,
+        keeps=None if command.reopens else entry.keeps,
         household=household,
         met=met if command.met is UNSET else command.met,
         heard=entry.heard if heard is UNSET else fit_text(heard, "heard", SHORTEST_TEXT, LONGEST_TEXT),
@@ -90,9 +103,10 @@ def correct(entry: Entry, command: CorrectEntry, *, by: UUID, now: datetime) -> 
         heard=corrected.heard,
         met=corrected.met,
         household=household,
-        promise=entry.promise,
-        promise_by=entry.promise_by,
+        promise=promise,
+        promise_by=promise_by,
     )
+    is_reworded = (promise, promise_by) != (entry.promise, entry.promise_by)
     earlier = Version(
         version_id=command.command_id,
         entry_id=entry.entry_id,
@@ -103,5 +117,19 @@ def correct(entry: Entry, command: CorrectEntry, *, by: UUID, now: datetime) -> 
         corrected_by=by,
         household=entry.household if is_moved else None,
         met=entry.met if entry.met is not corrected.met else None,
+        promise=entry.promise if is_reworded else None,
+        promise_by=entry.promise_by if is_reworded else None,
+        keeps=entry.keeps if command.reopens else None,
     )
     return msgspec.structs.replace(corrected, corrected_at=now), earlier
+
+
+def _corrected_promise(entry: Entry, command: CorrectEntry) -> tuple[str | None, date | None]:
+    """Return the words and the day of an entry's promise. Raises: Invalid, TextTooShort, TextTooLong."""
+    words, day = command.promise, command.promise_by
+    if entry.promise is None and (words, day) != (UNSET, UNSET):
+        raise Invalid("this entry made no promise; write a new one", field="promise")
+    return (
+        entry.promise if words is UNSET else fit_text(words, "promise", SHORTEST_PROMISE, LONGEST_PROMISE),
+        entry.promise_by if day is UNSET else day,
+    )

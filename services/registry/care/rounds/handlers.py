@@ -177,7 +177,7 @@ def write_entry(command: WriteEntry, uow: UnitOfWork) -> DiaryReceipt:
     _update_commitments(entry, _visits_after(command, entry, home, by, uow), kept, by, uow)
     if command.promise is not None and command.promise_by is not None:
         promised = decisions.promise(
-            uuid5(entry.entry_id, Kind.PROMISE),
+            entry.promise_id,
             home,
             about=command.promise,
             due_on=max(command.promise_by, local_day(uow.now)),
@@ -201,7 +201,7 @@ def forget_left_homes(database: Database) -> None:
 def correct_entry(command: CorrectEntry, uow: UnitOfWork) -> DiaryReceipt:
     """更正日志: correct a diary entry and store its earlier version.
 
-    Raises: UnknownEntry, UnknownHousehold, NothingWritten, Invalid, TextTooShort, TextTooLong.
+    Raises: UnknownEntry, UnknownCommitment, UnknownHousehold, NothingWritten, Invalid, a text's length.
     """
     found, principal = uow.store(Entries).get(command.entry_id), uow.principal
     if found is None or principal.account is None:
@@ -217,9 +217,25 @@ def correct_entry(command: CorrectEntry, uow: UnitOfWork) -> DiaryReceipt:
         _check_speaker(corrected.person_id, corrected.household, uow)
     uow.store(Entries).put(corrected.entry_id, corrected)
     uow.store(Versions).put(earlier.version_id, earlier)
-    if promised := uow.store(Commitments).get(uuid5(corrected.entry_id, Kind.PROMISE)):
+    if promised := uow.store(Commitments).get(corrected.promise_id):
+        if corrected.promise is not None and corrected.promise != found.promise:
+            promised = replace(promised, about=corrected.promise)
+        if corrected.promise_by is not None and corrected.promise_by != found.promise_by:
+            due_on = decisions.validate_due_date(corrected.promise_by, "promise_by", now=uow.now)
+            promised = replace(promised, due_on=due_on)
         _save_promise(promised, corrected, uow)
+    if earlier.keeps is not None:
+        _reopen_promise(earlier.keeps, found, uow)
     return DiaryReceipt(entry_id=corrected.entry_id)
+
+
+def _reopen_promise(promise_id: UUID, mistaken: Entry, uow: UnitOfWork) -> None:
+    """Open a promise again, unless it is deleted or another entry keeps it. Raises: UnknownCommitment."""
+    if uow.store(Commitments).get(promise_id) is None:
+        return
+    promised, by = load_commitment_for_carer(promise_id, uow)
+    if not repository.is_kept_by_another(uow.connection, promised, mistaken):
+        save(decisions.reopen(promised, by=by.role), uow)
 
 
 def _move_visit(found: Entry, corrected: Entry, uow: UnitOfWork) -> Entry:

@@ -22,6 +22,7 @@ class Step(StrEnum):
     PLEDGE = "pledge"  # 共建承诺
     VISIT = "visit"  # 走访
     KEEP = "keep"  # 办到
+    REOPEN = "reopen"  # 撤销办到
     TAKE = "take"  # 接受委托
     HAND_IN = "hand_in"  # 递交
     FINISH = "finish"  # 办结退还
@@ -116,6 +117,7 @@ TABLE: tuple[Row, ...] = (
     # The next visit is due by what came of this one.
     command(State.OPEN, Step.VISIT, State.OPEN, _CARERS, when=is_visit),
     command(State.OPEN, Step.KEEP, State.KEPT, _CARERS, when=is_promise),
+    command(State.KEPT, Step.REOPEN, State.OPEN, _CARERS, when=is_promise),
     command(None, Step.PLEDGE, State.OPEN, _CLERK, when=is_pledge),
     command(State.OPEN, Step.KEEP, State.KEPT, _CLERK, when=is_pledge),
     command(None, Step.TAKE, State.OPEN, _CARERS, when=is_errand, evidence=(is_signed,)),

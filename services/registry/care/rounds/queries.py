@@ -5,7 +5,7 @@ from datetime import datetime, timedelta
 from typing import NamedTuple
 from uuid import UUID
 
-from msgspec import UNSET
+from msgspec import UNSET, UnsetType
 from sqlalchemy import Connection
 
 from chassis.cursors import Cursors
@@ -161,6 +161,7 @@ def _entry_views(
     connection: Connection, principal: Principal, entries: Sequence[Entry]
 ) -> tuple[DiaryEntryView, ...]:
     versions = repository.versions_of(connection, entries)
+    promises = repository.promises_of(connection, entries)
     addresses = repository.addresses(
         connection, {each.household for each in entries} | {each.household for each in versions}
     )
@@ -185,6 +186,9 @@ def _entry_views(
             speaker=speakers.get(each.person_id),
             confidential=each.confidential,
             correctable=may_correct(principal, each),
+            promise_state=promises[each.promise_id].state if each.promise_id in promises else UNSET,
+            keeps=each.keeps or UNSET,
+            kept_promise=_quoted(promises.get(each.keeps), each, principal),
             earlier=tuple(
                 EntryVersionView(
                     heard=version.heard,
@@ -194,6 +198,9 @@ def _entry_views(
                     corrected_by=names.get(version.corrected_by, ""),
                     address=addresses.get(version.household),
                     met=version.met,
+                    promise=version.promise or UNSET,
+                    promise_by=version.promise_by or UNSET,
+                    keeps=version.keeps or UNSET,
                 )
                 for version in versions
                 if version.entry_id == each.entry_id
@@ -205,6 +212,14 @@ def _entry_views(
         )
         for each in entries
     )
+
+
+def _quoted(kept: Commitment | None, entry: Entry, principal: Principal) -> str | UnsetType:
+    """Return the words of the promise that an entry keeps, if they may stand in that entry."""
+    if kept is None or kept.grid != entry.grid:
+        return UNSET
+    may_read = entry.confidential and may_read_confidential(principal, grid=kept.grid, author=kept.made_by)
+    return kept.about if may_read or not kept.confidential else UNSET
 
 
 def list_errands(database: Database, principal: Principal, query: ListErrands) -> ErrandPage:

@@ -82,6 +82,9 @@ versions = sa.Table(
     sa.Column("corrected_by", sa.UUID, nullable=False),
     sa.Column("household", sa.Text),
     sa.Column("met", sa.Text),
+    sa.Column("promise", BYTEA),
+    sa.Column("promise_by", sa.Date),
+    sa.Column("keeps", sa.UUID),
 )
 
 _HOME = sa.text("""
@@ -138,6 +141,9 @@ WHERE person_id = %(person_id)s AND NOT confidential AND (%(grids)s::text[] IS N
 _VISITED = """
 WHERE grid = %(grid)s AND household = %(household)s AND met IS NOT NULL AND at >= %(since)s FOR UPDATE
 """
+_KEPT_BY_ANOTHER = sa.text("""
+SELECT EXISTS (SELECT FROM diary_entry WHERE grid = ANY(:grids) AND keeps = :promise AND entry_id <> :entry)
+""")
 _VERSIONS = "WHERE entry_id = ANY(%(ids)s) ORDER BY corrected_at DESC"
 _WRITTEN = sa.text("""
 SELECT count(*) AS entries, count(met) AS visits, count(keeps) AS kept, count(case_id) AS cases
@@ -188,7 +194,7 @@ class Versions(SealedStore[UUID, Version], table=versions, upsert=True):
     """Earlier versions of entries. They are written after their entries, and deleted with them."""
 
     flush_order: ClassVar[int] = 1
-    sealed = ("heard",)
+    sealed = ("heard", "promise")
 
 
 class Reader(NamedTuple):
@@ -312,6 +318,18 @@ def page(
 def versions_of(connection: Connection, found: Sequence[Entry]) -> list[Version]:
     """Return the earlier versions of entries, the latest first."""
     return Versions.read(connection, _VERSIONS, {"ids": [each.entry_id for each in found]})
+
+
+def promises_of(connection: Connection, found: Sequence[Entry]) -> dict[UUID | None, Commitment]:
+    """Return the promises that entries have made or kept, by id."""
+    ids = [each.promise_id for each in found if each.promise] + [each.keeps for each in found if each.keeps]
+    return {each.commitment_id: each for each in Commitments.read(connection, _BY_ID, {"ids": ids})}
+
+
+def is_kept_by_another(connection: Connection, promised: Commitment, entry: Entry) -> bool:
+    """Return whether an entry other than this one notes a promise as kept."""
+    given = {"grids": [promised.grid, entry.grid], "promise": promised.commitment_id, "entry": entry.entry_id}
+    return bool(connection.scalar(_KEPT_BY_ANOTHER, given))
 
 
 def addresses(connection: Connection, codes: set[str | None]) -> dict[str | None, Name]:
