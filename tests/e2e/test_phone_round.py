@@ -16,7 +16,7 @@ from demo.district.people import person_id_of
 from gateway.clock import READ_AGAIN_S
 from tests.e2e.conftest import District
 from tests.e2e.desk import PICTURES, check, picture
-from tests.e2e.district import Person, eventually
+from tests.e2e.district import Person, a_report, eventually
 from tests.e2e.neighbours import seeded, sign_in_by_code
 from tests.e2e.phone import Handset, handset, has_no_barriers, show_as
 from tests.e2e.walking import Trail
@@ -151,6 +151,7 @@ def test_a_grid_workers_day(district, phone, neighbour):
     let_it_be(district, 18)
     phone.open("/today").get_by_text("已走访2户，记了3条，办到1件答应的事，从日志上报1件").wait_for()
     assert urgent_cases(district) == []
+    a_promise_is_opened_again(phone)
 
 
 def urgent_cases(district, **filters):
@@ -190,12 +191,7 @@ def visits_without_a_network(district, phone):
         page.get_by_placeholder("带药上门").fill("带手电筒上门")
         page.get_by_role("button", name="保存并上报").click()
 
-        page.get_by_role("listitem").filter(has_text=DARK).get_by_role("button", name="修改").click()
-        page.get_by_role("button", name="2单元201").click()
-        page.get_by_role("option", name="四矿小区1号楼2单元102").click()
-        page.get_by_role("button", name="保存并上报").click()
-        page.get_by_text(f"2单元102 · {DARK}").wait_for()
-        expect(page.get_by_role("listitem").filter(has_text="带手电筒上门")).to_contain_text("明天")
+        what_waits_is_left_as_it_is_and_then_edited(page)
 
     written = eventually(lambda: entries(person), lambda found: {HEARD, DARK} <= found.keys())
     assert (written[HEARD]["met"], written[HEARD]["household"]) == ("spoke", HOME)
@@ -204,8 +200,7 @@ def visits_without_a_network(district, phone):
     assert (case["text"], case["grid"], case["address"]) == (DARK, "c02-g01", "四矿小区1号楼2单元102")
     assert case["household"] == written[DARK]["household"] == "c02-g01-s01-d2-h102"
 
-    page.get_by_role("link", name="带手电筒上门").click()
-    page.get_by_role("button", name="保存", exact=True).click()
+    a_promise_is_corrected_and_kept(district, page)
     page.get_by_text("已走访2户，记了3条，办到1件答应的事，从日志上报1件").wait_for()
     homes = {each["code"]: each["visits"] for each in person.get("/round/homes").json()["items"]}
     assert homes[written[DARK]["household"]]
@@ -213,6 +208,54 @@ def visits_without_a_network(district, phone):
     plan = phone.open(f"/diary/{written[DARK]['household']}").locator("form header")
     expect(plan).to_contain_text(re.compile("老两口都八十多了.*天走访一次，下次"))
     phone.open(f"/cases/{case['case_id']}").get_by_text("来自民情日志").wait_for()
+
+
+def what_waits_is_left_as_it_is_and_then_edited(page):
+    edit = page.get_by_role("listitem").filter(has_text=DARK).get_by_role("button", name="修改")
+    page.get_by_text("3条等待发送，点开查看").click()
+    edit.click()
+    expect(page.get_by_label("听到什么，做了什么")).to_have_value(DARK)
+    page.get_by_label("听到什么，做了什么").fill("改错了")
+    has_no_barriers(page)
+    page.get_by_role("button", name="照原样发送").click()
+    page.get_by_text("3条等待发送，点开查看").click()
+    edit.click()
+    expect(page.get_by_label("听到什么，做了什么")).to_have_value(DARK)
+    page.get_by_role("button", name="2单元201").click()
+    page.get_by_role("option", name="四矿小区1号楼2单元102").click()
+    page.get_by_role("button", name="保存并上报").click()
+    expect(page.get_by_role("listitem").filter(has_text="带手电筒上门")).to_contain_text(
+        re.compile("2单元102.*明天")
+    )
+    expect(page.get_by_text(f"2单元102 · {DARK}")).to_be_hidden()
+    page.get_by_text("3条等待发送，点开查看").click()
+    page.get_by_text(f"2单元102 · {DARK}").wait_for()
+
+
+def a_promise_is_corrected_and_kept(district, page):
+    page.get_by_role("link", name="带手电筒上门").click()
+    expect(page.get_by_role("checkbox", name="这件事办到了")).not_to_be_checked()
+    card = page.get_by_role("listitem").filter(has_text=DARK)
+    card.get_by_text("更正", exact=True).click()
+    card.get_by_label("答应了要办的事").fill("带灯泡上门")
+    card.get_by_label("哪天办好").fill(str(local_day(clock.now(district)) + timedelta(days=2)))
+    has_no_barriers(page)
+    card.get_by_role("button", name="保存").click()
+    expect(card).to_contain_text(re.compile("带灯泡上门.*待办.*改过1次.*带手电筒上门"))
+    page.get_by_role("checkbox", name="带灯泡上门").check()
+    page.get_by_role("button", name="保存", exact=True).click()
+
+
+def a_promise_is_opened_again(phone):
+    page = phone.open("/diary")
+    expect(page.get_by_role("listitem").filter(has_text=DARK)).to_contain_text("已办到")
+    card = page.get_by_role("listitem").filter(has_text="这件事办到了")
+    expect(card).to_contain_text("已办到：带灯泡上门")
+    card.get_by_text("更正", exact=True).click()
+    card.get_by_role("checkbox", name="这件事办到了").uncheck()
+    card.get_by_role("button", name="保存").click()
+    expect(card).to_contain_text(re.compile("这件事还没办到.*原来记为办到了"))
+    expect(phone.open("/today").get_by_role("link", name="带灯泡上门")).to_contain_text("后天")
 
 
 def papers_go_out_and_come_back(district: District, phone: Handset) -> None:
@@ -258,6 +301,16 @@ def papers_go_out_and_come_back(district: District, phone: Handset) -> None:
     has_no_barriers(page)
 
 
+def a_confidential_promise_is_kept(page):
+    page.get_by_role("link", name="保密事项").click()
+    page.get_by_role("checkbox", name="联系妇联").check()
+    page.get_by_role("button", name="保存", exact=True).click()
+    page.get_by_role("heading", name="今天", exact=True).wait_for()
+    # Today drops the entries of a household that has left its list.
+    eventually(lambda: page.evaluate(STORED), lambda stored: HEARD not in stored)
+    expect(page.get_by_text("保密")).to_have_count(0)
+
+
 def test_a_confidence_is_written_without_a_network_and_corrected_and_leaves_the_phone(district, phone):
     told, retold = "她说在家挨打，想搬去妹妹家。", "她说在家挨打，想搬去姐姐家。"
     page = phone.open(f"/diary/{HOME}")
@@ -276,17 +329,16 @@ def test_a_confidence_is_written_without_a_network_and_corrected_and_leaves_the_
     expect(page.get_by_text("保密日志")).to_have_count(0, timeout=30_000)
     expect(page.get_by_role("link", name="保密事项")).to_be_visible()
     expect(page.get_by_text("联系妇联")).to_have_count(0)
-    page.get_by_role("link", name="保密事项").click()
-    expect(page.get_by_text("联系妇联").first).to_be_visible()
-    page.get_by_role("button", name="保存", exact=True).click()
-    page.get_by_role("heading", name="今天", exact=True).wait_for()
-    expect(page.get_by_text("保密")).to_have_count(0)
+    a_confidential_promise_is_kept(page)
     at_the_door = phone.open(f"/diary/{HOME}")
-    expect(at_the_door.get_by_text("保密日志")).to_be_visible()
+    expect(at_the_door.get_by_text("保密日志").first).to_be_visible()
     expect(at_the_door.get_by_text(told)).to_be_hidden()
 
     page = phone.open("/diary")
     card = page.get_by_role("listitem").filter(has_text="挨打")
+    expect(card.get_by_text("保密日志")).to_be_visible()
+    expect(card.get_by_text(told)).to_be_hidden()
+    card.get_by_text("保密日志").click()
     card.get_by_text("更正", exact=True).click()
     card.get_by_label("听到什么，做了什么").fill(retold)
     card.get_by_text("户主").click()
@@ -308,6 +360,13 @@ def test_a_confidence_is_written_without_a_network_and_corrected_and_leaves_the_
     expect(card).to_contain_text(re.compile(f"2单元202{HEARD}.*原来记在：{ADDRESS}见到了"))
     exported = district.person(WORKER).get("/diary/file").text
     assert (HEARD in exported, "挨打" in exported) == (True, False)
+
+
+def test_a_report_that_has_waited_on_the_phone_says_when_it_was_written(district, phone):
+    made = clock.now(district) - timedelta(hours=3)
+    report = a_report(grid="c02-g01", category=None, occurred_at=made.isoformat())
+    case_id = district.person(WORKER).post("/cases", report).json()["case_id"]
+    expect(phone.open(f"/cases/{case_id}").get_by_text("填写于")).to_be_visible()
 
 
 def test_the_photos_of_a_check_are_there_without_a_network_from_the_first_visit_on(district, browser):

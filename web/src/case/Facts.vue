@@ -10,10 +10,15 @@ import { t } from './words'
 /** Where it is, what kind of matter, and who has it. Without `view`, another department has the case now. */
 const props = defineProps<{ view: CaseView | null; about: CaseView | OrderView; names: Names }>()
 
+/** A report that has waited on a phone for longer also says when it was made. */
+const NOTABLE_WAIT_MS = 300_000
+
 const facts = computed(() => {
   const { view, about, names } = props
   const at = 'reported_at' in about ? about.reported_at : about.offered_at
-  const how = view && [moment(at), t.channels[view.channel], view.anonymous && t.anonymous]
+  const waited = view?.channel === 'app' && Date.parse(at) - Date.parse(view.occurred_at) > NOTABLE_WAIT_MS
+  const made = waited && t.madeAt(moment(view.occurred_at))
+  const how = view && [moment(at), t.channels[view.channel], made, view.anonymous && t.anonymous]
   return [
     [words.where, [names.place(about.grid, at), view?.address].filter(Boolean).join(' ')],
     [words.category, about.category && names.category(about.category, at)],

@@ -166,6 +166,7 @@ const zh = {
 
   // Where
   reported: '上报',
+  madeAt: (when: string): string => `填写于${when}`,
   channels: {
     app: '手机',
     web: '网页',
@@ -396,6 +397,7 @@ const en: typeof zh = {
   pictureMissing: 'This photo did not load. Try again with a network',
 
   reported: 'Reported',
+  madeAt: when => `written ${when}`,
   channels: {
     app: 'App',
     web: 'Web page',

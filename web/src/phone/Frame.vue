@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { connection, entries, refused, send, waiting } from '../outbox/outbox'
+import { connection, entries, refused, release, send, waiting } from '../outbox/outbox'
 import { isAtRisk } from '../outbox/store'
 import { path } from '../shell/router'
 import { account, may, places, renewing } from '../shell/session'
@@ -10,6 +10,10 @@ import { nameOf, words } from '../words/words'
 defineProps<{ back?: string }>()
 
 const unfinished = computed(() => entries.value.filter(({ state }) => state !== 'arrived').length)
+/** What was waiting to be sent, if this page was opened to change it. */
+const changedKey: unknown = history.state?.key
+const changed = computed(() => refused.value.find(({ key, problem }) => key === changedKey && !problem))
+const keepOriginal = () => release(changed.value!).then(() => history.back())
 const place = computed(() => {
   const code = account.value?.grid ?? account.value?.community
   return nameOf(places.value.find(each => each.code === code)) || account.value?.display_name
@@ -50,6 +54,10 @@ function tabsOf(): (keyof typeof ICONS)[] {
       <button v-else-if="waiting.length" class="button" type="button" @click="send">{{ words.sendNow }}</button>
     </div>
     <div v-if="isAtRisk" class="notice" role="alert"><p>{{ words.notStored }}</p></div>
+    <div v-if="changed" class="notice" role="status">
+      <p>{{ words.held }}</p>
+      <button class="button" type="button" @click="keepOriginal">{{ words.sendUnchanged }}</button>
+    </div>
     <main><slot /></main>
     <nav v-if="account" class="unprinted" :aria-label="words.qiaotou">
       <a v-for="tab in tabs" :key="tab.to" :href="tab.to" :aria-current="path === tab.to ? 'page' : undefined">

@@ -5,30 +5,39 @@ import { inWords } from '../../words/words'
 import { nameOfDweller } from '../care/dwellers'
 import { t } from './words'
 
-/** Entries of the diary, with who wrote them, who spoke, and what they said before a correction. */
+/** Entries of the diary, with who wrote them, who spoke, and what they said before a correction. A confidence is folded. */
 defineProps<{ items: DiaryEntryView[]; places?: boolean }>()
 const speakerOf = ({ speaker }: DiaryEntryView | EntryVersionView) => speaker && t.saidBy(nameOfDweller(speaker))
+const promiseOf = ({ promise, promise_by: day }: DiaryEntryView | EntryVersionView) =>
+  `${t.promised}：${promise}（${t.untilDay(dayOf(day!))}）`
 </script>
 
 <template>
   <ul>
     <li v-for="each in items" :key="each.entry_id" class="card">
-      <p class="soft">{{ moment(each.at) }} · {{ each.by }}<strong v-if="each.confidential"> · {{ t.confidential }}</strong></p>
-      <p v-if="places && each.address" class="label">{{ inWords(each.address) }}</p>
-      <p>{{ [each.met && t.metHow[each.met], each.heard].filter(Boolean).join('：') }}</p>
-      <p v-if="each.speaker" class="soft">{{ speakerOf(each) }}</p>
-      <p v-if="each.promise" class="soft">{{ t.promised }}：{{ each.promise }}（{{ t.untilDay(dayOf(each.promise_by!)) }}）</p>
-      <a v-if="each.case_id" :href="`/cases/${each.case_id}`">{{ t.itsCase }}</a>
-      <details v-if="each.earlier?.length" class="fold">
-        <summary>{{ t.versions(each.earlier.length) }}</summary>
-        <div v-for="(version, at) in each.earlier" :key="at" class="version">
-          <p v-if="version.address" class="soft">{{ t.writtenAt(inWords(version.address)) }}</p>
-          <p>{{ [version.met && t.metHow[version.met], version.heard].filter(Boolean).join('：') }}</p>
-          <p class="soft">{{ [speakerOf(version), version.confidential && t.confidential, t.correctedBy(version.corrected_by, moment(version.corrected_at))].filter(Boolean).join(' · ') }}</p>
+      <p class="soft">{{ moment(each.at) }} · {{ each.by }}</p>
+      <component :is="each.confidential ? 'details' : 'div'" class="fold">
+        <summary v-if="each.confidential">{{ t.confidentialEntry }}</summary>
+        <div class="said">
+          <p v-if="places && each.address" class="label">{{ inWords(each.address) }}</p>
+          <p>{{ [each.met && t.metHow[each.met], each.heard].filter(Boolean).join('：') }}</p>
+          <p v-if="each.speaker" class="soft">{{ speakerOf(each) }}</p>
+          <p v-if="each.promise" class="soft">{{ promiseOf(each) }}<strong v-if="each.promise_state"> · {{ t.promiseStates[each.promise_state] }}</strong></p>
+          <p v-if="each.keeps" class="soft"><strong>{{ t.promiseStates.kept }}</strong><template v-if="each.kept_promise">：{{ each.kept_promise }}</template></p>
+          <a v-if="each.case_id" :href="`/cases/${each.case_id}`">{{ t.itsCase }}</a>
+          <details v-if="each.earlier?.length" class="fold">
+            <summary>{{ t.versions(each.earlier.length) }}</summary>
+            <div v-for="(version, at) in each.earlier" :key="at" class="version">
+              <p v-if="version.address" class="soft">{{ t.writtenAt(inWords(version.address)) }}</p>
+              <p>{{ [version.met && t.metHow[version.met], version.heard].filter(Boolean).join('：') }}</p>
+              <p v-if="version.promise" class="soft">{{ promiseOf(version) }}</p>
+              <p class="soft">{{ [version.keeps && t.wasKept, speakerOf(version), version.confidential && t.confidential, t.correctedBy(version.corrected_by, moment(version.corrected_at))].filter(Boolean).join(' · ') }}</p>
+            </div>
+          </details>
+          <p v-else-if="each.corrected_at" class="soft">{{ t.correctedAt(moment(each.corrected_at)) }}</p>
+          <slot :entry="each" />
         </div>
-      </details>
-      <p v-else-if="each.corrected_at" class="soft">{{ t.correctedAt(moment(each.corrected_at)) }}</p>
-      <slot :entry="each" />
+      </component>
     </li>
   </ul>
 </template>
@@ -39,7 +48,9 @@ ul {
   gap: var(--gap-3);
   margin-top: var(--gap-3);
 }
-.card {
+.card,
+.said {
+  display: grid;
   gap: var(--gap-1);
 }
 .version {

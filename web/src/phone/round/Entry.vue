@@ -15,6 +15,7 @@ import { nameOf } from '../../words/words'
 import Watches from '../care/Watches.vue'
 import Frame from '../Frame.vue'
 import Choices from './Choices.vue'
+import Correction from './Correction.vue'
 import End from './End.vue'
 import Entries from './Entries.vue'
 import Household from './Household.vue'
@@ -36,7 +37,7 @@ const form = draft(
     heard: '',
     person: null as string | null,
     confidential: false,
-    isKept: !!promised,
+    isKept: false,
     promises: false,
     promise: '',
     promiseBy: localDay(1),
@@ -53,8 +54,7 @@ const fault = ref('')
 const homes = readHomes()
 const round = read(() => '/round')
 const earlier = read(() => lastEntries(fields.value.household || null), { stored: storedDiary })
-/** This page is open at the door, where the family can see it. */
-const confided = computed(() => earlier.answer.value?.items.filter(each => each.confidential) ?? [])
+const readAgain = () => [earlier, round, homes].forEach(each => void each.refresh())
 const home = computed(() => homes.answer.value?.items.find(({ code }) => code === fields.value.household))
 const promise = computed(() => round.answer.value?.items.find(({ commitment_id: each }) => each === promised))
 /** What this page can end: the promise, or the regular visits. */
@@ -163,15 +163,13 @@ usePageClass('has-sticky-buttons')
       </div>
       <Watches v-if="fields.household" :of="{ household: fields.household }" />
       <End v-if="ending" :id="ending" :title="promise?.about ?? nameOf(home)" :label="promised ? t.noLonger : t.noMoreVisits" />
-      <section v-if="fields.household && earlier.answer.value?.items.length">
-        <h2>{{ t.earlier }}</h2>
-        <Entries :items="earlier.answer.value.items.filter(each => !each.confidential)" />
-        <details v-if="confided.length" class="fold">
-          <summary>{{ t.confidentialEntry }}</summary>
-          <Entries :items="confided" />
-        </details>
-      </section>
     </form>
+    <section v-if="fields.household && earlier.answer.value?.items.length">
+      <h2>{{ t.earlier }}</h2>
+      <Entries v-slot="{ entry }" :items="earlier.answer.value.items">
+        <Correction v-if="entry.correctable" :key="entry.corrected_at ?? ''" :entry="entry" @corrected="readAgain" />
+      </Entries>
+    </section>
   </Frame>
 </template>
 
@@ -179,6 +177,9 @@ usePageClass('has-sticky-buttons')
 form {
   display: grid;
   gap: var(--gap-6);
+}
+section {
+  margin-top: var(--gap-6);
 }
 .promise,
 .periods {

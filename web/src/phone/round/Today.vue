@@ -1,15 +1,16 @@
 <script setup lang="ts">
-import { computed, watch } from 'vue'
+import { computed, shallowRef, watch } from 'vue'
 import { read, readList } from '../../api/answers'
+import { copyOf } from '../../api/copies'
 import { url } from '../../api/routes'
-import type { CommitmentView } from '../../api/types'
+import type { CommitmentView, Doorsteps } from '../../api/types'
 import { localDay } from '../../api/time'
-import { entries } from '../../outbox/outbox'
+import { entries, waiting } from '../../outbox/outbox'
 import { wide } from '../../shell/router'
 import { may } from '../../shell/session'
 import Listing from '../../ui/Listing.vue'
 import { dayOf } from '../../words/time'
-import { inWords, words } from '../../words/words'
+import { inWords, nameOf, words } from '../../words/words'
 import Watches from '../care/Watches.vue'
 import { t as care } from '../care/words'
 import CheckRows from '../CheckRows.vue'
@@ -37,6 +38,9 @@ if (checks) {
 }
 
 const written = computed(() => entries.value.filter(({ state }) => state !== 'arrived'))
+/** More cards than these would push the day's list off the screen. */
+const MOST_UNFOLDED = 2
+const folded = computed(() => (waiting.value.length > MOST_UNFOLDED ? waiting.value : []))
 /** What has been written down already, and waits for a network. */
 const isWritten = (each: CommitmentView) =>
   written.value.some(
@@ -47,11 +51,16 @@ const isWritten = (each: CommitmentView) =>
 const items = computed(() => round.answer.value?.items.filter(each => !isWritten(each)) ?? [])
 const due = computed(() => items.value.filter(({ kind }) => kind !== 'errand'))
 const errands = computed(() => items.value.flatMap(each => (each.errand ? [{ ...each, errand: each.errand }] : [])))
+const homes = shallowRef<Doorsteps['items']>([])
+void copyOf<Doorsteps>('/round/homes').then(copy => (homes.value = copy?.answer.items ?? []))
 /** The promises of entries that the system does not have yet. */
 const promised = computed(() =>
-  written.value.flatMap(({ key, body: { promise, promise_by: by, confidential } }) =>
-    promise ? [{ key, about: confidential ? t.confidentialPromise : String(promise), by: String(by) }] : [],
-  ),
+  written.value.flatMap(({ key, body: { promise, promise_by: by, confidential, household } }) => {
+    if (!promise) return []
+    const address = !confidential && nameOf(homes.value.find(({ code }) => code === household))
+    const note = [address, t.promiseWaits].filter(Boolean).join(' · ')
+    return [{ key, about: confidential ? t.confidentialPromise : String(promise), note, by: String(by) }]
+  }),
 )
 
 const DAYS = [t.today, t.tomorrow, t.dayAfter]
@@ -79,7 +88,11 @@ const addressOf = ({ kind, commitment_id: id, household }: CommitmentView) =>
       <a class="button main" href="/diary/new">{{ t.write }}</a>
       <a class="button" href="/errands/new">{{ t.takeErrand }}</a>
     </div>
-    <Kept :entries="written" />
+    <Kept :entries="written.filter(each => !folded.includes(each))" />
+    <details v-if="folded.length" class="fold">
+      <summary>{{ t.manyWait(folded.length) }}</summary>
+      <Kept :entries="folded" />
+    </details>
     <section v-if="checks && (checks.answer.value?.items.length || wide.matches)">
       <h2><a v-if="wide.matches" href="/desk/checks">{{ words.checks }}</a><template v-else>{{ words.checks }}</template></h2>
       <CheckRows :page="checks.answer.value" />
@@ -87,7 +100,7 @@ const addressOf = ({ kind, commitment_id: id, household }: CommitmentView) =>
     <section>
       <h2>{{ t.due }}</h2>
       <ul v-if="promised.length">
-        <Row v-for="each in promised" :key="each.key" :title="each.about" :note="t.promiseWaits" :state="dayNamed(each.by)" tone="waits" />
+        <Row v-for="each in promised" :key="each.key" :title="each.about" :note="each.note" :state="dayNamed(each.by)" tone="waits" />
       </ul>
       <Listing :reading="round" :empty="!due.length && !promised.length" :nothing="t.nothingDue">
         <ul>
