@@ -329,6 +329,7 @@ _LIFE_CYCLES: Mapping[str, tuple[_Words, _Words]] = {
             "pledge": ("共建承诺", "Promise in an agreement"),
             "visit": ("走访", "Visit"),
             "keep": ("办到", "Keep the promise"),
+            "reopen": ("撤销办到", "Open the promise again"),
             "take": ("接受委托", "Take an errand"),
             "hand_in": ("递交", "Hand in the papers"),
             "finish": ("办结退还", "Finish, and give the papers back"),
