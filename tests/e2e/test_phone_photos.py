@@ -4,11 +4,11 @@ from pathlib import Path
 
 import pytest
 from PIL import Image
-from playwright.sync_api import Page
+from playwright.sync_api import Page, expect
 
 from tests.e2e.conftest import District
 from tests.e2e.district import WORKER, eventually
-from tests.e2e.phone import Handset, found, report
+from tests.e2e.phone import WAIT_MS, Handset, found, report
 
 pytestmark = pytest.mark.slow
 
@@ -32,6 +32,15 @@ def test_photos_chosen_at_once_all_arrive_upright_and_legible(
     [case_id] = eventually(lambda: found(worker, text), bool)
     files = worker.get(f"/cases/{case_id}/evidence").json()["items"]
     assert [(each["width"], each["height"]) for each in files] == [(80, 120), (800, 4000)]
+
+
+def test_a_file_that_is_no_photo_is_refused_when_it_is_chosen(page: Page, tmp_path: Path) -> None:
+    letter = tmp_path / "letter.jpg"
+    letter.write_bytes(b"%PDF-1.4")
+    page.locator("nav a").first.click()
+    page.locator("input[type=file]").first.set_input_files([letter, HEIC])
+    expect(page.get_by_role("alert")).to_contain_text("“letter.jpg”是PDF文件", timeout=WAIT_MS)
+    expect(page.locator(".shot")).to_have_count(1, timeout=WAIT_MS)
 
 
 def test_noise_is_settled_on_the_spot_without_photos(district: District, page: Page) -> None:

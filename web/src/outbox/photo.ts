@@ -23,11 +23,15 @@ const PATIENCE_MS = 30_000
 /** The number of files that are being made ready. A form that is sent meanwhile would leave them out. */
 export const unready = shallowRef(0)
 
-/** Make a file ready to be kept and sent. */
-export async function prepare(file: File): Promise<Shot> {
+/** Make a file ready to be kept and sent. Of one that the system would refuse, return the reason instead. */
+export async function prepare(file: File, takesPdf = false): Promise<Shot | string> {
   unready.value++
   try {
-    return await (file.type.startsWith('video/') ? film(file) : shrink(file))
+    const shot = await (file.type.startsWith('video/') ? film(file) : shrink(file))
+    if (shot.preview) return shot
+    // If the check cannot be fetched, the file is kept, and the system decides.
+    const check = await import('../phone/wrongFile').catch(() => null)
+    return (await check?.refusalOf(file, takesPdf)) || shot
   } finally {
     unready.value--
   }

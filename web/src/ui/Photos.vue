@@ -9,18 +9,21 @@ const shots = defineModel<Shot[]>({ required: true })
 
 const MOST = 6
 const preparing = ref(false)
+const refusals = ref<string[]>([])
 const kinds = computed(() => (props.video ? 'image/*,video/*' : 'image/*'))
 
 async function add(event: Event) {
   const input = event.target as HTMLInputElement
   const files = [...(input.files ?? [])].slice(0, MOST - shots.value.length)
   preparing.value = true
+  refusals.value = []
   try {
     // One after the other: two photos of 50 megapixels at once are too much for a cheap phone.
     for (const file of files) {
       const shot = await prepare(file)
+      if (typeof shot === 'string') refusals.value.push(shot)
       // Only now: the model does not have the shot before this one until the form has been drawn again.
-      shots.value = [...shots.value, shot]
+      else shots.value = [...shots.value, shot]
     }
   } finally {
     preparing.value = false
@@ -45,6 +48,7 @@ const remove = (key: string) => (shots.value = shots.value.filter(shot => shot.k
       <span v-else class="none">{{ words.photoOf(index + 1) }}</span>
       <button type="button" :aria-label="words.removePhoto(index + 1)" @click="remove(shot.key)">×</button>
     </div>
+    <p v-for="each in refusals" :key="each" class="fault" role="alert">{{ each }}</p>
   </div>
 </template>
 
@@ -53,6 +57,10 @@ const remove = (key: string) => (shots.value = shots.value.filter(shot => shot.k
   display: grid;
   gap: var(--gap-2);
   grid-template-columns: repeat(3, 1fr);
+}
+.fault {
+  grid-column: 1 / -1;
+  overflow-wrap: anywhere;
 }
 .camera {
   display: grid;

@@ -10,6 +10,7 @@ const shots = defineModel<Shot[]>({ required: true })
 const MOST = 20
 const KB = 1024
 const preparing = ref(false)
+const refusals = ref<string[]>([])
 const isOver = ref(false)
 
 let adding: Promise<void> = Promise.resolve()
@@ -23,10 +24,12 @@ function add(files: FileList | null | undefined): Promise<void> {
 
 async function addAll(files: File[]) {
   preparing.value = true
+  refusals.value = []
   try {
     for (const file of files.slice(0, MOST - shots.value.length)) {
-      const shot = await prepare(file)
-      shots.value = [...shots.value, shot]
+      const shot = await prepare(file, true)
+      if (typeof shot === 'string') refusals.value.push(shot)
+      else shots.value = [...shots.value, shot]
     }
   } finally {
     preparing.value = false
@@ -60,6 +63,7 @@ const nameOf = ({ type, size }: Shot): string => `${type.split('/').pop()!.toUpp
       {{ preparing ? t.sending : t.addFiles }}
       <input :id="id" class="unseen" type="file" accept="image/*,video/*,application/pdf" multiple :disabled="preparing" @change="choose">
     </label>
+    <p v-for="each in refusals" :key="each" class="fault" role="alert">{{ each }}</p>
   </div>
 </template>
 
