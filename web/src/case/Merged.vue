@@ -4,6 +4,7 @@ import type { CaseView, MergedReport } from '../api/types'
 import { may } from '../shell/session'
 import { moment } from '../words/time'
 import { caseTitle } from '../words/title'
+import { findMerged, isUnlike } from './centre/merged'
 import { t } from './centre/words'
 import type { Names } from './names'
 
@@ -15,6 +16,16 @@ const listed = computed(() => props.view.merged ?? [])
 const unlisted = computed(() => (props.view.merged_count ?? 0) - listed.value.length)
 const undoing = ref('')
 
+/** A longer list is folded, and can be searched. */
+const FEW = 5
+const isLong = computed(() => listed.value.length > FEW)
+const isOpen = ref(false)
+const wanted = ref('')
+const shown = computed(() => {
+  if (!isLong.value) return listed.value
+  return isOpen.value ? findMerged(props.view, wanted.value, noteOf) : []
+})
+
 function noteOf({ number, grid, address, reported_at: at, master_id: master }: MergedReport): string {
   const through = listed.value.find(each => each.case_id === master)
   const parts = [number, props.names.place(grid, at), address, moment(at), through && t.through(through.number)]
@@ -25,12 +36,17 @@ function noteOf({ number, grid, address, reported_at: at, master_id: master }: M
 <template>
   <section>
     <h2>{{ t.reports(view.merged_count!) }}</h2>
-    <ul v-if="listed.length">
-      <li v-for="each in listed" :key="each.case_id">
+    <template v-if="isLong">
+      <button type="button" class="button plain unprinted" :aria-expanded="isOpen" @click="isOpen = !isOpen">{{ isOpen ? t.fold : t.unfold }}</button>
+      <input v-if="isOpen" v-model="wanted" class="input unprinted" type="search" :aria-label="t.find" :placeholder="t.find">
+      <p v-if="isOpen && !shown.length" class="soft" role="status">{{ t.notFound }}</p>
+    </template>
+    <ul v-if="shown.length">
+      <li v-for="each in shown" :key="each.case_id">
         <div>
           <p v-if="may('department')">{{ caseTitle(each.excerpt, each.category) }}</p>
           <a v-else :href="`/cases/${each.case_id}`">{{ caseTitle(each.excerpt, each.category) }}</a>
-          <p class="soft">{{ noteOf(each) }}</p>
+          <p class="soft">{{ noteOf(each) }} <b v-if="isUnlike(view, each)">{{ t.unlike }}</b></p>
         </div>
         <Unmerge v-if="undoing === each.case_id" :of="each.case_id" class="undo" @close="undoing = ''" />
         <button v-else-if="may('dispatcher')" type="button" class="button plain unprinted" @click="undoing = each.case_id">{{ t.takeOut }}</button>
@@ -49,6 +65,9 @@ li {
   padding: var(--gap-2) 0;
   border-bottom: 1px solid var(--line);
   overflow-wrap: anywhere;
+}
+b {
+  color: var(--lantern);
 }
 .undo {
   grid-column: 1 / -1;
