@@ -7,6 +7,7 @@ from tests.e2e.conftest import District
 from tests.e2e.desk import check, reload_with_draft
 from tests.e2e.district import a_report, eventually
 from tests.e2e.phone import WAIT_MS, Handset, found, write
+from tests.e2e.sorting import choose
 
 CALM = "花坛边上的长椅有一条木板松了，坐着会晃。"
 TEXT = "井口没有盖板，边上围了很多人，请快点派人过来。"
@@ -58,6 +59,7 @@ def test_the_dispatcher_confirms_or_dismisses_a_danger_with_one_key(district: Di
     for key, expected in (("y", (True, "RQS")), ("f", (False, "ZJJ"))):
         case_id = resident.post("/cases", a_report(text=GAS, category="0305")).json()["case_id"]
         expect(triage.locator(f"[data-danger='{case_id}'] mark")).to_have_text("煤气味", timeout=WAIT_MS)
+        choose(triage, case_id)
         check(triage)
         triage.wait_for_timeout(READING_MS)
         triage.keyboard.press(key)
@@ -65,6 +67,35 @@ def test_the_dispatcher_confirms_or_dismisses_a_danger_with_one_key(district: Di
         assert (case["danger"], case["lead"]) == expected
     triage.get_by_role("button", name="按错了").click()
     eventually(lambda: dispatcher.get(f"/cases/{case_id}").json()["danger"], bool)
+
+
+@pytest.mark.slow
+def test_a_dismissal_meant_for_another_report_does_not_hit_a_danger(district: District, triage: Page) -> None:
+    dismiss_all(district)
+    resident, dispatcher = district.person("resident"), district.person("dispatcher")
+    calm, *dangers = (
+        resident.post("/cases", a_report(text=text, category=None)).json()["case_id"]
+        for text in (CALM, GAS, f"二单元{GAS}")
+    )
+    banner = triage.locator("[data-danger]")
+    for case_id in dangers:
+        choose(triage, case_id)
+        expect(banner).to_have_attribute("data-danger", case_id, timeout=WAIT_MS)
+        expect(banner).to_contain_text("这就是您在下方选中的上报")
+    dispatcher.post(f"/cases/{dangers[1]}/danger/dismissal")
+    choose(triage, calm)
+    expect(banner).to_have_attribute("data-danger", dangers[0], timeout=WAIT_MS)
+    expect(banner).to_contain_text("这不是您在下方选中的上报")
+    banner.get_by_role("button", name="不是危险").click()
+    expect(banner.get_by_role("alert")).to_contain_text(GAS)
+    check(triage)
+    assert dispatcher.get(f"/cases/{dangers[0]}").json()["danger"]
+    banner.get_by_role("button", name="是，排除这一件").click()
+    triage.get_by_role("link", name=f"“{GAS}”").click()
+    triage.get_by_role("button", name="确认危险").click()
+    triage.locator("form.asked button.main").click()
+    eventually(lambda: dispatcher.get(f"/cases/{dangers[0]}").json()["danger"], bool)
+    expect(triage.get_by_text("请立即处置")).to_be_visible(timeout=WAIT_MS)
 
 
 @pytest.mark.slow

@@ -13,8 +13,11 @@ import Cap from '../Cap.vue'
 import { useKeys } from '../keys'
 import { t } from './words'
 
-/** The dangers that no dispatcher has answered, one at a time. With `only`, that of one case, and without keys. */
-const props = defineProps<{ only?: string }>()
+/**
+ * The dangers that no dispatcher has answered, one at a time, and first that of a case which is `chosen` on the page.
+ * With `only`, that of one case, and without keys.
+ */
+const props = defineProps<{ only?: string; chosen?: string[] }>()
 const emit = defineEmits<{ answered: [caseId: string]; asks: [isAsking: boolean] }>()
 
 const CallInDanger = defineAsyncComponent(() => import('../../case/centre/CallInDanger.vue'))
@@ -22,6 +25,7 @@ const CallInDanger = defineAsyncComponent(() => import('../../case/centre/CallIn
 /** A key that was meant for the danger before must not answer the next one. */
 const READING_MS = 700
 const NOTICE_MS = 15_000
+const QUOTED = 30
 const UNCLASSIFIED = ['reported', 'awaiting_reporter']
 
 const reading = read(() => '/desks/dangers', { isPrivate: true })
@@ -31,7 +35,12 @@ const open = computed(() =>
     each => each.version > (answered.get(each.case_id) ?? 0) && (props.only ?? each.case_id) === each.case_id,
   ),
 )
-const first = computed(() => open.value[0])
+const first = computed(() => open.value.find(each => props.chosen?.includes(each.case_id)) ?? open.value[0])
+const isOfAnother = computed(() => !!props.chosen?.length && !props.chosen.includes(first.value?.case_id ?? ''))
+/** A dismissal may have been meant for the chosen case, and waits to be repeated. A confirmation never waits. */
+const isDoubted = ref(false)
+watch([() => first.value?.case_id, () => props.chosen?.join()], () => (isDoubted.value = false))
+const quote = ({ text }: OpenDanger): string => (text.length > QUOTED ? `${text.slice(0, QUOTED)}…` : text || t.noWords)
 const nameOf = (code: string): string => named(reading.answer.value?.names, code)
 
 let shownAt = 0
@@ -41,6 +50,7 @@ watch(
     shownAt = Date.now()
     emit('asks', !!id)
   },
+  { immediate: true },
 )
 
 const clock = ref(now())
@@ -91,12 +101,19 @@ function answer(danger: OpenDanger, isConfirmed: boolean, isChange = false) {
   })
 }
 
-const byKey = (isConfirmed: boolean) => () =>
-  first.value && Date.now() - shownAt > READING_MS && answer(first.value, isConfirmed)
+const confirm = () => answer(first.value!, true)
+
+function dismiss() {
+  if (!isOfAnother.value || isDoubted.value) return answer(first.value!, false)
+  isDoubted.value = true
+  shownAt = Date.now()
+}
+
+const byKey = (does: () => void) => () => first.value && Date.now() - shownAt > READING_MS && does()
 if (!props.only) {
   useKeys([
-    { keys: ['y'], name: () => t.confirm, does: byKey(true) },
-    { keys: ['f'], name: () => t.dismiss, does: byKey(false) },
+    { keys: ['y'], name: () => t.confirm, does: byKey(confirm) },
+    { keys: ['f'], name: () => t.dismiss, does: byKey(dismiss) },
   ])
 }
 </script>
@@ -108,19 +125,26 @@ if (!props.only) {
         <div role="status"><h2>{{ first.status === 'suspected' ? t.suspected : t.title }}<template v-if="first.rule"> · {{ first.rule }}</template><small v-if="open.length > 1">{{ t.more(open.length - 1) }}</small></h2></div>
         <template v-if="!only">
           <p class="text" tabindex="0">{{ pieces[0] }}<mark v-if="pieces[1]">{{ pieces[1] }}</mark>{{ pieces[2] }}<template v-if="!first.text">{{ t.noWords }}</template></p>
-          <p>{{ [nameOf(first.community), nameOf(first.grid), first.address, since(Date.parse(first.reported_at))].filter(Boolean).join(' · ') }} · <a :href="`/cases/${first.case_id}`">{{ t.openCase }}</a></p>
+          <p>{{ [first.number, nameOf(first.community), nameOf(first.grid), first.address, since(Date.parse(first.reported_at))].filter(Boolean).join(' · ') }} · <a :href="`/cases/${first.case_id}`">{{ t.openCase }}</a></p>
         </template>
         <p>{{ standing }} <b v-if="first.withheld">{{ t.withheld }}</b></p>
         <CallInDanger v-if="!only" :key="first.case_id" :of="first.case_id" />
       </div>
       <div class="answers">
-        <button type="button" class="button main" :disabled="sending.busy" @click="answer(first, true)">{{ t.confirm }} <Cap v-if="!only" of="y" /></button>
-        <button type="button" class="button" :disabled="sending.busy" @click="answer(first, false)">{{ t.dismiss }} <Cap v-if="!only" of="f" /></button>
+        <button type="button" class="button main" :disabled="sending.busy" @click="confirm">{{ t.confirm }} <Cap v-if="!only" of="y" /></button>
+        <button type="button" class="button" :disabled="sending.busy || isDoubted" @click="dismiss">{{ t.dismiss }} <Cap v-if="!only" of="f" /></button>
       </div>
+      <p v-if="isDoubted" class="which" role="alert">
+        {{ t.whichOne(quote(first)) }}
+        <button type="button" class="button" :disabled="sending.busy" @click="dismiss">{{ t.thisOne }} <Cap of="f" /></button>
+        <button type="button" class="button plain" @click="isDoubted = false">{{ t.leaveIt }}</button>
+      </p>
+      <p v-else-if="chosen?.length" class="which">{{ isOfAnother ? t.ofAnother : t.ofChosen }}</p>
     </section>
     <p v-if="sending.fault" class="fault line" role="alert">{{ sending.fault }}</p>
     <p v-else-if="lastDecision" class="line" role="status">
       {{ (lastDecision.isConfirmed ? t.confirmed : t.dismissed)(lastDecision.danger.number) }}
+      <a v-if="!only" :href="`/cases/${lastDecision.danger.case_id}`">{{ t.quoted(quote(lastDecision.danger)) }}</a>
       <a v-if="lastDecision.isChange || (!lastDecision.isConfirmed && !UNCLASSIFIED.includes(lastDecision.danger.state))" :href="`/cases/${lastDecision.danger.case_id}`">{{ t.checkDepartment }}</a>
       <button v-if="!lastDecision.isChange" type="button" class="button plain" @click="answer(lastDecision.danger, !lastDecision.isConfirmed, true)">{{ lastDecision.isConfirmed ? t.dismissInstead : t.confirmInstead }}</button>
     </p>
@@ -170,6 +194,15 @@ a {
   display: flex;
   flex-wrap: wrap;
   gap: var(--gap-2);
+}
+.which {
+  flex-basis: 100%;
+  color: var(--seal);
+  font-weight: 650;
+}
+.line a,
+.which .button {
+  margin-left: var(--gap-2);
 }
 .line {
   padding: var(--gap-1) var(--gap-4);

@@ -230,7 +230,7 @@ useKeys([
 <template>
   <Frame :title="t.title">
     <div class="triage">
-      <Dangers class="first" @answered="answered = $event" />
+      <Dangers class="first" :chosen="targets.map(each => each.case_id)" @answered="answered = $event" />
       <section class="list" :aria-label="t.title">
         <header>
           <h2><span role="status">{{ heading }}</span></h2>
