@@ -11,6 +11,8 @@ from playwright.sync_api import Browser, Page, expect
 from tests.e2e.conftest import District, SitDown
 from tests.e2e.desk import check, open_desk, picture, sign_in_again
 from tests.e2e.district import CLERK, WORKER, a_report, eventually
+from tests.e2e.phone import Handset
+from tests.e2e.walking import Trail
 
 pytestmark = pytest.mark.slow
 
@@ -146,6 +148,17 @@ def test_what_an_operator_writes_for_the_district_is_ready_for_all_staff(
     page.get_by_role("button", name="常用语").click()
     page.get_by_role("dialog").get_by_text(text).click()
     expect(page.get_by_label("新备注")).to_have_value(text)
+
+
+def test_a_reporter_rates_with_the_words_that_she_has_added(district: District, phone: Handset) -> None:
+    trail, said = Trail(district), "修的是旁边那盏灯"
+    case_id = trail.report()
+    trail.checked(case_id)
+    trail.take("resident", case_id, "additions", {"text": said})
+    page = phone.sign_in("resident", f"/cases/{case_id}")
+    page.get_by_text("没有解决", exact=True).click()
+    page.get_by_role("button", name=said).click()
+    expect(page.locator("#said")).to_have_value(said)
 
 
 def test_photos_and_documents_are_added_on_the_page(district: District, opened: Opened) -> None:

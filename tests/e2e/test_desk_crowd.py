@@ -85,5 +85,5 @@ def test_a_danger_shows_on_any_desk_page_and_its_reporter_can_be_rung(
     expect(page.locator(f"[data-danger='{case_id}']")).to_be_visible(timeout=WAIT_MS)
     expect(page.get_by_role("button", name="更正地点")).to_be_visible(timeout=WAIT_MS)
     expect(page.get_by_role("button", name="确认危险")).to_have_count(1)
-    trail.take(DISPATCHER, case_id, "danger/dismissal")
-    trail.take(DISPATCHER, case_id, "classification", {"category": "0202"})
+    page.get_by_role("button", name="确认危险").click()
+    expect(page.get_by_text("请立即处置")).to_be_visible(timeout=WAIT_MS)

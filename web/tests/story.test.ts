@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest'
 import type { EvidenceFile, OrderView, TimelineEntry } from '../src/api/types'
 import { groupsOf } from '../src/case/pictures'
-import { addedOf, decisiveOf, storyOf, whoOf, type Line } from '../src/case/story'
+import { addedOf, addedSinceResult, decisiveOf, storyOf, whoOf, type Line } from '../src/case/story'
 import { t } from '../src/case/words'
+import { addedOnSlip } from '../src/desk/orders/slipNotes'
 
 const NAMES = {
   department: (code: string) => ({ CGJ: '城管局', GDS: '供电所' })[code] ?? code,
@@ -138,4 +139,32 @@ test("a recall is the dispatcher's step, and the system's reason for it is told 
     .poll(() => quoted('上报人已撤回。 The reporter has withdrawn the report.'), { timeout: 4000 })
     .toBe('上报人已撤回。')
   expect(quoted('上报人已撤回。 She rang us.')).toBe('上报人已撤回。 She rang us.')
+})
+
+test('a slip shows an answer with its question, of which a long one is cut', () => {
+  const onSlip = (question: string) =>
+    addedOnSlip(
+      storyOf([entry(1, 'ask_reporter', { question }), entry(2, 'answer_question', { answer: '是' })], [], NAMES),
+    )
+  expect(onSlip('是东门吗？')).toEqual([{ text: '问：是东门吗？ 答：是' }])
+  expect(onSlip('门'.repeat(200))).toEqual([{ text: `问：${'门'.repeat(50)}… 答：是` }])
+})
+
+test('a reporter is offered what was added since the last result, and nothing older', () => {
+  const entries = [
+    entry(1, 'add_text', { text: '在东门' }),
+    entry(2, 'work_order.completed', OF_ORDER),
+    entry(3, 'add_text', { text: '修错了灯' }),
+    entry(4, 'work_order.completed', OF_ORDER),
+  ]
+  const offered = (count: number) =>
+    addedSinceResult(storyOf(entries.slice(0, count), [], NAMES)).map(each => each.text)
+  expect([1, 3, 4].map(offered)).toEqual([[], ['修错了灯'], []])
+})
+
+test('a rework that is shown with the photo of the first result says so', () => {
+  const photo = (cycle: number, sha256: string) =>
+    ({ stage: 'result', kind: 'photo', url: '/', cycle, sha256 }) as EvidenceFile
+  const groups = groupsOf([photo(1, 'a'), photo(2, 'a'), photo(3, 'b')])
+  expect(groups.map(({ label }) => label.includes(t.sameAsBefore))).toEqual([false, true, false])
 })

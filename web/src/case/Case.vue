@@ -152,7 +152,7 @@ const print = () => window.print()
     <div class="whole">
       <Emergency v-if="isDanger && view?.mine" :reason="words.dangerHeard" />
       <Dangers v-if="may('dispatcher')" :only="caseId" @asks="isAskedAbove = $event" />
-      <DangerNotice v-else-if="isDanger && !view?.mine && !may('resident')" />
+      <DangerNotice v-if="isDanger && !isAskedAbove && !view?.mine && !may('resident')" />
       <CallInDanger v-if="isDanger && view && !view.mine && !order" :of="caseId" :confidential="!!view.confidential" />
       <Course v-if="layout === 'desk' && view && !order?.sandbox" :view="view" :entries="entries" :late="!!span && span.due < now()" :who="entry => whoOf(entry, names)" />
       <Origin v-if="!order || order.urgency === 'U'" :case-id="caseId" :urgent="!!order || !!view?.danger" />
@@ -161,7 +161,7 @@ const print = () => window.print()
       <p v-else class="soft">{{ t.handedOn }}</p>
       <template v-if="isPhone">
         <Parts v-if="order" :order="order" :names="names" />
-        <ReporterForm v-if="view?.mine" :case="view" />
+        <ReporterForm v-if="view?.mine" :case="view" :lines="lines" />
       </template>
 
       <div class="report" :class="{ card: isPhone }">

@@ -8,7 +8,7 @@ export interface Group {
 
 const STAGES = ['report', 'result', 'check']
 
-/** Return a case's files in the order of its story. After a rework, a label names its cycle too. */
+/** Return a case's files in the order of its story. After a rework, a label names its cycle, and says if a photo is an old one. */
 export function groupsOf(files: EvidenceFile[]): Group[] {
   const cycleOf = ({ stage, cycle }: EvidenceFile): number => (stage === 'report' ? 0 : cycle)
   const hasCycles = files.some(file => cycleOf(file) > 1)
@@ -20,5 +20,12 @@ export function groupsOf(files: EvidenceFile[]): Group[] {
     const label = [t.stages[file.stage], hasCycles && cycleOf(file) && t.cycle(file.cycle)].filter(Boolean).join(' · ')
     groups.set(label, [...(groups.get(label) ?? []), file])
   }
-  return [...groups].map(([label, each]) => ({ label, files: each }))
+  const repeats = (file: EvidenceFile): boolean =>
+    file.stage === 'result' &&
+    file.kind === 'photo' &&
+    files.some(other => other.sha256 === file.sha256 && other.stage === 'result' && other.cycle < file.cycle)
+  return [...groups].map(([label, each]) => ({
+    label: each.some(repeats) ? `${label} · ${t.sameAsBefore}` : label,
+    files: each,
+  }))
 }

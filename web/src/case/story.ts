@@ -162,3 +162,9 @@ export function addedOf(lines: Line[]): Addition[] {
     return { key, at, who, question: step === 'add_text' ? '' : asked, text }
   })
 }
+
+/** Return what was added since the last result: a reporter who finds it wanting has often said why already. */
+export function addedSinceResult(lines: Line[]): Addition[] {
+  const result = decisiveOf(lines, 'answered')
+  return result ? addedOf(lines.slice(lines.indexOf(result))).filter(({ question }) => !question) : []
+}

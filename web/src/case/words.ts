@@ -148,6 +148,8 @@ const zh = {
     unreachable: '多次没有联系上上报人。',
     self: '已当场解决。',
   } as Record<string, string>,
+  useAdded: (text: string): string => `用我补充过的话：“${text}”`,
+  sameAsBefore: '有照片与此前的完全相同',
   answerTo: (question: string): string => `答复“${question}”`,
   objectNow: '修错了或没修好？请点下面的“补充说明”，来核查的网格员会看到。',
   laterOrder: (n: number): string => `这一轮已经结束，请打开第${n}轮的工单`,
@@ -379,6 +381,8 @@ const en: typeof zh = {
     unreachable: 'The reporter could not be reached.',
     self: 'Settled on the spot.',
   },
+  useAdded: text => `Use what I added: “${text}”`,
+  sameAsBefore: 'repeats an earlier photo',
   answerTo: question => `in answer to “${question}”`,
   objectNow:
     'Not repaired, or the wrong thing? Choose “Add details” below, and the grid worker who checks will see it.',

@@ -10,9 +10,11 @@ import { unready } from '../../outbox/photo'
 import Photos from '../../ui/Photos.vue'
 import { caseTitle } from '../../words/title'
 import { words } from '../../words/words'
+import { addedSinceResult, type Line } from '../story'
+import { t } from '../words'
 
 /** What whoever reported a case can say about it now: answer a question, rate the result, dispute it. */
-const props = defineProps<{ case: CaseView }>()
+const props = defineProps<{ case: CaseView; lines: Line[] }>()
 
 const form = draft(`reporter ${props.case.case_id}`, { text: '', solved: null as boolean | null, score: 0 }, [
   'evidence',
@@ -32,6 +34,11 @@ const mode = computed(() => {
   if (allows(props.case, 'record_satisfied')) return 'rate'
   return allows(props.case, 'reopen') ? 'reopen' : null
 })
+
+const offered = computed(() =>
+  mode.value === 'answer' ? [] : addedSinceResult(props.lines).filter(({ text }) => !fields.value.text.includes(text)),
+)
+const take = (text: string) => (fields.value.text = `${fields.value.text}\n${text}`.trim())
 
 /** A choice opens more of the form, which may lie below the screen. */
 const button = ref<HTMLElement>()
@@ -95,6 +102,7 @@ function submit() {
     <div v-if="mode !== 'rate' || fields.solved === false" class="field">
       <label for="said">{{ mode === 'answer' ? words.answerIt : mode === 'reopen' ? words.reopenAsk : words.whyNot }}</label>
       <textarea id="said" v-model="fields.text" class="input" rows="3" v-bind="AnswerQuestionLimits.text" />
+      <button v-for="each in offered" :key="each.key" type="button" class="button offer" @click="take(each.text)">{{ t.useAdded(each.text) }}</button>
     </div>
     <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
     <button v-if="mode !== 'rate' || fields.solved === false || fields.score" ref="button" class="button main" :disabled="unready > 0">{{ mode === 'reopen' ? words.reopen : words.send }}</button>
@@ -104,6 +112,13 @@ function submit() {
 <style scoped>
 .again {
   width: 100%;
+}
+.offer {
+  padding-block: var(--gap-2);
+  font-weight: 400;
+  text-align: left;
+  white-space: normal;
+  overflow-wrap: anywhere;
 }
 .scores {
   display: grid;

@@ -2,13 +2,14 @@
 import { computed } from 'vue'
 import { now } from '../../api/time'
 import type { DepartmentOrder } from '../../api/types'
-import { addedOf, decisiveOf, type Line } from '../../case/story'
+import { decisiveOf, type Line } from '../../case/story'
 import { usePageClass } from '../../ui/pageClass'
 import QrCode from '../../ui/QrCode.vue'
 import { moment } from '../../words/time'
 import { words } from '../../words/words'
 import { nameOfCode } from '../queue/names'
 import { t as shared } from '../queue/words'
+import { addedOnSlip, cut } from './slipNotes'
 import { t } from './words'
 
 /** 派遣单: an order on one sheet of paper, for those who go there without a phone, and for the file. Seen in print alone. */
@@ -17,9 +18,8 @@ const props = defineProps<{ order: DepartmentOrder; place: string; lines: Line[]
 /** The sheet has room for so many characters, of which a later note takes at most `LONGEST_NOTE`. */
 const LONGEST = 700
 const LONGEST_NOTE = 150
-const cut = (whole: string, most: number): string => (whole.length > most ? `${whole.slice(0, most)}…` : whole)
 const noteOf = (said: { text: string }[]): string => cut(said.map(each => each.text).join(' / '), LONGEST_NOTE)
-const added = computed(() => noteOf(addedOf(props.lines).reverse()))
+const added = computed(() => noteOf(addedOnSlip(props.lines)))
 const sentBack = computed(() => noteOf(decisiveOf(props.lines, 'in_progress')?.quotes ?? []))
 const text = computed(() =>
   cut(props.order.case?.text || nameOfCode(props.order.category), LONGEST - 2 * (added.value + sentBack.value).length),
