@@ -93,7 +93,7 @@ class SignOrder(OrderCommand):
 
 
 class ReturnOrder(OrderCommand):
-    """退回: return an order before signing it. `suggested` is the department that should have it."""
+    """退回: return an offered or signed order. `suggested` is the department that should have it."""
 
     method: ClassVar[str] = "return_order"
     statement_id: UUID
@@ -154,11 +154,13 @@ class RedirectOrder(OrderCommand):
 
     After the second return, the new order is designated, which means that it cannot be returned. The returned
     or recalled order is left unchanged. A department that has had the case in this cycle keeps its due time.
+    The new lead reads `reason` in the `history` of its order.
     """
 
     method: ClassVar[str] = "redirect_order"
     department: Code
     expected_version: Version | None = None
+    reason: Annotated[str, words(0, 5_000)] | UnsetType = UNSET
 
 
 class RecallOrder(OrderCommand):

@@ -34,6 +34,7 @@ class WorkOrderOffered(WorkOrderEvent, frozen=True, kw_only=True):
 
     `due_at` is the due time of the lead. It is `provisional` if a year has no published calendar yet.
     A `designated` order cannot be returned. `reason` tells first work from a rework or a reopening.
+    `returned_by` is the department that returned the order which this one replaces.
     """
 
     type: ClassVar[str] = "dispatch.work_order.offered.v1"
@@ -42,6 +43,7 @@ class WorkOrderOffered(WorkOrderEvent, frozen=True, kw_only=True):
     provisional: bool = False
     designated: bool = False
     reason: DeadlineReason = DeadlineReason.INITIAL
+    returned_by: str | None = None
 
 
 class WorkOrderOfferedAgain(WorkOrderEvent, frozen=True, kw_only=True):

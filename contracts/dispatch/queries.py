@@ -38,7 +38,8 @@ class GetOrder(DispatchQuery[OrderView]):
 class ListOrders(DispatchQuery[OrderPage]):
     """A page of the orders that a department leads or co-handles; the guidance centre may list all.
 
-    `case_ids` restricts it to the cases that the gateway's text search has found.
+    `case_ids` restricts it to the cases that the gateway's text search has found. `or_number` adds to
+    these the cases whose number contains it, since that search misses cases that a department has given up.
     """
 
     method: ClassVar[str] = "list_orders"
@@ -55,6 +56,7 @@ class ListOrders(DispatchQuery[OrderPage]):
     order: PageOrder | None = None
     cursor: Cursor | None = None
     limit: PageSize = 20
+    or_number: Code | None = None
 
 
 class ListOrdersOfCase(DispatchQuery[OrderPage]):

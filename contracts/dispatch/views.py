@@ -149,6 +149,9 @@ class OrderEntry(msgspec.Struct, frozen=True, kw_only=True):
 
     `department` asked, was answered, completed or was excused. `detail` can have `text`, `days`, `cause` (of
     a suspension), `review_on`, `contact_channel`, `contact_at` and `contact_note`.
+
+    A `redirect` of this order has the new lead in `to`, and the new order in `next` if the lead is the same.
+    The `redirect` that created this order is listed if the dispatcher gave a reason, and has only `text`.
     """
 
     at: datetime

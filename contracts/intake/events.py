@@ -318,7 +318,7 @@ class CaseStarted(AcceptedCaseEvent, frozen=True, kw_only=True):
 
 
 class CaseStopped(AcceptedCaseEvent, frozen=True, kw_only=True):
-    """The order was recalled from a department that had signed."""
+    """A department that had signed has returned the order, or it was recalled."""
 
     type: ClassVar[str] = "intake.case.stopped.v1"
     department: str

@@ -49,6 +49,7 @@ _MOVING_STEPS = {
     "in_progress": {
         "answer_question": "in_progress",
         "ask_by_department": "in_progress",
+        "work_order.returned": "classified",
         "work_order.recalled": "classified",
         "work_order.extended": "in_progress",
         "work_order.corrected": "in_progress",

@@ -26,8 +26,10 @@ class Listed(StrEnum):
 
 _SCHEMAS: Mapping[Listed, Any] = {
     Listed.CASES: query_of(ListCases),
-    Listed.ORDERS: query_of(ListOrders, without=("case_ids",)),
-    Listed.DEPARTMENT_ORDERS: query_of(ListOrders, without=("department", "waiting", "case_ids")),
+    Listed.ORDERS: query_of(ListOrders, without=("case_ids", "or_number")),
+    Listed.DEPARTMENT_ORDERS: query_of(
+        ListOrders, without=("department", "waiting", "case_ids", "or_number")
+    ),
 }
 
 

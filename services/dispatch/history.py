@@ -13,6 +13,8 @@ _STEPS = sa.text("""
 SELECT t.order_id, t.at, t.step, coalesce(t.detail ->> 'party', o.lead) AS department,
        jsonb_strip_nulls(jsonb_build_object(
            'text', coalesce(r.text, s.text, t.detail ->> 'text'),
+           'to', t.detail ->> 'to',
+           'next', CASE WHEN t.detail ->> 'to' = o.lead THEN t.detail ->> 'next' END,
            'days', t.detail ->> 'days',
            'cause', t.detail ->> 'reason',
            'review_on', t.detail ->> 'review_on',
@@ -29,9 +31,12 @@ LEFT JOIN work_order_result r ON r.id = CASE t.step
         SELECT party.result_id FROM jsonb_to_recordset(o.parties) AS party(department text, result_id uuid)
         WHERE party.department = t.detail ->> 'party'
     ) END
-WHERE t.order_id = ANY(:ids) AND NOT t.late AND t.step IN (
-    'ask_extension', 'deny_extension', 'ask_suspension', 'deny_suspension',
-    'complete_part', 'excuse_part', 'complete'
+WHERE t.order_id = ANY(:ids) AND NOT t.late AND (
+    t.step IN (
+        'ask_extension', 'deny_extension', 'ask_suspension', 'deny_suspension',
+        'complete_part', 'excuse_part', 'complete'
+    )
+    OR t.step = 'redirect' AND coalesce(t.detail ->> 'to', t.detail ->> 'text') IS NOT NULL
 )
 ORDER BY t.position
 """)

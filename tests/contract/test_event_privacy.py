@@ -36,6 +36,7 @@ CODES = {
     "path",
     "place",
     "reported_by",
+    "returned_by",
     "state",
     "successor",
     "suggested",

@@ -66,8 +66,11 @@ def test_the_dispatcher_reads_both_returns_before_designating_a_lead(trail: Trai
     for text in ("是灯具的问题", "是线路的问题", "已退回过本案", "新部门即为指定主办"):
         expect(desk.get_by_text(text)).to_be_visible(timeout=WAIT_MS)
     expect(desk.get_by_role("button", name="改派给")).to_have_count(0)
-    assert trail.person(DISPATCHER).post(f"/orders/{second}/redirection", {"department": "CGJ"}).ok
     desk.goto(f"{trail.district.base}/cases/{case_id}")
+    expect(desk.get_by_text("部门已退回，等待区指导中心改派")).to_be_visible(timeout=WAIT_MS)
+    expect(desk.get_by_label("现在可以做").get_by_role("button", name="改派")).to_be_visible(timeout=WAIT_MS)
+    assert trail.person(DISPATCHER).post(f"/orders/{second}/redirection", {"department": "CGJ"}).ok
+    desk.reload()
     expect(desk.get_by_text("指定主办，不能退回。")).to_be_visible(timeout=WAIT_MS)
 
 

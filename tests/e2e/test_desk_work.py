@@ -267,6 +267,9 @@ def test_the_dispatcher_decides_by_one_key(trail: Trail, sit_down: SitDown) -> N
         (None, "配件本市有售，请按原时限办理。"),
     ]
     assert orders[2][0]["department"] == "GDS"
+    later = sit_down(DISPATCHER, f"/desk/approvals#{orders[0][0]['order_id']}")
+    later.get_by_text("已处理，没有要决定的事").wait_for()
+    expect(later.get_by_role("button", name="收回")).to_have_count(0)
 
 
 def test_a_meeting_gives_an_escalated_case_to_a_department(trail: Trail, sit_down: SitDown) -> None:

@@ -43,6 +43,22 @@ def returned_redirected_and_recalled(trail: Trail) -> None:
     trail.case_when(case_id, "classified")
 
 
+@walks(cases="in_progress fact work_order.returned classified", orders="signed command return returned")
+def returned_after_signing(trail: Trail) -> None:
+    case_id = trail.report()
+    order_id = trail.signed(case_id)
+    trail.case_when(case_id, "in_progress")
+    stated = {"text": REASON, "legal_basis": LEGAL_BASIS}
+    trail.by_hand(order_id, "signed command return returned", "return", stated)
+    trail.case_when(case_id, "classified")
+    case = trail.case(case_id)
+    assert case["waits_for"] == "dispatcher"
+    trail.redirected(order_id, "returned", "GDS")
+    for typed in (case["number"], f"尾号{case['number'][-4:]}"):
+        found = trail.person("officer-cgj").get("/department/orders", q=typed, limit=100).json()["items"]
+        assert order_id in [each["order_id"] for each in found]
+
+
 @walks(orders="offered command return returned")
 def returned_by_hand(trail: Trail) -> None:
     order_id = trail.offered(trail.report(), "case.classified")

@@ -1,6 +1,8 @@
 """The orders of a department, and sandbox orders."""
 
+import re
 from typing import Any
+from unicodedata import normalize
 from uuid import UUID
 
 import msgspec
@@ -31,6 +33,8 @@ routes = Routes("department", "The orders of a department.")
 ORDER = "/department/orders/<uuid:order_id>"
 # The cases of these orders are neither closed nor set aside.
 _OPEN = ("offered", "signed", "suspended")
+# A case's number or a part of it, also as messages write it: 尾号0007.
+_NUMBER = re.compile("(?:尾号)?([0-9][0-9-]{2,21})")
 _list = query_view(ListOrders, lists.orders)
 
 
@@ -57,18 +61,20 @@ routes.command(
     "/department/orders",
     HANDLERS,
     answer=OrderPage,
-    query=query_of(OrdersAsked, without=("department", "waiting", "case_ids")),
+    query=query_of(OrdersAsked, without=("department", "waiting", "case_ids", "or_number")),
     problems=("invalid", "malformed_cursor"),
 )
 def list_orders(query: dict[str, Any]) -> Response:
     """List your department's orders, led or co-handled; for a community's staff, its own work.
 
     `q` finds the orders of the newest thousand cases that contain the words. If `state` is that of an open
-    order, only open cases are searched.
+    order, only open cases are searched. An order that was returned or recalled is found by its number.
     """
     if (words := query.pop("q", None)) is not None:
         found = send_query(FindHandledCases(q=words, unfinished=query.get("state") in _OPEN))
         query["case_ids"] = found.case_ids
+        if number := _NUMBER.fullmatch(normalize("NFKC", words).strip()):
+            query["or_number"] = number[1]
     return _list(query)
 
 

@@ -17,7 +17,7 @@ routes.query(
     ListOrders,
     DISTRICT,
     name="list_district_orders",
-    without=("case_ids",),
+    without=("case_ids", "or_number"),
     finish=lists.orders,
     problems=("malformed_cursor", "unknown_department"),
 )
@@ -35,7 +35,7 @@ routes.command(
     DISPATCHER,
     status=201,
     location="/orders/{order_id}",
-    problems=(*_STEP, "unknown_department", "not_current"),
+    problems=(*_STEP, *WORDS, "unknown_department", "not_current"),
     example={"department": "GDS"},
 )
 routes.command(

@@ -45,7 +45,7 @@ def _action_if_allowed(
 ) -> OrderAction | None:
     """Return a step with the inputs that it needs, or None if the caller cannot take it now."""
     try:
-        by = caller_of(principal, step)
+        by = caller_of(principal, step, found.order.state)
     except Forbidden:
         return None
     if not _may_act_on(found.order, by, principal):

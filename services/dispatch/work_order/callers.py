@@ -4,7 +4,7 @@ from typing import NamedTuple
 
 from chassis.principal import Principal
 from chassis.refusal import Forbidden
-from services.dispatch.work_order.lifecycle import By, Step, roles_of
+from services.dispatch.work_order.lifecycle import By, State, Step, roles_of
 
 
 class Caller(NamedTuple):
@@ -22,10 +22,10 @@ class Caller(NamedTuple):
 INTAKE, CENTRE, SYSTEM = Caller(By.INTAKE), Caller(By.DISPATCHER), Caller(By.SYSTEM)
 
 
-def caller_of(principal: Principal, step: Step) -> Caller:
+def caller_of(principal: Principal, step: Step, state: State | None) -> Caller:
     """Authorize the principal for a step and return it as a caller. Raises: Forbidden."""
     department = principal.department or ""
-    for role in sorted(roles_of(step, None)):
+    for role in sorted(roles_of(step, state)):
         if department if role is By.DEPARTMENT else principal.has(role):
             return Caller(role, department)
     raise Forbidden(f"you may not take the step {step}")

@@ -37,6 +37,7 @@ def redirect_order(command: RedirectOrder, uow: UnitOfWork) -> OrderReceipt:
         order,
         record,
         to=command.department,
+        reason=(command.reason or "").strip(),
         is_known=is_department(command.department, uow),
         by=move.by,
         clock=clock_of(uow),

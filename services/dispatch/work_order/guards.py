@@ -182,6 +182,12 @@ def reason_given(facts: GuardInput) -> None:
     check_length(facts.reason)
 
 
+def reason_if_given(facts: GuardInput) -> None:
+    """A reason, if there is one, has at most 5,000 characters. Raises: Invalid, TextTooLong."""
+    if facts.reason:
+        reason_given(facts)
+
+
 def statement_handed_in(facts: GuardInput) -> None:
     """The lead has handed in a statement for this order and this step.
 

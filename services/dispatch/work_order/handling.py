@@ -50,6 +50,7 @@ def return_order(
 ) -> tuple[StepOutcome, CaseRecord]:
     """退回: the lead returns an order, citing a statement that it has handed in.
 
+    A pending request lapses. Co-handlers that are at work are told to stop, as they are at a recall.
     Raises: IllegalTransition, NotTheLead, Designated, ReturnedBefore, UnknownStatement, StatementDiffers,
     UnknownDepartment.
     """
@@ -66,8 +67,13 @@ def return_order(
         named_is_known=suggested_is_known,
     )
     ending = Ending(at=now, statement_id=named.id, suggested=suggested)
-    returned = apply_row(order, row, ended_at=now, ending=ending)
-    outcome = StepOutcome(returned, event(WorkOrderReturned, returned, at=now, suggested=suggested))
+    returned = apply_row(order, row, ended_at=now, ending=ending, request=None)
+    at_work = [each.department for each in order.parties[1:] if each.is_open and order.state is State.SIGNED]
+    outcome = StepOutcome(
+        returned,
+        event(WorkOrderReturned, returned, at=now, suggested=suggested),
+        messages=change_messages(returned, Change.RECALLED, *at_work),
+    )
     return outcome, msgspec.structs.replace(record, returned_by=(*record.returned_by, by.department))
 
 

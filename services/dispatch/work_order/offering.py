@@ -25,7 +25,7 @@ from services.dispatch.work_order.decision import (
     offer_message,
 )
 from services.dispatch.work_order.guards import GuardInput
-from services.dispatch.work_order.lifecycle import By, Row, Step, transition
+from services.dispatch.work_order.lifecycle import By, Row, State, Step, transition
 from services.dispatch.work_order.party import Ending, FormerLead, Party
 from services.dispatch.work_order.work_order import CaseRecord, WorkOrder, order_id_of
 
@@ -149,6 +149,7 @@ def redirect(
     to: str,
     co_handlers: tuple[str, ...] | None = None,
     starts_afresh: bool = False,
+    reason: str = "",
     is_known: bool,
     by: Caller,
     clock: Clock,
@@ -158,7 +159,7 @@ def redirect(
     A new department gets the full time limit; one that has led the case in this cycle keeps its due time.
     After the second return the lead is designated and cannot return the order. Parts that were done or
     excused stay so. With `starts_afresh`, only due times that were missed are kept.
-    Raises: IllegalTransition, CaseIsMerged, NotCurrent, UnknownDepartment.
+    Raises: IllegalTransition, CaseIsMerged, NotCurrent, UnknownDepartment, Invalid, TextTooLong.
     """
     row = check_step(
         order,
@@ -169,6 +170,7 @@ def redirect(
         named_is_known=is_known,
         is_current=record.order_id == order.id,
         is_merged=record.merged,
+        reason=reason,
     )
     helpers = order.co_handlers if co_handlers is None else co_handlers
     handlers = Handlers(to, helpers, designates(record.returned_by))
@@ -188,9 +190,13 @@ def redirect(
     )
     new = msgspec.structs.replace(new, extension_asked=former is not None and former.extension_asked)
     concerned = tuple(party for party in parties if party.is_open)
+    returned_by = order.lead if order.state is State.RETURNED else None
+    offered = _offer_outcome(
+        new, concerned, due=due, reason=terms.reason, clock=clock, returned_by=returned_by
+    )
     return RedirectOutcome(
         old=mark_followed(order),
-        new=_offer_outcome(new, concerned, due=due, reason=terms.reason, clock=clock),
+        new=msgspec.structs.replace(offered, detail={"text": reason} if reason else {}),
         memory=_record_redirect(record, new, tuple(former_leads.values())),
     )
 
@@ -313,7 +319,13 @@ def _record_redirect(
 
 
 def _offer_outcome(
-    order: WorkOrder, concerned: tuple[Party, ...], *, due: Due, reason: DeadlineReason, clock: Clock
+    order: WorkOrder,
+    concerned: tuple[Party, ...],
+    *,
+    due: Due,
+    reason: DeadlineReason,
+    clock: Clock,
+    returned_by: str | None = None,
 ) -> StepOutcome:
     """Return the outcome of offering a new order.
 
@@ -333,6 +345,7 @@ def _offer_outcome(
         provisional=lead.provisional,
         designated=order.designated,
         reason=reason,
+        returned_by=returned_by,
     )
     return StepOutcome(
         order,

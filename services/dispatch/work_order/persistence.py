@@ -46,8 +46,8 @@ def load_for_step(command: StepCommand, step: Step, uow: UnitOfWork) -> tuple[Wo
 
     Raises: Forbidden, UnknownOrder, NotTheSandbox, StaleVersion.
     """
-    by = caller_of(uow.principal, step)
     order = uow.store(Orders).get(command.order_id)
+    by = caller_of(uow.principal, step, None if order is None else order.state)
     if by.role is By.DEPARTMENT:
         order, _ = require_party(order, uow.principal)
     if order is None:

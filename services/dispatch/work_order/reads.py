@@ -58,7 +58,7 @@ class OrderFilters(NamedTuple):
 
     `due_before` and `overdue` test the running deadline of `department`, or of any party if no department is
     given. `drills` is true if sandbox orders are included. `case` holds required values of the columns copied
-    from the case. `case_ids` restricts the list to those cases.
+    from the case. `case_ids` restricts the list to those cases, and those whose number contains `or_number`.
     """
 
     department: str | None
@@ -68,6 +68,7 @@ class OrderFilters(NamedTuple):
     due_before: datetime | None
     case: dict[str, object]
     case_ids: tuple[UUID, ...] | None
+    or_number: str | None
     drills: bool
     order: PageOrder
     after: PagePosition | None
@@ -175,13 +176,18 @@ def _filter_conditions(filters: OrderFilters) -> list[str]:
         "p.department = %(department)s": filters.department is not None,
         "o.state = %(state)s": filters.state is not None,
         "o.waits = %(waiting)s": filters.waiting is not None,
-        "o.case_id = ANY(%(case_ids)s)": filters.case_ids is not None,
+        _found_condition(filters): filters.case_ids is not None,
         "NOT o.sandbox": not filters.drills,
         _due_before_condition("(SELECT cell_now())", filters): filters.overdue,
         _due_before_condition("%(due_before)s", filters): filters.due_before is not None,
     }
     of_case = [f"o.{name} = %({name})s" for name in filters.case]
     return [*of_case, *(condition for condition, is_wanted in chosen.items() if is_wanted)]
+
+
+def _found_condition(filters: OrderFilters) -> str:
+    found = "o.case_id = ANY(%(case_ids)s)"
+    return found if filters.or_number is None else f"({found} OR strpos(o.number, %(or_number)s) > 0)"
 
 
 def _due_before_condition(to: str, filters: OrderFilters) -> str:
@@ -197,6 +203,7 @@ def _sql_parameters(filters: OrderFilters) -> dict[str, Any]:
         "waiting": filters.waiting and filters.waiting.value,
         "due_before": filters.due_before,
         "case_ids": None if filters.case_ids is None else list(filters.case_ids),
+        "or_number": filters.or_number,
         **filters.case,
     }
     place = {} if filters.after is None else filters.after._asdict()

@@ -194,6 +194,7 @@ TABLE: tuple[Row, ...] = (
     fact(State.CLASSIFIED, Step.ORDER_RECALLED, State.CLASSIFIED, _DISPATCH),
     # 3 处置 handle
     fact(State.CLASSIFIED, Step.ORDER_SIGNED, State.IN_PROGRESS, _DISPATCH, emits=events.CaseStarted),
+    fact(State.IN_PROGRESS, Step.ORDER_RETURNED, State.CLASSIFIED, _DISPATCH, emits=events.CaseStopped),
     fact(State.IN_PROGRESS, Step.ORDER_RECALLED, State.CLASSIFIED, _DISPATCH, emits=events.CaseStopped),
     fact(State.IN_PROGRESS, Step.ORDER_EXTENDED, State.IN_PROGRESS, _DISPATCH),
     fact(State.IN_PROGRESS, Step.ORDER_SUSPENDED, State.SUSPENDED, _DISPATCH, emits=events.CaseSuspended),

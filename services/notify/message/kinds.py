@@ -121,6 +121,7 @@ STAYS: dict[AnyTemplate, str] = {
     Template.OVERDUE: _AT_WORK,
     Template.OVERDUE_ELSEWHERE: _AT_WORK,
     Template.ORDER_RETURNED: _AT_WORK,
+    Template.ORDER_REDIRECTED: _AT_WORK,
     Template.ORDER_NOT_SIGNED: _AT_WORK,
     Template.EXTENSION_ASKED: _AT_WORK,
     Template.SUSPENSION_ASKED: _AT_WORK,

@@ -31,6 +31,7 @@ class To(StrEnum):
     LEAD = "lead"  # the officers of the lead department 主办
     CO_HANDLERS = "co_handlers"  # the officers of the co-handling departments 协办
     PARTY = "party"  # the officers of the department that a warning card or a part of the order concerns
+    RETURNED_BY = "returned_by"  # the officers of the department that returned the previous order
     WAITED_FOR = "waited_for"  # those who have to act next
     COLLEAGUE = "colleague"  # whom a case is handed over to
     SUPPORTERS = "supporters"  # 附议人: those who joined it, or whose own reports were merged into it
@@ -93,6 +94,10 @@ def _is_withdrawal(event: NotifiedEvent) -> bool:
 
 def _is_cancelled_for_no_answer(event: NotifiedEvent) -> bool:
     return isinstance(event, intake.CaseCancelled) and event.cause is intake.CancelCause.NO_ANSWER
+
+
+def _follows_anothers_return(event: NotifiedEvent) -> bool:
+    return isinstance(event, dispatch.WorkOrderOffered) and event.returned_by not in (None, event.department)
 
 
 def _moves_to_another_grid(event: NotifiedEvent) -> bool:
@@ -233,6 +238,7 @@ RULES: dict[type[NotifiedEvent], tuple[Rule, ...]] = {
     dispatch.WorkOrderOffered: (
         Rule(To.LEAD, Template.ORDER_OFFERED),
         Rule(To.CO_HANDLERS, Template.PART_OFFERED),
+        Rule(To.RETURNED_BY, Template.ORDER_REDIRECTED, _follows_anothers_return),
     ),
     dispatch.WorkOrderOfferedAgain: (
         Rule(To.LEAD, Template.ORDER_OFFERED_AGAIN),
@@ -284,7 +290,7 @@ def relations(to: To, event: NotifiedEvent) -> tuple[Relation, ...]:
             return (Relation(Role.DISPATCHER),)
         case To.ARCHIVIST:
             return (Relation(Role.ARCHIVIST),)
-        case To.LEAD | To.CO_HANDLERS | To.PARTY:
+        case To.LEAD | To.CO_HANDLERS | To.PARTY | To.RETURNED_BY:
             codes = _recipient_departments(to, event)
             staff = (Role.CLERK, Role.COMMITTEE) if COMMUNITY_WORK in codes else ()
             officers = (Relation(Role.DEPARTMENT, code) for code in codes)
@@ -303,8 +309,14 @@ def _recipient_departments(to: To, event: NotifiedEvent) -> tuple[str, ...]:
         return () if event.lead is None else (event.lead,)
     if not isinstance(event, WorkOrderEvent):
         return ()
+    return _departments_of_order(to, event)
+
+
+def _departments_of_order(to: To, event: WorkOrderEvent) -> tuple[str, ...]:
     if to is To.LEAD:
         return (event.department,)
+    if to is To.RETURNED_BY and isinstance(event, dispatch.WorkOrderOffered):
+        return () if event.returned_by is None else (event.returned_by,)
     return (event.party,) if isinstance(event, PARTIES) else ()
 
 

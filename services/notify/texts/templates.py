@@ -38,6 +38,7 @@ class Template(StrEnum):
     ORDER_OFFERED = "order.offered"
     PART_OFFERED = "order.part_offered"
     ORDER_RETURNED = "order.returned"
+    ORDER_REDIRECTED = "order.redirected"
     ORDER_RECALLED = "order.recalled"
     ASKED = "case.asked"
     REPORTER_ANSWERED = "case.reporter_answered"
@@ -187,6 +188,10 @@ CATALOGUE: dict[Template, Text] = {
     Template.ORDER_RETURNED: Text(
         "案件{subject}的工单被退回，请改派。",
         "The order for case {subject} was returned; please redirect it.",
+    ),
+    Template.ORDER_REDIRECTED: Text(
+        "贵单位退回的案件{subject}已改派给其他部门。",
+        "Case {subject}, which you returned, has gone to another department.",
     ),
     Template.ORDER_RECALLED: Text(
         "案件{subject}的工单已收回，请停止办理。",

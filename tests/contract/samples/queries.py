@@ -107,6 +107,7 @@ QUERIES = (
         state="signed",
         department="CGJ",
         waiting="approval",
+        or_number="0123",
         overdue=True,
         due_before=AT,
         case_id=CASE,

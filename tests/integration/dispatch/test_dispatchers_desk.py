@@ -12,7 +12,7 @@ from chassis.principal import Principal
 from contracts.department import AskExtension, AskSuspension, ReturnOrder
 from contracts.dispatch import commands as asked
 from contracts.dispatch.commands import StatementKind
-from contracts.dispatch.queries import GetOrder
+from contracts.dispatch.queries import GetOrder, ListOrders
 from contracts.intake.events import CancelCause, CaseCancelled
 from contracts.registry.events import DepartmentDefined
 from contracts.vocabulary import SuspensionReason
@@ -101,6 +101,45 @@ def test_a_returned_order_goes_to_another_department(database: Database) -> None
     assert [data["order_id"] for _, data in told(database, to=CO_HANDLER)] == [str(ORDER), str(SECOND_ORDER)]
     reply(database, said(ReturnOrder(order_id=ORDER, statement_id=an_id("x"), statement_sha256="0")))
     assert answers(database)[-1] == ("refused", "illegal_transition")
+
+
+def redirects_read_by(database: Database, department: str, order_id: UUID) -> list[dict[str, str]]:
+    order = queries.get_order(database, officer(department), GetOrder(order_id=order_id))
+    return [each.detail for each in order.history if each.step == "redirect"]
+
+
+def test_the_former_lead_reads_who_has_the_case_and_the_new_lead_reads_why(database: Database) -> None:
+    departments(database)
+    hear(database, classified(co_handlers=(CO_HANDLER,)))
+    return_by(database, LEAD)
+    ask(database, asked.RedirectOrder(**named("on"), department=OTHER, reason=f" {TEXT} "))
+    assert redirects_read_by(database, LEAD, ORDER) == [{"to": OTHER}]
+    assert redirects_read_by(database, OTHER, SECOND_ORDER) == [{"text": TEXT}]
+    assert redirects_read_by(database, CO_HANDLER, SECOND_ORDER) == []
+    assert data_of(sent(database)[-1])["returned_by"] == LEAD
+    assert TEXT not in str([data_of(each) for each in sent(database)])
+
+
+def test_a_department_that_gets_its_order_back_is_led_to_the_new_one(database: Database) -> None:
+    departments(database)
+    hear(database, classified())
+    return_by(database, LEAD)
+    redirect(database, LEAD)
+    assert redirects_read_by(database, LEAD, ORDER) == [{"to": LEAD, "next": str(SECOND_ORDER)}]
+    assert redirects_read_by(database, LEAD, SECOND_ORDER) == []
+
+
+def test_a_returned_order_is_found_by_its_number_by_its_own_department(database: Database) -> None:
+    def found(department: str, part: str) -> list[UUID]:
+        page = queries.list_orders(database, officer(department), ListOrders(case_ids=(), or_number=part))
+        return [each.order_id for each in page.items]
+
+    departments(database)
+    hear(database, classified())
+    return_by(database, LEAD)
+    number = redirect(database, OTHER)["number"]
+    assert found(LEAD, number) == found(LEAD, number[-4:]) == [ORDER]
+    assert found(LEAD, "99999") == found(THIRD, number) == []
 
 
 def test_the_second_return_designates_and_nobody_returns_twice(database: Database) -> None:

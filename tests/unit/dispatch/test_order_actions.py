@@ -169,6 +169,7 @@ def test_an_action_says_what_it_needs() -> None:
     lead, signed = officer(LEAD), with_a_co_handler()
     assert offered(an_order(), lead) == {"sign": (), "return": ("text", "legal_basis")}
     assert offered(a_signed_order(), lead) == {
+        "return": ("text", "legal_basis"),
         "ask_extension": ("days", "text"),
         "ask_suspension": ("review_on", "reason"),
         "complete": ("text", "contact", "photo"),

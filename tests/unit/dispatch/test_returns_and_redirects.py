@@ -73,12 +73,33 @@ def test_no_word_of_a_statement_is_told() -> None:
     assert REASON not in msgspec.json.encode(decided.events).decode()
 
 
-def test_only_the_lead_returns_and_only_before_it_signs() -> None:
+def test_only_the_lead_returns_and_only_while_the_clock_runs() -> None:
     with pytest.raises(errors.NotTheLead):
         returning(an_order(), by=THE_CO_HANDLER)
-    for order in (a_signed_order(), a_completed_order(), a_recalled_order()):
+    for order in (a_suspended_order(), a_completed_order(), a_recalled_order()):
         with pytest.raises(IllegalTransition):
             returning(order)
+
+
+def test_a_signed_order_is_returned_and_its_request_lapses() -> None:
+    decided, memory = returning(extension_asked(a_signed_order()))
+    order = decided.order
+    assert (order.state, order.request, order.waits) == (State.RETURNED, None, Waiting.REDIRECT)
+    assert memory.returned_by == (LEAD,)
+
+
+def test_co_handlers_are_told_to_stop_when_a_signed_order_is_returned() -> None:
+    decided, _ = returning(a_signed_order(co_handlers=(CO_HANDLER,)))
+    ((department, message),) = decided.messages
+    assert isinstance(message, OrderChanged)
+    assert (department, message.change, message.state) == (CO_HANDLER, Change.RECALLED, "returned")
+
+
+def test_returning_a_signed_order_gains_no_time() -> None:
+    signed = a_signed_order()
+    decided, memory = returning(signed)
+    again = redirecting(decided.order, memory, to=LEAD, clock=a_clock(NOW + timedelta(days=9)))
+    assert again.new.order.parties[0].term.due_at == signed.parties[0].term.due_at
 
 
 def test_a_designated_order_is_not_returned() -> None:

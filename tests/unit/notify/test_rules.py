@@ -215,6 +215,13 @@ def test_a_department_that_both_leads_and_assists_is_told_once() -> None:
     assert [(note.person, note.template.value) for note in told(event)] == [(OFFICER, "order.offered")]
 
 
+def test_a_department_that_returned_an_order_is_told_that_another_has_it() -> None:
+    onward = an_event(dispatch.WorkOrderOffered, department="GDS", co_handlers=(), returned_by="CGJ")
+    assert whom(onward) == {(CO_OFFICER, "order.offered"), (OFFICER, "order.redirected")}
+    back = an_event(dispatch.WorkOrderOffered, co_handlers=(), returned_by="CGJ")
+    assert whom(back) == {(OFFICER, "order.offered")}
+
+
 def test_a_grid_without_a_worker_keeps_nobody_else_uninformed() -> None:
     assert whom(an_event(intake.CaseAnswered, grid="c09-g09")) == {
         (REPORTER, "case.answered"),

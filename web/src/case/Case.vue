@@ -14,7 +14,6 @@ import { caseTitle } from '../words/title'
 import { words } from '../words/words'
 import { LONGEST_HEADING, spanOf, spanOfOrder, titleOf } from './course'
 import Added from './Added.vue'
-import DeskSteps from './steps/DeskSteps.vue'
 import Due from './Due.vue'
 import Facts from './Facts.vue'
 import Heading from './Heading.vue'
@@ -41,11 +40,13 @@ const Dangers = defineAsyncComponent(() => import('../desk/danger/Dangers.vue'))
 const CallInDanger = defineAsyncComponent(() => import('./centre/CallInDanger.vue'))
 const CallReporter = defineAsyncComponent(() => import('./handling/CallReporter.vue'))
 const Decided = defineAsyncComponent(() => import('./handling/Decided.vue'))
+const Redirected = defineAsyncComponent(() => import('./handling/Redirected.vue'))
 const Notice = defineAsyncComponent(() => import('../desk/confidential/Notice.vue'))
 const Orders = defineAsyncComponent(() => import('./Orders.vue'))
 const Merged = defineAsyncComponent(() => import('./Merged.vue'))
 // A pane shows none of these.
 const Course = defineAsyncComponent(() => import('./Course.vue'))
+const DeskSteps = defineAsyncComponent(() => import('./steps/DeskSteps.vue'))
 const Earlier = defineAsyncComponent(() => import('./Earlier.vue'))
 const Notes = defineAsyncComponent(() => import('./Notes.vue'))
 const Seal = defineAsyncComponent(() => import('./Seal.vue'))
@@ -64,6 +65,8 @@ const text = computed(() => caseTitle(props.view?.text, about.value.category))
 const isLong = computed(() => text.value.length > LONGEST_HEADING)
 const state = computed(() => {
   const { order, view } = props
+  const isBack = !order && view!.state === 'classified' && view!.waits_for && !may('resident')
+  if (isBack) return orders.value[0]?.state === 'recalled' ? t.recalled : t.returned
   if (!order) return words.states[view!.state] ?? view!.state
   const marks = [order.sandbox && t.sandbox, order.cycle > 1 && t.cycle(order.cycle)]
   return [words.orderStates[stateOnDevice(order)], ...marks].filter(Boolean).join(' · ')
@@ -86,6 +89,10 @@ const isDanger = computed(() =>
 /** On a phone, the story tells of the orders; only one that can be acted on has a place of its own. */
 const otherOrders = computed(() =>
   orders.value.filter(each => each !== props.order && (props.layout === 'desk' || each.actions?.length)),
+)
+/** The order whose steps stand beside the case at a desk: one's own, or the one that waits to be redirected. */
+const atHand = computed(
+  () => props.order ?? orders.value.find(each => props.layout === 'desk' && allows(each, 'redirect')),
 )
 /** After a failed check or a reopening, the department's work goes on under a new order. */
 const laterOrder = computed(() => {
@@ -141,9 +148,9 @@ const print = () => window.print()
       <aside :aria-label="t.mayNow">
         <Due v-if="span" :span="span" :provisional="!!about.provisional" :category="category" />
         <div class="now unprinted">
-          <Parts v-if="order" :order="order" :names="names" />
+          <Parts v-if="atHand" :order="atHand" :names="names" />
           <CallReporter v-if="order" :order="order" />
-          <slot name="now"><DeskSteps v-model="step" :view="withSteps" :order="order" @done="recorded" /></slot>
+          <slot name="now"><DeskSteps v-model="step" :view="withSteps" :order="atHand" @done="recorded" /></slot>
         </div>
         <Earlier v-if="layout === 'desk' && !order" :of="caseId" />
       </aside>
@@ -157,6 +164,7 @@ const print = () => window.print()
       <Course v-if="layout === 'desk' && view && !order?.sandbox" :view="view" :entries="entries" :late="!!span && span.due < now()" :who="entry => whoOf(entry, names)" />
       <Origin v-if="!order || order.urgency === 'U'" :case-id="caseId" :urgent="!!order || !!view?.danger" />
       <p v-if="laterOrder"><a class="button" :href="`/orders/${laterOrder.order_id}`">{{ t.laterOrder(laterOrder.cycle) }}</a></p>
+      <Redirected v-if="order?.history?.length" :order="order" :orders="orders" :names="names" />
       <Standing v-if="view" :view="view" :lines="lines" />
       <p v-else class="soft">{{ t.handedOn }}</p>
       <template v-if="isPhone">
@@ -181,7 +189,7 @@ const print = () => window.print()
         <PhoneSteps v-model="step" :view="withSteps" :order="order" :title="text" @done="recorded" />
       </template>
       <slot :lines="lines" />
-      <Orders v-if="otherOrders.length" :orders="otherOrders" :ledger="ledger" :names="names" :class="{ card: isPhone }" @done="recorded" />
+      <Orders v-if="otherOrders.length" :orders="otherOrders" :at-hand="atHand" :ledger="ledger" :names="names" :class="{ card: isPhone }" @done="recorded" />
       <Story v-if="lines.length" :lines="lines" :class="{ card: isPhone }" />
       <Merged v-if="view?.merged_count" :view="view" :names="names" :class="{ card: isPhone }" />
       <Notes v-if="hasNotes" :of="caseId" :class="{ card: isPhone }" />

@@ -13,6 +13,8 @@ import { t } from './words'
 /** The orders of a case with their departments, the deadlines that each has had and why, and what may be decided. */
 const props = defineProps<{
   orders: OrderView[]
+  /** Its parts and steps are shown beside the case. */
+  atHand: OrderView | undefined
   ledger: DeadlineView[]
   names: Names
 }>()
@@ -35,7 +37,7 @@ const isOwn = (order: OrderView): boolean => ['sign', 'complete', 'complete_part
         <span class="state" :class="order.state">{{ words.orderStates[order.state] }}</span>
         <span class="soft">{{ t.cycle(order.cycle) }} · {{ date(order.offered_at) }} {{ clock(order.offered_at) }}</span>
       </header>
-      <Parts :order="order" :names="names" />
+      <Parts v-if="order !== atHand" :order="order" :names="names" />
       <CallReporter :order="order" />
       <table v-if="deadlines.get(order.order_id)?.length">
         <caption class="unseen">{{ t.deadlines }}</caption>
@@ -47,7 +49,7 @@ const isOwn = (order: OrderView): boolean => ['sign', 'complete', 'complete_part
           </tr>
         </tbody>
       </table>
-      <Actions v-if="order.actions?.length" :model-value="chosen[order.order_id] ?? ''" :view="order" class="may" @update:model-value="chosen[order.order_id] = $event ?? ''" @done="emit('done')" />
+      <Actions v-if="order !== atHand && order.actions?.length" :model-value="chosen[order.order_id] ?? ''" :view="order" class="may" @update:model-value="chosen[order.order_id] = $event ?? ''" @done="emit('done')" />
       <p v-if="isOwn(order)"><a :href="`/orders/${order.order_id}`">{{ t.openOrder }}</a></p>
     </article>
   </section>

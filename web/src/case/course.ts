@@ -42,7 +42,7 @@ export function spanOf(view: CaseView, entries: TimelineEntry[], ledger: Deadlin
     .filter((entry, index) => entry.state === view.state && entries[index - 1]?.state !== view.state)
     .pop()
   const granted = ledger.filter(({ party }) => party === view.lead).pop()
-  const reason = WITH_DEPARTMENTS.includes(view.state) ? (granted?.reason ?? 'initial') : view.state
+  const reason = WITH_DEPARTMENTS.includes(view.state) && !view.waits_for ? (granted?.reason ?? 'initial') : view.state
   return { since: Date.parse(entered?.at ?? view.reported_at), due: Date.parse(view.due_at), reason }
 }
 

@@ -82,12 +82,16 @@ function fromTimeline(entry: TimelineEntry, names: Names): Source {
   return { key: `${position}`, at, step, isUnused: late, who: by.who, detail: { ...detail, ...by.detail } }
 }
 
+const IN_TIMELINE: Record<string, string> = { complete: 'work_order.completed', redirect: 'work_order.offered' }
+
 /** Return what was said about an order. Its end has the step by which the case's timeline knows it. */
 function fromOrder(order: OrderView, names: Names): Source[] {
   const { ending, department, state } = order
-  const said = (order.history ?? []).map(({ detail: { cause = '', ...detail }, ...entry }) => ({
+  // The timeline tells where an order went, by the offer of the next one.
+  const history = order.history?.filter(({ detail }) => !detail.to) ?? []
+  const said = history.map(({ detail: { cause = '', ...detail }, ...entry }) => ({
     ...entry,
-    step: entry.step === 'complete' ? 'work_order.completed' : entry.step,
+    step: IN_TIMELINE[entry.step] ?? entry.step,
     detail: { ...detail, suspension: cause } as Detail,
   }))
   if (ending) {

@@ -13,6 +13,7 @@ const zh = {
   because: {
     reported: '上报后4个工作小时内分类。',
     awaiting_reporter: '请上报人在2个工作日内补充。',
+    classified: '4个工作小时内改派，紧急的30分钟内。',
     answered: '部门反馈后1个工作日内核查，紧急的4小时内。',
     checked: '核查通过后3个工作日内回访。',
     awaiting_conference: '等待联席会议研究。',
@@ -25,6 +26,9 @@ const zh = {
   limit: (category: string, limit: string): string => `${category}的时限是${limit}。`,
   within: (n: string, unit: string): string =>
     n + ({ h: '小时', wh: '个工作小时', wd: '个工作日', d: '天' }[unit] ?? unit),
+
+  returned: '部门已退回，等待区指导中心改派',
+  recalled: '工单已收回，等待区指导中心改派',
 
   // What can be done
   mayNow: '现在可以做',
@@ -245,6 +249,7 @@ const en: typeof zh = {
   because: {
     reported: 'To be classified within 4 working hours of the report.',
     awaiting_reporter: 'The reporter has 2 working days to answer.',
+    classified: 'To be redirected within 4 working hours, urgent ones within 30 minutes.',
     answered: 'To be checked within 1 working day of the answer, urgent ones within 4 hours.',
     checked: 'The return visit is due 3 working days after the check.',
     awaiting_conference: 'The joint conference will decide.',
@@ -256,6 +261,9 @@ const en: typeof zh = {
   },
   limit: (category, limit) => `The limit for ${category} is ${limit}.`,
   within: (n, unit) => `${n} ${{ h: 'hours', wh: 'working hours', wd: 'working days', d: 'days' }[unit] ?? unit}`,
+
+  returned: 'Returned; the guidance centre redirects it',
+  recalled: 'Recalled; the guidance centre redirects it',
 
   mayNow: 'What you can do now',
   waitsFor: who => `It is with: ${who}.`,

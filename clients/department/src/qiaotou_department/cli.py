@@ -106,7 +106,7 @@ def return_(
     lang: str,
     as_json: bool,
 ) -> None:
-    """退回: return an order before it is signed."""
+    """退回: return an offered or signed order."""
     outcome = steps.return_(
         Department.from_env(),
         order_id,

@@ -122,7 +122,7 @@ class Order:
         self._take_step(self._sender.sign(), reached=order_state.signed)
 
     def return_(self, *, reason: str, legal_basis: str, suggested: str | None = None) -> None:
-        """退回: return an order that belongs to another department, before it is signed and once for a case.
+        """退回: return an order that belongs to another department, signed or not, once for a case.
 
         `reason` has 1 to 5,000 characters; `legal_basis` 职责依据 names the rule that assigns it to another
         department, whose code is `suggested`. Raises: Refused, NoAnswer, ApiProblem.

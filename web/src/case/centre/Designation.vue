@@ -11,5 +11,5 @@ defineProps<{ order: OrderView }>()
   <p v-if="order.designates"><strong>{{ t.designates }}</strong></p>
   <p v-else-if="order.designated && order.state === 'offered' && may('department')">{{ t.youAreDesignated }}</p>
   <p v-else-if="order.designated && !may('resident')" class="soft">{{ t.designated }}</p>
-  <p v-else-if="order.state === 'returned' && order.ending?.suggested && may('department')" class="soft">{{ t.onlySuggested }}</p>
+  <p v-else-if="order.state === 'returned' && order.ending?.suggested && !order.history?.some(each => each.detail.to) && may('department')" class="soft">{{ t.onlySuggested }}</p>
 </template>

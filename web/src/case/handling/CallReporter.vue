@@ -45,7 +45,6 @@ watch(
     <button v-else type="button" class="button" :disabled="asking.busy" @click="show">{{ t.show }}</button>
     <p v-if="asking.fault" role="alert">{{ asking.fault }}</p>
     <p v-else class="soft">{{ t.recorded }}</p>
-    <p class="soft">{{ t.notOurs }}</p>
   </div>
 </template>
 

@@ -9,7 +9,10 @@ const zh = {
   callStated: (phone: string): string => `拨打答复里留的 ${phone}`,
   recorded: '仅用于办理本工单，每次查看都有记录。',
   anonymous: '这是匿名上报，无法联系上报人。找不到地点时，请联系社区或区指导中心。',
-  notOurs: '签收后才发现不归本单位的，请联系区指导中心收回改派。',
+  centreSays: '区指导中心的改派说明',
+  wentTo: (name: string): string => `区指导中心已改派给${name}。`,
+  cameBack: '区指导中心决定仍由本单位办理。',
+  openNext: '打开新工单',
   reallyWithdrawDanger: '这件事可能有生命危险，撤回后不会再有人来。确定已经没有危险了吗？',
   origins: {
     conference: '联席会议决议交办。',
@@ -27,7 +30,10 @@ const en: typeof zh = {
   callStated: phone => `Call ${phone}, given in an answer`,
   recorded: 'For this order only. Every look-up is recorded.',
   anonymous: 'This report is anonymous. If you cannot find the place, ask the community or the guidance centre.',
-  notOurs: 'If it turns out not to be yours after signing, ask the guidance centre to recall it.',
+  centreSays: 'Why the guidance centre has sent you this order',
+  wentTo: name => `The guidance centre has redirected the case to: ${name}.`,
+  cameBack: 'The guidance centre has given the case back to you.',
+  openNext: 'Open the new order',
   reallyWithdrawDanger: 'A life may be in danger, and nobody will come if you withdraw. Is the danger over?',
   origins: {
     conference: 'Decided by the joint conference.',
@@ -39,5 +45,5 @@ const en: typeof zh = {
   read: 'Read the decision',
 }
 
-/** The texts for work on a case that only some pages load: ringing the reporter, decided work, withdrawal. */
+/** The texts for work on a case that only some pages load: ringing the reporter, redirects, decided work, withdrawal. */
 export const t = bilingual(zh, en)

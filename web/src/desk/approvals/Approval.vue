@@ -39,7 +39,12 @@ const canFollow = computed(() => {
   return steps.value.has('redirect') && !!suggested.value && isKnown && !isDisputed.value
 })
 const who = computed(() => nameOfCode(order.value?.department))
+/** A link, or a colleague who was quicker, can leave an order open that waits for nothing. */
+const isDecided = computed(
+  () => !order.value?.asked && order.value?.state !== 'offered' && !steps.value.has('redirect'),
+)
 const what = computed(() => {
+  if (isDecided.value) return t.decided
   const { asked, state } = order.value!
   if (asked)
     return asked.kind === 'extension'
@@ -111,7 +116,7 @@ const finish = () => emit('done', AFTER[last]?.() ?? t.granted)
           <button v-if="steps.has('redirect')" type="button" class="button" :class="{ main: !canFollow }" @click="redirect">{{ canFollow ? t.other : t.redirect }} <Cap of="r" /></button>
         </template>
         <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
-        <Actions v-model="step" :view="order" :without="step ? [] : ['grant_extension', 'grant_suspension', 'deny_extension', 'deny_suspension', 'redirect']" @done="finish" />
+        <Actions v-if="step || !isDecided" v-model="step" :view="order" :without="step ? [] : ['grant_extension', 'grant_suspension', 'deny_extension', 'deny_suspension', 'redirect']" @done="finish" />
       </template>
       <p v-if="why" class="why">{{ why }}</p>
       <Facts

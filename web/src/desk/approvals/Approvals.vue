@@ -42,12 +42,15 @@ const waitsFor = ({ asked, state }: Order) => {
   if (asked) return asked.kind === 'extension' ? t.extension(asked.days!) : t.suspension
   return state === 'offered' ? t.unsigned : t.redirect
 }
+/** The lists come anew one by one, and until the last has, what was just decided would open again. */
+const decided = ref(new Set<string>())
 const lines = computed<Line[]>(() =>
   readings
     .filter((_, index) =>
       [undefined, KINDS[index]].includes(filter.value.waiting as (typeof KINDS)[number] | undefined),
     )
     .flatMap(({ answer }) => (answer.value?.items ?? []).map(order => ({ order, names: answer.value?.names })))
+    .filter(({ order }) => !decided.value.has(order.order_id))
     .sort(
       (one, other) =>
         Number(!!other.order.danger) - Number(!!one.order.danger) || dueFrom(one.order) - dueFrom(other.order),
@@ -74,10 +77,13 @@ const queue = useQueue(
 const { chosen, notice } = queue
 queue.follow(() => filter.value)
 
-function done(what: string) {
+async function done(what: string) {
+  const id = chosen.value
   notice.value = what
   queue.advance()
-  readings.forEach(({ refresh }) => void refresh())
+  decided.value.add(id)
+  await Promise.all(readings.map(({ refresh }) => refresh()))
+  decided.value.delete(id)
 }
 </script>
 

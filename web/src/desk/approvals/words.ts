@@ -2,6 +2,7 @@ import { bilingual } from '../../words/words'
 
 const zh = {
   title: '审批',
+  decided: '已处理，没有要决定的事',
   nothing: '没有要决定的。部门申请延期、挂起或退回工单时会出现在这里。',
   views: { all: '全部', approval: '延期和挂起', redirect: '待改派', signature: '逾时未签收' } as Record<string, string>,
   extension: (days: number): string => `延期${days}天`,
@@ -37,6 +38,7 @@ const zh = {
 
 const en: typeof zh = {
   title: 'Approvals',
+  decided: 'Nothing is left to decide',
   nothing: 'Nothing to decide. Requests and returned orders appear here.',
   views: {
     all: 'Everything',
