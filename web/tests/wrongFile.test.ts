@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { refusalOf } from '../src/phone/wrongFile'
+import { refusalOf } from '../src/phone/files/wrongFile'
 
 const file = (head: string) =>
   new File([Uint8Array.from(head, each => each.charCodeAt(0))], 'a.jpg', { type: 'image/jpeg' })
@@ -7,7 +7,10 @@ const file = (head: string) =>
 test.each([
   ['', '空文件'],
   ['%PDF-1.4', 'PDF'],
-  ['PK\x03\x04', 'Word'],
+  ['PK\x03\x04[Content_Types].xml', 'Word'],
+  ['PK\x03\x04', '压缩包'],
+  ['<!DOCTYPE html>', '网页'],
+  ['RIFF\0\0\0\0AVI ', '录像格式'],
   ['\0\0\0\x1cftypM4A ', '录音'],
   ['II*\0', '图片格式'],
   ['some words', '不是照片'],

@@ -30,7 +30,7 @@ export async function prepare(file: File, takesPdf = false): Promise<Shot | stri
     const shot = await (file.type.startsWith('video/') ? film(file) : shrink(file))
     if (shot.preview) return shot
     // If the check cannot be fetched, the file is kept, and the system decides.
-    const check = await import('../phone/wrongFile').catch(() => null)
+    const check = await import('../phone/files/wrongFile').catch(() => null)
     return (await check?.refusalOf(file, takesPdf)) || shot
   } finally {
     unready.value--
