@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/PlaceMap-Bhqx4soa.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index-BzPF9xZz.js","assets/index-DPqYg-Bq.css","assets/shapes-BtrOoK28.js","assets/PlaceMap-CHn-vqbd.css"])))=>i.map(i=>d[i]);
-import{Rn as e,bn as t,yn as n}from"./index-BzPF9xZz.js";var r=e({loader:()=>t(()=>import(`./PlaceMap-Bhqx4soa.js`),__vite__mapDeps([0,1,2,3,4,5])),errorComponent:()=>n.noMapNow});export{r as t};
