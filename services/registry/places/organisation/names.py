@@ -1,0 +1,111 @@
+"""Finds communities and grids by their names, in the spellings that people type. Pure."""
+
+import re
+from collections import defaultdict
+from collections.abc import Iterable
+
+from contracts.registry.events import Tier
+from services.registry.places.organisation.place import Place
+from services.registry.tables.cells import compact
+
+_OF_COMMUNITY = re.compile(r"(?<=.)(社区)?(居民委员会|居委会)?$")
+_STREET_BEFORE = re.compile(r"^.+?(街道办事处|街道办|街道|镇|乡)(?=..)")
+_OF_GRID = re.compile(r"^网格(?=.)|(?<=.)网格$")
+_SIGNS = "-_/·,、"
+_LONGEST = 120
+_DIGITS = dict(zip("一二三四五六七八九", range(1, 10), strict=True))
+_DIGIT = "[一二三四五六七八九]"
+# Spreadsheets write 12 as 12.0 or 1.2E+01 too.
+_NUMBERED = re.compile(
+    rf"第?(?:(?P<arabic>[0-9]{{1,4}}(?:\.[0-9]+)?(?:e\+?0?[0-3])?)"
+    rf"|(?P<tens>{_DIGIT}?十)?(?P<ones>{_DIGIT})?)[号#]?"
+)
+
+
+def community_key(name: str) -> str:
+    """Return what all spellings of a community's name share: `东风` for `东风社区居委会`."""
+    return _OF_COMMUNITY.sub("", compact(name).lower(), count=1)
+
+
+def grid_key(name: str, community: str = "") -> str:
+    """Return what all spellings of a grid's name share, within the community of this name.
+
+    It is `1` for `第一网格`, `一网格`, `01`, `1号网格`, `网格1` and `东风社区第1网格`.
+    """
+    text, own = compact(name).lower(), community_key(community)
+    # 三 is a community's key too, and 三网格 is its third grid.
+    if own and _number_in(text) is None:
+        rest = re.sub(rf"^{re.escape(own)}(社区)?", "", text).lstrip(_SIGNS)
+        text = text if rest in ("", "网格") else rest
+    number = _number_in(text)
+    return _OF_GRID.sub("", text) if number is None else str(number)
+
+
+def _number_in(text: str) -> int | None:
+    found = _NUMBERED.fullmatch(_OF_GRID.sub("", text))
+    if found is None or not any(found.groups()):
+        return None
+    if found["arabic"]:
+        number = float(found["arabic"])
+        return int(number) if number.is_integer() else None
+    tens = _DIGITS.get(found["tens"][0], 1) if found["tens"] else 0
+    return 10 * tens + _DIGITS.get(found["ones"], 0)
+
+
+class PlaceNames:
+    """The communities and grids among some places, by name or code.
+
+    Each search returns all that fit: none for an unknown name, several for an ambiguous one.
+    """
+
+    def __init__(self, places: Iterable[Place]) -> None:
+        self._by_code = {each.code: each for each in places if each.tier in (Tier.COMMUNITY, Tier.GRID)}
+        self._communities = defaultdict[str, list[Place]](list)
+        self._grids = defaultdict[tuple[str | None, str], list[Place]](list)
+        for each in self._by_code.values():
+            if each.tier is Tier.COMMUNITY:
+                self._communities[community_key(each.name_zh)].append(each)
+            else:
+                key = grid_key(each.name_zh, self._name_of(each.parent))
+                self._grids[each.parent, key].append(each)
+                self._grids[None, key].append(each)
+
+    def communities(self, typed: str) -> list[Place]:
+        """Return the communities called so; the name of a street office may stand before theirs."""
+        key = community_key(typed)
+        found = self._communities.get(key) or self._communities.get(_STREET_BEFORE.sub("", key))
+        return _closest(found or self._with_code(typed, Tier.COMMUNITY), typed)
+
+    def grids(self, typed: str, *, community: str | None = None) -> list[Place]:
+        """Return the grids called so in the community with this code, or else in the whole district.
+
+        The community's name may stand before the grid's.
+        """
+        if coded := self._with_code(typed, Tier.GRID):
+            return [each for each in coded if community in (None, each.parent)]
+        found = self._grids.get((community, grid_key(typed, self._name_of(community))), [])
+        if found or community is not None:
+            return _closest(found, typed)
+        text = compact(typed)[:_LONGEST]
+        for end in range(len(text) - 1, 0, -1):
+            above, key = self.communities(text[:end]), grid_key(text[end:].lstrip(_SIGNS))
+            if found := [grid for each in above for grid in self._grids.get((each.code, key), [])]:
+                return found
+        return []
+
+    def find(self, typed: str) -> list[Place]:
+        """Return the communities called so, or else the grids."""
+        return self.communities(typed) or self.grids(typed)
+
+    def _name_of(self, code: str | None) -> str:
+        found = self._by_code.get(code or "")
+        return "" if found is None else found.name_zh
+
+    def _with_code(self, typed: str, tier: Tier) -> list[Place]:
+        found = self._by_code.get(compact(typed).lower())
+        return [found] if found is not None and found.tier is tier else []
+
+
+def _closest(found: list[Place], typed: str) -> list[Place]:
+    """Return those of several places that are spelled exactly as typed, or else all."""
+    return [each for each in found if compact(each.name_zh) == compact(typed)] or list(found)
