@@ -48,6 +48,7 @@ from gateway.routes.registry import (
     reorganisations,
     rounds,
     sessions,
+    setup,
 )
 
 ALL = (
@@ -106,4 +107,5 @@ ALL = (
     exports.routes,
     live.routes,
     operations.routes,
+    setup.routes,
 )

@@ -76,6 +76,7 @@ from services.registry.residents.people.dependency import PersonSettingsDependen
 from services.registry.residents.property import queries as property_queries
 from services.registry.residents.roll import handlers as roll
 from services.registry.residents.roll import queries as roll_queries
+from services.registry.setup import handlers as setup
 
 NAME = "registry"
 COMMANDS = CommandProcessor(
@@ -99,6 +100,7 @@ COMMANDS = CommandProcessor(
         *reorganisations.COMMANDS,
         *agreements.COMMANDS,
         *party.COMMANDS,
+        *setup.COMMANDS,
         *parked.COMMANDS,
     ),
 )
@@ -142,6 +144,7 @@ QUERIES = QueryProcessor(
         *chart.QUERIES,
         *agreement_queries.QUERIES,
         *party_queries.QUERIES,
+        *setup.QUERIES,
         *parked.QUERIES,
         *traces.QUERIES,
     ),

@@ -32,6 +32,7 @@ from tests.contract.samples import (
     people,
     reference,
     rounds,
+    setup,
     votes,
 )
 from tests.contract.samples.common import (
@@ -306,6 +307,7 @@ ANSWERS = {
         own_data.WAITING,
         own_data.RECEIPT,
         *rounds.ANSWERS,
+        *setup.ANSWERS,
         *community.ANSWERS,
         *organisation.REGISTRY_ANSWERS,
         *announcements.ANSWERS,

@@ -26,6 +26,7 @@ from tests.contract.samples import (
     people,
     reference,
     rounds,
+    setup,
     votes,
 )
 from tests.contract.samples.common import (
@@ -79,6 +80,7 @@ COMMANDS = {
         *people.COMMANDS,
         *own_data.COMMANDS,
         *rounds.COMMANDS,
+        *setup.COMMANDS,
         *community.COMMANDS,
         *organisation.REGISTRY_COMMANDS,
         *announcements.COMMANDS,

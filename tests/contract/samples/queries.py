@@ -29,7 +29,16 @@ from contracts.registry.queries.sessions import ListPhoneHolders, RequestCode, S
 from contracts.registry.views.people import ImportKind, Revealable
 from contracts.traces import ListReceived, ListSent
 from contracts.vocabulary import DeliveryChannel
-from tests.contract.samples import accounts, announcements, community, danger, organisation, reference, rounds
+from tests.contract.samples import (
+    accounts,
+    announcements,
+    community,
+    danger,
+    organisation,
+    reference,
+    rounds,
+    setup,
+)
 from tests.contract.samples.common import AT, CASE, DAY, EXPORT, ORDER, PHOTO, POINT, TOPIC, VOTE, WORKER
 
 _PAGE = {"cursor": "WzFd", "limit": 50}
@@ -201,6 +210,7 @@ QUERIES = (
     own_data.HandOutRecord(person_id=WORKER, reason="本人到窗口申请，已核对身份证"),
     own_data.ListDataRequests(),
     *rounds.QUERIES,
+    *setup.QUERIES,
     *community.QUERIES,
     *organisation.QUERIES,
     *announcements.QUERIES,

@@ -1,0 +1,1 @@
+"""The checklist with which a district goes live 开通."""
