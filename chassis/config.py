@@ -19,7 +19,7 @@ class Settings(msgspec.Struct, frozen=True, kw_only=True):
     Asia/Shanghai. `due_poll_s` is the polling interval for deadlines on the cell clock; it is below 5 s only
     where a simulation runs days in seconds. Only registry uses `sealing_keys`, `index_key`, the file
     `period_keys` (see `chassis.crypto.sealing`) and `codes_file`, to which demo and test cells write
-    residents' sign-in codes.
+    residents' sign-in codes. `district` is signed instead of the code under which the district was named.
     """
 
     database_url: str = ""
@@ -29,7 +29,7 @@ class Settings(msgspec.Struct, frozen=True, kw_only=True):
     process: int = 0
     processes: int = 1
     mode: str = "production"
-    district: str = "140303"
+    district: str = ""
     log_level: str = "INFO"
     signing_key: str = ""
     sealing_keys: str = ""

@@ -268,6 +268,14 @@ SENTENCES = {
     "send the service_code of one of the services": "请填写服务列表中的 service_code",
     "choose one of the two values that the standard has for status": "status 只能填写标准规定的两个值之一",
     "there is no request with this service_request_id": "没有这个 service_request_id",
+    "a district's code has six digits, such as 110101": "行政区划代码是6位数字，如110101",
+    "a community or a grid has this code already": "已有社区或网格用了这个编码，请核对行政区划代码",
+    "write the district's name in one short line": "区名请写在一行以内，最多30个字",
+    "say in a few words what each number is for": "请写明每个电话的用途，如“值班电话”",
+    "write a phone number in digits, such as 010-12345678": "电话号码请用数字填写，如010-12345678",
+    "an emblem is a PNG file of at most 512 by 512 pixels and 512 KB": (
+        "标志须是 PNG 图片，最大512×512像素、512 KB"
+    ),
     "there is no request with this token": "没有这个 token",
     "there is no service with this service_code": "没有这个 service_code",
     "this place is not found in the district; send its lat and long": (

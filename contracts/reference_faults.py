@@ -15,6 +15,14 @@ REASONS = {
     "no_code": Text("is no code", "不能用作编码；编码由字母、数字和连字符组成，最多32位，如 c01-g01"),
     "ends_first": Text("ends before it begins", "结束日期须晚于开始日期"),
     "district_with_parent": Text("is a district and has nothing above it", "是区，不能填上级编码"),
+    "second_district": Text(
+        "would be a second district; correct the district's code where it is named",
+        "是另一个区，而一套系统只服务一个区；请删去这一行，要改本区代码请到“本区信息”",
+    ),
+    "district_unnamed": Text(
+        "needs the district above it, which has no name yet",
+        "还不能加入：请先在“本区信息”填写区名和行政区划代码",
+    ),
     "parent_missing": Text("needs a {tier} above it", "上级编码须是已有的{tier}，请核对"),
     "outlives_parent": Text(
         "exists when what is above it does not", "比上级开始得早或结束得晚，请核对两者的起止日期"

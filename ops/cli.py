@@ -23,6 +23,7 @@ from ops.commands.calendar import commands as calendar
 from ops.commands.clock import commands as clock
 from ops.commands.common import HELP, cell_option, existing_cell, is_help
 from ops.commands.department import commands as department
+from ops.commands.district import district
 from ops.commands.init import init
 from ops.commands.open311 import commands as open311
 from ops.commands.parked import commands as parked
@@ -220,6 +221,7 @@ for command in (
     down,
     processes,
     init,
+    district,
     account,
     parked,
     clock,

@@ -10,6 +10,9 @@ from nameko.extensions import DependencyProvider
 
 from chassis.config import Settings
 
+# What cells signed before a district could be named; those that never were go on with it.
+_FORMER_DISTRICT = "140303"
+
 
 class NoSigningKeyError(RuntimeError):
     """`QIAOTOU_SIGNING_KEY` is not 32 bytes in hex."""
@@ -32,6 +35,10 @@ class SigningKey:
     def public(self) -> str:
         """The public key, in hex."""
         return self._key.public_key().public_bytes_raw().hex()
+
+    def signed_code(self, named: str | None) -> str:
+        """Return the district's code for a signature: that of the settings, or else `named`."""
+        return self.district or named or _FORMER_DISTRICT
 
     def sign(self, mark: bytes, content: Mapping[str, Any]) -> str:
         """Return the signature (hex) over `mark` and the canonical JSON of `content`."""

@@ -2,10 +2,13 @@
 
 import sys
 from collections.abc import Sequence
+from functools import partial
 
 import sqlalchemy as sa
+from msgspec.structs import replace
 from sqlalchemy import Connection
 
+from chassis.config import Settings
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from contracts.registry.events import Tier
@@ -22,6 +25,8 @@ from services.registry.accounts.repository import (
     CredentialStore,
 )
 from services.registry.amendments import Amendments
+from services.registry.places import reference_data
+from services.registry.places.district.repository import district_of
 from services.registry.places.outlines.handlers import seed_demo_outlines
 from services.registry.places.reference_data import ReferenceData
 from services.registry.residents.people.repository import PersonStore, ResidenceStore, are_known
@@ -31,9 +36,9 @@ from services.registry.seed import (
     AS_REVIEWED,
     MixedCellError,
     SeedCounts,
+    WrongCellError,
     define,
     has_demo_accounts,
-    load_reference_data,
     main,
     seeding,
 )
@@ -41,12 +46,16 @@ from services.registry.seed import (
 _HAS_ACCOUNTS = sa.text("SELECT EXISTS (SELECT FROM account)")
 
 
-def seed(database: Database, *, mode: str, district: str, amended: Amendments = AS_REVIEWED) -> SeedCounts:
+def seed(
+    database: Database, *, mode: str, district: str = "", amended: Amendments = AS_REVIEWED
+) -> SeedCounts:
     """Load the reference data with the demo's accounts, outlines and residents.
 
     Raises: WrongCellError, ReferenceDataError.
     """
-    data = load_reference_data(district, amended)
+    data = amended.applied_to(reference_data.read())
+    if district not in ("", data.district):
+        raise WrongCellError(f"the data files are of the district {data.district}")
     accounts = list(demo_accounts(data.places, data.departments))
     if amended.before_reform:
         accounts = list(before_reform.accounts(accounts, data.places))
@@ -54,9 +63,22 @@ def seed(database: Database, *, mode: str, district: str, amended: Amendments = 
     accounts = [each for each in accounts if each.account.department not in amended.removed]
     with seeding(database, amended) as uow:
         _refuse_real_district(uow.connection, mode=mode)
-        seeded = define(data, uow)._replace(accounts=define_accounts(accounts, uow))
+        seeded = define(_under_own_code(data, uow.connection), uow)._replace(
+            accounts=define_accounts(accounts, uow)
+        )
         seed_demo_outlines(uow)
         return seeded._replace(persons=_add_residents(data, uow, few=mode == demo.FEW_PEOPLE))
+
+
+def _under_own_code(data: ReferenceData, connection: Connection) -> ReferenceData:
+    """Return the data under the code that an operator of the demo has given the district, if one has."""
+    code, given = district_of(connection).code, data.district
+    if code in (None, given):
+        return data
+    below = [each for each in data.places if each.code != given]
+    return data._replace(
+        places=[replace(each, parent=code) if each.parent == given else each for each in below]
+    )
 
 
 def _refuse_real_district(connection: Connection, *, mode: str) -> None:
@@ -116,4 +138,4 @@ def _add_residents(data: ReferenceData, uow: UnitOfWork, *, few: bool) -> int:
 
 
 if __name__ == "__main__":
-    sys.exit(main(sys.argv[1:], seed))
+    sys.exit(main(sys.argv[1:], partial(seed, district=Settings.from_env().district)))

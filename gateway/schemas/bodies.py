@@ -209,6 +209,10 @@ class ReferenceForm(Strict):
     )
 
 
+class EmblemForm(Strict):
+    """The district's emblem, and nothing else."""
+
+
 class YearForm(Strict):
     """Whether a file with the working days of a year is only checked."""
 

@@ -6,7 +6,9 @@ from pathlib import Path
 
 from chassis.refusal import Refusal
 from contracts.registry.commands.accounts import OpenAccount
+from contracts.registry.commands.district import NameDistrict
 from ops import definitions
+from ops.admin.district import DistrictAdmin
 from ops.cell import Cell
 from ops.department_list import DepartmentList
 from ops.errors import OperatorError
@@ -55,7 +57,7 @@ class Initialisation:
         else:
             keys.check_writable(keys_file)
 
-    def run(self, administrator: OpenAccount, keys_file: Path) -> None:
+    def run(self, administrator: OpenAccount, keys_file: Path, district: NameDistrict | None = None) -> None:
         """Prepare the cell, which is stopped afterwards. Raises: OperatorError."""
         if self._replace_demo:
             delete_data(self._cell)
@@ -74,6 +76,8 @@ class Initialisation:
                 migrate(servers)
                 seed(self._cell, servers, mode=mode.PRODUCTION)
                 _check_no_administrator(servers)
+                if district is not None:
+                    DistrictAdmin(servers.databases).name(district)
                 write_settings(self._cell, servers)
             with self._display.stage("Creating keys and their copy"):
                 _create_secrets(self._cell, servers)

@@ -1,5 +1,6 @@
 """`./qiaotou init`: prepares a production cell with its first administrator."""
 
+import os
 import sys
 from pathlib import Path
 
@@ -7,9 +8,11 @@ import click
 
 from chassis.refusal import Invalid
 from contracts.registry.commands.accounts import OpenAccount
+from contracts.registry.commands.district import NameDistrict
 from ops.admin.initialisation import Initialisation
 from ops.cell import Cell
 from ops.commands.common import cell_option, interrupt_on_sigterm
+from ops.commands.district import naming
 from ops.errors import OperatorError
 from ops.runtime.display import Display
 from services.registry.accounts.account import SHORTEST_PASSWORD
@@ -33,6 +36,12 @@ STANDARD_INPUT = Path("-")
     type=click.Path(dir_okay=False, path_type=Path, allow_dash=True),
     help="File with the password in its first line; - is standard input. By default it is typed.",
 )
+@click.option(
+    "--district-code",
+    help="The six digits of the district's 行政区划代码. Without it, the administrator names the district in "
+    "the browser.",
+)
+@click.option("--district-name", help="The district's name in Chinese.")
 @click.option("--replace", is_flag=True, help="Delete the demo in this folder first.")
 def init(
     folder: Path,
@@ -41,9 +50,11 @@ def init(
     name: str | None,
     password_file: Path | None,
     *,
+    district_code: str | None,
+    district_name: str | None,
     replace: bool,
 ) -> None:
-    """Prepare a production cell: its first administrator, its keys, and a copy of the keys."""
+    """Prepare a production cell: its district, its first administrator, its keys, and a copy of the keys."""
     interrupt_on_sigterm()
     cell, display = Cell(folder), Display()
     keys_file = keys_file or Path(_prompt("File for the copy of the keys, in another place", "--keys FILE"))
@@ -52,14 +63,32 @@ def init(
         prepared.check(keys_file)
         if replace and _is_interactive():
             click.confirm(f"All data in {cell.folder} will be deleted. Continue?", abort=True)
+        district = _district_command(district_code, district_name)
         login = login or (
             _prompt("Login of the administrator", "--login", usual="admin") if _is_interactive() else "admin"
         )
         account = _administrator_command(login, name or login, _read_password(password_file))
-        prepared.run(account, keys_file)
+        prepared.run(account, keys_file, district)
     display.print(f"\nThe keys are in {cell.folder / 'secrets.json'}, and their copy is {keys_file}.")
     display.print("Keep the copy in another place: without these keys, personal data and backups are lost.")
     display.print(f"Start the cell with ./qiaotou up, and sign in as {login}.")
+    if district is None:
+        display.print("The district has no name yet: give it one in the browser, before its places.")
+
+
+def _district_command(code: str | None, name: str | None) -> NameDistrict | None:
+    """Return what names the district, None if that is left to the browser. Raises: OperatorError."""
+    question, usual = "Code of the district 行政区划代码", os.environ.get("QIAOTOU_DISTRICT", "")
+    if code is None and name is None:
+        code = (
+            _prompt(f"{question}, or nothing to name it in the browser", "", usual=usual)
+            if _is_interactive()
+            else ""
+        )
+        if not code:
+            return None
+    code = code or usual or _prompt(question, "--district-code")
+    return naming(code, name or _prompt("Name of the district 区名", "--district-name"))
 
 
 def _is_interactive() -> bool:

@@ -39,13 +39,18 @@ class DefinitionStore(TableStore[K, StoredDefinition[V]], Generic[K, V]):
         pending = {key: stored.value for key, stored in (self._kept | self._staged).items()}
         return {each.value.code: each.value for each in read} | pending  # type: ignore[attr-defined]
 
+    def emitted_before(self, key: K) -> int:  # noqa: ARG002 - for stores that remove definitions
+        """Return the number of events about a removed definition with this key; a new one counts on."""
+        return 0
+
     def define(self, key: K, value: V, event: Payload | None, *, subject: str) -> bool:
         """Store `value` and publish `event`, if any, unless nothing changed; return whether it changed."""
         stored = self.get(key)
         if stored is not None and stored.value == value:
             return False
-        emitted = (0 if stored is None else stored.emitted) + (event is not None)
+        emitted = 0 if stored is None else stored.emitted
         if event is not None:
+            emitted = (emitted or self.emitted_before(key)) + 1
             self._uow.store(Outbox).event(event, subject=subject, sequence=emitted, ordering_key=subject)
         self.put(key, StoredDefinition(value, emitted))
         return True

@@ -71,12 +71,12 @@ class SeedCounts(NamedTuple):
     persons: int = 0
 
 
-def seed(database: Database, *, mode: str, district: str, amended: Amendments = AS_REVIEWED) -> SeedCounts:
-    """Load the reference data of a production cell, with the cell's amendments.
+def seed(database: Database, *, mode: str, amended: Amendments = AS_REVIEWED) -> SeedCounts:
+    """Load the template of a production cell, with the cell's amendments. Its places are its own.
 
     Raises: WrongCellError, ReferenceDataError.
     """
-    data = load_reference_data(district, amended)
+    data = amended.applied_to(reference_data.template())
     with seeding(database, amended) as uow:
         if has_demo_accounts(uow.connection):
             raise MixedCellError(
@@ -85,14 +85,6 @@ def seed(database: Database, *, mode: str, district: str, amended: Amendments = 
             )
         refuse_moved_clock(uow.connection, mode=mode)
         return define(data, uow)
-
-
-def load_reference_data(district: str, amended: Amendments) -> ReferenceData:
-    """Read the data files and apply the cell's amendments. Raises: WrongCellError, ReferenceDataError."""
-    data = amended.applied_to(reference_data.read())
-    if data.district != district:
-        raise WrongCellError(f"the data files are of the district {data.district}")
-    return data
 
 
 @contextmanager
@@ -155,7 +147,7 @@ def main(arguments: Sequence[str], load: Callable[..., SeedCounts] = seed) -> in
     database = Database(settings.database_url, source=SOURCE, timeout_s=_PATIENCE_S)
     try:
         amended = amendments.read(given.amendments)
-        seeded = load(database, mode=settings.mode, district=settings.district, amended=amended)
+        seeded = load(database, mode=settings.mode, amended=amended)
     except (MixedCellError, ClockIsFixedError) as error:
         print(error, file=sys.stderr)  # noqa: T201 - for whoever starts the cell
         return REFUSED

@@ -55,6 +55,8 @@ from services.registry.messaging.delivery.settings import any_configured, config
 from services.registry.messaging.notices import handlers as notices
 from services.registry.places import locating
 from services.registry.places.calendar import queries as calendar
+from services.registry.places.district import handlers as district
+from services.registry.places.district import queries as district_queries
 from services.registry.places.organisation import queries as organisation
 from services.registry.places.outlines import queries as outlines
 from services.registry.places.reference import handlers as reference
@@ -92,6 +94,7 @@ COMMANDS = CommandProcessor(
         *importing.COMMANDS,
         *imports.COMMANDS,
         *reference.COMMANDS,
+        *district.COMMANDS,
         *round_handlers.COMMANDS,
         *announcements.COMMANDS,
         *watches.COMMANDS,
@@ -118,6 +121,7 @@ QUERIES = QueryProcessor(
         *codes.QUERIES,
         *session_queries.QUERIES,
         *organisation.QUERIES,
+        *district_queries.QUERIES,
         *outlines.QUERIES,
         *locating.QUERIES,
         *calendar.QUERIES,

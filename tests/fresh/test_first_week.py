@@ -20,6 +20,7 @@ from ops.runtime.department_settings import api_url
 from tests.e2e.district import Document, Person, a_report, eventually
 from tests.support.mailbox import Mailbox, mailbox
 from tests.support.nginx import nginx
+from tests.support.places import a_few_places
 from tests.support.servers import remove, temporary_cell
 from tests.support.sms_provider import SmsProvider, sms_provider
 from tests.support.tls import certificate
@@ -89,8 +90,11 @@ def week(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Iterator[Week]:
         }
         run = runner(cell, given)
         try:
-            run("init", "--keys", str(tmp_path / "keys.json"), "--password-file", "-", typed=PASSWORD)
+            named = ("--district-code", "330106", "--district-name", "西湖区")
+            run("init", "--keys", str(tmp_path / "keys.json"), *named, "--password-file", "-", typed=PASSWORD)
             run("up", "--detach", "--mode", "production")
+            (tmp_path / "places.csv").write_text(a_few_places("330106"), encoding="utf-8")
+            run("reference", "import", str(tmp_path / "places.csv"))
             (tmp_path / "nginx").mkdir()
             with nginx(tmp_path / "nginx", api_url(cell), port=port) as server:
                 monkeypatch.setenv("REQUESTS_CA_BUNDLE", str(server.certificate))
@@ -184,6 +188,7 @@ def test_the_first_week(week: Week, tmp_path: Path) -> None:
         f"/cases/{case_id}/visits/satisfied", {"resolved": True, "score": 5, "channel": "app"}
     )
     assert rated.json()["state"] == "closed"
+    assert rated.json()["number"].startswith("330106-")
 
     # The clerk has lost the password.
     clerk_id = clerk.get("/me").json()["account"]["account_id"]

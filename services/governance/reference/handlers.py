@@ -10,6 +10,8 @@ from services.governance.reference.repository import (
     Community,
     Department,
     Departments,
+    District,
+    Districts,
     Grid,
     Grids,
 )
@@ -21,7 +23,9 @@ def department_defined(event: DepartmentDefined, uow: UnitOfWork) -> None:
 
 
 def place_defined(event: PlaceDefined, uow: UnitOfWork) -> None:
-    """Store a community or a grid; decisions name no other places."""
+    """Store the district, a community or a grid; decisions name no other places."""
+    if event.tier is Tier.DISTRICT:
+        uow.store(Districts).put(event.code, District(event.code, event.valid_from, event.valid_to))
     if event.tier is Tier.COMMUNITY:
         uow.store(Communities).put(event.code, Community(event.code))
     if event.tier is Tier.GRID:

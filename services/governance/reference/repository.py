@@ -27,6 +27,14 @@ grid = sa.Table(
     sa.Column("valid_to", sa.Date),
 )
 
+district = sa.Table(
+    "district",
+    metadata,
+    sa.Column("code", sa.Text, primary_key=True),
+    sa.Column("valid_from", sa.Date, nullable=False),
+    sa.Column("valid_to", sa.Date),
+)
+
 community = sa.Table("community", metadata, sa.Column("code", sa.Text, primary_key=True))
 
 category = sa.Table(
@@ -37,6 +45,7 @@ category = sa.Table(
     sa.Column("valid_to", sa.Date),
 )
 
+_DISTRICT = sa.text("SELECT code FROM district WHERE valid_to IS NULL ORDER BY valid_from DESC, code LIMIT 1")
 _COUNTS = sa.text(
     "SELECT (SELECT count(*) FROM department), (SELECT count(*) FROM grid), (SELECT count(*) FROM category)"
 )
@@ -62,6 +71,14 @@ class Grid(msgspec.Struct, frozen=True):
         """Return whether the grid exists on the day of `at`."""
         day = local_day(at)
         return self.valid_from <= day and (self.valid_to is None or day < self.valid_to)
+
+
+class District(msgspec.Struct, frozen=True):
+    """A code of the district; one that was corrected has ended."""
+
+    code: str
+    valid_from: date
+    valid_to: date | None
 
 
 class Community(msgspec.Struct, frozen=True):
@@ -91,12 +108,22 @@ class Grids(TableStore[str, Grid], table=grid, upsert=True):
     """The grids, by code."""
 
 
+class Districts(TableStore[str, District], table=district, upsert=True):
+    """The district, by each code that it has had."""
+
+
 class Communities(TableStore[str, Community], table=community, upsert=True):
     """The communities, by code."""
 
 
 class Categories(TableStore[str, Category], table=category, upsert=True):
     """The categories, by code."""
+
+
+def district_code(connection: sa.Connection) -> str | None:
+    """Return the district's code, None until it is named."""
+    found: str | None = connection.scalar(_DISTRICT)
+    return found
 
 
 def counts(connection: sa.Connection) -> tuple[int, int, int]:

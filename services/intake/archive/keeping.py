@@ -7,6 +7,7 @@ from chassis.principal import the_system
 from contracts.envelope import uuid7
 from services.intake.archive import log, repository
 from services.intake.archive.log import Head
+from services.intake.reference.repository import district_code
 
 _BATCH = 2_000
 
@@ -27,9 +28,10 @@ def append_seals(database: Database, key: SigningKey) -> int:
         if not waiting:
             return 0
         grown, leaves = log.append(repository.frontier(uow.connection), waiting)
-        content = log.signed_content(key.district, grown, uow.now)
+        district = key.signed_code(district_code(uow.connection))
+        content = log.signed_content(district, grown, uow.now)
         head = Head(
-            district=key.district,
+            district=district,
             size=grown.size,
             root=grown.root.hex(),
             time=uow.now,

@@ -56,6 +56,7 @@ from services.intake.reference.repository import (
     DepartmentStore,
     PlaceStore,
     category_of,
+    district_code,
     grid_of,
     unknown_departments,
     well_formed_codes,
@@ -136,7 +137,7 @@ def split(command: commands.SplitCase, uow: UnitOfWork) -> CaseReceipt:
     """分件: split off a second case; it inherits the time limit if the original is still unclassified."""
     _check_id_unused(uow, command.second_id)
     case, waits = load_for_command(uow, command.case_id), uow.store(WaitStore)
-    district, _, _ = case.number.partition("-")
+    district = district_code(uow.connection) or case.number.partition("-")[0]
     grid = Grid(code=case.grid, community=case.community, district=district)
     recognised = bool(recogniser_of(uow).recognise(command.text[:LONGEST_TEXT]))
     number = _next_case_number(uow, district)

@@ -21,6 +21,7 @@ from services.intake.figures.reads import Period
 from services.intake.figures.tally import Scope
 from services.intake.publication import lines, reading
 from services.intake.publication.lines import Line
+from services.intake.reference.repository import district_code
 
 # A verifier that knows only the first format would count missed limits differently, and report wrong figures.
 FORMAT, FORMAT_WITH_MISSED_LIMITS = "qiaotou-publication/1", "qiaotou-publication/2"
@@ -107,7 +108,7 @@ def _write_publication(
     }
     manifest: Line = {
         "format": FORMAT_WITH_MISSED_LIMITS if reading.has_missed_limits(connection, period) else FORMAT,
-        "district": key.district,
+        "district": key.signed_code(district_code(connection)),
         "from": period.since.isoformat(),
         "to": period.until.isoformat(),
         "cut_off": format_time(now),

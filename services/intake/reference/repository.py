@@ -62,6 +62,10 @@ _COUNTS = sa.text(
     "SELECT (SELECT count(*) FROM places), (SELECT count(*) FROM categories), "
     "(SELECT count(*) FROM departments), (SELECT count(*) FROM working_year)"
 )
+_DISTRICT = sa.text(
+    "SELECT code FROM places WHERE tier = 'district' AND valid_to IS NULL "
+    "ORDER BY valid_from DESC, code LIMIT 1"
+)
 _NAMED_BY_CASES = ("category", "grid", "lead")
 _OPEN_CASES = sa.text("""
 SELECT category, grid, lead, count(*) FROM cases WHERE closed_at IS NULL AND aside_at IS NULL
@@ -95,6 +99,12 @@ class GridChanges(TableStore[tuple[date, str], GridChange], table=grid_change, u
 def grid_changes(connection: Connection) -> list[GridChange]:
     """Return all grid changes, earliest first."""
     return GridChanges.read(connection, "ORDER BY day, grid", {})
+
+
+def district_code(connection: Connection) -> str | None:
+    """Return the district's code, None until it is named."""
+    found: str | None = connection.scalar(_DISTRICT)
+    return found
 
 
 def counts(connection: Connection) -> tuple[int, int, int, int]:

@@ -46,15 +46,21 @@ class ReferenceData(NamedTuple):
 
 
 def read() -> ReferenceData:
-    """Read the files and the calendar. Raises: ReferenceDataError."""
+    """Read the template with the places of the demo. Raises: ReferenceDataError."""
+    places = [*_read_data_file("places.csv", place_of), *_estate_places()]
+    check_tree(places)
+    return template()._replace(places=places)
+
+
+def template() -> ReferenceData:
+    """Read what every district begins with: departments, categories, calendar. Raises: ReferenceDataError."""
     data = ReferenceData(
-        places=[*_read_data_file("places.csv", place_of), *_estate_places()],
+        places=[],
         departments=_read_data_file("departments.csv", department_of),
         categories=_read_data_file("categories.csv", category_of),
         years=known_years(),
     )
     check_departments(data.departments)
-    check_tree(data.places)
     check_categories(data.categories, departments={each.code for each in data.departments})
     return data
 

@@ -15,6 +15,7 @@ from werkzeug.test import TestResponse
 from contracts.appointments import Appointment
 from contracts.dispatch.views import OrderReceipt, OrderView
 from contracts.intake.views.cases import CaseExcerpts, CaseReceipt, CaseView
+from contracts.registry.views.district import DistrictView
 from contracts.vocabulary import Name, Role
 from gateway.answers import Account
 from gateway.app import create_app, install_services
@@ -38,6 +39,7 @@ _ACCOUNTS = UUID("00000000-0000-5000-8000-000000000001")
 CASE_ID = UUID("11111111-1111-5111-8111-111111111111")
 ORDER_ID = UUID("22222222-2222-5222-8222-222222222222")
 NAMES = {"c01-g01": Name(zh="一号网格", en="Grid 1"), "0202": Name(zh="路灯", en="Street lamps")}
+UNNAMED = DistrictView(code=None, name_zh="", name_en="", phones=(), emblem=None)
 THEN = datetime(2026, 3, 2, 11, 30, tzinfo=UTC)
 
 
@@ -62,6 +64,7 @@ class Cell:
         self.rpc.tell("intake", "case_excerpts", CaseExcerpts(items=()))
         for listing in ("places", "categories", "departments"):
             self.rpc.tell("registry", listing, ())
+        self.rpc.tell("registry", "district", UNNAMED)
         self.session_rows = MemorySessions()
         self.upload_rows = MemoryUploads()
         self.transfer_rows = MemoryTransfers()

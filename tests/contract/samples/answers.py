@@ -25,6 +25,7 @@ from tests.contract.samples import (
     civic,
     community,
     danger,
+    district,
     elections,
     organisation,
     own_data,
@@ -312,6 +313,7 @@ ANSWERS = {
         *organisation.REGISTRY_ANSWERS,
         *announcements.ANSWERS,
         *reference.ANSWERS,
+        *district.ANSWERS,
         AccountView(
             account_id=WORKER,
             login="worker-c01-g03",

@@ -19,6 +19,7 @@ from tests.contract.samples import (
     civic,
     community,
     danger,
+    district,
     elections,
     organisation,
     own_data,
@@ -85,6 +86,7 @@ COMMANDS = {
         *organisation.REGISTRY_COMMANDS,
         *announcements.COMMANDS,
         *reference.COMMANDS,
+        *district.COMMANDS,
     ),
     "intake": (
         to("intake", ReplayParked)(command_id=COMMAND, key=str(MESSAGE), because="已修复"),

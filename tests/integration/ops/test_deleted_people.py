@@ -25,7 +25,6 @@ from ops.recovery.restore import Restore
 from ops.runtime.display import Display
 from ops.runtime.processes import keys_for_persons
 from ops.servers.servers import Servers
-from services.registry import seed
 from services.registry.privacy.deletion import delete_person, reapply_deletions
 from services.registry.privacy.key_rotation import reseal
 from services.registry.residents.people import reads
@@ -33,6 +32,7 @@ from services.registry.residents.people.settings import person_settings
 from services.registry.service import COMMANDS
 from tests.integration.ops.test_recovery import databases_of
 from tests.support.messages import a_command, rows
+from tests.support.places import seed_with_places
 from tests.support.servers import remove, temporary_cell
 from tests.unit.registry.neighbours import registering
 
@@ -89,7 +89,7 @@ def test_no_backup_can_name_a_deleted_person_for_long(
         for service in DATABASES:
             servers.databases.migrate(service)
         with registry_of(cell, servers) as registry:
-            seed.seed(registry, mode="production", district="140303")
+            seed_with_places(registry)
             COMMANDS.process(registry, [a_command(asked, CLERK)])
             assert (reseal(registry), holders(registry)) == (0, [asked.person_id])
             Backup(cell, QUIET).make(out, copy)

@@ -10,7 +10,7 @@ from click.testing import CliRunner, Result
 from chassis.data.engine import Database
 from ops.admin.reference import ReferenceAdmin
 from ops.commands.reference import commands
-from services.registry import seed
+from tests.support.places import seed_with_places
 
 
 class District:
@@ -35,7 +35,7 @@ class District:
 @pytest.fixture
 def district(database: Callable[[str], str]) -> Iterator[District]:
     made = District(database("registry"))
-    seed.seed(made.registry, mode="production", district="140303")
+    seed_with_places(made.registry)
     yield made
     made.registry.close()
 

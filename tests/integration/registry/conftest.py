@@ -5,10 +5,10 @@ import pytest
 from chassis.data.engine import Database
 from demo.district.seed import seed as seed_demo
 from ops.servers.databases import Databases
-from services.registry import seed
 from services.registry.accounts.passwords import passwords
 from services.registry.residents.people.settings import person_settings
 from tests.integration.registry.delivering import box  # noqa: F401 - a fixture is found by its name here
+from tests.support.places import seed_with_places
 from tests.support.tables import empty
 
 REFERENCE = {
@@ -52,7 +52,7 @@ def registry_database(databases: Databases) -> Iterator[Database]:
 @pytest.fixture(scope="session")
 def estate_database(databases: Databases) -> Iterator[Database]:
     for made in _copied(databases, "test_registry_estate"):
-        seed.seed(made, mode="production", district="140303")
+        seed_with_places(made)
         yield made
 
 
@@ -74,7 +74,10 @@ def _seeded(databases: Databases) -> Iterator[Callable[[str], str]]:
             databases.migrate("registry")
             url = databases.copy(databases.name("registry"), made[mode], owner="registry")
             database = Database(url, source="registry", pool_size=1)
-            (seed.seed if mode == "production" else seed_demo)(database, mode=mode, district="140303")
+            if mode == "production":
+                seed_with_places(database)
+            else:
+                seed_demo(database, mode=mode)
             # PostgreSQL copies no database that is in use.
             database.close()
         return made[mode]
@@ -86,7 +89,7 @@ def _seeded(databases: Databases) -> Iterator[Callable[[str], str]]:
 
 @pytest.fixture
 def founded(databases: Databases, _seeded: Callable[[str], str]) -> Iterator[Database]:
-    """Give a registry of a production cell with its reference data."""
+    """Give a registry of a production cell that has the places of the demo."""
     yield from _copied(databases, "test_registry_founded", of=_seeded("production"))
 
 

@@ -20,7 +20,7 @@ NOTICE = Year(year=2027, holidays=(date(2027, 2, 8),), working_weekends=(date(20
 
 
 def seeded(database: Database) -> None:
-    seed.seed(database, mode="production", district="140303")
+    seed.seed(database, mode="production")
 
 
 def told(database: Database, years: Iterable[int]) -> list[tuple[int, int, bool]]:

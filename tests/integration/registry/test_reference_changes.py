@@ -64,7 +64,7 @@ def start(database: Database) -> None:
     """Load the reference data as each start of a cell does."""
     with database.engine.begin() as connection:
         set_offset(connection, timedelta(0), mode="test")
-    seed.seed(database, mode="production", district="140303")
+    seed.seed(database, mode="production")
     be_on(database, TODAY)
 
 

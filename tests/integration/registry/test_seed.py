@@ -31,6 +31,7 @@ from services.registry.amendments import Amendments
 from services.registry.messaging.delivery.repository import metadata as delivery_tables
 from services.registry.places import reference_data
 from services.registry.places.calendar.repository import metadata as calendar_tables
+from services.registry.places.district.repository import metadata as district_tables
 from services.registry.places.organisation import queries
 from services.registry.places.organisation.department import Department
 from services.registry.places.organisation.models import metadata as organisation_tables
@@ -49,7 +50,7 @@ DISTRICT = "140303"
 
 
 def seeded(database: Database, mode: str = "production") -> SeedCounts:
-    return (seed.seed if mode == "production" else seed_demo)(database, mode=mode, district=DISTRICT)
+    return (seed.seed if mode == "production" else seed_demo)(database, mode=mode)
 
 
 def test_a_cells_own_department_is_told_and_has_an_officer(staffed: Database) -> None:
@@ -84,7 +85,7 @@ def test_a_production_cell_ends_the_sign_ins_of_a_removed_department_too(founded
                 "INSERT INTO credential SELECT 'li', account_id, '$argon2id$x' FROM account"
             )
         )
-    seed.seed(founded, mode="production", district=DISTRICT, amended=Amendments(removed=("CGJ",)))
+    seed.seed(founded, mode="production", amended=Amendments(removed=("CGJ",)))
     assert rows(founded, "SELECT count(*) FROM credential") == [(0,)]
 
 
@@ -126,6 +127,7 @@ def test_the_migration_makes_the_tables_that_the_code_declares(database: Databas
         delivery_tables,
         reference_tables,
         outline_tables,
+        district_tables,
     ):
         for table in metadata.sorted_tables:
             made = {each["name"]: each for each in inspector.get_columns(table.name)}
@@ -137,11 +139,10 @@ def test_the_migration_makes_the_tables_that_the_code_declares(database: Databas
             ]
 
 
-def test_a_production_cell_begins_with_places_departments_and_categories_alone(database: Database) -> None:
-    assert seeded(database) == SeedCounts(places=3852, departments=30, categories=88, years=33, accounts=0)
+def test_a_production_cell_begins_with_departments_and_categories_and_no_place(database: Database) -> None:
+    assert seeded(database) == SeedCounts(places=0, departments=30, categories=88, years=33, accounts=0)
     told = sent(database)
     assert Counter(event.type for event in told) == {
-        "registry.place.defined.v1": 497,
         "registry.department.defined.v1": 30,
         "registry.category.defined.v1": 76,
         "registry.calendar.published.v1": 33,

@@ -13,6 +13,7 @@ from chassis.principal import the_system
 from chassis.processing.faults import is_infrastructure_error
 from contracts.envelope import uuid7
 from contracts.governance.views.votes import EarlierCount, VoteCorrection
+from services.governance.reference.repository import district_code
 from services.governance.roll.repository import Entries
 from services.governance.vote import reads
 from services.governance.vote import repository as vote_repository
@@ -63,7 +64,8 @@ def _build_signed_files(vote: Vote, uow: UnitOfWork, key: SigningKey) -> list[Fi
         participated=reads.count_participations(uow.connection, vote.id),
         corrections=_corrections_for_bundle(vote, ballots, uow),
     )
-    return files(vote, bundle(content, district=key.district, key=key.public, sign=key.sign))
+    district = key.signed_code(district_code(uow.connection))
+    return files(vote, bundle(content, district=district, key=key.public, sign=key.sign))
 
 
 def _corrections_for_bundle(

@@ -109,6 +109,8 @@ def _check_parent(place: Place, by_code: Mapping[str, Place]) -> None:
             raise MisplacedError(place.code, "district_with_parent")
         return
     parent = by_code.get(place.parent or "")
+    if parent is None and not any(each.tier is Tier.DISTRICT for each in by_code.values()):
+        raise MisplacedError(place.code, "district_unnamed")
     if parent is None or parent.tier is not above or parent.street_office:
         raise MisplacedError(place.code, "parent_missing", tier=above.value)
     ends_later = parent.valid_to is not None and (place.valid_to is None or place.valid_to > parent.valid_to)

@@ -1,6 +1,7 @@
 """Places, departments and categories in PostgreSQL: locked when read by code, written by upsert."""
 
 from datetime import date
+from functools import cached_property
 from typing import ClassVar
 from uuid import UUID
 
@@ -29,6 +30,7 @@ from services.registry.places.organisation.models import (
 from services.registry.places.organisation.place import Place
 
 _ALONE = sa.text("SELECT pg_advisory_xact_lock(20120601)")
+_REMOVED = sa.text("SELECT code, emitted FROM removed_place")
 _DAY = "(cell_now() AT TIME ZONE 'Asia/Shanghai')::date"
 _PLACES_ON = f"""
 JOIN (SELECT coalesce(%(day)s::date, {_DAY}) AS day) AS asked
@@ -63,6 +65,14 @@ FROM resident_group WHERE community = :community AND {_STANDS} ORDER BY code
 
 class PlaceStore(DefinitionStore[str, Place], table=places, lock="UPDATE", upsert=True):
     """The district's tree by code."""
+
+    def emitted_before(self, key: str) -> int:
+        """Return the number of events about a removed place with this code."""
+        return self._removed.get(key, 0)
+
+    @cached_property
+    def _removed(self) -> dict[str, int]:
+        return {row.code: row.emitted for row in self.connection.execute(_REMOVED)}
 
 
 class DepartmentStore(DefinitionStore[str, Department], table=departments, lock="UPDATE", upsert=True):

@@ -69,6 +69,13 @@ class Draft:
         """
         return self._validate_and_store(list(self._new_versions(given)))
 
+    def save_district(self, district: Place) -> None:
+        """Store the top of the tree, which alone may get a new code. Raises: UnfitReference."""
+        old = self.before(ReferenceKind.PLACE, district.code)
+        new = changing.as_next_version(district, old, on=self._on)
+        if new != old:
+            self._validate_and_store([self._build_version(new, self._on)])
+
     def save_reorganised(self, places: Iterable[Place]) -> None:
         """Store the places changed by a reorganisation, which alone may move grids.
 
@@ -120,12 +127,17 @@ class Draft:
         if old is None:
             if KINDS[type(new)] is ReferenceKind.DEPARTMENT:
                 raise UnfitReference.because(ReferenceDataError(new.code, "new_department"))
+            if isinstance(new, Place) and new.tier is Tier.DISTRICT and self._has_district():
+                raise UnfitReference.because(ReferenceDataError(new.code, "second_district"))
             return
         if self._on < self._today:
             raise Invalid("what exists can only change from today on", field="on")
         end = getattr(new, "valid_to", None)
         if end is not None and end != getattr(old, "valid_to", None) and end < self._on:
             raise UnfitReference.because(ReferenceDataError(new.code, "ends_in_the_past", day=str(self._on)))
+
+    def _has_district(self) -> bool:
+        return any(each.tier is Tier.DISTRICT for each in self._present.places.values())
 
     def _build_version(self, definition: Definition, since: date) -> Version:
         by = self._uow.principal.subject

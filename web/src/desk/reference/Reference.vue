@@ -3,6 +3,8 @@ import { computed, ref, watch } from 'vue'
 import { attempt } from '../../api/attempt'
 import { nameOf, words } from '../../words/words'
 import { useChoice } from '../choice'
+import DistrictForm from '../district/DistrictForm.vue'
+import { t as ofDistrict } from '../district/words'
 import Panes from '../Panes.vue'
 import Rows, { type Row } from '../Rows.vue'
 import { dayOf } from '../staff'
@@ -17,6 +19,7 @@ import Year from './Year.vue'
 const HOURS = 'time/hours'
 const FILE = 'file'
 const REPLIES = 'replies'
+const DISTRICT = 'district'
 const NEW = 'new'
 
 const { chosen, choose } = useChoice()
@@ -30,7 +33,7 @@ const code = computed(() => chosen.value.split('/')[1] ?? '')
 const item = computed(() => itemOf(kind.value, code.value))
 const year = computed(() => years.value.find(each => `time/${each.year}` === chosen.value))
 const isKnown = computed(
-  () => [HOURS, FILE, REPLIES].includes(chosen.value) || code.value === NEW || !!item.value || !!year.value,
+  () => [HOURS, FILE, REPLIES, DISTRICT].includes(chosen.value) || code.value === NEW || !!item.value || !!year.value,
 )
 
 const planned = computed(
@@ -95,6 +98,7 @@ watch(chosen, key => (kind.value = kindOf(key) ?? kind.value))
           <button v-if="kind === 'category' || kind === 'place'" type="button" class="button" @click="choose(keyOf(kind, NEW))">{{ t.add }}</button>
           <button type="button" class="button" @click="choose(FILE)">{{ t.fromFile }}</button>
           <button type="button" class="button" @click="choose(REPLIES)">{{ t.replies }}</button>
+          <button type="button" class="button" @click="choose(DISTRICT)">{{ ofDistrict.title }}</button>
           <a class="button" href="/desk/danger-rules">{{ t.dangerRules }}</a>
         </div>
         <div class="count">
@@ -111,6 +115,10 @@ watch(chosen, key => (kind.value = kindOf(key) ?? kind.value))
     <p v-if="!items || !isKnown" class="aside">{{ items ? t.choose : loading.fault || words.loading }}</p>
     <FilePage v-else-if="chosen === FILE" @saved="load" />
     <ReadyTexts v-else-if="chosen === REPLIES" />
+    <article v-else-if="chosen === DISTRICT" class="page">
+      <header><h2>{{ ofDistrict.title }}</h2></header>
+      <DistrictForm @saved="load" />
+    </article>
     <Hours v-else-if="chosen === HOURS" @saved="load" />
     <Year v-else-if="year" :key="year.year" :year="year" @saved="load" />
     <ItemPage v-else-if="kind !== 'time'" :key="chosen" :kind="kind" :item="item" @saved="saved" />
@@ -120,6 +128,7 @@ watch(chosen, key => (kind.value = kindOf(key) ?? kind.value))
 <style scoped>
 .actions {
   display: flex;
+  flex-wrap: wrap;
   gap: var(--gap-2);
 }
 .actions .button {

@@ -1,0 +1,60 @@
+"""Commands that say who the district is."""
+
+from typing import Annotated, ClassVar
+from uuid import UUID
+
+import msgspec
+
+from contracts.limits import described, limited
+from contracts.registry.commands.base import RegistryCommand
+from contracts.registry.views.district import (
+    LONGEST_LABEL,
+    LONGEST_NAME_EN,
+    LONGEST_NAME_ZH,
+    LONGEST_NUMBER,
+    MOST_PHONES,
+    DistrictView,
+)
+
+
+class PhoneEntry(msgspec.Struct, frozen=True, kw_only=True):
+    """A public phone number of the district, as it is typed."""
+
+    label: Annotated[
+        str, limited(minLength=1, maxLength=LONGEST_LABEL), described("What it is for, such as 值班电话.")
+    ]
+    number: Annotated[str, limited(minLength=3, maxLength=LONGEST_NUMBER)]
+
+
+class NameDistrict(RegistryCommand[DistrictView]):
+    """Name the district, or correct its code, name or phone numbers.
+
+    A new code holds for new case numbers and signatures; earlier ones stay as they are.
+    """
+
+    method: ClassVar[str] = "name_district"
+    command_id: UUID
+    code: Annotated[str, limited(minLength=1, maxLength=32), described("The six digits of its 行政区划代码.")]
+    name_zh: Annotated[str, limited(minLength=1, maxLength=LONGEST_NAME_ZH)]
+    name_en: Annotated[str, limited(maxLength=LONGEST_NAME_EN), described("By default the Chinese name.")] = (
+        ""
+    )
+    phones: (
+        Annotated[tuple[PhoneEntry, ...], limited(maxItems=MOST_PHONES), described("Left out, they stay.")]
+        | None
+    ) = None
+
+
+class SetEmblem(RegistryCommand[DistrictView]):
+    """Give the district an emblem: a PNG file."""
+
+    method: ClassVar[str] = "set_emblem"
+    command_id: UUID
+    content: bytes
+
+
+class RemoveEmblem(RegistryCommand[DistrictView]):
+    """Remove the district's emblem."""
+
+    method: ClassVar[str] = "remove_emblem"
+    command_id: UUID

@@ -1,0 +1,34 @@
+"""Who the district is: its code, name, emblem and phone numbers."""
+
+from typing import Annotated
+
+import msgspec
+
+from contracts.limits import described
+
+MOST_PHONES = 4
+LONGEST_NAME_ZH, LONGEST_NAME_EN, LONGEST_LABEL, LONGEST_NUMBER = 30, 60, 20, 24
+EMBLEM_BYTES, EMBLEM_PIXELS = 512 * 1024, 512
+
+
+class DistrictPhone(msgspec.Struct, frozen=True, kw_only=True):
+    """A public phone number of the district."""
+
+    label: str
+    number: str
+
+
+class DistrictView(msgspec.Struct, frozen=True, kw_only=True):
+    """The district of this cell. Until it is named, `code` is null and everything else is empty."""
+
+    code: Annotated[str, described("The six digits of its 行政区划代码.")] | None
+    name_zh: str
+    name_en: str
+    phones: tuple[DistrictPhone, ...]
+    emblem: Annotated[str, described("Changes whenever the picture at `/district/emblem` does.")] | None
+
+
+class Emblem(msgspec.Struct, frozen=True, kw_only=True):
+    """The district's emblem as a PNG file."""
+
+    content: bytes

@@ -1,0 +1,49 @@
+"""`./qiaotou district`: names the district of a cell, and removes invented places."""
+
+from pathlib import Path
+
+import click
+
+from chassis.refusal import Invalid
+from contracts.envelope import uuid7
+from contracts.registry.commands.district import NameDistrict
+from contracts.registry.events import Tier
+from ops.admin.district import DistrictAdmin
+from ops.commands.common import cell_option, existing_cell
+from ops.errors import OperatorError
+from ops.runtime.mode import PRODUCTION
+from ops.servers.servers import Servers
+from services.registry.places.district.district import place_of
+
+
+def naming(code: str, name_zh: str, name_en: str = "") -> NameDistrict:
+    """Return the command that names the district. Raises: OperatorError."""
+    try:
+        place = place_of(NameDistrict(command_id=uuid7(), code=code, name_zh=name_zh, name_en=name_en))
+    except Invalid as error:
+        raise OperatorError(f"The district cannot be named so: {error.detail}.") from error
+    return NameDistrict(command_id=uuid7(), code=place.code, name_zh=place.name_zh, name_en=place.name_en)
+
+
+@click.command("district")
+@cell_option
+@click.option("--code", required=True, help="The six digits of the district's 行政区划代码.")
+@click.option("--name", required=True, help="The district's name in Chinese.")
+@click.option("--name-en", default="", help="Its name in English, by default the Chinese one.")
+@click.option("--dry-run", is_flag=True, help="Only say which places would be removed.")
+def district(folder: Path, code: str, name: str, name_en: str, *, dry_run: bool) -> None:
+    """Name the district of a running production cell, and remove the invented places that nothing uses."""
+    command, cell = naming(code, name, name_en), existing_cell(folder)
+    if cell.mode != PRODUCTION:
+        raise OperatorError("A demo consists of invented places. Prepare a district with ./qiaotou init.")
+    admin = DistrictAdmin(Servers(cell).databases)
+    places = admin.remove_invented(command.code, dry_run=dry_run)
+    click.echo(f"{len(places.removed)} invented places {'would be' if dry_run else 'were'} removed.")
+    if places.kept:
+        click.echo(f"{len(places.kept)} stay, because they are in use or were changed. They lie in:")
+        for each in places.kept:
+            if each.tier is Tier.COMMUNITY:
+                click.echo(f"  {each.code} {each.name_zh}")
+    if not dry_run:
+        named = admin.name(command)
+        click.echo(f"The district is {named.name_zh}; new case numbers and signatures carry {named.code}.")

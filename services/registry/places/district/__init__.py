@@ -1,0 +1,1 @@
+"""Who the district is: its code, name, emblem and phone numbers."""

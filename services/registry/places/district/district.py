@@ -1,0 +1,80 @@
+"""What a district may be called, and which emblem and phone numbers it may have. Pure."""
+
+import re
+import struct
+import unicodedata
+from collections.abc import Iterable
+from datetime import date
+
+from chassis.refusal import Invalid
+from contracts.registry.commands.district import NameDistrict, PhoneEntry
+from contracts.registry.events import Tier
+from contracts.registry.views import district as limits
+from contracts.registry.views.district import DistrictPhone, DistrictView
+from services.registry.places.organisation.place import Place
+from services.wording import is_words
+
+# Communities and residents may be older than the installation, but no place is older than its district.
+_FOUNDED = date(1900, 1, 1)
+# Source: GB/T 2260; the first digit is that of the region.
+_CODE = re.compile(r"[1-9][0-9]{5}")
+_NUMBER = re.compile(r"\+?[0-9(][0-9() -]+[0-9]")
+_PNG = b"\x89PNG\r\n\x1a\n\x00\x00\x00\rIHDR"
+_PNG_END = b"IEND\xaeB`\x82"
+_SIZE = struct.Struct(">II")
+
+
+def place_of(command: NameDistrict) -> Place:
+    """Return the top of the tree of places. Raises: Invalid."""
+    code, name_zh = _half_width(command.code), command.name_zh.strip()
+    name_en = command.name_en.strip() or name_zh
+    if not _CODE.fullmatch(code):
+        raise Invalid("a district's code has six digits, such as 110101", field="code")
+    for field, name, longest in (
+        ("name_zh", name_zh, limits.LONGEST_NAME_ZH),
+        ("name_en", name_en, limits.LONGEST_NAME_EN),
+    ):
+        if not is_words(name, longest):
+            raise Invalid("write the district's name in one short line", field=field)
+    return Place(
+        code=code,
+        tier=Tier.DISTRICT,
+        parent=None,
+        name_zh=name_zh,
+        name_en=name_en,
+        fictional=False,
+        valid_from=_FOUNDED,
+    )
+
+
+def checked_phones(given: Iterable[PhoneEntry]) -> tuple[DistrictPhone, ...]:
+    """Return the phone numbers as they are shown. Raises: Invalid."""
+    phones = tuple(DistrictPhone(label=each.label.strip(), number=_half_width(each.number)) for each in given)
+    for each in phones:
+        if not is_words(each.label, limits.LONGEST_LABEL):
+            raise Invalid("say in a few words what each number is for", field="phones")
+        if not _NUMBER.fullmatch(each.number):
+            raise Invalid("write a phone number in digits, such as 010-12345678", field="phones")
+    return phones
+
+
+def check_emblem(content: bytes) -> None:
+    """Check by its first and last bytes that a file is a small PNG; nothing here decodes it.
+
+    Raises: Invalid.
+    """
+    is_png = content.startswith(_PNG) and content.endswith(_PNG_END)
+    sides = _SIZE.unpack_from(content, len(_PNG)) if is_png else (0,)
+    if len(content) > limits.EMBLEM_BYTES or not all(0 < each <= limits.EMBLEM_PIXELS for each in sides):
+        raise Invalid("an emblem is a PNG file of at most 512 by 512 pixels and 512 KB", field="file")
+
+
+def signature_of(district: DistrictView) -> str:
+    """Return the lines that end a message: the district's name and phone numbers; empty without a name."""
+    lines = (district.name_zh, *(f"{each.label} {each.number}" for each in district.phones))
+    return "\n".join(lines) if district.code else ""
+
+
+def _half_width(text: str) -> str:
+    """Return a text without surrounding blanks, and with the digits of a Chinese keyboard as plain ones."""
+    return unicodedata.normalize("NFKC", text).strip()

@@ -1,0 +1,83 @@
+"""Command handlers that say who the district is."""
+
+from collections.abc import Collection
+
+import msgspec
+
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.local_time import local_day
+from chassis.principal import SYSTEM
+from chassis.processing.commands import command
+from chassis.refusal import Forbidden, Invalid
+from contracts.registry.commands.district import NameDistrict, RemoveEmblem, SetEmblem
+from contracts.registry.events import Tier
+from contracts.registry.views.district import DistrictView
+from contracts.vocabulary import Role
+from services.registry.places.district import district
+from services.registry.places.district.removal import remove_places
+from services.registry.places.district.repository import ONLY, Profile, Profiles, top_places
+from services.registry.places.organisation.place import Place
+from services.registry.places.organisation.repository import PlaceStore, lock_definitions
+from services.registry.places.organisation.version_repository import Versions
+from services.registry.places.reference.draft import Draft
+
+
+def name_district(command: NameDistrict, uow: UnitOfWork) -> DistrictView:
+    """Name the district, or correct it. Raises: Forbidden, Invalid, UnfitReference."""
+    _authorize(uow)
+    named, profile = district.place_of(command), uow.store(Profiles).only()
+    if command.phones is not None:
+        profile = msgspec.structs.replace(profile, phones=district.checked_phones(command.phones))
+    places = uow.store(PlaceStore).all()
+    if places.get(named.code, named).tier is not Tier.DISTRICT:
+        raise Invalid("a community or a grid has this code already", field="code")
+    Draft(uow, local_day(uow.now)).save_district(named)
+    others = [each for each in places.values() if each.tier is Tier.DISTRICT and each.code != named.code]
+    _move_communities(places.values(), {each.code for each in others}, named.code, uow)
+    remove_places(others, uow)
+    uow.store(Profiles).put(ONLY, profile)
+    return profile.view(named)
+
+
+def _move_communities(places: Collection[Place], old: Collection[str], new: str, uow: UnitOfWork) -> None:
+    """Put the communities under the district's new code, in their past and planned versions too."""
+    for each in places:
+        if each.parent in old:
+            moved = msgspec.structs.replace(each, parent=new)
+            uow.store(PlaceStore).define(each.code, moved, moved.event(), subject=f"place:{each.code}")
+    for version in uow.store(Versions).all():
+        if isinstance(version.definition, Place) and version.definition.parent in old:
+            moved = msgspec.structs.replace(version.definition, parent=new)
+            uow.store(Versions).put(version.key, msgspec.structs.replace(version, definition=moved))
+
+
+def set_emblem(command: SetEmblem, uow: UnitOfWork) -> DistrictView:
+    """Give the district an emblem. Raises: Forbidden, Invalid."""
+    _authorize(uow)
+    district.check_emblem(command.content)
+    return _save(uow.store(Profiles).only().with_emblem(command.content), uow)
+
+
+def remove_emblem(_command: RemoveEmblem, uow: UnitOfWork) -> DistrictView:
+    """Remove the district's emblem. Raises: Forbidden."""
+    _authorize(uow)
+    return _save(uow.store(Profiles).only().with_emblem(None), uow)
+
+
+def _save(profile: Profile, uow: UnitOfWork) -> DistrictView:
+    uow.store(Profiles).put(ONLY, profile)
+    return profile.view(next(iter(top_places(uow.connection)), None))
+
+
+def _authorize(uow: UnitOfWork) -> None:
+    """Check that the caller is an operator, and take the lock on definitions. Raises: Forbidden."""
+    if not (uow.principal.has(Role.OPERATOR) or uow.principal.subject == SYSTEM):
+        raise Forbidden
+    lock_definitions(uow.connection)
+
+
+COMMANDS = (
+    command(NameDistrict, name_district),
+    command(SetEmblem, set_emblem),
+    command(RemoveEmblem, remove_emblem),
+)

@@ -1,0 +1,80 @@
+"""The district in PostgreSQL: the top of the tree of places, and a profile with its emblem and phones."""
+
+from hashlib import sha256
+
+import msgspec
+import sqlalchemy as sa
+from sqlalchemy import Connection
+from sqlalchemy.dialects.postgresql import JSONB
+
+from chassis.data.table_store import TableStore
+from contracts.registry.views.district import DistrictPhone, DistrictView
+from services.registry.places.organisation.place import Place
+from services.registry.places.organisation.repository import PlaceStore
+
+metadata = sa.MetaData()
+
+profiles = sa.Table(
+    "district_profile",
+    metadata,
+    sa.Column("key", sa.Text, primary_key=True),
+    sa.Column("phones", JSONB, nullable=False),
+    sa.Column("emblem", sa.LargeBinary),
+    sa.Column("emblem_digest", sa.Text),
+)
+
+ONLY = "district"
+_DIGEST_CHARACTERS = 16
+_DISTRICTS = "WHERE parent IS NULL ORDER BY valid_to DESC NULLS FIRST, valid_from DESC, code"
+_SHOWN = sa.text("SELECT phones, emblem_digest FROM district_profile")
+_EMBLEM = sa.text("SELECT emblem FROM district_profile")
+
+
+class Profile(msgspec.Struct, frozen=True, kw_only=True):
+    """What the district has beside its code and name. A cell has one."""
+
+    key: str = ONLY
+    phones: tuple[DistrictPhone, ...] = ()
+    emblem: bytes | None = None
+    emblem_digest: str | None = None
+
+    def with_emblem(self, content: bytes | None) -> "Profile":
+        """Return the profile with another emblem, or with none."""
+        digest = None if content is None else sha256(content).hexdigest()[:_DIGEST_CHARACTERS]
+        return msgspec.structs.replace(self, emblem=content, emblem_digest=digest)
+
+    def view(self, place: Place | None) -> DistrictView:
+        """Return the district whose top place this is."""
+        return DistrictView(
+            code=None if place is None else place.code,
+            name_zh="" if place is None else place.name_zh,
+            name_en="" if place is None else place.name_en,
+            phones=self.phones,
+            emblem=self.emblem_digest,
+        )
+
+
+class Profiles(TableStore[str, Profile], table=profiles, upsert=True):
+    """The one profile."""
+
+    def only(self) -> Profile:
+        """Return the profile, which is empty at first."""
+        return self.get(ONLY) or Profile()
+
+
+def top_places(connection: Connection) -> list[Place]:
+    """Return the district; then any other, which a file of places could add in earlier releases."""
+    return [known.value for known in PlaceStore.read(connection, _DISTRICTS, {})]
+
+
+def district_of(connection: Connection) -> DistrictView:
+    """Return the district, without reading its emblem."""
+    phones, digest = connection.execute(_SHOWN).one_or_none() or ((), None)
+    profile = Profile(phones=msgspec.convert(phones, tuple[DistrictPhone, ...]), emblem_digest=digest)
+    return profile.view(next(iter(top_places(connection)), None))
+
+
+def emblem_of(connection: Connection) -> bytes | None:
+    """Return the emblem, if the district has one."""
+    found: bytes | None = connection.scalar(_EMBLEM)
+    return found
