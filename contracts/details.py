@@ -115,6 +115,7 @@ NAMES = {
     "funding_on": Text("date for the money", "拨款期限"),
     "grid": Text("grid", "网格"),
     "household": Text("household", "住户"),
+    "id_kind": Text("kind of document", "证件类型"),
     "id_number": Text("identity number", "身份证号"),
     "lead": Text("lead department", "主办部门"),
     "legal_basis": Text("legal basis", "职责依据"),
@@ -172,6 +173,10 @@ REASONS = {
     "unsafe_character": Text("has a character that cannot be stored", "含有无法保存的字符"),
 }
 _WRONG = Text("not right", "有误")
+_HIDDEN_ROWS = Text(
+    "rows {} are hidden or filtered out; show those that count, and delete the others",
+    "第{}行被隐藏或筛选掉了；需要的请取消隐藏和筛选，不需要的请删除",
+)
 
 SENTENCES = {
     "a report of wrongdoing is always confidential": "检举控告一律保密，不能取消",
@@ -293,6 +298,8 @@ def detail_of(code: str, sentence: str, fields: Mapping[str, Field], *, chinese:
         return rows
     if code == "unfit_reference" and chinese and (reason := reference_faults.in_chinese(fields)):
         return reason
+    if fields.get("file") == "hidden_rows":
+        return _HIDDEN_ROWS[chinese].format(fields.get("rows"))
     own = SENTENCES.get(sentence, "") if chinese else sentence
     return own or (
         _describe_invalid_fields(fields, chinese)

@@ -116,7 +116,7 @@ CODES: dict[str, Problem] = {
     "wrong_proof": Problem(
         401,
         "These are not the last four characters of your identity number; ask for a new code",
-        "身份证号后四位不符，请重新获取验证码",
+        "证件号码后四位不符，请重新获取验证码",
     ),
     "forbidden": Problem(403, "You do not have permission to do this", "您没有办理这一项的权限"),
     "not_found": Problem(404, "Not found, or not open to you", "没有找到，或您无权查看"),
@@ -446,7 +446,7 @@ CODES: dict[str, Problem] = {
     "proof_needed": Problem(
         403,
         "Others have your phone too; sign in with the last four characters of your identity number",
-        "这个手机号还有别人登记；请登录时填写身份证号后四位，或到窗口办理",
+        "这个手机号还有别人登记；请登录时填写证件号码后四位，或到窗口办理",
     ),
     "not_on_roll": Problem(
         403,

@@ -14,11 +14,13 @@ COLUMNS = {
     "died_on": Text("date of death", "死亡日期"),
     "fictional": Text("fictional", "虚构"),
     "household": Text("household code", "户编码"),
+    "id_kind": Text("kind of document", "证件类型"),
     "id_number": Text("identity number", "身份证号"),
     "kind": Text("kind", "类型"),
     "latitude_deg": Text("latitude", "纬度"),
     "longitude_deg": Text("longitude", "经度"),
     "name": Text("name", "姓名"),
+    "owner_id_kind": Text("kind of the owner's document", "产权人证件类型"),
     "owner_id_number": Text("owner's identity number", "产权人身份证号"),
     "owner_name": Text("owner", "产权人"),
     "owner_organisation": Text("owning organisation", "产权单位"),
@@ -26,6 +28,7 @@ COLUMNS = {
     "photos": Text("photos before and after", "需前后照片"),
     "place": Text("code of the place", "位置编码"),
     "relation": Text("relation to the head", "与户主关系"),
+    "row": Text("the whole row", "整行"),
     "since": Text("date it begins", "开始日期"),
     "small": Text("settled on the spot", "可当场办结"),
     "tier": Text("tier", "层级"),
@@ -64,11 +67,27 @@ REASONS = {
         "has a formula without a result; type the value", "公式没有得出结果，请直接填写内容"
     ),
     "has_died": Text("belongs to somebody who has died, as far as is on record", "登记的本人已去世，请核对"),
+    "hidden_row": Text(
+        "is hidden or filtered out; show it if it is to be imported, or else delete it",
+        "被隐藏或筛选掉了；需要导入的请取消隐藏和筛选，不需要的请删除",
+    ),
     "household_has_head": Text("this household has a head already", "这一户已经有户主"),
     "length": Text("is too long or has signs that cannot be printed", "太长，或含有无法显示的字符"),
     "no_such_birthday": Text("contains a date that does not exist", "其中的出生日期不存在"),
     "not_a_code": Text("is not a code; copy it from the list of units", "不是编码，请从房屋清单中复制"),
     "not_a_date": Text("is not a date; write it as 1965-03-02", "不是日期，请写成 1965-03-02"),
+    "not_a_document": Text(
+        "is not known; write 身份证, 护照, 港澳居民来往内地通行证 or 台湾居民来往大陆通行证",
+        "不认识这种证件，请填写身份证、护照、港澳居民来往内地通行证或台湾居民来往大陆通行证",
+    ),
+    "not_a_hong_kong_macao_permit": Text(
+        "of a Hong Kong or Macao permit is H or M and eight digits",
+        "港澳居民来往内地通行证的号码应为H或M加8位数字",
+    ),
+    "not_a_passport": Text("of a passport has 5 to 14 letters and digits", "护照号码应为5至14位字母和数字"),
+    "not_a_taiwan_permit": Text(
+        "of a Taiwan permit has eight digits", "台湾居民来往大陆通行证的号码应为8位数字"
+    ),
     "not_a_phone": Text(
         "is not a phone number; a landline needs its area code", "不是电话号码；固定电话请加区号"
     ),
@@ -77,7 +96,10 @@ REASONS = {
     ),
     "not_an_area": Text("is not an area such as 68.25", "不是面积，请写成 68.25"),
     "not_degrees": Text("is not a number of degrees such as 113.5812", "不是度数，请写成 113.5812"),
-    "not_an_id_number": Text("needs 18 characters", "应为18位"),
+    "not_an_id_number": Text(
+        "needs 18 characters; for a passport or a permit, give the kind of document",
+        "应为18位；护照、通行证请注明证件类型",
+    ),
     "not_one_of_these": Text("is not a word that is known here", "不认识这个写法，请换成常用的说法"),
     "not_living": Text(
         "is given, and only residents are registered; remove the row",

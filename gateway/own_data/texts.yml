@@ -43,7 +43,7 @@ messages: { zh: "站内信", en: "Messages" }
 
 name: { zh: "姓名", en: "Name" }
 birthday: { zh: "出生日期", en: "Date of birth" }
-id_number: { zh: "身份证号", en: "Identity number" }
+id_number: { zh: "证件号码", en: "Identity number" }
 phone: { zh: "电话", en: "Phone" }
 address: { zh: "户籍地址", en: "Registered address" }
 died_on: { zh: "死亡日期", en: "Date of death" }

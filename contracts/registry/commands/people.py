@@ -8,13 +8,23 @@ from enum import StrEnum
 from typing import Annotated, ClassVar
 from uuid import UUID
 
+from msgspec import UNSET, UnsetType
+
 from contracts.limits import AnyDay, Code, described, length, limited
 from contracts.registry.commands.base import RegistryCommand
-from contracts.registry.views.people import CallerNoted, ImportKind, ImportReport, PersonReceipt, Relation
+from contracts.registry.views.people import (
+    CallerNoted,
+    IdKind,
+    ImportKind,
+    ImportReport,
+    PersonReceipt,
+    Relation,
+)
 
 _Data = Annotated[str, limited(minLength=1, maxLength=400)]
 _Name = Annotated[_Data, limited(**length(1, 64))]
 _Address = Annotated[_Data, limited(**length(1, 200))]
+_IdKind = Annotated[IdKind, described("The document that `id_number` is of; by default the identity card.")]
 
 
 class Removable(StrEnum):
@@ -38,7 +48,8 @@ class RegisterPerson(RegistryCommand[PersonReceipt]):
     since: date
     name: _Name
     birthday: AnyDay
-    id_number: Annotated[_Data | None, described("18 characters, GB 11643.")] = None
+    id_number: Annotated[_Data | None, described("18 characters, GB 11643; or see `id_kind`.")] = None
+    id_kind: _IdKind | UnsetType = UNSET
     phone: Annotated[_Data | None, described("Digits alone. Families may share one.")] = None
     address: Annotated[_Address | None, described("The registered address 户籍地址.")] = None
 
@@ -72,6 +83,7 @@ class CorrectPerson(RegistryCommand[PersonReceipt]):
     name: _Name | None = None
     birthday: AnyDay | None = None
     id_number: _Data | None = None
+    id_kind: _IdKind | UnsetType = UNSET
     phone: _Data | None = None
     address: _Address | None = None
     died_on: date | None = None

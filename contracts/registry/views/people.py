@@ -32,6 +32,19 @@ class UnitUse(StrEnum):
     PARKING = "parking"  # 车位
 
 
+class IdKind(StrEnum):
+    """The kind of document 证件类型 that a person's `id_number` belongs to."""
+
+    IDENTITY_CARD = "identity_card"  # 居民身份证
+    PASSPORT = "passport"  # 护照
+    HONG_KONG_MACAO_PERMIT = "hong_kong_macao_permit"  # 港澳居民来往内地通行证
+    TAIWAN_PERMIT = "taiwan_permit"  # 台湾居民来往大陆通行证
+
+
+# The birthday of an owner whose deed names none. Programs rely on there being a date.
+UNKNOWN_BIRTHDAY = date.min
+
+
 class Revealable(StrEnum):
     """The masked fields that can be revealed."""
 
@@ -115,7 +128,7 @@ class CorrectionPage(msgspec.Struct, frozen=True, kw_only=True):
 class PersonView(msgspec.Struct, frozen=True, kw_only=True):
     """A person's masked data: `张*`, `140303********1234`, `138****0001`.
 
-    Household and relation are the current ones.
+    Household and relation are the current ones. `born_in` is 1 for an owner whose birthday is not known.
     """
 
     person_id: UUID
@@ -128,6 +141,7 @@ class PersonView(msgspec.Struct, frozen=True, kw_only=True):
     relation: str | None
     since: date | None
     died_on: date | None = None
+    id_kind: IdKind | msgspec.UnsetType = msgspec.UNSET
 
 
 class PersonPage(msgspec.Struct, frozen=True, kw_only=True):

@@ -81,7 +81,7 @@ class DataRequestList(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class PersonDetails(msgspec.Struct, frozen=True, kw_only=True):
-    """A person's unmasked data in the register."""
+    """A person's unmasked data in the register. `birthday` is 0001-01-01 if it is not known."""
 
     name: str
     birthday: date

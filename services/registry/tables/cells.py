@@ -24,10 +24,11 @@ class Cell(NamedTuple):
 
 
 class Row(NamedTuple):
-    """A row with its number in the spreadsheet."""
+    """A row with its number in the spreadsheet; `hidden` if that hides it or filters it out."""
 
     number: int
     cells: list[Cell]
+    hidden: bool = False
 
 
 def half_width(text: str) -> str:

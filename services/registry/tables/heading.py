@@ -16,7 +16,8 @@ class Layout:
     """The columns of a kind of table, each with its accepted headings, the preferred heading first.
 
     `needed` lists the mandatory columns. A name in `alternatives` may match several columns of a file; the
-    first non-empty cell is used.
+    first non-empty cell is used. A file with a hidden row is refused, unless `reports_hidden` says that
+    the reader of its lines reports such a row itself.
     """
 
     def __init__(
@@ -25,7 +26,9 @@ class Layout:
         *,
         needed: Sequence[str],
         alternatives: Sequence[str] = (),
+        reports_hidden: bool = False,
     ) -> None:
+        self.reports_hidden = reports_hidden
         self.columns, self.needed, self.alternatives = columns, tuple(needed), frozenset(alternatives)
         self._names = {
             _normalise(heading): name

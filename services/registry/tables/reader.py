@@ -14,6 +14,7 @@ from services.registry.tables.heading import Column, Heading, Layout
 
 # Rows of titles, notes, totals and repeated headings that a file may have besides.
 _FURTHER_ROWS = 500
+_ROWS_NAMED = 10
 _MOST_RECORDS, _LARGEST_RECORDS = 100_000, 16 * 1024 * 1024
 _TOTAL_ALONE = re.compile(r"((总|合|小|共|累)计|(sub|grand)?total)[:：]?", re.IGNORECASE)
 _TOTAL = re.compile(r"(总|合|小|共|累)计|本页|第\d+页|共\d+")
@@ -34,6 +35,7 @@ class Line(NamedTuple):
     cells: Mapping[str, Cell]
     differing: frozenset[str] = frozenset()
     row: Sequence[Cell] = ()
+    hidden: bool = False
 
     def text(self, column: str) -> str | None:
         """Return the content of a column."""
@@ -69,6 +71,9 @@ def read(content: bytes, layout: Layout, *, most_rows: int, largest_bytes: int) 
         raise UnfitFile("no_rows")
     if len(lines) > most_rows:
         raise UnfitFile("too_many_rows", most_rows=most_rows)
+    if not layout.reports_hidden and (hidden := [str(line.number) for line in lines if line.hidden]):
+        more = "…" if len(hidden) > _ROWS_NAMED else ""
+        raise UnfitFile("hidden_rows", rows="、".join(hidden[:_ROWS_NAMED]) + more)
     return Table(lines, heading.columns, tuple(passed_over))
 
 
@@ -135,7 +140,7 @@ def _build_line(row: Row, named: Sequence[Column], layout: Layout) -> Line:
             and compact(before.text) != compact(cell.text)
         ):
             differing.add(column.name)
-    return Line(row.number, cells, frozenset(differing), row.cells)
+    return Line(row.number, cells, frozenset(differing), row.cells, row.hidden)
 
 
 def records(content: bytes, columns: Sequence[str]) -> list[dict[str, str]]:

@@ -8,12 +8,14 @@ import io
 import os
 import re
 import resource
+import runpy
 import sys
 import warnings
 import zipfile
 from collections.abc import Iterable, Sequence
 from datetime import datetime
 from itertools import islice
+from pathlib import Path
 from typing import Any, Final
 
 import msgspec
@@ -23,6 +25,7 @@ MEMORY_BYTES, CPU_S = 1024 * 1024 * 1024, 60
 # Workbooks are compressed, so the uncompressed size is limited as well.
 LARGEST_UNPACKED = 256 * 1024 * 1024
 MOST_COLUMNS = 100
+_HIDDEN_ROWS = Path(__file__).with_name("hidden_rows.py")
 _ZIP = b"PK\x03\x04"
 _STYLES = "xl/styles.xml"
 _ZEROS_IN_STYLES = re.compile(rb'formatCode="0{2,}["; _]')
@@ -47,8 +50,8 @@ def main(input_fd: int, output_fd: int, most_rows: int) -> None:
         stream.write(msgspec.msgpack.encode(sheets_of(content, most_rows)))
 
 
-def sheets_of(content: bytes, most_rows: int) -> str | list[list[tuple[int, Cells]]]:
-    """Return the rows of each visible sheet, or an error code."""
+def sheets_of(content: bytes, most_rows: int) -> str | list[list[tuple[int, Cells, bool]]]:
+    """Return the rows of each visible sheet, each with whether it is hidden, or an error code."""
     try:
         if content.startswith(_ZIP):
             with zipfile.ZipFile(io.BytesIO(content)) as packed:
@@ -56,6 +59,7 @@ def sheets_of(content: bytes, most_rows: int) -> str | list[list[tuple[int, Cell
                     return "too_large"
         with CalamineWorkbook.from_filelike(io.BytesIO(content)) as book:
             visible = [each.name for each in book.sheets_metadata if each.visible == SheetVisibleEnum.Visible]
+            hidden = dict(zip(book.sheet_names, _hidden_rows(content), strict=False))
             found = {name: _read_rows(book.get_sheet_by_name(name), most_rows) for name in visible}
         if content.startswith(_ZIP) and _needs_full_parse(content):
             _restore_formats(content, found)
@@ -63,7 +67,15 @@ def sheets_of(content: bytes, most_rows: int) -> str | list[list[tuple[int, Cell
         return "protected"
     except Exception:  # noqa: BLE001 - damaged files raise anything
         return "not_a_workbook"
-    return list(found.values())
+    return [
+        [(number, cells, number in hidden.get(name, ())) for number, cells in rows]
+        for name, rows in found.items()
+    ]
+
+
+def _hidden_rows(content: bytes) -> list[set[int]]:
+    found: list[set[int]] = runpy.run_path(str(_HIDDEN_ROWS))["hidden_rows"](content)
+    return found
 
 
 def _read_rows(sheet: CalamineSheet, most_rows: int) -> list[tuple[int, Cells]]:

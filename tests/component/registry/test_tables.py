@@ -1,6 +1,7 @@
 """Tables in the forms in which people, spreadsheets and other systems save them."""
 
 import io
+import struct
 import zipfile
 from datetime import date, datetime
 from hashlib import sha256
@@ -10,6 +11,7 @@ from typing import Any
 import pytest
 from openpyxl import Workbook
 
+from contracts.details import detail_of
 from services.registry.tables import text_file
 from services.registry.tables.cells import Cell, Row
 from services.registry.tables.errors import UnfitFile
@@ -261,3 +263,38 @@ def test_a_byte_order_mark_decides() -> None:
     assert text_file.decode("姓名".encode("utf-16")) == "姓名"
     with pytest.raises(UnfitFile):
         text_file.decode(b"\xef\xbb\xbf\xff")
+
+
+def test_a_hidden_row_refuses_its_file_by_number_but_a_hidden_note_does_not() -> None:
+    book = Workbook()
+    book.active.append(("说明",))
+    sheet = book.create_sheet("花名册")
+    for row in (HEADING, ("甲", "1"), ("乙", "2"), ("丙", "3"), ("合计", "3")):
+        sheet.append(row)
+    sheet.row_dimensions[5].hidden = True
+    assert len(texts(saved(book))) == 3
+    sheet.row_dimensions[2].hidden = sheet.row_dimensions[4].hidden = True
+    with pytest.raises(UnfitFile) as refused:
+        table(saved(book))
+    assert "第2、4行" in detail_of("invalid", "", refused.value.fields, chinese=True)
+
+
+def test_a_hidden_row_is_found_in_the_format_of_before_2007() -> None:
+    content = bytearray((FILES / "persons.xls").read_bytes())
+    # The record ROW of the second row, and its flag for no height.
+    content[content.index(struct.pack("<HHH", 0x0208, 16, 1)) + 16] |= 0x20
+    (rows,) = sheets_of(bytes(content), most_rows=MOST)
+    assert [row.number for row in rows if row.hidden] == [2]
+
+
+def test_a_filtered_row_is_found_in_an_open_document() -> None:
+    cell = '<table:table-cell office:value-type="string"><text:p>甲</text:p></table:table-cell>'
+    kinds = ('table:number-rows-repeated="2"', 'table:visibility="filter"', "")
+    body = "".join(f"<table:table-row {each}>{cell}</table:table-row>" for each in kinds)
+    stream = io.BytesIO()
+    with zipfile.ZipFile(stream, "w") as packed:
+        packed.writestr("mimetype", "application/vnd.oasis.opendocument.spreadsheet")
+        packed.writestr("META-INF/manifest.xml", "<manifest:manifest/>")
+        packed.writestr("content.xml", f'<x><table:table table:name="一">{body}</table:table></x>')
+    (rows,) = sheets_of(stream.getvalue(), most_rows=MOST)
+    assert [row.hidden for row in rows] == [False, False, True, False]

@@ -75,7 +75,7 @@ def test_one_error_keeps_all_rows_out_unless_the_right_ones_are_asked_for(estate
     assert summary == ["共3行：新登记2，更正0，原已登记0，未导入1"]
     assert read_as[:4] == ["这一列读作", "", "（未使用）", "“户编码”"]
     assert heading[:5] == ["原文件行号", "原因", "民族", "户编码", "与户主关系"]
-    assert row[:3] == ["4", "身份证号：应为18位", "汉"]
+    assert row[:3] == ["4", "身份证号：应为18位；护照、通行证请注明证件类型", "汉"]
     assert row[5:7] == ["李小明", MISTYPED]
 
 

@@ -12,11 +12,11 @@ from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.refusal import MalformedCursor, NotFound, Refusal
 from contracts.registry.commands.people import ImportRows
-from contracts.registry.queries.people import CheckRows, ListPersons, ListUnits
+from contracts.registry.queries.people import CheckRows, FindPersons, ListPersons, ListUnits
 from contracts.registry.views.people import ImportKind, ImportReport, RowFault
 from contracts.vocabulary import Role
 from services.registry.residents.imports import handlers
-from services.registry.residents.people import queries
+from services.registry.residents.people import queries, search
 from services.registry.residents.property.queries import list_units
 from services.registry.service import COMMANDS
 from tests.support.messages import a_command, answer_of, rows, sent
@@ -348,3 +348,12 @@ def test_thousands_of_persons_are_taken_at_once(estate: Database) -> None:
 def test_the_word_of_a_fault_is_all_that_a_row_fault_says() -> None:
     assert {field.name for field in msgspec.structs.fields(RowFault)} == {"row", "column", "code", "text"}
     assert RowFault(row=1, column="name", code="required").text == ""
+
+
+def test_an_owner_with_a_travel_permit_is_on_record_masked_and_found(estate: Database) -> None:
+    heading = ("房屋编码", "位置编码", "建筑面积", "产权人", "证件类型", "证件号码")
+    content = a_csv(heading, ("shop-91", "c02-g01-s01", 68.5, "陈示例", "回乡证", "H00000001"))
+    taken(estate, content, ImportKind.UNITS)
+    (found,) = search.find_persons(estate, CLERK, FindPersons(id_number="h00000001")).items
+    assert (found.id_kind, found.id_number, found.born_in) == ("hong_kong_macao_permit", "H******01", 1)
+    assert tried(estate, content, ImportKind.UNITS).known == 1

@@ -141,7 +141,7 @@ function run(enter: () => Promise<void>) {
           <legend>{{ words.whichOfYou }}</legend>
           <label v-for="each in holders" :key="each.person_id" class="holder">
             <input v-model="who" type="radio" name="holder" :value="each.person_id" required>
-            {{ each.name }} <span class="soft">{{ words.bornIn(each.born_in) }}</span>
+            {{ each.name }} <span v-if="each.born_in > 1" class="soft">{{ words.bornIn(each.born_in) }}</span>
           </label>
           <label for="id-number-end">{{ words.idNumberEnd }}</label>
           <input id="id-number-end" v-model="idNumberEnd" class="input" autocomplete="off" v-bind="CodeSignInLimits.id_number_end">

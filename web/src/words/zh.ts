@@ -20,7 +20,7 @@ export const zh = {
   sendCode: '获取验证码',
   whichOfYou: '这个手机号有几人共用，您是哪一位？',
   bornIn: (year: number): string => `${year}年生`,
-  idNumberEnd: '身份证号后四位（不投票可不填）',
+  idNumberEnd: '证件号码后四位（不投票可不填）',
   codeSent: '如果这个号码登记过，验证码会发到手机上，10分钟内有效。没有收到，请到社区服务中心登记。',
   code: '验证码',
   login: '账号',

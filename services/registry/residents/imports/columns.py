@@ -4,7 +4,8 @@ import re
 from collections.abc import Callable
 from typing import TypeVar
 
-from contracts.registry.views.people import RowFault, UnitUse
+from contracts.registry.views.people import IdKind, RowFault, UnitUse
+from services.registry.residents.people import documents
 from services.registry.residents.people.id_number import in_present_form
 from services.registry.tables.cells import compact
 from services.registry.tables.errors import Unreadable
@@ -49,7 +50,9 @@ class Faults:
         return any((row, column) in self._cells for column in columns) if columns else row in self._rows
 
     def check(self, line: Line) -> None:
-        """Record a fault for duplicate columns that disagree, failed formulas and lost characters."""
+        """Record a fault for a hidden row, columns that disagree, failed formulas and lost characters."""
+        if line.hidden:
+            self.add(line.number, "row", "hidden_row")
         for column in sorted(line.differing):
             self.add(line.number, column, "columns_differ")
         for column, cell in line.cells.items():
@@ -77,18 +80,23 @@ class Faults:
             self.add(line.number, column, code)
         return value
 
-    def id_number(self, line: Line, column: str) -> str | None:
+    def id_kind(self, line: Line, column: str) -> IdKind:
+        """Return the kind of document that a cell names; an empty one means the identity card."""
+        return self.read(line, column, documents.kind_of, "not_a_document") or IdKind.IDENTITY_CARD
+
+    def id_number(self, line: Line, column: str, kind: IdKind = IdKind.IDENTITY_CARD) -> str | None:
         """Return the identity number in a cell, or None.
 
         A numeric cell is recorded as a fault, because spreadsheets drop the last digits of long numbers.
-        An old number of 15 digits is whole there.
+        An old number of 15 digits is whole there, and so is a passport or a permit of the usual length.
         """
         cell = line.cells.get(column)
         if cell is None:
             return None
         written = id_number_of(cell.text)
         number = in_present_form(written)
-        if (cell.numeric and number == written) or _POWER.fullmatch(compact(cell.text)):
+        is_whole = number != written or len(number) == documents.USUAL_DIGITS.get(kind)
+        if (cell.numeric and not is_whole) or _POWER.fullmatch(compact(cell.text)):
             self.add(line.number, column, "numeric_cell")
             return None
         return number

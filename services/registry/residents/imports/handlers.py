@@ -25,7 +25,7 @@ from services.registry.residents.imports.plan import Plan, plan
 from services.registry.residents.imports.units import Deed, ExistingProperty, Owner, owner_id_of
 from services.registry.residents.people.authority import managed_community
 from services.registry.residents.people.correction import Correction
-from services.registry.residents.people.id_number import birthday_of
+from services.registry.residents.people.documents import birthday_in
 from services.registry.residents.people.identity import RegisteredPerson
 from services.registry.residents.people.persistence import queue_account_review, save_person
 from services.registry.residents.people.person import Person
@@ -148,7 +148,8 @@ def _ensure_owner(owner: Owner, persons: dict[str, UUID], uow: UnitOfWork) -> No
         person = Person(
             person_id=uuid4(),
             name=owner.name,
-            birthday=birthday_of(owner.id_number),
+            birthday=birthday_in(owner.id_kind, owner.id_number),
+            id_kind=owner.id_kind,
             id_number=owner.id_number,
         )
         uow.store(PersonStore).put(person.person_id, person)

@@ -42,6 +42,7 @@ LAYOUTS: dict[ImportKind, Layout] = {
                 "证件号",
                 "identity number",
             ),
+            "id_kind": ("证件类型", "证件种类", "证件类别", "证件名称", "身份证件类型", "身份证件种类"),
             "birthday": ("出生日期", "出生年月日", "出生年月", "生日", "出生时间", "date of birth"),
             "phone": (
                 "手机号",
@@ -64,6 +65,7 @@ LAYOUTS: dict[ImportKind, Layout] = {
         },
         needed=("household", "relation", "name"),
         alternatives=("phone",),
+        reports_hidden=True,
     ),
     ImportKind.UNITS: Layout(
         {
@@ -92,9 +94,11 @@ LAYOUTS: dict[ImportKind, Layout] = {
                 "身份证号码",
                 "证件号码",
             ),
+            "owner_id_kind": ("产权人证件类型", "产权人证件种类", "业主证件类型", "证件类型", "证件种类"),
             "owner_organisation": ("产权单位", "产权单位名称", "单位名称"),
             "since": ("取得日期", "取得时间", "登记日期", "过户日期", "产权取得日期"),
         },
         needed=("code", "area_m2"),
+        reports_hidden=True,
     ),
 }

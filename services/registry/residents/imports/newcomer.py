@@ -4,7 +4,7 @@ from datetime import date
 from typing import NamedTuple
 from uuid import UUID
 
-from contracts.registry.views.people import Relation
+from contracts.registry.views.people import IdKind, Relation
 from services.registry.residents.imports.columns import Faults
 from services.registry.residents.imports.relations import relation_of
 from services.registry.residents.people import id_number as numbers
@@ -37,7 +37,8 @@ def parse_newcomer(line: Line, faults: Faults, *, demo: bool, today: date) -> Ne
     household, name = faults.required(line, "household", code_of), faults.required(line, "name", name_of)
     faults.required(line, "relation")
     relation = faults.read(line, "relation", relation_of, "not_one_of_these")
-    number = faults.id_number(line, "id_number")
+    kind = faults.id_kind(line, "id_kind")
+    number = faults.id_number(line, "id_number", kind)
     # Also a number that is refused because it belongs to nobody contains a birthday.
     is_valid = number is not None and numbers.fault_of(number, demo=True, today=today) is None
     birthday = _parse_birthday(line, faults, number if is_valid else None)
@@ -46,7 +47,11 @@ def parse_newcomer(line: Line, faults: Faults, *, demo: bool, today: date) -> Ne
     phone = faults.read(line, "phone", phone_of, "not_a_phone")
     if number is None and phone is None and not faults.of(line.number):
         faults.add(line.number, "id_number", "number_or_phone")
-    if birthday is None and number is None and not faults.of(line.number):
+    if (
+        birthday is None
+        and (number is None or kind is not IdKind.IDENTITY_CARD)
+        and not faults.of(line.number)
+    ):
         faults.add(line.number, "birthday", "required")
     person = Person(
         person_id=_NOBODY,
@@ -54,6 +59,7 @@ def parse_newcomer(line: Line, faults: Faults, *, demo: bool, today: date) -> Ne
         # A placeholder for a missing birthday; the row is faulty and will not be stored.
         birthday=birthday or today,
         id_number=number,
+        id_kind=kind,
         phone=phone,
         address=line.text("address"),
         died_on=died_on,

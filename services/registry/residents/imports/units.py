@@ -5,10 +5,10 @@ from datetime import date
 from typing import NamedTuple
 from uuid import UUID
 
-from contracts.registry.views.people import UnitUse
+from contracts.registry.views.people import IdKind, UnitUse
 from services.registry.places.organisation.place import is_code
 from services.registry.residents.imports.columns import Faults, use_of
-from services.registry.residents.people import id_number as numbers
+from services.registry.residents.people import documents
 from services.registry.residents.people.person import LONGEST_NAME
 from services.registry.residents.property.unit import Ownership, Unit, area_of, organisation_id_of
 from services.registry.tables.reader import Line
@@ -19,10 +19,11 @@ _OF_UNIT = ("area_m2", "place", "since", "use")
 
 
 class Owner(NamedTuple):
-    """An owner: a person by identity number, or an organisation by name."""
+    """An owner: a person by the number of a document, or an organisation by name."""
 
     id_number: str | None
     name: str
+    id_kind: IdKind = IdKind.IDENTITY_CARD
 
 
 class Deed(NamedTuple):
@@ -94,7 +95,8 @@ def _parse_deed(line: Line, faults: Faults, *, demo: bool, today: date) -> Deed:
 
 def _parse_owner(line: Line, faults: Faults, *, demo: bool, today: date) -> Owner:
     organisation, name = (_parse_name(line, column) for column in ("owner_organisation", "owner_name"))
-    number = faults.id_number(line, "owner_id_number")
+    kind = faults.id_kind(line, "owner_id_kind") if organisation is None else IdKind.IDENTITY_CARD
+    number = faults.id_number(line, "owner_id_number", kind)
     if organisation is not None:
         if name is not None or number is not None:
             faults.add(line.number, "owner_organisation", "person_or_organisation")
@@ -104,10 +106,10 @@ def _parse_owner(line: Line, faults: Faults, *, demo: bool, today: date) -> Owne
         column = "owner_name" if name is None else "owner_id_number"
         if not faults.of(line.number):
             faults.add(line.number, column, "required")
-    elif fault := numbers.fault_of(number, demo=demo, today=today):
+    elif fault := documents.fault_of(kind, number, demo=demo, today=today):
         faults.add(line.number, "owner_id_number", fault)
     _check_name(line, "owner_name", name or "", faults)
-    return Owner(number, name or "")
+    return Owner(number, name or "", kind)
 
 
 def _parse_name(line: Line, column: str) -> str | None:

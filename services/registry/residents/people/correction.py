@@ -7,8 +7,9 @@ from uuid import UUID
 import msgspec
 
 from contracts.registry.commands.people import CorrectPerson
+from contracts.registry.views.people import UNKNOWN_BIRTHDAY, IdKind
 from services.registry.residents.people import masking
-from services.registry.residents.people.id_number import in_present_form
+from services.registry.residents.people.documents import number_of
 from services.registry.residents.people.person import Person, Residence
 
 _OF_PERSON = ("name", "birthday", "id_number", "phone", "address", "died_on")
@@ -37,7 +38,8 @@ def corrected_person(person: Person, command: CorrectPerson) -> Person:
     """Return a person with a command's corrections applied."""
     said = {name: getattr(command, name) for name in _OF_PERSON if getattr(command, name) is not None}
     if command.id_number is not None:
-        said["id_number"] = in_present_form(command.id_number)
+        said["id_number"] = number_of(command.id_number)
+        said["id_kind"] = command.id_kind or IdKind.IDENTITY_CARD
     return msgspec.structs.replace(person, **said | dict.fromkeys(map(str, command.remove)))
 
 
@@ -66,7 +68,7 @@ def replaced_values(before: Person | Residence, after: Person | Residence) -> Ea
     """Return the old values of the fields that differ."""
     names = _OF_PERSON if isinstance(before, Person) else _OF_RESIDENCE.values()
     found = {name: getattr(before, name) for name in names if getattr(before, name) != getattr(after, name)}
-    return {name: None if value is None else str(value) for name, value in found.items()}
+    return {name: None if value in {None, UNKNOWN_BIRTHDAY} else str(value) for name, value in found.items()}
 
 
 def mask_value(field: str, value: str | None) -> str | None:

@@ -45,7 +45,7 @@ def correct_person(message: CorrectPerson, uow: UnitOfWork) -> PersonReceipt:
     if before is None or reads.community_of(uow.connection, message.person_id) != community:
         raise UnknownPerson
     person = corrected_person(before, message)
-    check(person, demo=person_settings().demo, today=today(uow))
+    check(person, demo=person_settings().demo, today=today(uow), before=before)
     _check_number(person, uow)
     earlier, lives_in = replaced_values(before, person), None
     residences = repository.residences_of(uow.connection, person.person_id)

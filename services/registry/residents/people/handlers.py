@@ -6,10 +6,11 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import local_day
 from chassis.processing.commands import CommandRoute, command
 from contracts.registry.commands.people import MovePerson, RegisterPerson
-from contracts.registry.views.people import PersonReceipt, Relation
+from contracts.registry.views.people import IdKind, PersonReceipt, Relation
 from contracts.registry.views.sessions import SignOutCause
 from services.registry.residents.people import reads, repository
 from services.registry.residents.people.authority import managed_community
+from services.registry.residents.people.documents import number_of
 from services.registry.residents.people.errors import (
     HeadKnown,
     MovedBefore,
@@ -17,7 +18,6 @@ from services.registry.residents.people.errors import (
     UnknownHousehold,
     UnknownPerson,
 )
-from services.registry.residents.people.id_number import in_present_form
 from services.registry.residents.people.identity import DoubtfulPerson, RegisteredPerson
 from services.registry.residents.people.persistence import queue_account_review, save_person
 from services.registry.residents.people.person import Person, Residence, Resident, check, merge_details, move
@@ -40,7 +40,8 @@ def register_person(message: RegisterPerson, uow: UnitOfWork) -> PersonReceipt:
         person_id=message.person_id,
         name=message.name,
         birthday=message.birthday,
-        id_number=message.id_number and in_present_form(message.id_number),
+        id_number=message.id_number and number_of(message.id_number),
+        id_kind=message.id_kind or IdKind.IDENTITY_CARD,
         phone=message.phone,
         address=message.address,
     )

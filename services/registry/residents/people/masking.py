@@ -1,6 +1,6 @@
 """Masked personal data, for callers who do not need all of it. Pure."""
 
-_ID_HEAD, _ID_TAIL = 6, 4
+_ID_HEAD, _ID_TAIL, _ID_LENGTH = 6, 4, 15
 _PHONE_HEAD, _PHONE_TAIL = 3, 4
 
 
@@ -10,7 +10,9 @@ def name(text: str) -> str:
 
 
 def id_number(text: str | None) -> str | None:
-    """`140303199001011234` -> `140303********1234`."""
+    """`140303199001011234` -> `140303********1234`; of passports and permits, `H******01`."""
+    if text is not None and len(text) < _ID_LENGTH:
+        return f"{text[:1]}******{text[-2:]}"
     return None if text is None else f"{text[:_ID_HEAD]}********{text[-_ID_TAIL:]}"
 
 

@@ -17,6 +17,7 @@ persons = sa.Table(
     sa.Column("phone_index", BYTEA),
     sa.Column("address", BYTEA),
     sa.Column("died_on", sa.Date),
+    sa.Column("id_kind", sa.Text, nullable=False, server_default="identity_card"),
 )
 
 # `earlier` has the values that were replaced, as JSON.

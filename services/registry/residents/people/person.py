@@ -7,7 +7,8 @@ from uuid import UUID
 
 import msgspec
 
-from contracts.registry.views.people import Relation
+from contracts.registry.views.people import UNKNOWN_BIRTHDAY, IdKind, Relation
+from services.registry.residents.people import documents
 from services.registry.residents.people import id_number as numbers
 from services.registry.residents.people.errors import MovedBefore, ReasonMissing, UnfitPerson
 from services.wording import is_words
@@ -30,6 +31,7 @@ class Person(msgspec.Struct, frozen=True, kw_only=True):
     phone: str | None = None
     address: str | None = None
     died_on: date | None = None
+    id_kind: IdKind = IdKind.IDENTITY_CARD
 
 
 class Residence(msgspec.Struct, frozen=True, kw_only=True):
@@ -69,23 +71,29 @@ class Household(NamedTuple):
 def merge_details(person: Person, update: Person) -> Person:
     """Return a person on record with the fields that `update` sets; the others are unchanged."""
     said_now = {name: value for name, value in msgspec.structs.asdict(update).items() if value is not None}
+    if update.id_number is None:
+        del said_now["id_kind"]
     return msgspec.structs.replace(person, **said_now | {"person_id": person.person_id})
 
 
-def check(person: Person, *, demo: bool, today: date) -> None:
-    """Check a person's data. Raises: UnfitPerson."""
-    if faults := faults_of(person, demo=demo, today=today):
+def check(person: Person, *, demo: bool, today: date, before: Person | None = None) -> None:
+    """Check a person's data; a birthday that was unknown `before` may stay so. Raises: UnfitPerson."""
+    faults = faults_of(person, demo=demo, today=today)
+    is_unknown = before is not None and before.birthday == person.birthday == UNKNOWN_BIRTHDAY
+    if is_unknown and (person.id_number is None or person.id_kind is not IdKind.IDENTITY_CARD):
+        del faults["birthday"]
+    if faults:
         raise UnfitPerson(faults)
 
 
 def faults_of(person: Person, *, demo: bool, today: date) -> dict[str, str]:
     """Return a code word for each invalid field, for clients to translate."""
-    number = person.id_number
+    number, kind = person.id_number, person.id_kind
     found = {
         "name": None if is_words(person.name, LONGEST_NAME) else "length",
         "birthday": _birthday_fault(person, today=today),
         "died_on": _death_fault(person, today=today),
-        "id_number": None if number is None else numbers.fault_of(number, demo=demo, today=today),
+        "id_number": None if number is None else documents.fault_of(kind, number, demo=demo, today=today),
         "phone": None if person.phone is None or is_phone(person.phone, demo=demo) else "not_a_phone",
         "address": None if person.address is None or is_words(person.address, LONGEST_ADDRESS) else "length",
     }
@@ -98,6 +106,8 @@ def _death_fault(person: Person, *, today: date) -> str | None:
 
 
 def _birthday_fault(person: Person, *, today: date) -> str | None:
+    if person.birthday == UNKNOWN_BIRTHDAY:
+        return "required"
     if not date(1880, 1, 1) <= person.birthday <= today:
         return "out_of_range"
     number = person.id_number
@@ -109,8 +119,11 @@ def _birthday_fault(person: Person, *, today: date) -> str | None:
 def move(resident: Resident, *, to: str | None, relation: Relation, on: date, today: date) -> list[Residence]:
     """搬家: return the residences that a move changes: the old one, if any, and the new one, if any.
 
-    `to` is None for a person who leaves the district. Raises: MovedBefore.
+    `to` is None for a person who leaves the district. Raises: MovedBefore; UnfitPerson for an owner who
+    moves in without a birthday, on which the right to vote depends.
     """
+    if to is not None and resident.person.birthday == UNKNOWN_BIRTHDAY:
+        raise UnfitPerson({"birthday": "required"})
     before = resident.residence
     back_before = resident.left is not None and on < resident.left
     if on > today or back_before or (before is not None and on <= before.valid_from):

@@ -19,6 +19,7 @@ from contracts.registry.queries.people import (
     RevealPhone,
 )
 from contracts.registry.views.people import (
+    UNKNOWN_BIRTHDAY,
     CallerFound,
     PersonPage,
     PersonRevealed,
@@ -108,7 +109,8 @@ def reveal(database: Database, context: Context, query: RevealPerson) -> PersonR
     # Only what is on record is told.
     metrics.REVEALS.inc()
     found = person_of(row, person_settings().vault)
-    return PersonRevealed(person_id=person_id, **{field: getattr(found, field) for field in wanted})
+    known: dict[str, Any] = {each: getattr(found, each) for each in wanted}
+    return PersonRevealed(person_id=person_id, **{k: v for k, v in known.items() if v != UNKNOWN_BIRTHDAY})
 
 
 def reveal_phone(database: Database, context: Context, query: RevealPhone) -> PhoneRevealed:
@@ -230,6 +232,7 @@ def view_of(row: Any) -> PersonView:
         relation=row["relation"],
         since=row["since"],
         died_on=found.died_on,
+        id_kind=found.id_kind,
     )
 
 

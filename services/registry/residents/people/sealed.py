@@ -4,6 +4,7 @@ from typing import Any
 from uuid import UUID
 
 from chassis.crypto.sealing import ColumnRef, Vault
+from contracts.registry.views.people import IdKind
 from services.registry.residents.people.person import Person
 
 TABLE = "person"
@@ -17,6 +18,7 @@ def row_of(person: Person, vault: Vault) -> dict[str, Any]:
         "person_id": person.person_id,
         "birthday": person.birthday,
         "died_on": person.died_on,
+        "id_kind": person.id_kind.value,
     }
     for column in SEALED:
         text = getattr(person, column)
@@ -33,6 +35,7 @@ def person_of(row: Any, vault: Vault) -> Person:
         person_id=row["person_id"],
         birthday=row["birthday"],
         died_on=row["died_on"],
+        id_kind=IdKind(row["id_kind"]),
         **{column: decrypt_column(row[column], row["person_id"], column, vault) for column in SEALED},
     )
 

@@ -13,12 +13,12 @@ from contracts.registry.queries.people import FindPersons
 from contracts.registry.views.people import PersonPage
 from services.registry.residents.people import reads
 from services.registry.residents.people.authority import managed_community
-from services.registry.residents.people.id_number import in_present_form
+from services.registry.residents.people.documents import number_of
 from services.registry.residents.people.queries import view_of
 from services.registry.residents.people.sealed import decrypt_column
 from services.registry.residents.people.settings import person_settings
 from services.registry.tables.errors import Unreadable
-from services.registry.tables.values import id_number_of, name_of, phone_of
+from services.registry.tables.values import name_of, phone_of
 
 MOST = 50
 _SHORTEST_NAME = 2
@@ -43,7 +43,7 @@ def find_persons(database: Database, principal: Principal, query: FindPersons) -
 
 def _find_by_number(connection: Connection, column: str, text: str) -> Iterable[UUID]:
     try:
-        number = phone_of(text) if column == "phone" else in_present_form(id_number_of(text))
+        number = phone_of(text) if column == "phone" else number_of(text)
     except Unreadable as error:
         raise Invalid("one number", field=column) from error
     return reads.with_number(connection, person_settings().vault.person_indexes(number, column=column))

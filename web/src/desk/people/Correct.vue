@@ -7,6 +7,7 @@ import { url } from '../../api/routes'
 import type { PersonView } from '../../api/types'
 import { uuid } from '../../outbox/ids'
 import HomeField from './HomeField.vue'
+import IdKind from './IdKind.vue'
 import { t } from './words'
 
 /** A correction: only what is filled in changes. */
@@ -34,6 +35,7 @@ const fields = ref({
   relation: '',
   since: '',
 })
+const kind = ref(props.person.id_kind ?? 'identity_card')
 const removed = ref<string[]>([])
 const reason = ref('')
 const sending = attempt()
@@ -48,6 +50,7 @@ async function correct() {
   await sending.run(async () => {
     const body = {
       ...changed,
+      id_kind: kind.value,
       remove: REMOVABLE.filter(field => removed.value.includes(field)),
       reason: reason.value.trim(),
     }
@@ -64,6 +67,7 @@ async function correct() {
       <p class="soft">{{ t.correctHow }}</p>
     </div>
     <div v-for="(type, field) in TEXTS" :key="field" class="field">
+      <IdKind v-if="field === 'id_number'" v-model="kind" />
       <label :for="`new-${field}`">{{ t.fields[field] }}</label>
       <input :id="`new-${field}`" v-model="fields[field]" class="input" :type="type" v-bind="CorrectPersonLimits[field as keyof typeof CorrectPersonLimits]" autocomplete="off" :disabled="removed.includes(field)">
     </div>

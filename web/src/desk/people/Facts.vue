@@ -24,7 +24,7 @@ const sending = attempt()
 
 const masked = computed<Record<Hidden, string | null>>(() => {
   const { name, born_in: year, phone, id_number: number, address } = props.person
-  return { name, birthday: t.born(year), phone, id_number: number, address }
+  return { name, birthday: t.born(year) || null, phone, id_number: number, address }
 })
 const shown = (field: Hidden) =>
   field === 'birthday' && plain.value.birthday
@@ -32,7 +32,13 @@ const shown = (field: Hidden) =>
     : (plain.value[field] ?? masked.value[field])
 const known = computed(() => {
   const { relation, since, died_on: died } = props.person
-  return { relation: relation && t.relations[relation], since: since && dayOf(since), died_on: died && dayOf(died) }
+  const kind = props.person.id_number && t.idKinds[props.person.id_kind ?? '']
+  return {
+    id_kind: kind,
+    relation: relation && t.relations[relation],
+    since: since && dayOf(since),
+    died_on: died && dayOf(died),
+  }
 })
 watch(
   () => props.person,

@@ -4,6 +4,7 @@ import { attempt } from '../../api/attempt'
 import { RegisterPersonLimits } from '../../api/lengths'
 import type { RegisterPerson } from '../../api/types'
 import { take } from '../queue/step'
+import IdKind from './IdKind.vue'
 import { t } from './words'
 
 /** Somebody who is not on record yet, in the household where they live. */
@@ -20,6 +21,7 @@ const fields = ref({
   phone: '',
   address: '',
 })
+const kind = ref<NonNullable<RegisterPerson['id_kind']>>('identity_card')
 const sending = attempt()
 
 async function register() {
@@ -28,7 +30,15 @@ async function register() {
     const known = Object.fromEntries(
       Object.entries(optional).flatMap(([field, text]) => (text.trim() ? [[field, text.trim()]] : [])),
     )
-    await take('/people', { household: props.household, name: name.trim(), birthday, relation, since, ...known })
+    await take('/people', {
+      household: props.household,
+      name: name.trim(),
+      birthday,
+      relation,
+      since,
+      id_kind: kind.value,
+      ...known,
+    })
     emit('added')
   })
 }
@@ -43,6 +53,7 @@ async function register() {
     </div>
     <div class="field"><label for="birthday">{{ t.fields.birthday }}</label><input id="birthday" v-model="fields.birthday" class="input" type="date" required></div>
     <div class="field"><label for="since">{{ t.fields.since }}</label><input id="since" v-model="fields.since" class="input" type="date" required></div>
+    <IdKind v-model="kind" />
     <div v-for="(type, field) in OPTIONAL" :key="field" class="field">
       <label :for="field">{{ t.ifKnown(t.fields[field]!) }}</label>
       <input :id="field" v-model="fields[field]" class="input" :type="type" v-bind="RegisterPersonLimits[field]" autocomplete="off">

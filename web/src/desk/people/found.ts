@@ -7,6 +7,8 @@ import { t } from './words'
 
 const DIGITS = { phone: [7, 14], id_number: [15, 18] } as const
 const NUMBER = /^[+\d\s-]+[xX]?$/
+/** A passport or a permit. Those of digits alone are shorter than a mobile or a landline with its area code. */
+const DOCUMENT = /^(?=(\D*\d){4})(?=.*[a-z])[a-z\d]{5,14}$|^\d{7,9}$|^[1-9]\d{9}$/i
 
 /** Whoever keeps the records of a community searches and changes them; others look at any community, behind masks. */
 export const isKeeper = (): boolean => may('clerk') || may('committee')
@@ -21,6 +23,7 @@ export interface Found {
 
 /** Return what somebody may be known by. A number of a few digits, such as `1-2-101`, is an address. */
 function kindOf(text: string): 'phone' | 'id_number' | 'address' | 'words' {
+  if (DOCUMENT.test(text)) return 'id_number'
   const digits = text.replace(/\D/g, '').length
   if (NUMBER.test(text))
     for (const kind of ['phone', 'id_number'] as const)

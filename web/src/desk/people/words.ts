@@ -1,5 +1,8 @@
 import { bilingual } from '../../words/words'
 
+/** The year of birth of an owner whose birthday is not known. */
+const UNKNOWN_YEAR = 1
+
 const zh = {
   title: '居民',
   find: '住址、姓名、电话或身份证号',
@@ -23,7 +26,7 @@ const zh = {
   count: (n: number): string => `${n}人`,
   nobody: '本社区没有找到。请换一种写法，或按楼栋查找。',
   start: '选择一栋楼，或查找一户、一个人。',
-  born: (year: number): string => `${year}年生`,
+  born: (year: number): string => (year > UNKNOWN_YEAR ? `${year}年生` : ''),
   died: '已去世',
   away: '不住在本社区',
   cancel: '取消',
@@ -51,7 +54,8 @@ const zh = {
     phone: '电话',
     birthday: '出生日期',
     relation: '与户主关系',
-    id_number: '身份证号',
+    id_kind: '证件类型',
+    id_number: '证件号码',
     address: '户籍地址',
     household: '住址',
     since: '入住日期',
@@ -60,6 +64,12 @@ const zh = {
     valid_to: '迁出日期',
     everything: '全部资料',
     home_notes: '走访和关怀记录',
+  } as Record<string, string>,
+  idKinds: {
+    identity_card: '居民身份证',
+    passport: '护照',
+    hong_kong_macao_permit: '港澳居民来往内地通行证',
+    taiwan_permit: '台湾居民来往大陆通行证',
   } as Record<string, string>,
   relations: {
     head: '户主',
@@ -169,7 +179,7 @@ const en: typeof zh = {
   count: n => (n === 1 ? '1 person' : `${n} people`),
   nobody: 'Nothing was found in your community. Write it differently, or go by building.',
   start: 'Choose a building, or find a household or a person.',
-  born: year => `born in ${year}`,
+  born: year => (year > UNKNOWN_YEAR ? `born in ${year}` : ''),
   died: 'deceased',
   away: 'does not live in this community',
   cancel: 'Cancel',
@@ -195,6 +205,7 @@ const en: typeof zh = {
     phone: 'Phone',
     birthday: 'Date of birth',
     relation: 'Relation to the head',
+    id_kind: 'Kind of document',
     id_number: 'Identity number',
     address: 'Registered address',
     household: 'Home',
@@ -204,6 +215,12 @@ const en: typeof zh = {
     valid_to: 'Moved out on',
     everything: 'All data',
     home_notes: 'Notes of visits and care',
+  },
+  idKinds: {
+    identity_card: 'Identity card',
+    passport: 'Passport',
+    hong_kong_macao_permit: 'Travel permit for Hong Kong and Macao residents',
+    taiwan_permit: 'Travel permit for Taiwan residents',
   },
   relations: {
     head: 'Head',

@@ -14,11 +14,14 @@ const data = ref<OwnData>()
 const sending = attempt({ concurrent: true })
 const state = ref<'' | 'saving' | 'saved'>('')
 
+const UNKNOWN_BIRTHDAY = '0001-01-01'
 const FIELDS = ['name', 'birthday', 'id_number', 'phone', 'address', 'died_on'] as const
 const known = computed(() =>
   FIELDS.flatMap(field => {
     const value = data.value?.record.person?.[field]
-    return value ? [{ field, value: field === 'birthday' || field === 'died_on' ? dayOf(value) : value }] : []
+    return value && value !== UNKNOWN_BIRTHDAY
+      ? [{ field, value: field === 'birthday' || field === 'died_on' ? dayOf(value) : value }]
+      : []
   }),
 )
 const places = computed(() =>

@@ -16,7 +16,7 @@ const zh = {
   fields: {
     name: '姓名',
     birthday: '出生日期',
-    id_number: '身份证号',
+    id_number: '证件号码',
     phone: '电话',
     address: '户籍地址',
     died_on: '死亡日期',

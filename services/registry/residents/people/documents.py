@@ -1,0 +1,54 @@
+"""The documents 证件 that identify a person: the identity card, passports and travel permits. Pure."""
+
+import re
+from datetime import date
+
+from contracts.registry.views.people import UNKNOWN_BIRTHDAY, IdKind
+from services.registry.residents.people import id_number as numbers
+from services.registry.tables.cells import compact
+from services.registry.tables.values import id_number_of
+
+# Older permits add two digits that count the renewals.
+_FORMS = {
+    IdKind.PASSPORT: re.compile(r"(?=.*[0-9])[A-Z0-9]{5,14}"),
+    IdKind.HONG_KONG_MACAO_PERMIT: re.compile(r"[HM][0-9]{8}([0-9]{2})?"),
+    IdKind.TAIWAN_PERMIT: re.compile(r"[0-9]{8}([0-9]{2}[A-Z]?)?"),
+}
+_FAULTS = {
+    IdKind.PASSPORT: "not_a_passport",
+    IdKind.HONG_KONG_MACAO_PERMIT: "not_a_hong_kong_macao_permit",
+    IdKind.TAIWAN_PERMIT: "not_a_taiwan_permit",
+}
+# A numeric cell with so many digits has lost no leading zero.
+USUAL_DIGITS = {IdKind.PASSPORT: 9, IdKind.TAIWAN_PERMIT: 8}
+# The first that fits counts. The residence permits 居住证 of people from Hong Kong, Macao and Taiwan have an
+# identity number, and so does the household register 户口簿.
+_NAMES = {
+    IdKind.IDENTITY_CARD: re.compile(r"(中华人民共和国)?(居民|二代|临时)?身份证|.*居住证|(居民)?户口[簿本]"),
+    IdKind.PASSPORT: re.compile(r".*(护照|passport).*"),
+    IdKind.HONG_KONG_MACAO_PERMIT: re.compile(r"(港澳|香港|澳门)(?!台).*通行证.*|.*回乡证"),
+    IdKind.TAIWAN_PERMIT: re.compile(r"台湾.*通行证.*|台胞证"),
+}
+
+
+def kind_of(text: str) -> IdKind | None:
+    """Return the kind of document that a word stands for, or None."""
+    word = compact(text).lower()[:40]
+    return next((kind for kind, names in _NAMES.items() if word == kind or names.fullmatch(word)), None)
+
+
+def number_of(text: str) -> str:
+    """Return a typed number as it is stored and searched."""
+    return numbers.in_present_form(id_number_of(text))
+
+
+def fault_of(kind: IdKind, number: str, *, demo: bool, today: date) -> str | None:
+    """Return a code word for what is wrong with the number of a document, or None if it is valid."""
+    if kind is IdKind.IDENTITY_CARD:
+        return numbers.fault_of(number, demo=demo, today=today)
+    return None if _FORMS[kind].fullmatch(number) else _FAULTS[kind]
+
+
+def birthday_in(kind: IdKind, number: str) -> date:
+    """Return the birthday that a valid number contains; only an identity number has one."""
+    return numbers.birthday_of(number) if kind is IdKind.IDENTITY_CARD else UNKNOWN_BIRTHDAY
