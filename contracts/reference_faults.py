@@ -37,7 +37,35 @@ REASONS = {
         "names {code}, which is not on record, and a new place needs its tier",
         "还没有编码为 {code} 的地点；要新增，请填写层级，如“网格”",
     ),
+    "community_missing": Text("names no community", "没有填写社区，请填上这个网格所属的社区，如“东风社区”"),
+    "two_streets": Text(
+        "puts {name} under {street}, but row {first} under {other}; give two communities different names",
+        "“{name}”在这里属于{street}，在第{first}行却属于{other}；请改成同一个街道，如是两个社区，请用不同的名称",
+    ),
+    "several_named": Text(
+        "names {name}, which several places are called; rename one of them first",
+        "已有几个地点都叫“{name}”，请先在基础数据页给其中一个改名",
+    ),
+    "digits_lost": Text(
+        "has {name}, a number without its last digits; write a name such as 第一网格",
+        "“{name}”是丢失了末几位的数字；请填写名称，如“第一网格”",
+    ),
+    "character_lost": Text(
+        "has a question mark in {name}, where a rare character was lost; type it again and save as .xlsx",
+        "“{name}”中有生僻字在保存时变成了问号；请重新输入，并保存为 .xlsx 文件",
+    ),
+    "formula_failed": Text(
+        "has {name}, a formula without a result; type the name",
+        "“{name}”是没有得出结果的公式，请直接填写名称",
+    ),
+    "name_taken": Text("exists already; choose another name", "已经有了，请换一个名称"),
+    "has_buildings": Text(
+        "has buildings; close it with a successor, or plan a reorganisation",
+        "里面有楼栋，不能删除；请停用网格并选择接替的网格，或办理区划调整",
+    ),
+    "street_of_community": Text("is no community, so it has no street office", "不是社区，不能填所属街道"),
     # Categories
+    "no_code_left": Text("needs a code, and all 99 are in use", "这一级已有99个类别，请放到另一个大类下"),
     "task_missing": Text(
         "needs kind, department, urgency and limit", "类型、责任部门、紧急程度和时限都要填写"
     ),
@@ -50,7 +78,8 @@ REASONS = {
     ),
     "four_digits": Text("needs a four-digit code", "小类的编码是四位数字，如 0101"),
     "unknown_department": Text(
-        "names a department that does not exist", "责任部门不存在，请填写部门列表里的编码，如 CGJ"
+        "names a department that does not exist",
+        "责任部门不存在，请照部门列表填写名称或编码，或先添加这个部门",
     ),
     "no_limit": Text("has a limit that is none", "时限请写成“2小时”“4个工作小时”“3个工作日”或“30天”"),
     # Departments

@@ -41,6 +41,13 @@ RETENTION = (
     ),
     Kept(
         database="registry",
+        table="reference_job",
+        holds="a file of reference data, encrypted, until it is read; then what it changes",
+        why="whoever handed it in reads the outcome",
+        period=_DAY,
+    ),
+    Kept(
+        database="registry",
         table="person",
         holds="name, birthday, identity number, phone, registered address; with `residence` and `ownership`",
         why="rolls are made from it, and owners may live elsewhere; deleted when the person asks for it",

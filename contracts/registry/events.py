@@ -27,7 +27,10 @@ class Tier(StrEnum):
 
 
 class PlaceDefined(msgspec.Struct, frozen=True, kw_only=True):
-    """A place was added or changed; it exists from `valid_from` up to, not including, `valid_to`."""
+    """A place was added or changed; it exists from `valid_from` up to, not including, `valid_to`.
+
+    `street` is the name of the street office to which a community belongs, if it does.
+    """
 
     type: ClassVar[str] = "registry.place.defined.v1"
     code: str
@@ -38,6 +41,7 @@ class PlaceDefined(msgspec.Struct, frozen=True, kw_only=True):
     fictional: bool
     valid_from: date
     valid_to: date | None = None
+    street: str | msgspec.UnsetType = msgspec.UNSET
 
 
 class DepartmentDefined(msgspec.Struct, frozen=True, kw_only=True):

@@ -213,6 +213,10 @@ class EmblemForm(Strict):
     """The district's emblem, and nothing else."""
 
 
+class ReferenceJobForm(ReferenceForm):
+    """The same for a file that is checked or loaded in the background."""
+
+
 class YearForm(Strict):
     """Whether a file with the working days of a year is only checked."""
 

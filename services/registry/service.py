@@ -64,6 +64,8 @@ from services.registry.places.reference import queries as reference_queries
 from services.registry.privacy import deletion, key_rotation, own_data
 from services.registry.privacy import handlers as data_requests
 from services.registry.privacy import queries as data_request_queries
+from services.registry.reference_jobs import handlers as reference_jobs
+from services.registry.reference_jobs import repository as ended_reference_jobs
 from services.registry.reorganisation import chart, enactment
 from services.registry.reorganisation import handlers as reorganisations
 from services.registry.reorganisation import queries as reorganisation_queries
@@ -95,6 +97,7 @@ COMMANDS = CommandProcessor(
         *imports.COMMANDS,
         *reference.COMMANDS,
         *district.COMMANDS,
+        *reference_jobs.COMMANDS,
         *round_handlers.COMMANDS,
         *announcements.COMMANDS,
         *watches.COMMANDS,
@@ -137,6 +140,7 @@ QUERIES = QueryProcessor(
         *import_samples.QUERIES,
         *imports.QUERIES,
         *reference_queries.QUERIES,
+        *reference_jobs.QUERIES,
         *contact_queries.QUERIES,
         *round_queries.QUERIES,
         *cards.QUERIES,
@@ -249,6 +253,16 @@ class RegistryService:
     def apply_reference_changes(self) -> None:
         """Publish the reference data that has come into force."""
         reference.apply_due(self.database)
+
+    @after_changes(seconds=1.0, eager=True)
+    def load_reference_files(self) -> None:
+        """Check and load the queued files of reference data."""
+        reference_jobs.run_queued(self.database)
+
+    @every(seconds=3600.0)
+    def forget_old_reference_files(self) -> None:
+        """Delete the expired outcomes of files of reference data."""
+        ended_reference_jobs.drop_expired(self.database)
 
     @when_due
     def reorganise(self) -> None:

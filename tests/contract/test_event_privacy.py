@@ -49,6 +49,7 @@ HASHES = {"result_sha256", "root", "seal", "sha256", "statement_sha256", "versio
 PUBLIC_NAMES = {
     ("registry.place.defined.v1", "name_zh"),
     ("registry.place.defined.v1", "name_en"),
+    ("registry.place.defined.v1", "street"),
     ("registry.department.defined.v1", "name_zh"),
     ("registry.department.defined.v1", "name_en"),
     ("registry.department.defined.v1", "former"),

@@ -6,7 +6,7 @@ from datetime import date, timedelta
 from uuid import uuid4
 
 import pytest
-from playwright.sync_api import Browser, Page
+from playwright.sync_api import Browser, Page, expect
 
 from tests.e2e.conftest import District
 from tests.e2e.desk import check, open_desk
@@ -30,26 +30,27 @@ def category(district: District, code: str) -> dict[str, object]:
     return next((each for each in items if each["code"] == code), {})
 
 
-def add_category(desk: Page, code: str, name: str) -> None:
+def add_category(desk: Page, name: str) -> None:
     desk.get_by_role("button", name="新增").click()
-    desk.get_by_label("编码", exact=True).fill(code)
+    expect(desk.get_by_label("中文名称")).to_have_value("")
     desk.get_by_label("中文名称").fill(name)
-    desk.get_by_label("英文名称").fill(f"own {code}")
 
 
 def test_a_category_is_added_and_planned_to_change(district: District, desk: Page) -> None:
-    add_category(desk, "77", "低空经济")
+    add_category(desk, "低空经济")
     desk.get_by_role("button", name="保存").click()
     desk.get_by_role("heading", name="低空经济").wait_for()
-    add_category(desk, "7701", "无人机起降点")
+    add_category(desk, "无人机起降点")
+    desk.get_by_label("所属大类").select_option(label="低空经济")
     desk.get_by_label("责任部门").select_option("CGJ")
     desk.get_by_label("类型").select_option("C")
     desk.get_by_label("紧急程度").select_option("N")
-    desk.get_by_label("时限").fill("3wd")
+    desk.get_by_label("时限").fill("3个工作日")
     check(desk)
     desk.get_by_role("button", name="保存").click()
     desk.get_by_role("heading", name="无人机起降点").wait_for()
-    assert category(district, "7701")["limit"] == "3wd"
+    code = desk.url.rpartition("/")[2][-4:]
+    assert category(district, code)["limit"] == "3wd"
 
     tomorrow = today(district) + timedelta(days=1)
     desk.get_by_label("时限").fill("5wd")
@@ -57,7 +58,7 @@ def test_a_category_is_added_and_planned_to_change(district: District, desk: Pag
     desk.get_by_role("button", name="保存").click()
     desk.get_by_text("待生效").wait_for()
     check(desk)
-    assert category(district, "7701")["limit"] == "3wd"
+    assert category(district, code)["limit"] == "3wd"
 
 
 def test_a_file_is_checked_before_it_counts(district: District, desk: Page) -> None:
@@ -89,6 +90,37 @@ def test_a_file_is_checked_before_it_counts(district: District, desk: Page) -> N
     desk.get_by_text("边界范围").wait_for()
     desk.get_by_role("button", name="全部导入").click()
     desk.get_by_text("已导入1项").wait_for()
+
+
+def test_a_community_comes_from_a_list_by_name_and_is_renamed_and_removed(desk: Page) -> None:
+    name = f"东凤{uuid4().hex[:4]}社区"
+    desk.get_by_role("button", name="导入文件").click()
+    for rows, says in (
+        (",,1", "第2行：没有填写社区"),
+        (f"城关,{name},1\n,,二网格", "将新增 1 个社区、2 个网格"),
+    ):
+        file = {"name": "网格.csv", "mimeType": "text/csv", "buffer": f"街道,社区,网格\n{rows}".encode("gbk")}
+        desk.get_by_label("文件", exact=True).set_input_files([file])
+        desk.get_by_role("button", name="检查文件").click()
+        desk.get_by_text(says).wait_for()
+    desk.get_by_text("第一网格、第二网格").wait_for()
+    check(desk)
+    desk.get_by_role("button", name="全部导入").click()
+    desk.get_by_text("已导入 1 个社区、2 个网格").wait_for()
+
+    desk.get_by_label("种类").select_option("place")
+    desk.get_by_role("searchbox").fill(name[2:])
+    listed = desk.locator(".list li button")
+    expect(listed).to_have_count(3)
+    listed.first.click()
+    expect(desk.get_by_label("所属街道")).to_have_value("城关街道")
+    desk.get_by_label("中文名称").fill(name.replace("凤", "风"))
+    desk.get_by_role("button", name="保存").click()
+    expect(listed.filter(has_text="东风")).to_have_count(3)
+    desk.get_by_role("button", name="删除", exact=True).click()
+    check(desk)
+    desk.get_by_role("button", name="确认删除").click()
+    expect(listed).to_have_count(0)
 
 
 def test_a_grid_names_its_workers_and_its_open_cases(desk: Page) -> None:

@@ -1,18 +1,25 @@
 """Commands on reference data: places, categories, departments, working days and hours.
 
 Each takes effect on the day `on`, which may be today. Fields that are left out stay as they are; a new code
-needs all that its kind requires.
+needs all that its kind requires, but no English name.
 """
 
 from datetime import date
 from typing import Annotated, ClassVar
 from uuid import UUID
 
+from msgspec import UNSET, UnsetType
+
 from contracts.limits import AnyDay, Code, described, limited
 from contracts.registry.commands.base import RegistryCommand
 from contracts.registry.events import Tier
 from contracts.registry.views.outlines import Coordinates
-from contracts.registry.views.reference import CalendarView, ReferenceChange, ReferenceChanges
+from contracts.registry.views.reference import (
+    CalendarView,
+    ReferenceChange,
+    ReferenceChanges,
+    ReferenceJobView,
+)
 from contracts.vocabulary import Kind, Point, Urgency
 
 _Name = Annotated[str, limited(minLength=1, maxLength=60)]
@@ -28,12 +35,13 @@ _Closed = Annotated[
 class DefinePlace(RegistryCommand[ReferenceChange]):
     """Add, change or close a community, a grid or a building.
 
-    Tier and parent never change, except that a building can move to another grid.
+    Tier and parent never change, except that a building can move to another grid. Without `code`, a
+    community or a grid is added under the next free one; a community needs no `parent`.
     """
 
     method: ClassVar[str] = "define_place"
     command_id: UUID
-    code: Annotated[str, limited(minLength=1, maxLength=32)]
+    code: Annotated[str, limited(minLength=1, maxLength=32)] | None = None
     on: _On
     tier: Tier | None = None
     parent: Code | None = None
@@ -45,19 +53,37 @@ class DefinePlace(RegistryCommand[ReferenceChange]):
     ) = None
     point: Annotated[Point, described("A building, or the middle of a grid.")] | None = None
     closed: _Closed | None = None
+    street: (
+        Annotated[str, limited(maxLength=60), described("A community's street office; empty for none.")]
+        | UnsetType
+    ) = UNSET
+
+
+class RemovePlace(RegistryCommand[ReferenceChanges]):
+    """End a grid, or a community with its grids, at once. It must have no buildings."""
+
+    method: ClassVar[str] = "remove_place"
+    command_id: UUID
+    code: Code
 
 
 class DefineCategory(RegistryCommand[ReferenceChange]):
     """Add, change or close a category.
 
-    A new second-level category needs every field except `small` and `photos`.
+    A new second-level category needs every field except `small` and `photos`. Without `code`, a category is
+    added under the next free one: below `parent`, or else on the first level.
     """
 
     method: ClassVar[str] = "define_category"
     command_id: UUID
-    code: Annotated[
-        str, limited(minLength=2, maxLength=4), described("Two digits for the first level, four below it.")
-    ]
+    code: (
+        Annotated[
+            str,
+            limited(minLength=2, maxLength=4),
+            described("Two digits for the first level, four below it."),
+        ]
+        | None
+    ) = None
     on: _On
     name_zh: _Name | None = None
     name_en: _Name | None = None
@@ -75,6 +101,7 @@ class DefineCategory(RegistryCommand[ReferenceChange]):
     small: Annotated[bool, described("Whether it may be settled on the spot.")] | None = None
     photos: Annotated[bool, described("Whether photos before and after then show it.")] | None = None
     closed: _Closed | None = None
+    parent: Annotated[Code, described("The first level of a category without `code`.")] | UnsetType = UNSET
 
 
 class DefineDepartment(RegistryCommand[ReferenceChange]):
@@ -131,5 +158,17 @@ class LoadReference(RegistryCommand[ReferenceChanges]):
     method: ClassVar[str] = "load_reference"
     command_id: UUID
     content: bytes
+    on: date | None = None
+    coordinates: Coordinates = Coordinates.WGS_84
+
+
+class StartReferenceJob(RegistryCommand[ReferenceJobView]):
+    """Do what `LoadReference` does in the background; with `dry_run`, only find out what would change."""
+
+    method: ClassVar[str] = "start_reference_job"
+    command_id: UUID
+    job_id: UUID
+    content: bytes
+    dry_run: bool = False
     on: date | None = None
     coordinates: Coordinates = Coordinates.WGS_84

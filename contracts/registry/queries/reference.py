@@ -5,6 +5,7 @@ Passwords and personal data are only sent by RPC, which is not persistent, and a
 
 from datetime import date, datetime
 from typing import Annotated, ClassVar
+from uuid import UUID
 
 from contracts.limits import Code, described
 from contracts.registry.events import Tier
@@ -17,6 +18,7 @@ from contracts.registry.views.reference import (
     GridFound,
     PlaceView,
     ReferenceChanges,
+    ReferenceJobView,
     ReferenceKind,
     ReferenceTable,
 )
@@ -85,6 +87,19 @@ class ExportReference(RegistryQuery[ReferenceTable]):
 
     method: ClassVar[str] = "export_reference"
     kind: ReferenceKind
+
+
+class ExportCommunities(RegistryQuery[ReferenceTable]):
+    """The current communities and grids by name as a table, to add to and load again."""
+
+    method: ClassVar[str] = "export_communities"
+
+
+class GetReferenceJob(RegistryQuery[ReferenceJobView]):
+    """The progress and the outcome of one of the caller's files of reference data."""
+
+    method: ClassVar[str] = "reference_job"
+    job_id: UUID
 
 
 class CheckYear(RegistryQuery[CalendarView]):

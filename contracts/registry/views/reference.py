@@ -2,10 +2,12 @@
 
 from datetime import date
 from enum import StrEnum
+from uuid import UUID
 
 import msgspec
 from msgspec import UNSET, UnsetType
 
+from contracts.registry.views.imports import ImportState
 from contracts.vocabulary import ChosenPlace
 
 
@@ -22,6 +24,7 @@ class PlaceView(msgspec.Struct, frozen=True, kw_only=True):
 
     `street_office` marks a street office, which has the tier of a community but no grids. For a place that
     has ended, `successors` lists the places that took over its grids or buildings, the main heir first.
+    `street` is the name of the street office to which a community belongs, if it does.
     """
 
     code: str
@@ -37,6 +40,7 @@ class PlaceView(msgspec.Struct, frozen=True, kw_only=True):
     earlier_names: tuple[EarlierName, ...] = ()
     street_office: bool = False
     successors: tuple[str, ...] = ()
+    street: str | UnsetType = UNSET
 
 
 class GridFound(msgspec.Struct, frozen=True, kw_only=True):
@@ -138,3 +142,43 @@ class ReferenceTable(msgspec.Struct, frozen=True, kw_only=True):
     """The current items of one kind as CSV, in the columns used for loading."""
 
     content: str
+
+
+class CommunityAdditions(msgspec.Struct, frozen=True, kw_only=True):
+    """A community that a file adds, or adds grids to, with the Chinese names of these grids."""
+
+    name_zh: str
+    street: str | None
+    is_new: bool
+    grids: tuple[str, ...]
+
+
+class ReferenceOutcome(msgspec.Struct, frozen=True, kw_only=True):
+    """What a file changes: the number of changes, the new communities and grids, and the first 200 others."""
+
+    changed: int
+    communities: tuple[CommunityAdditions, ...]
+    others: tuple[ReferenceChange, ...]
+
+
+class ReferenceRefusal(msgspec.Struct, frozen=True, kw_only=True):
+    """Why a file is refused, as in a problem document."""
+
+    code: str
+    detail: str
+    fields: dict[str, str | int | float | bool | None]
+
+
+class ReferenceJobView(msgspec.Struct, frozen=True, kw_only=True):
+    """The progress of a file of reference data: `handled` of `rows` in the present state.
+
+    Once it is `done` it has an `outcome`, and once it is `refused` a `refusal`.
+    """
+
+    job_id: UUID
+    state: ImportState
+    dry_run: bool
+    rows: int = 0
+    handled: int = 0
+    outcome: ReferenceOutcome | None = None
+    refusal: ReferenceRefusal | None = None

@@ -1,8 +1,10 @@
 """Changes of the district's reference data, for its operators."""
 
 from typing import Any
+from uuid import UUID
 
 from flask import Response, request
+from msgspec.structs import replace
 
 from chassis.refusal import NotFound
 from contracts.intake.queries import CountOpenCases
@@ -10,18 +12,21 @@ from contracts.registry.commands import reference
 from contracts.registry.queries.reference import (
     CheckReference,
     CheckYear,
+    ExportCommunities,
     ExportReference,
+    GetReferenceJob,
     ListReferenceChanges,
 )
-from contracts.registry.views.reference import CalendarView, ReferenceChanges, ReferenceKind
+from contracts.registry.views.reference import CalendarView, ReferenceChanges, ReferenceJobView, ReferenceKind
 from contracts.vocabulary import Role
 from gateway.app_services import principal, send_command, send_query
 from gateway.auth.access import only
-from gateway.http.headers import command_id
+from gateway.http.errors import document, wants_chinese
+from gateway.http.headers import command_id, derived_id
 from gateway.http.parsing import only_file
 from gateway.http.responses import answer
 from gateway.routing.routes import Routes
-from gateway.schemas.bodies import ReferenceForm, YearForm
+from gateway.schemas.bodies import ReferenceForm, ReferenceJobForm, YearForm
 
 routes = Routes("reference changes", "Changes of places, categories, departments and working days.")
 
@@ -29,10 +34,11 @@ _OPERATOR = only(Role.OPERATOR)
 _PROBLEMS = ("unfit_reference", "key_reused")
 _TIMEOUT_S = 30.0
 _CSV = "text/csv"
-_TABLES = {
-    "categories": ReferenceKind.CATEGORY,
-    "departments": ReferenceKind.DEPARTMENT,
-    "places": ReferenceKind.PLACE,
+_TABLES: dict[str, ExportReference | ExportCommunities] = {
+    "categories": ExportReference(kind=ReferenceKind.CATEGORY),
+    "communities": ExportCommunities(),
+    "departments": ExportReference(kind=ReferenceKind.DEPARTMENT),
+    "places": ExportReference(kind=ReferenceKind.PLACE),
 }
 
 routes.query("/reference/changes", ListReferenceChanges, _OPERATOR)
@@ -50,6 +56,13 @@ routes.command(
         "name_zh": "第九网格",
         "name_en": "Grid 9",
     },
+)
+routes.command(
+    "/reference/places/<code>/removal",
+    reference.RemovePlace,
+    _OPERATOR,
+    problems=(*_PROBLEMS, "not_found"),
+    example={},
 )
 routes.command(
     "/reference/categories",
@@ -104,12 +117,46 @@ def load_reference(form: dict[str, Any]) -> Response:
     return answer(send_command(message, timeout_s=_TIMEOUT_S))
 
 
+@routes.view(
+    "POST",
+    "/reference/jobs",
+    _OPERATOR,
+    form=ReferenceJobForm,
+    answer=ReferenceJobView,
+    status=202,
+    problems=("too_many_imports", "unsupported_media_type", "key_reused"),
+    headers=("Location",),
+)
+def start_reference_job(form: dict[str, Any]) -> Response:
+    """Check or load a file of reference data in the background, sent as for `POST /reference/changes`."""
+    command, content = command_id(principal().subject), only_file(request).stream.read()
+    job_id = derived_id(command, "reference job")
+    message = reference.StartReferenceJob(command_id=command, job_id=job_id, content=content, **form)
+    receipt = send_command(message, timeout_s=_TIMEOUT_S)
+    return answer(receipt, status=202, location=f"/reference/jobs/{job_id}")
+
+
+@routes.view(
+    "GET", "/reference/jobs/<uuid:job_id>", _OPERATOR, answer=ReferenceJobView, problems=("not_found",)
+)
+def reference_job(job_id: UUID) -> Response:
+    """Return the progress of your file of reference data, then what it changes or why it is refused."""
+    found = send_query(GetReferenceJob(job_id=job_id))
+    if (refusal := found.refusal) is None:
+        return answer(found)
+    said = document(refusal.code, detail=refusal.detail, fields=refusal.fields, chinese=wants_chinese())
+    return answer(replace(found, refusal=replace(refusal, detail=said.detail or said.title)))
+
+
 @routes.view("GET", "/reference/tables/<table>", _OPERATOR, binary=(_CSV,), problems=("not_found",))
 def reference_table(table: str) -> Response:
-    """Return the current `categories`, `departments` or `places` as a file, to edit and upload again."""
+    """Return the current `categories`, `departments` or `places` as a file, to edit and upload again.
+
+    `communities` lists street offices, communities and grids by name alone.
+    """
     if table not in _TABLES:
         raise NotFound
-    found = send_query(ExportReference(kind=_TABLES[table]))
+    found = send_query(_TABLES[table])
     # Excel recognises UTF-8 by its byte order mark.
     response = Response(
         found.content.encode("utf-8-sig"), content_type=f"{_CSV}; charset=utf-8; header=present"

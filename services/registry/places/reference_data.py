@@ -111,6 +111,7 @@ def place_of(row: Row) -> Place:
         successor=row["successor"] or None,
         longitude_deg=_parse_degrees(row["longitude_deg"]),
         latitude_deg=_parse_degrees(row["latitude_deg"]),
+        street=(row.get("street") or None) if row["tier"] == Tier.COMMUNITY else None,
     )
 
 

@@ -15,7 +15,7 @@ from contracts.registry.views.people import ImportKind
 from services.registry.places.calendar.published import year_of_file
 from services.registry.places.organisation.errors import ReferenceDataError
 from services.registry.places.reference.errors import UnfitReference
-from services.registry.places.reference.tables import definitions_of
+from services.registry.places.reference.tables import definitions_of, table_of
 from services.registry.residents.imports import units
 from services.registry.residents.imports.columns import Faults
 from services.registry.residents.imports.layouts import LAYOUTS
@@ -62,7 +62,7 @@ def imported(kind: str, content: bytes) -> Any:
     if kind == "calendar":
         return year_of_file(content)
     if kind not in list(ImportKind):
-        return list(definitions_of(content, on=TODAY, known=lambda *_: None).values())
+        return list(definitions_of(table_of(content), on=TODAY, known=lambda *_: None).values())
     faults, table = Faults(), read(content, LAYOUTS[ImportKind(kind)], most_rows=10, largest_bytes=100_000)
     if kind == "units":
         found = [
@@ -143,7 +143,7 @@ def test_a_cell_of_reference_data_that_cannot_be_read_is_named_in_words(
     column: str, cell: str, english: str, chinese: str
 ) -> None:
     with pytest.raises(ReferenceDataError) as refusal:
-        definitions_of(f"code,{column}\nc01-g09,{cell}\n".encode(), on=TODAY, known=lambda *_: None)
+        definitions_of(table_of(f"code,{column}\nc01-g09,{cell}\n".encode()), on=TODAY, known=lambda *_: None)
     told = UnfitReference.because(refusal.value)
     assert f"row 2, {english}" in detail_of(told.code, str(told), told.fields, chinese=False)
     assert chinese in detail_of(told.code, str(told), told.fields, chinese=True)
@@ -151,7 +151,7 @@ def test_a_cell_of_reference_data_that_cannot_be_read_is_named_in_words(
 
 def test_a_row_of_reference_data_is_named_in_both_languages() -> None:
     with pytest.raises(ReferenceDataError) as refusal:
-        definitions_of("code,zh\nc01-g09,九\n".encode(), on=TODAY, known=lambda *_: None)
+        definitions_of(table_of("code,zh\nc01-g09,九\n".encode()), on=TODAY, known=lambda *_: None)
     told = UnfitReference.because(refusal.value)
     assert detail_of(told.code, str(told), told.fields, chinese=True).startswith(
         "第2行：还没有编码为 c01-g09 的地点"

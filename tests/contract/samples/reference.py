@@ -4,12 +4,16 @@ from contracts.registry.commands import reference
 from contracts.registry.events import Tier
 from contracts.registry.queries import reference as registry
 from contracts.registry.views import outlines
+from contracts.registry.views.imports import ImportState
 from contracts.registry.views.outlines import Coordinates
 from contracts.registry.views.reference import (
     ChangedField,
+    CommunityAdditions,
     ReferenceChange,
     ReferenceChanges,
+    ReferenceJobView,
     ReferenceKind,
+    ReferenceOutcome,
     ReferenceTable,
 )
 from contracts.vocabulary import Kind, Urgency
@@ -40,6 +44,8 @@ COMMANDS = (
         small=False,
         photos=False,
     ),
+    reference.RemovePlace(command_id=COMMAND, code="c01-g09"),
+    reference.StartReferenceJob(**_IT, job_id=COMMAND, content=b"code,dept\n0101,CGJ\n", dry_run=True),
     reference.DefineDepartment(**_IT, code="CGJ", name_zh="城市管理综合执法局"),
     reference.SetWorkingHours(**_IT, hours=_HOURS),
     reference.PublishYear(command_id=COMMAND, year=2012, holidays=(DAY,), working_weekends=()),
@@ -49,6 +55,8 @@ COMMANDS = (
 QUERIES = (
     registry.ListReferenceChanges(),
     registry.ExportReference(kind=ReferenceKind.CATEGORY),
+    registry.ExportCommunities(),
+    registry.GetReferenceJob(job_id=COMMAND),
     registry.CheckYear(content=b"date,works\n2027-01-01,no\n"),
     registry.CheckReference(content=b"code,dept\n0101,CGJ\n", on=DAY, coordinates=Coordinates.GCJ_02),
 )
@@ -76,5 +84,19 @@ ANSWERS = (
     ),
     _CHANGE,
     ReferenceChanges(version=7, items=(_CHANGE,)),
+    ReferenceJobView(
+        job_id=COMMAND,
+        state=ImportState.DONE,
+        dry_run=True,
+        outcome=ReferenceOutcome(
+            changed=3,
+            communities=(
+                CommunityAdditions(
+                    name_zh="东风社区", street="城关街道", is_new=True, grids=("东风社区第一网格",)
+                ),
+            ),
+            others=(_CHANGE,),
+        ),
+    ),
     ReferenceTable(content="code,dept\r\n0101,CGJ\r\n"),
 )

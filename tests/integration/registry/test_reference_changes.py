@@ -391,7 +391,7 @@ def test_a_broken_file_changes_nothing_and_its_row_is_named(
     ("asked", "field"),
     [
         (lambda: DefineCategory(command_id=uuid4(), code="0101", on=TODAY - DAY, name_zh="x"), "on"),
-        (lambda: DefineCategory(command_id=uuid4(), code="0199", on=TODAY, name_zh="x"), "name_en"),
+        (lambda: DefineCategory(command_id=uuid4(), code="0199", on=TODAY, name_zh="x"), "kind"),
         (lambda: DefinePlace(command_id=uuid4(), code="c01-g01", on=TODAY, parent="c02"), "parent"),
         (lambda: SetWorkingHours(command_id=uuid4(), on=TODAY, hours="14:00-12:00"), "hours"),
     ],

@@ -41,7 +41,7 @@ def test_a_unit_stands_below_the_tier_above_it_and_no_other(tier: Tier, above: T
     [
         ({"code": "c01 g01"}, "is no code"),
         ({"code": "c" * 33}, "is no code"),
-        ({"valid_to": SINCE}, "ends before it begins"),
+        ({"valid_to": date.min}, "ends before it begins"),
         ({"valid_from": SINCE - timedelta(days=1)}, "when what is above it does not"),
         ({"parent": None}, "needs a community above it"),
         ({"successor": "c01-g01"}, "cannot take its place"),

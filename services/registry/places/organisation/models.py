@@ -22,6 +22,7 @@ places = sa.Table(
     sa.Column("parent_since", sa.Date),
     sa.Column("successors", JSONB, nullable=False),
     sa.Column("street_office", sa.Boolean, nullable=False),
+    sa.Column("street", sa.Text),
     sa.Column("emitted", sa.Integer, nullable=False),
 )
 

@@ -7,8 +7,12 @@ from collections.abc import Iterable
 from contracts.registry.events import Tier
 from services.registry.places.organisation.place import Place
 from services.registry.tables.cells import compact
+from services.registry.tables.values import name_of
 
 _OF_COMMUNITY = re.compile(r"(?<=.)(社区)?(居民委员会|居委会)?$")
+_OF_VILLAGE = re.compile(r"(?<=.)村?村(民委员会|委会)$")
+_COMMITTEE = re.compile(r"(?<=.)(居民委员会|居委会)$")
+_OFFICE = re.compile(r"(?<=.)(街道)?(办事处|(?<=街道)办)$|(?<=.)街道$")
 _STREET_BEFORE = re.compile(r"^.+?(街道办事处|街道办|街道|镇|乡)(?=..)")
 _OF_GRID = re.compile(r"^网格(?=.)|(?<=.)网格$")
 _SIGNS = "-_/·,、"
@@ -24,7 +28,7 @@ _NUMBERED = re.compile(
 
 def community_key(name: str) -> str:
     """Return what all spellings of a community's name share: `东风` for `东风社区居委会`."""
-    return _OF_COMMUNITY.sub("", compact(name).lower(), count=1)
+    return _OF_COMMUNITY.sub("", _OF_VILLAGE.sub("村", compact(name).lower()), count=1)
 
 
 def grid_key(name: str, community: str = "") -> str:
@@ -39,6 +43,38 @@ def grid_key(name: str, community: str = "") -> str:
         text = text if rest in ("", "网格") else rest
     number = _number_in(text)
     return _OF_GRID.sub("", text) if number is None else str(number)
+
+
+def street_name(typed: str) -> str:
+    """Return a street office's name as it is stored: `城关街道` for `城关` and `城关街道办事处`."""
+    name = name_of(typed)
+    return name if name.endswith(("镇", "乡")) or name.isascii() else f"{_OFFICE.sub('', name)}街道"
+
+
+def community_name(typed: str) -> str:
+    """Return a community's name as it is stored: `东风社区` for `东风` and `东风社区居委会`."""
+    name = _COMMITTEE.sub("", _OF_VILLAGE.sub("村", name_of(typed)))
+    return name if "社区" in name or name.endswith("村") else f"{name}社区"
+
+
+def grid_name(typed: str, community: str) -> str:
+    """Return a grid's name as it is stored, which tells it from those of other communities.
+
+    It is `东风社区第一网格` for `1` in `东风社区`.
+    """
+    if (number := _number_in(grid_key(typed, community))) is not None:
+        return f"{community}第{_numeral(number)}网格"
+    name = name_of(typed)
+    name = name if "网格" in name else f"{name}网格"
+    return name if compact(name).lower().startswith(community_key(community)) else community + name
+
+
+def _numeral(number: int) -> str:
+    tens, ones = divmod(number, 10)
+    words = ("", *_DIGITS)
+    if not number or tens >= len(words):
+        return str(number)
+    return (words[tens] if tens > 1 else "") + ("十" if tens else "") + words[ones]
 
 
 def _number_in(text: str) -> int | None:

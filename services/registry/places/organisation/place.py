@@ -35,6 +35,9 @@ class Place(msgspec.Struct, frozen=True, kw_only=True):
     Three fields are set only by a reorganisation. `parent_since` is the day on which the place moved to its
     parent. `successors` lists all places that took over a part of it, `successor` first. `street_office`
     marks a street office 街道办事处, which has the tier of a community but no grids.
+
+    `street` is the name of the street office to which a community belongs. It serves filters and figures
+    only. A place that is removed on its first day has an empty period.
     """
 
     code: str
@@ -51,6 +54,7 @@ class Place(msgspec.Struct, frozen=True, kw_only=True):
     parent_since: date | None = None
     successors: tuple[str, ...] = ()
     street_office: bool = False
+    street: str | None = None
 
     @property
     def name(self) -> Name:
@@ -74,6 +78,7 @@ class Place(msgspec.Struct, frozen=True, kw_only=True):
             fictional=self.fictional,
             valid_from=self.valid_from,
             valid_to=self.valid_to,
+            street=self.street or msgspec.UNSET,
         )
 
 
@@ -98,12 +103,14 @@ def check_tree(places: Iterable[Place]) -> None:
 def _check_period(place: Place) -> None:
     if not is_code(place.code):
         raise MisplacedError(place.code, "no_code")
-    if place.valid_to is not None and place.valid_to <= place.valid_from:
+    if place.valid_to is not None and place.valid_to < place.valid_from:
         raise MisplacedError(place.code, "ends_first")
 
 
 def _check_parent(place: Place, by_code: Mapping[str, Place]) -> None:
     above = ABOVE[place.tier]
+    if place.street is not None and place.tier is not Tier.COMMUNITY:
+        raise MisplacedError(place.code, "street_of_community")
     if above is None:
         if place.parent is not None:
             raise MisplacedError(place.code, "district_with_parent")

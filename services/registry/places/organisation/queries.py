@@ -111,13 +111,20 @@ def _views_with_earlier_names(
     names: Mapping[tuple[ReferenceKind, str], tuple[EarlierName, ...]],
     kind: ReferenceKind,
 ) -> tuple[V, ...]:
-    views = (msgspec.convert(each, view, from_attributes=True) for each in found)
+    views = (_view_of(each, view) for each in found)
     return tuple(
         msgspec.structs.replace(each, earlier_names=names[kind, each.code])
         if (kind, each.code) in names
         else each
         for each in views
     )
+
+
+def _view_of(item: Place | Category | Department, view: type[V]) -> V:
+    fields = msgspec.structs.asdict(item)
+    if fields.get("street") is None:
+        fields.pop("street", None)
+    return msgspec.convert(fields, view)
 
 
 QUERIES = (

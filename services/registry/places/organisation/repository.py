@@ -31,6 +31,7 @@ from services.registry.places.organisation.place import Place
 
 _ALONE = sa.text("SELECT pg_advisory_xact_lock(20120601)")
 _REMOVED = sa.text("SELECT code, emitted FROM removed_place")
+_RENAME = "ON CONFLICT (code) DO UPDATE SET name_zh = EXCLUDED.name_zh, name_en = EXCLUDED.name_en"
 _DAY = "(cell_now() AT TIME ZONE 'Asia/Shanghai')::date"
 _PLACES_ON = f"""
 JOIN (SELECT coalesce(%(day)s::date, {_DAY}) AS day) AS asked
@@ -102,6 +103,15 @@ class Communities(Journal[Body | Group]):
             (grouped_households, grouped),
         ):
             bulk.insert(self.connection, table, given, on_conflict="ON CONFLICT DO NOTHING")
+
+
+class Bodies(Journal[Body]):
+    """The bodies of new and changed communities, whose names follow the community's."""
+
+    def write_many(self, rows: list[Body]) -> None:
+        """Insert or rename the bodies."""
+        latest = {each.code: msgspec.structs.asdict(each) for each in rows}
+        bulk.insert(self.connection, bodies, list(latest.values()), on_conflict=_RENAME)
 
 
 def lock_definitions(connection: Connection) -> None:

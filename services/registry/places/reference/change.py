@@ -11,8 +11,11 @@ from contracts.registry.commands.reference import DefineCategory, DefineDepartme
 from contracts.registry.events import Tier
 from services.registry.places.organisation.category import Category
 from services.registry.places.organisation.department import Department
+from services.registry.places.organisation.names import street_name
 from services.registry.places.organisation.place import Place
 from services.registry.places.organisation.version import Definition
+from services.registry.places.reference.tables import normalise_limit
+from services.registry.tables.cells import compact
 
 _FIRST_LEVEL_DIGITS = 2
 # A department's task changes with these, and dispatch keeps which one held on which day.
@@ -20,29 +23,33 @@ _TASK = ("kind", "department", "urgency", "limit")
 D = TypeVar("D", bound=Definition)
 
 
-def place(before: Place | None, command: DefinePlace) -> Place:
+def place(before: Place | None, command: DefinePlace, code: str) -> Place:
     """Return a new or changed place. Raises: Invalid."""
-    given = _provided_fields(command, "tier", "parent", "name_zh", "name_en", "successor")
+    given = _provided_fields(command, "tier", "parent", "successor") | _names(before, command)
+    if command.street is not msgspec.UNSET:
+        given["street"] = street_name(command.street) or None
     if command.point is not None:
         given |= msgspec.structs.asdict(command.point)
     if before is None:
         _require_fields(given, "tier", "parent", "name_zh", "name_en")
-        return Place(code=command.code, fictional=False, valid_from=command.on, **given)
+        return Place(code=code, fictional=False, valid_from=command.on, **given)
     if command.closed is False:
         given["successor"] = None
     return msgspec.structs.replace(before, **given, **_valid_to_field(command.closed, command.on))
 
 
-def category(before: Category | None, command: DefineCategory) -> Category:
+def category(before: Category | None, command: DefineCategory, code: str) -> Category:
     """Return a new or changed category. Raises: Invalid."""
-    given = _provided_fields(command, "name_zh", "name_en", *_TASK, "small", "photos")
+    given = _provided_fields(command, *_TASK, "small", "photos") | _names(before, command)
+    if command.limit is not None:
+        given["limit"] = normalise_limit(compact(command.limit))
     if before is not None:
         return msgspec.structs.replace(before, **given, **_valid_to_field(command.closed, command.on))
-    first = len(command.code) == _FIRST_LEVEL_DIGITS
+    first = len(code) == _FIRST_LEVEL_DIGITS
     _require_fields(given, "name_zh", "name_en", *(() if first else _TASK))
     empty = {"kind": None, "department": None, "urgency": None, "limit": None, "small": False}
-    parent = None if first else command.code[:_FIRST_LEVEL_DIGITS]
-    return Category(code=command.code, parent=parent, valid_from=command.on, **(empty | given))
+    parent = None if first else code[:_FIRST_LEVEL_DIGITS]
+    return Category(code=code, parent=parent, valid_from=command.on, **(empty | given))
 
 
 def department(before: Department, command: DefineDepartment) -> Department:
@@ -106,6 +113,14 @@ def _check_place_change(new: Place, old: Place) -> None:
         may_change = field == "parent" and old.tier is Tier.BUILDING
         if getattr(new, field) != getattr(old, field) and not may_change:
             raise Invalid("close this place and add another instead", field=field)
+
+
+def _names(before: Place | Category | None, command: DefinePlace | DefineCategory) -> dict[str, Any]:
+    """Return the given names. What has no English name goes by its Chinese one, also after it is renamed."""
+    given = _provided_fields(command, "name_zh", "name_en")
+    if "name_zh" in given and (before is None or before.name_en == before.name_zh):
+        given.setdefault("name_en", given["name_zh"])
+    return given
 
 
 def _provided_fields(command: Any, *fields: str) -> dict[str, Any]:

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 from datetime import date
-from typing import Any
+from typing import Any, TypeVar
 
 import msgspec
 
@@ -10,6 +10,7 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import local_day
 from chassis.principal import SYSTEM
 from chassis.refusal import Invalid
+from chassis.yielding import iter_yielding
 from contracts.registry.events import Tier
 from contracts.registry.views.reference import ReferenceChange, ReferenceKind
 from services.registry.places.calendar.repository import WorkingHoursStore
@@ -27,16 +28,19 @@ from services.registry.places.organisation.version import (
 from services.registry.places.organisation.version_repository import Versions, current_definitions
 from services.registry.places.reference import change as changing
 from services.registry.places.reference.errors import UnfitReference
+from services.registry.places.reference.progress import Progress, untold
 from services.registry.places.reference.publishing import publish_versions
 from services.wording import is_words
 
 _LONGEST_NAME = 120
+D = TypeVar("D", bound=Definition)
 
 
 class Draft:
     """Validates and stores changes that take effect on the day `on`."""
 
-    def __init__(self, uow: UnitOfWork, on: date) -> None:
+    def __init__(self, uow: UnitOfWork, on: date, progress: Progress = untold) -> None:
+        self._progress = progress
         self._uow, self._on, self._today = uow, on, local_day(uow.now)
         self._present = current_definitions(uow)
         self._hours = uow.store(WorkingHoursStore).all()
@@ -50,12 +54,20 @@ class Draft:
         begun = [each for each in self._versions_of(kind, code) if each.since <= self._on]
         return begun[-1].definition if begun else self._current_definition(kind, code)
 
-    def change(self, definition: Definition) -> ReferenceChange:
-        """Store a single definition as `save` does, and return the change.
+    def definitions(self, type_: type[D]) -> dict[str, D]:
+        """Return the definitions of one type on the effective date, with those that begin later."""
+        present = {
+            code: each for held in self._present for code, each in held.items() if isinstance(each, type_)
+        }
+        planned = in_force_on(date.max, present, type_, self._versions.values())
+        return planned | in_force_on(self._on, present, type_, self._versions.values())
+
+    def change(self, definition: Definition, *consequences: Definition) -> ReferenceChange:
+        """Store a definition and what follows from it as `save` does, and return its change.
 
         If the definition is unchanged, the result lists no fields.
         """
-        saved = self.save([definition])
+        saved = self.save([definition, *consequences])
         if saved:
             return saved[0]
         number = self._uow.store(Versions).last_number()
@@ -97,11 +109,11 @@ class Draft:
         for key, each in stored.items():
             self._uow.store(Versions).put(key, each)
         due = [each for each in new if each.since <= self._today]
-        published = publish_versions(due, self._uow, last=last)
+        published = publish_versions(due, self._uow, last=last, progress=self._progress)
         return [published.get(each.key, each).view(befores[each.key]) for each in new]
 
     def _new_versions(self, given: Iterable[Definition]) -> Iterator[Version]:
-        for each in given:
+        for each in iter_yielding(given):
             old = self.before(KINDS[type(each)], each.code)
             new = changing.as_next_version(each, old, on=self._on)
             if new != old:
@@ -117,8 +129,9 @@ class Draft:
             yield self._build_version(building, on)
 
     def _check_names(self, new: Definition) -> None:
-        """Check that both names are printable and of valid length. Raises: UnfitReference."""
+        """Check that the names are printable and of valid length. Raises: UnfitReference."""
         names = [getattr(new, name, "-") for name in ("name_zh", "name_en")]
+        names.append(getattr(new, "street", None) or "-")
         if not all(is_words(each, _LONGEST_NAME) for each in names):
             raise UnfitReference.because(ReferenceDataError(new.code, "unfit_name", longest=_LONGEST_NAME))
 

@@ -1,6 +1,10 @@
 """Command handlers for reference data, and the timer that publishes scheduled changes."""
 
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
 from datetime import date
+
+from msgspec.structs import replace
 
 from chassis.context import Context
 from chassis.data.engine import Database
@@ -8,10 +12,13 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import local_day
 from chassis.principal import SYSTEM, the_system
 from chassis.processing.commands import command
-from chassis.refusal import Forbidden, Invalid
+from chassis.refusal import Forbidden, Invalid, NotFound
 from chassis.working_calendar import Year
+from chassis.yielding import iter_yielding
 from contracts.envelope import uuid7
 from contracts.registry.commands import reference as asks
+from contracts.registry.events import Tier
+from contracts.registry.views.imports import ImportState
 from contracts.registry.views.reference import CalendarView, ReferenceChange, ReferenceChanges, ReferenceKind
 from contracts.vocabulary import Role
 from services.refusals import UnknownDepartment
@@ -19,28 +26,87 @@ from services.registry.places.calendar.handlers import publish_year
 from services.registry.places.calendar.published import year_of_file
 from services.registry.places.calendar.queries import view
 from services.registry.places.calendar.repository import YearStore, district_hours
+from services.registry.places.organisation.category import Category
+from services.registry.places.organisation.department import Department
 from services.registry.places.organisation.errors import ReferenceDataError
 from services.registry.places.organisation.hours import WorkingHours, is_hours
+from services.registry.places.organisation.place import ABOVE, Place
 from services.registry.places.organisation.repository import lock_definitions
+from services.registry.places.organisation.version import Definition
 from services.registry.places.organisation.version_repository import Versions, is_due, last_number
 from services.registry.places.outlines.handlers import is_geojson, load_outlines
-from services.registry.places.reference import change
+from services.registry.places.reference import change, communities
+from services.registry.places.reference.adding import Tree, category_code
 from services.registry.places.reference.draft import Draft
 from services.registry.places.reference.errors import UnfitReference
+from services.registry.places.reference.progress import Progress, untold
 from services.registry.places.reference.publishing import publish_versions
-from services.registry.places.reference.tables import definitions_of
+from services.registry.places.reference.tables import definitions_of, has_codes, table_of
+from services.registry.tables.reader import Table
+
+# The tiers whose places people add and find by name.
+_NAMED = (Tier.COMMUNITY, Tier.GRID)
 
 
 def define_place(command: asks.DefinePlace, uow: UnitOfWork) -> ReferenceChange:
     """Add, change or close a place. Raises: Forbidden, Invalid, UnfitReference."""
     draft = _draft(uow, command.on)
-    return draft.change(change.place(draft.before(ReferenceKind.PLACE, command.code), command))
+    places = draft.definitions(Place)
+    tree = Tree(places, command.on)
+    if command.code is None:
+        with _refusing():
+            new = _new_place(command, tree, places)
+        return draft.change(change.place(new, replace(command, name_zh=None), new.code))
+    before = draft.before(ReferenceKind.PLACE, command.code)
+    after = change.place(before, command, command.code)
+    return draft.change(after, *(() if before is None else tree.renamed_grids(before, after)))
+
+
+def _new_place(command: asks.DefinePlace, tree: Tree, places: Mapping[str, Place]) -> Place:
+    """Return a community or grid under the next free code. Raises: Invalid, ReferenceDataError."""
+    name = (command.name_zh or "").strip()
+    if not name or command.tier not in _NAMED:
+        raise Invalid("a new one needs this", field="code" if name else "name_zh")
+    district = tree.district(name)
+    parent = district if command.tier is Tier.COMMUNITY else places.get(command.parent or "")
+    if parent is None or parent.tier is not ABOVE[command.tier]:
+        raise Invalid("a new one needs this", field="parent")
+    if tree.called(parent, name):
+        raise ReferenceDataError(name, "name_taken")
+    return tree.add(parent, name)
+
+
+def remove_place(command: asks.RemovePlace, uow: UnitOfWork) -> ReferenceChanges:
+    """End a community or grid that has no buildings. Raises: Forbidden, NotFound, UnfitReference."""
+    today = local_day(uow.now)
+    draft = _draft(uow, today)
+    places = {code: each for code, each in draft.definitions(Place).items() if each.exists_on(today)}
+    place = places.get(command.code)
+    if place is None or place.tier not in _NAMED:
+        raise NotFound
+    grids = {
+        code: each for code, each in places.items() if each.tier is Tier.GRID and each.parent == place.code
+    }
+    ending = {place.code: place, **grids}
+    if any(each.tier is Tier.BUILDING and each.parent in ending for each in places.values()):
+        raise UnfitReference.because(ReferenceDataError(place.name_zh, "has_buildings"))
+    items = tuple(draft.save(replace(each, valid_to=today) for each in ending.values()))
+    return ReferenceChanges(version=uow.store(Versions).last_number(), items=items)
 
 
 def define_category(command: asks.DefineCategory, uow: UnitOfWork) -> ReferenceChange:
     """Add, change or close a category. Raises: Forbidden, Invalid, UnfitReference."""
     draft = _draft(uow, command.on)
-    return draft.change(change.category(draft.before(ReferenceKind.CATEGORY, command.code), command))
+    code = command.code
+    if code is None:
+        known, parent, name = draft.definitions(Category), command.parent or None, command.name_zh or ""
+        with _refusing():
+            if any(
+                (each.parent, each.name_zh, each.valid_to) == (parent, name, None) for each in known.values()
+            ):
+                raise ReferenceDataError(name, "name_taken")
+            code = category_code(known, parent=parent or "", name=name)
+    return draft.change(change.category(draft.before(ReferenceKind.CATEGORY, code), command, code))
 
 
 def define_department(command: asks.DefineDepartment, uow: UnitOfWork) -> ReferenceChange:
@@ -74,30 +140,46 @@ def publish(command: asks.PublishYear, uow: UnitOfWork) -> CalendarView:
 def load_year(command: asks.LoadYear, uow: UnitOfWork) -> CalendarView:
     """Publish the calendar year that a file contains. Raises: Forbidden, UnfitReference."""
     _authorize(uow)
-    try:
+    with _refusing():
         year = year_of_file(command.content)
-    except ReferenceDataError as error:
-        raise UnfitReference.because(error) from error
     publish_year(year, uow)
     return view(year, hours=district_hours(uow.connection))
 
 
-def load(command: asks.LoadReference, uow: UnitOfWork) -> ReferenceChanges:
+def load(command: asks.LoadReference, uow: UnitOfWork, progress: Progress = untold) -> ReferenceChanges:
     """Add and update the reference data in an uploaded file. Raises: Forbidden, Invalid, UnfitReference."""
     on = command.on or local_day(uow.now)
     if is_geojson(command.content):
         return _load_outlines(command, uow, on=on)
-    draft = _draft(uow, on)
+    draft = _draft(uow, on, progress)
+    table = table_of(command.content)
+    with _refusing():
+        found = _rows_of(table, draft, on=on, progress=progress)
     try:
-        found = definitions_of(command.content, on=on, known=draft.before)
-    except ReferenceDataError as error:
-        raise UnfitReference.because(error) from error
-    try:
-        items = tuple(draft.save(found.values()))
+        items = tuple(draft.save(each for each, _ in found))
     except UnfitReference as refusal:
-        rows = {each.code: row for row, each in found.items()}
+        rows = {each.code: row for each, row in found}
         raise refusal.in_row(rows.get(str(refusal.fields["item"]))) from None
     return ReferenceChanges(version=uow.store(Versions).last_number(), items=items)
+
+
+def _rows_of(table: Table, draft: Draft, *, on: date, progress: Progress) -> list[tuple[Definition, int]]:
+    """Return what a table defines, each with its row. Raises: ReferenceDataError."""
+    if not has_codes(table):
+        entries = progress(ImportState.CHECKING, list(iter_yielding(communities.entries_of(table))))
+        return list(communities.places_of(entries, Tree(draft.definitions(Place), on)).items())
+    departments = draft.definitions(Department).values()
+    found = definitions_of(table, on=on, known=draft.before, departments=departments, progress=progress)
+    return [(each, row) for row, each in found.items()]
+
+
+@contextmanager
+def _refusing() -> Iterator[None]:
+    """Turn an error in reference data into a refusal. Raises: UnfitReference."""
+    try:
+        yield
+    except ReferenceDataError as error:
+        raise UnfitReference.because(error) from error
 
 
 def _load_outlines(command: asks.LoadReference, uow: UnitOfWork, *, on: date) -> ReferenceChanges:
@@ -125,10 +207,10 @@ def apply_due(database: Database) -> int:
         return len(publish_versions(due, uow, last=last_number(versions)))
 
 
-def _draft(uow: UnitOfWork, on: date) -> Draft:
+def _draft(uow: UnitOfWork, on: date, progress: Progress = untold) -> Draft:
     """Authorize the caller and return a new draft. Raises: Forbidden."""
     _authorize(uow)
-    return Draft(uow, on)
+    return Draft(uow, on, progress)
 
 
 def _authorize(uow: UnitOfWork) -> None:
@@ -143,6 +225,7 @@ def _authorize(uow: UnitOfWork) -> None:
 
 COMMANDS = (
     command(asks.DefinePlace, define_place),
+    command(asks.RemovePlace, remove_place),
     command(asks.DefineCategory, define_category),
     command(asks.DefineDepartment, define_department),
     command(asks.SetWorkingHours, set_working_hours),

@@ -7,19 +7,21 @@ import msgspec
 
 from chassis.data.unit_of_work import UnitOfWork
 from contracts.registry.events import Tier
+from contracts.registry.views.imports import ImportState
 from contracts.registry.views.reference import ReferenceKind
 from services.registry.definitions import DefinitionStore
 from services.registry.places.calendar.repository import WorkingHoursStore
 from services.registry.places.organisation.community import bodies_of
 from services.registry.places.organisation.place import Place
 from services.registry.places.organisation.repository import (
+    Bodies,
     CategoryStore,
-    Communities,
     DepartmentStore,
     PlaceStore,
 )
 from services.registry.places.organisation.version import Definition, Version
 from services.registry.places.organisation.version_repository import Versions
+from services.registry.places.reference.progress import Progress, untold
 
 # Parts are published after what they belong to.
 _ORDER = list(Tier)
@@ -32,11 +34,13 @@ _STORES: dict[ReferenceKind, tuple[type[DefinitionStore[str, Any]], str]] = {
 
 
 def publish_versions(
-    due: Iterable[Version], uow: UnitOfWork, *, last: int
+    due: Iterable[Version], uow: UnitOfWork, *, last: int, progress: Progress = untold
 ) -> dict[tuple[str, str, Any], Version]:
     """Apply and publish due versions; return them by key, numbered after `last`."""
     number, published = last, {}
-    for each in sorted(due, key=lambda each: (each.since, _publication_order(each.definition), each.code)):
+    ordered = sorted(due, key=lambda each: (each.since, _publication_order(each.definition), each.code))
+    uow.store(PlaceStore).prefetch(each.code for each in ordered if each.kind is ReferenceKind.PLACE)
+    for each in progress(ImportState.WRITING, ordered):
         store, subject = _STORES[each.kind]
         value: Any = each.definition
         uow.store(store).define(each.code, value, value.event(), subject=f"{subject}:{each.code}")
@@ -45,7 +49,7 @@ def publish_versions(
         uow.store(Versions).put(each.key, published[each.key])
         if isinstance(value, Place):
             for body in bodies_of([value]):
-                uow.store(Communities).append(body)
+                uow.store(Bodies).append(body)
     return published
 
 

@@ -15,6 +15,7 @@ from contracts.registry.events import Tier
 from contracts.registry.queries.reference import (
     CheckReference,
     CheckYear,
+    ExportCommunities,
     ExportReference,
     ListReferenceChanges,
 )
@@ -23,7 +24,7 @@ from contracts.vocabulary import Role
 from services.registry.places.organisation.repository import all_categories, all_departments, places_on
 from services.registry.places.organisation.version import Definition, changes
 from services.registry.places.organisation.version_repository import all_versions, last_number
-from services.registry.places.reference import handlers
+from services.registry.places.reference import communities, handlers
 from services.registry.places.reference.tables import text_of
 
 # The numbered parts of buildings; their register is that of the flats.
@@ -67,6 +68,19 @@ def export_reference(database: Database, principal: Principal, query: ExportRefe
         return ReferenceTable(content=text_of(query.kind, _current_items(connection, query.kind)))
 
 
+def export_communities(database: Database, principal: Principal, _query: ExportCommunities) -> ReferenceTable:
+    """Return the current communities and grids by name as CSV. Raises: Forbidden."""
+    if not principal.has(Role.OPERATOR):
+        raise Forbidden
+    with database.reading() as connection:
+        places = [
+            each
+            for tier in (Tier.COMMUNITY, Tier.GRID)
+            for each in places_on(connection, None, parent=None, tier=tier, ended=False)
+        ]
+    return ReferenceTable(content=communities.text_of(places))
+
+
 def _current_items(connection: Connection, kind: ReferenceKind) -> Sequence[Definition]:
     match kind:
         case ReferenceKind.CATEGORY:
@@ -83,6 +97,7 @@ def _current_items(connection: Connection, kind: ReferenceKind) -> Sequence[Defi
 QUERIES = (
     answer(ListReferenceChanges, list_changes),
     answer(ExportReference, export_reference),
+    answer(ExportCommunities, export_communities),
     answer_in_context(CheckReference, check_reference),
     answer_in_context(CheckYear, check_year),
 )

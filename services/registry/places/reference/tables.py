@@ -10,23 +10,31 @@ from collections.abc import Callable, Iterable, Mapping
 from datetime import date
 from typing import Any
 
+from msgspec.structs import replace
+
 from contracts.registry.events import Tier
+from contracts.registry.views.imports import ImportState
 from contracts.registry.views.reference import ReferenceKind
 from contracts.vocabulary import Kind, Urgency
 from services.registry.places import reference_data
+from services.registry.places.organisation.category import Category
+from services.registry.places.organisation.department import Department
 from services.registry.places.organisation.errors import ReferenceDataError, UnreadableCellError
+from services.registry.places.organisation.names import street_name
 from services.registry.places.organisation.version import Definition
+from services.registry.places.reference import communities
+from services.registry.places.reference.progress import Progress, untold
 from services.registry.tables.cells import compact
-from services.registry.tables.errors import Unreadable
+from services.registry.tables.errors import UnfitFile, Unreadable
 from services.registry.tables.heading import Layout
-from services.registry.tables.reader import Line, read
+from services.registry.tables.reader import Line, Table, read
 from services.registry.tables.values import code_of, day_of, name_of, number_of
 
 _PLACE = ("tier", "parent", "zh", "en", "fictional", "valid_from", "valid_to", "successor")
 _POSITION = {"longitude_deg": 180, "latitude_deg": 90}
 _CATEGORY = ("parent", "zh", "en", "kind", "dept", "urgency", "limit", "small", "photos")
 COLUMNS: dict[ReferenceKind, tuple[str, ...]] = {
-    ReferenceKind.PLACE: ("code", *_PLACE, *_POSITION),
+    ReferenceKind.PLACE: ("code", *_PLACE, *_POSITION, "street"),
     ReferenceKind.DEPARTMENT: ("code", "zh", "en", "former"),
     ReferenceKind.CATEGORY: ("code", *_CATEGORY, "valid_from", "valid_to"),
 }
@@ -43,6 +51,7 @@ LAYOUT = Layout(
         "successor": ("接替编码",),
         "longitude_deg": ("经度",),
         "latitude_deg": ("纬度",),
+        "street": ("街道", "所属街道"),
         "former": ("曾用名",),
         "kind": ("类型",),
         "dept": ("责任部门",),
@@ -53,7 +62,7 @@ LAYOUT = Layout(
     },
     needed=("code",),
 )
-_MOST_ROWS, _LARGEST_BYTES = 10_000, 5 * 1024 * 1024
+_MOST_ROWS, LARGEST_BYTES = 10_000, 5 * 1024 * 1024
 _NAMED_OTHERWISE = {"zh": "name_zh", "en": "name_en", "dept": "department"}
 _CATEGORY_CODE, _DEPARTMENT_CODE = re.compile(r"\d{1,4}"), re.compile(r"[A-Z]+")
 _READ: dict[ReferenceKind, Callable[[dict[str, str]], Definition]] = {
@@ -104,21 +113,59 @@ _AMOUNTS = {"两": 2, "十五": 15, "二十": 20, "三十": 30, "六十": 60} | 
 _LIMIT = re.compile(rf"(?P<amount>[0-9]+|{'|'.join(_AMOUNTS)})个?(?P<unit>{'|'.join(_LIMIT_UNITS)})以?内?")
 
 
+def table_of(content: bytes) -> Table:
+    """Read a file with codes, or else a list of communities and grids by name. Raises: UnfitFile."""
+    coded = _read_with(content, LAYOUT)
+    # A list by name may have a column of the district's own codes, and one of street offices.
+    if isinstance(coded, Table) and {each.name for each in coded.columns} - {None, "code", "street"}:
+        return coded
+    named = _read_with(content, communities.LAYOUT)
+    if isinstance(named, Table):
+        return named
+    if isinstance(coded, Table):
+        return coded
+    is_neither = named == "、".join(map(communities.LAYOUT.called, communities.LAYOUT.needed))
+    raise UnfitFile("column_missing", columns=f"{named}，或{coded}" if is_neither else named)
+
+
+def _read_with(content: bytes, layout: Layout) -> Table | str:
+    """Return the table, or the headings that it lacks. Raises: UnfitFile."""
+    try:
+        return read(content, layout, most_rows=_MOST_ROWS, largest_bytes=LARGEST_BYTES)
+    except UnfitFile as error:
+        if error.fields["file"] != "column_missing":
+            raise
+        return str(error.fields.get("columns", ""))
+
+
+def has_codes(table: Table) -> bool:
+    """Return whether a table's rows are identified by codes, and not by names."""
+    return any(column.name == "code" for column in table.columns)
+
+
 def definitions_of(
-    content: bytes, *, on: date, known: Callable[[ReferenceKind, str], Definition | None]
+    table: Table,
+    *,
+    on: date,
+    known: Callable[[ReferenceKind, str], Definition | None],
+    departments: Iterable[Department] = (),
+    progress: Progress = untold,
 ) -> dict[int, Definition]:
-    """Parse a file into definitions, by the numbers of their rows.
+    """Parse a table with codes into definitions, by the numbers of their rows.
 
     Missing columns keep the values of the existing definition, which `known(kind, code)` returns. New items
-    start `on` that day, unless their row gives another. Raises: UnfitFile; ReferenceDataError, which names
-    the row.
+    start `on` that day, unless their row gives another. A category may name one of `departments` by its
+    Chinese name. Raises: ReferenceDataError, which names the row.
     """
-    table = read(content, LAYOUT, most_rows=_MOST_ROWS, largest_bytes=_LARGEST_BYTES)
+    by_name = {compact(each.name_zh).upper().removeprefix("区"): each.code for each in departments}
     columns = [column.name for column in table.columns if column.name is not None]
     found: dict[int, Definition] = {}
     codes: set[str] = set()
-    for line in table.lines:
+    for line in progress(ImportState.CHECKING, table.lines):
         definition = _parse_definition(line, columns, on=on, known=known)
+        if isinstance(definition, Category) and definition.department is not None:
+            typed = definition.department
+            definition = replace(definition, department=by_name.get(typed.removeprefix("区"), typed))
         if definition.code in codes:
             raise ReferenceDataError(f"row {line.number}", "code_twice", code=definition.code)
         codes.add(definition.code)
@@ -185,18 +232,18 @@ def _normalise_cell(column: str, text: str) -> str:
         text = _WORDS[column].get(text, text)
     if column in ("code", "parent", "successor"):
         return _parse_code(text)[1] if text else ""
-    if column in ("zh", "en", "former"):
-        return name_of(text)
+    if column in ("zh", "en", "former", "street"):
+        return street_name(text) if column == "street" else name_of(text)
     if column in _POSITION:
         return _normalise_degrees(text, _POSITION[column]) if text else ""
     plain = compact(text)
     plain = plain.upper() if column in _CAPITALS else plain.lower()
     if plain and column in _WORDS and plain not in _WORDS[column].values():
         raise Unreadable("not_one_of_these")
-    return _normalise_limit(plain) if column == "limit" else plain
+    return normalise_limit(plain) if column == "limit" else plain
 
 
-def _normalise_limit(text: str) -> str:
+def normalise_limit(text: str) -> str:
     """Return `3个工作日` and `三个工作日` as `3wd`, and anything else as it is."""
     found = _LIMIT.fullmatch(text)
     if found is None:

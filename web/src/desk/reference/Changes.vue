@@ -26,7 +26,7 @@ const byWhom = (id: string) =>
 <template>
   <ol>
     <li v-for="each in changes" :key="`${each.kind}/${each.code}/${each.on}`">
-      <p v-if="named"><strong>{{ nameOf(each) }}</strong> <span class="soft">{{ each.code }}</span></p>
+      <p v-if="named"><strong>{{ nameOf(each) }}</strong> <span v-if="each.kind !== 'place'" class="soft">{{ each.code }}</span></p>
       <p v-else>
         <time :datetime="each.on">{{ dayOf(each.on) }}</time>
         <span :class="each.version ? 'soft' : 'planned'">{{ each.version ? t.inForce(each.version) : t.notYet }}</span>

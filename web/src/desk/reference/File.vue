@@ -1,29 +1,35 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, onUnmounted, ref, useId } from 'vue'
 import { attempt } from '../../api/attempt'
-import { api } from '../../api/client'
 import { href, url } from '../../api/routes'
-import type { ReferenceChanges } from '../../api/types'
-import { uuid } from '../../outbox/ids'
+import type { ReferenceJobView, ReferenceOutcome } from '../../api/types'
 import { dayOf } from '../staff'
+import Additions from './Additions.vue'
 import Changes from './Changes.vue'
 import { today, touchedBy } from './data'
+import { runJob } from './job'
 import { t } from './words'
 
-/** Many changes at once: a file is checked first, and then counts as a whole. */
+/** Many changes at once: a file is checked first, and then counts as a whole. With `only`, a list of places by name. */
+const props = defineProps<{ only?: 'places' }>()
 const emit = defineEmits<{ saved: [] }>()
 
-const MOST = 200
+const id = useId()
 const file = ref<File>()
 const on = ref(today())
 const coordinates = ref<keyof typeof t.coordinates>('wgs-84')
-const found = ref<ReferenceChanges>()
+const job = ref<ReferenceJobView>()
+const found = ref<ReferenceOutcome>()
 const sending = attempt()
 const done = ref('')
+/** What is imported is what was checked, even if the file is saved again meanwhile. */
+let checked: File
+let isWatched = true
+onUnmounted(() => (isWatched = false))
 
-const isMap = computed(() => /json$/i.test(file.value?.name ?? ''))
+const isMap = computed(() => !props.only && /json$/i.test(file.value?.name ?? ''))
 const cases = computed(() =>
-  (found.value?.items ?? []).reduce((sum, { kind, code }) => sum + touchedBy(kind, code).cases, 0),
+  (found.value?.others ?? []).reduce((sum, { kind, code }) => sum + touchedBy(kind, code).cases, 0),
 )
 
 function choose(event: Event) {
@@ -32,39 +38,60 @@ function choose(event: Event) {
   sending.fault = done.value = ''
 }
 
+/** A browser tells of no change when the same file is chosen again after it was corrected. */
+function forget(event: Event) {
+  ;(event.target as HTMLInputElement).value = ''
+  choose(event)
+}
+
+function countsOf({ changed, communities }: ReferenceOutcome) {
+  const added = communities.filter(each => each.is_new).length
+  const grids = communities.reduce((sum, each) => sum + each.grids.length, 0)
+  return { places: added + grids ? t.places(added, grids) : '', others: changed - added - grids }
+}
+const counts = computed(() => found.value && countsOf(found.value))
+
 async function send(isOnlyChecked: boolean) {
   done.value = ''
+  if (isOnlyChecked) {
+    const bytes = await file.value!.arrayBuffer().catch(() => null)
+    if (!bytes) return void (sending.fault = t.changedFile)
+    checked = new File([bytes], file.value!.name)
+  }
   const body = new FormData()
-  if (!isMap.value) body.append('on', on.value)
+  if (!isMap.value && !props.only) body.append('on', on.value)
   body.append('dry_run', String(isOnlyChecked))
   if (isMap.value) body.append('coordinates', coordinates.value)
-  body.append('file', file.value!)
-  await sending.run(
-    async () => {
-      const answer = await api.post('/reference/changes', { key: uuid(), body })
-      if (isOnlyChecked) return void (found.value = answer)
-      done.value = t.applied(answer.items.length, dayOf(isMap.value ? today() : on.value))
-      found.value = undefined
-      emit('saved')
-    },
-    () => (found.value = undefined),
-  )
+  body.append('file', checked)
+  const { outcome, refusal } = await runJob(body, told => !!(job.value = told) && isWatched)
+  if (!outcome) return void (sending.fault = refusal?.detail ?? t.failed)
+  if (isOnlyChecked) return void (found.value = outcome)
+  const { places, others } = countsOf(outcome)
+  done.value = places && !others ? t.added(places) : t.applied(outcome.changed, dayOf(isMap.value ? today() : on.value))
+  emit('saved')
+}
+
+function submit() {
+  const isOnlyChecked = !found.value
+  found.value = job.value = undefined
+  void sending.run(() => send(isOnlyChecked))
 }
 </script>
 
 <template>
-  <article class="page">
-    <header><h2>{{ t.fromFile }}</h2></header>
-    <form @submit.prevent="send(!found)">
-      <p>
+  <article :class="{ page: !only }">
+    <header v-if="!only"><h2>{{ t.fromFile }}</h2></header>
+    <form @submit.prevent="submit">
+      <p v-if="only"><a :href="href(url('/reference/tables/{table}', { table: 'communities' }))" download>{{ t.template }}</a></p>
+      <p v-else>
         {{ t.present }}
         <a v-for="(name, table) in t.tables" :key="table" :href="href(url('/reference/tables/{table}', { table }))" download>{{ name }}</a>
         <a :href="href('/reference/outlines')" download="outlines.geojson">{{ t.outlines }}</a>
       </p>
       <div class="field">
-        <label for="file">{{ t.file }}</label>
-        <input id="file" class="input" type="file" required aria-describedby="file-how" @change="choose">
-        <p id="file-how" class="soft">{{ t.fileHow }}</p>
+        <label :for="id">{{ only ? t.placesFile : t.file }}</label>
+        <input :id="id" class="input" type="file" required :disabled="sending.busy" :aria-describedby="`${id}-how`" @click="forget" @change="choose">
+        <p :id="`${id}-how`" class="soft">{{ only ? t.placesHow : t.fileHow }}</p>
       </div>
       <div v-if="isMap" class="field">
         <label for="coordinates">{{ t.coordinatesOf }}</label>
@@ -73,24 +100,41 @@ async function send(isOnlyChecked: boolean) {
         </select>
         <p id="coordinates-how" class="soft">{{ t.coordinatesHow }}</p>
       </div>
-      <div v-else class="field">
+      <div v-else-if="!only" class="field">
         <label for="on">{{ t.from }}</label>
         <input id="on" v-model="on" class="input" type="date" :min="today()" required aria-describedby="on-how" @change="found = undefined">
         <p id="on-how" class="soft">{{ t.fromHow }}</p>
       </div>
+      <div v-if="sending.busy" role="status">
+        <p>{{ job?.dry_run === false ? t.importing : t.checking }}</p>
+        <progress :value="job?.rows ? job.handled : undefined" :max="job?.rows || 1" :aria-label="t.progress" />
+      </div>
       <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
       <p v-if="done" role="status">{{ done }}</p>
-      <section v-if="found" role="status">
-        <h3>{{ t.wouldChange(found.items.length) }}</h3>
+      <section v-if="found && counts" role="status">
+        <template v-if="counts.places">
+          <h3>{{ t.wouldAdd(counts.places) }}</h3>
+          <Additions :communities="found.communities" />
+        </template>
+        <h3 v-if="counts.others || !counts.places">{{ t.wouldChange(counts.others) }}</h3>
         <p v-if="cases">{{ t.touches }}<strong> {{ t.cases(cases) }}</strong></p>
-        <Changes :changes="found.items.slice(0, MOST)" named />
+        <Changes :changes="found.others" named />
       </section>
-      <button class="button main" :disabled="sending.busy || found?.items.length === 0">{{ found?.items.length ? t.apply : t.check }}</button>
+      <button class="button main" :disabled="sending.busy || found?.changed === 0">{{ found?.changed ? t.apply : t.check }}</button>
     </form>
   </article>
 </template>
 
 <style scoped>
+form {
+  display: grid;
+  gap: var(--gap-4);
+}
+progress {
+  width: 100%;
+  height: 0.5rem;
+  accent-color: var(--river);
+}
 a {
   display: inline-block;
   margin-right: var(--gap-3);

@@ -1,38 +1,34 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { DefinePlaceLimits } from '../../api/lengths'
+import { DefineCategoryLimits, DefinePlaceLimits } from '../../api/lengths'
 import type { CategoryView, DepartmentView, PlaceView } from '../../api/types'
 import { nameOf } from '../../words/words'
-import { items, valuesOf, type Kind } from './data'
+import { valuesOf, type Kind } from './data'
 import type { Fields } from './form'
 import { t } from './words'
 
-const props = defineProps<{ kind: Kind; isNew: boolean }>()
+const props = defineProps<{ kind: Kind; code: string | undefined }>()
 const fields = defineModel<Fields>({ required: true })
 
-const FIRST_LEVEL = 2
-const hasTask = computed(() => props.kind === 'category' && fields.value.code.length > FIRST_LEVEL)
+const hasTask = computed(() => props.kind === 'category' && !!fields.value.parent)
 const places = computed(() => valuesOf<PlaceView>('place'))
-const communities = computed(() => places.value.filter(each => each.tier === 'community'))
+const communities = computed(() => places.value.filter(each => each.tier === 'community' && !each.street_office))
 const successors = computed(() =>
-  places.value.filter(each => each.tier === fields.value.tier && each.code !== fields.value.code),
+  places.value.filter(each => each.tier === fields.value.tier && each.code !== props.code),
 )
 const departments = computed(() => valuesOf<DepartmentView>('department'))
-// The district itself is not among the places that are shown: every community names it.
-const district = computed(
-  () => (items.value ?? []).map(each => each.value as PlaceView).find(each => each.tier === 'community')?.parent ?? '',
-)
-const firstLevel = computed(() =>
-  valuesOf<CategoryView>('category').find(each => each.code === fields.value.code.slice(0, FIRST_LEVEL)),
+const firstLevels = computed(() => valuesOf<CategoryView>('category').filter(each => !each.parent))
+const streets = computed(
+  () => new Set(places.value.map(each => (each.street_office ? each.name_zh : each.street)).filter(Boolean)),
 )
 
 function chooseTier(tier: string) {
-  fields.value = { ...fields.value, tier, parent: tier === 'community' ? district.value : '' }
+  fields.value = { ...fields.value, tier, parent: '', street: '' }
 }
 </script>
 
 <template>
-  <template v-if="isNew">
+  <template v-if="!code">
     <div v-if="kind === 'place'" class="field">
       <label for="tier">{{ t.fields.tier }}</label>
       <select id="tier" class="input" :value="fields.tier" @change="chooseTier(($event.target as HTMLSelectElement).value)">
@@ -46,14 +42,22 @@ function chooseTier(tier: string) {
         <option v-for="each in communities" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
       </select>
     </div>
-    <div class="field">
-      <label for="code">{{ t.code }}</label>
-      <input id="code" v-model="fields.code" class="input" v-bind="DefinePlaceLimits.code" autocapitalize="off" autocomplete="off" aria-describedby="code-how" required>
-      <p id="code-how" class="soft">{{ kind === 'category' ? (firstLevel ? nameOf(firstLevel) : t.codeHow.category) : t.codeHow.place }}</p>
+    <div v-if="kind === 'category'" class="field">
+      <label for="parent">{{ t.firstLevel }}</label>
+      <select id="parent" v-model="fields.parent" class="input">
+        <option value="">{{ t.newFirstLevel }}</option>
+        <option v-for="each in firstLevels" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
+      </select>
     </div>
   </template>
   <div class="field"><label for="name-zh">{{ t.fields.name_zh }}</label><input id="name-zh" v-model="fields.name_zh" class="input" v-bind="DefinePlaceLimits.name_zh" required></div>
-  <div class="field"><label for="name-en">{{ t.fields.name_en }}</label><input id="name-en" v-model="fields.name_en" class="input" v-bind="DefinePlaceLimits.name_en" required></div>
+  <div class="field"><label for="name-en">{{ t.englishName }}</label><input id="name-en" v-model="fields.name_en" class="input" v-bind="DefinePlaceLimits.name_en"></div>
+  <div v-if="kind === 'place' && fields.tier === 'community'" class="field">
+    <label for="street">{{ t.fields.street }}</label>
+    <input id="street" v-model.trim="fields.street" class="input" v-bind="DefinePlaceLimits.street" list="streets" autocomplete="off" aria-describedby="street-how">
+    <datalist id="streets"><option v-for="each in streets" :key="each" :value="each" /></datalist>
+    <p id="street-how" class="soft">{{ t.streetHow }}</p>
+  </div>
   <template v-if="hasTask">
     <div class="field">
       <label for="department">{{ t.fields.department }}</label>
@@ -63,7 +67,7 @@ function chooseTier(tier: string) {
     </div>
     <div class="field">
       <label for="limit">{{ t.fields.limit }}</label>
-      <input id="limit" v-model="fields.limit" class="input" pattern="\d{1,4}(h|wh|wd|d)" :title="t.limitHow" aria-describedby="limit-how" required>
+      <input id="limit" v-model="fields.limit" class="input" v-bind="DefineCategoryLimits.limit" aria-describedby="limit-how" required>
       <p id="limit-how" class="soft">{{ t.limitHow }}</p>
     </div>
     <div class="field">
@@ -81,7 +85,7 @@ function chooseTier(tier: string) {
     <label class="tick"><input v-model="fields.small" type="checkbox">{{ t.fields.small }}</label>
     <label class="tick"><input v-model="fields.photos" type="checkbox">{{ t.fields.photos }}</label>
   </template>
-  <template v-if="!isNew && kind !== 'department'">
+  <template v-if="code && kind !== 'department'">
     <label class="tick"><input v-model="fields.closed" type="checkbox"><span>{{ t.close }}<small class="soft">{{ t.closeHow }}</small></span></label>
     <div v-if="kind === 'place' && fields.closed" class="field">
       <label for="successor">{{ t.fields.successor }}</label>

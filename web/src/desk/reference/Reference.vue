@@ -8,7 +8,7 @@ import { t as ofDistrict } from '../district/words'
 import Panes from '../Panes.vue'
 import Rows, { type Row } from '../Rows.vue'
 import { dayOf } from '../staff'
-import { changes, itemOf, items, keyOf, readReference, years, type Item, type Kind } from './data'
+import { changes, itemOf, items, keyOf, nameOfCode, readReference, years, type Item, type Kind } from './data'
 import FilePage from './File.vue'
 import Hours from './Hours.vue'
 import ItemPage from './ItemPage.vue'
@@ -51,13 +51,14 @@ const rows = computed<Row[]>(() => {
 function rowOf({ key, value, isClosed }: Item): Row {
   const day = planned.value.get(key)
   const hints = [
+    'tier' in value ? (value.street ?? (value.tier === 'grid' && nameOfCode('place', value.parent!))) : value.code,
     'department' in value && value.department && nameOf(itemOf('department', value.department)?.value),
     'limit' in value && value.limit?.replace(/(\d+)(\D+)/, (_, n, unit) => t.within(n, unit)),
   ]
   return {
     key,
     name: nameOf(value),
-    hint: [value.code, ...hints].filter(Boolean).join(' · '),
+    hint: hints.filter(Boolean).join(' · '),
     state: isClosed ? t.closed : day ? t.planned(dayOf(day)) : '',
     waits: !isClosed && !!day,
   }
@@ -82,6 +83,11 @@ void load()
 async function saved(of: string) {
   await load()
   if (code.value === NEW) choose(keyOf(kind.value, of))
+}
+
+async function removed() {
+  choose('')
+  await load()
 }
 watch(chosen, key => (kind.value = kindOf(key) ?? kind.value))
 </script>
@@ -121,7 +127,7 @@ watch(chosen, key => (kind.value = kindOf(key) ?? kind.value))
     </article>
     <Hours v-else-if="chosen === HOURS" @saved="load" />
     <Year v-else-if="year" :key="year.year" :year="year" @saved="load" />
-    <ItemPage v-else-if="kind !== 'time'" :key="chosen" :kind="kind" :item="item" @saved="saved" />
+    <ItemPage v-else-if="kind !== 'time'" :key="chosen" :kind="kind" :item="item" @saved="saved" @removed="removed" />
   </Panes>
 </template>
 

@@ -1,15 +1,17 @@
 import { api } from '../../api/client'
 import type { CategoryView, PlaceView, ReferenceChange } from '../../api/types'
 import { uuid } from '../../outbox/ids'
+import { inChinese } from '../../words/words'
 import type { Item, Kind } from './data'
+import { t } from './words'
 
 /** What the form of an item holds; an empty text is none. */
 export interface Fields {
-  code: string
   name_zh: string
   name_en: string
   tier: string
   parent: string
+  street: string
   successor: string
   kind: string
   department: string
@@ -26,16 +28,16 @@ const PATHS = {
   place: '/reference/places',
 } as const
 const SENT: Record<Kind, (keyof Fields)[]> = {
-  category: ['name_zh', 'name_en', 'kind', 'department', 'urgency', 'limit', 'small', 'photos', 'closed'],
+  category: ['parent', 'name_zh', 'name_en', 'kind', 'department', 'urgency', 'limit', 'small', 'photos', 'closed'],
   department: ['name_zh', 'name_en'],
-  place: ['tier', 'parent', 'name_zh', 'name_en', 'successor', 'closed'],
+  place: ['tier', 'parent', 'name_zh', 'name_en', 'street', 'successor', 'closed'],
 }
 const EMPTY: Fields = {
-  code: '',
   name_zh: '',
   name_en: '',
   tier: 'grid',
   parent: '',
+  street: '',
   successor: '',
   kind: '',
   department: '',
@@ -49,20 +51,21 @@ const EMPTY: Fields = {
 /** Return an item as its form shows it; without one, an empty form. */
 export function fieldsOf(item?: Item): Fields {
   if (!item) return { ...EMPTY }
-  const { code, name_zh, name_en } = item.value
-  const { tier, parent } = item.value as PlaceView
+  const { name_zh, name_en } = item.value
+  const { tier, parent, street } = item.value as PlaceView
   const { kind, department, urgency, limit, small, photos } = item.value as CategoryView
   return {
     ...EMPTY,
-    code,
     name_zh,
-    name_en,
+    // What has no English name goes by its Chinese one.
+    name_en: name_en === name_zh ? '' : name_en,
+    street: street ?? '',
     tier: tier ?? '',
     parent: parent ?? '',
     kind: kind ?? '',
     department: department ?? '',
     urgency: urgency ?? '',
-    limit: limit ?? '',
+    limit: limit?.replace(/(\d+)(\D+)/, (code, n, unit) => (inChinese() ? t.within(n, unit) : code)) ?? '',
     small: !!small,
     photos: !!photos,
     closed: item.isClosed,
@@ -76,11 +79,15 @@ export function fieldsOf(item?: Item): Fields {
 export function differences(kind: Kind, item: Item | undefined, fields: Fields): Partial<Fields> {
   const before = item && fieldsOf(item)
   const changed = SENT[kind].filter(name =>
-    before ? fields[name] !== '' && fields[name] !== before[name] : fields[name],
+    before ? (fields[name] !== '' || name === 'street') && fields[name] !== before[name] : fields[name],
   )
   return Object.fromEntries(changed.map(name => [name, fields[name]]))
 }
 
-/** Send the change of one item. Throws: Problem, Unreachable. */
-export const send = (kind: Kind, code: string, on: string, changed: Partial<Fields>): Promise<ReferenceChange> =>
-  api.post(PATHS[kind], { key: uuid(), body: { ...changed, code, on } })
+/** Send the change of one item; a new one has no code yet. Throws: Problem, Unreachable. */
+export const send = (
+  kind: Kind,
+  code: string | undefined,
+  on: string,
+  changed: Partial<Fields>,
+): Promise<ReferenceChange> => api.post(PATHS[kind], { key: uuid(), body: { ...changed, code: code!, on } })

@@ -19,13 +19,21 @@ const zh = {
   newReply: '新的常用语',
 
   // One item
-  code: '编码',
-  codeHow: { category: '两位数字是大类，四位数字是小类', place: '小写字母、数字和横线，如c01-g09' },
+  englishName: '英文名称（可不填）',
+  firstLevel: '所属大类',
+  newFirstLevel: '无，这是一个新的大类',
+  streetHow: '用于筛选和统计。由区直管的社区不用填。',
+  remove: '删除',
+  removeHow: (name: string): string =>
+    `删除“${name}”？删除社区时，它的网格一并删除。变更记录会保留，以后可以重新启用。`,
+  removeNow: '确认删除',
+  keep: '不删除',
   fields: {
     name_zh: '中文名称',
     name_en: '英文名称',
     tier: '层级',
     parent: '上级',
+    street: '所属街道',
     kind: '类型',
     department: '责任部门',
     urgency: '紧急程度',
@@ -46,7 +54,7 @@ const zh = {
   urgencies: { U: '紧急', N: '一般', X: '复杂', M: '调解', P: '信访' } as Record<string, string>,
   within: (n: string, unit: string): string =>
     n + ({ h: '小时', wh: '个工作小时', wd: '个工作日', d: '日' }[unit] ?? unit),
-  limitHow: '2h是2小时，4wh是4个工作小时，3wd是3个工作日，30d是30日',
+  limitHow: '如2小时、4个工作小时、3个工作日、30日',
   close: '从这一天起停用',
   closeHow: '不再提供选择。已有案件保留原来的名称，以后可以重新启用。',
   noSuccessor: '没有',
@@ -105,7 +113,23 @@ const zh = {
   fileHow:
     '表格（.xlsx、.xls、.et、.ods）或文本（.csv）；社区和网格的边界用GeoJSON（.geojson）。只改文件中有的行和列，其余不变。',
   present: '下载现有数据，改好后再导入：',
-  tables: { categories: '类别', departments: '部门', places: '地点' },
+  tables: { communities: '社区和网格', categories: '类别', departments: '部门', places: '地点（含编码）' },
+  placesFile: '社区和网格名单',
+  placesHow:
+    '表格（.xlsx、.xls、.et）或.csv文件，每个网格一行，有“社区”“网格”两列即可，“街道”一列可有可无。标题、序号和合并单元格不用改。',
+  template: '下载模板（含已有的社区和网格）',
+  changedFile: '文件在选择后改动过，请重新选择。',
+  checking: '正在检查文件…',
+  importing: '正在导入…离开本页也会继续。',
+  progress: '进度',
+  failed: '没能处理完，数据没有改动。请再试一次。',
+  places: (communities: number, grids: number): string =>
+    [communities && `${communities} 个社区`, grids && `${grids} 个网格`].filter(Boolean).join('、'),
+  wouldAdd: (places: string): string => `将新增 ${places}`,
+  added: (places: string): string => `已导入 ${places}。`,
+  existing: '已有的社区',
+  noGrids: '还没有网格',
+  comma: '、',
   outlines: '边界',
   coordinatesOf: '边界的坐标系',
   coordinates: { 'wgs-84': 'WGS-84（卫星定位、测绘）', 'gcj-02': 'GCJ-02（高德、腾讯等地图）' },
@@ -139,16 +163,21 @@ const en: typeof zh = {
   repliesHow: 'Staff can use them wherever they write a note, a question or a reason.',
   newReply: 'New text',
 
-  code: 'Code',
-  codeHow: {
-    category: 'Two digits for the first level, four below it',
-    place: 'Lower-case letters, digits and dashes, such as c01-g09',
-  },
+  englishName: 'English name (optional)',
+  firstLevel: 'First level',
+  newFirstLevel: 'None: this is a new first level',
+  streetHow: 'For filters and figures. Leave it empty if the district governs the community directly.',
+  remove: 'Remove',
+  removeHow: name =>
+    `Remove “${name}”? A community takes its grids with it. The change stays on record and can be undone.`,
+  removeNow: 'Remove it',
+  keep: 'Keep it',
   fields: {
     name_zh: 'Chinese name',
     name_en: 'English name',
     tier: 'Tier',
     parent: 'Part of',
+    street: 'Street office',
     kind: 'Kind',
     department: 'Department',
     urgency: 'Urgency',
@@ -229,7 +258,33 @@ const en: typeof zh = {
   fileHow:
     'A workbook (.xlsx, .xls, .et, .ods) or text (.csv), or the outlines of communities and grids as GeoJSON (.geojson). Rows and columns that it lacks stay as they are.',
   present: 'Download what there is, change it and import it again:',
-  tables: { categories: 'Categories', departments: 'Departments', places: 'Places' },
+  tables: {
+    communities: 'Communities and grids',
+    categories: 'Categories',
+    departments: 'Departments',
+    places: 'Places with codes',
+  },
+  placesFile: 'List of communities and grids',
+  placesHow:
+    'A workbook (.xlsx, .xls, .et) or .csv file with a row for each grid and the columns 社区 and 网格; 街道 is optional. Titles, row numbers and merged cells may stay.',
+  template: 'Download the template, with the places on record',
+  changedFile: 'The file has changed since you chose it. Choose it again.',
+  checking: 'Checking the file…',
+  importing: 'Importing… This goes on if you leave the page.',
+  progress: 'Progress',
+  failed: 'It could not be finished, and nothing has changed. Please try again.',
+  places: (communities, grids) =>
+    [
+      communities && `${communities} ${communities === 1 ? 'community' : 'communities'}`,
+      grids && `${grids} ${grids === 1 ? 'grid' : 'grids'}`,
+    ]
+      .filter(Boolean)
+      .join(' and '),
+  wouldAdd: places => `${places} would be added`,
+  added: places => `${places} imported.`,
+  existing: 'on record',
+  noGrids: 'No grids yet',
+  comma: ', ',
   outlines: 'Outlines',
   coordinatesOf: 'Coordinates of the outlines',
   coordinates: { 'wgs-84': 'WGS-84 (satellites, surveys)', 'gcj-02': 'GCJ-02 (Amap, Tencent and other Chinese maps)' },

@@ -1,0 +1,21 @@
+"""How the loading of a file tells its progress. Pure."""
+
+from collections.abc import Iterator, Sequence
+from typing import Protocol, TypeVar
+
+from chassis.yielding import iter_yielding
+from contracts.registry.views.imports import ImportState
+
+T = TypeVar("T")
+
+
+class Progress(Protocol):
+    """Follows a loop over the rows of a file."""
+
+    def __call__(self, state: ImportState, items: Sequence[T], /) -> Iterator[T]:
+        """Yield the items, and let the service's other work go on meanwhile."""
+
+
+def untold(_state: ImportState, items: Sequence[T], /) -> Iterator[T]:
+    """Yield the items without telling anybody."""
+    return iter_yielding(items)

@@ -1,0 +1,1 @@
+"""Files of reference data that are checked and loaded in the background."""

@@ -1,0 +1,44 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { attempt } from '../../api/attempt'
+import { api } from '../../api/client'
+import { url } from '../../api/routes'
+import { uuid } from '../../outbox/ids'
+import { nameOfCode, touchedBy } from './data'
+import { t } from './words'
+
+/** Removes a community or grid that has neither open cases nor staff. */
+const props = defineProps<{ code: string }>()
+const emit = defineEmits<{ removed: [] }>()
+
+const isAsked = ref(false)
+const sending = attempt()
+const isUnused = computed(() => {
+  const { cases, people } = touchedBy('place', props.code)
+  return !cases && !people.length
+})
+
+const remove = () =>
+  sending.run(async () => {
+    await api.post(url('/reference/places/{code}/removal', { code: props.code }), { key: uuid(), body: {} })
+    emit('removed')
+  })
+</script>
+
+<template>
+  <section v-if="isUnused">
+    <button v-if="!isAsked" type="button" class="button" @click="isAsked = true">{{ t.remove }}</button>
+    <template v-else>
+      <p role="status">{{ t.removeHow(nameOfCode('place', code)) }}</p>
+      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <button type="button" class="button" :disabled="sending.busy" @click="remove">{{ t.removeNow }}</button>
+      <button type="button" class="button plain" @click="isAsked = false">{{ t.keep }}</button>
+    </template>
+  </section>
+</template>
+
+<style scoped>
+p {
+  margin-bottom: var(--gap-2);
+}
+</style>
