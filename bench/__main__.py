@@ -17,6 +17,7 @@ import msgspec
 from bench import against as against_bench
 from bench import desks as desk_bench
 from bench import figures as figure_bench
+from bench import imports as import_bench
 from bench import search as search_bench
 from bench import tables
 from bench import votes as vote_bench
@@ -29,7 +30,7 @@ from ops.runtime.department_settings import settings
 from ops.runtime.display import Display
 from ops.runtime.mode import refuse_production
 from ops.runtime.processes import STOP_STAGES
-from ops.runtime.startup import Startup
+from ops.runtime.startup import Startup, delete_data
 from ops.runtime.status import components
 from ops.runtime.supervision import Supervisor
 from ops.servers.servers import Servers
@@ -42,6 +43,7 @@ SEARCH_FOLDER = REPOSITORY / "var" / "bench-search"
 FIGURES_FOLDER = REPOSITORY / "var" / "bench-figures"
 DESKS_FOLDER = REPOSITORY / "var" / "bench-desks"
 VOTE_FOLDER = REPOSITORY / "var" / "bench-vote"
+ROSTER_FOLDER = REPOSITORY / "var" / "bench-roster"
 Shown = TypeVar("Shown")
 
 
@@ -56,6 +58,8 @@ Shown = TypeVar("Shown")
 @click.option("--desks", is_flag=True, help="Measure the list of every desk instead.")
 @click.option("--figures", is_flag=True, help="Measure figures, rankings and the cases behind them instead.")
 @click.option("--vote", is_flag=True, help="Measure the ballots of 3,050 households instead.")
+@click.option("--roster", is_flag=True, help="Measure the import of a roster by address instead.")
+@click.option("--persons", default=import_bench.PERSONS, show_default=True, help="How many with --roster.")
 @click.option(
     "--against",
     metavar="REVISION",
@@ -77,6 +81,8 @@ def main(
     cases: int | None,
     against: str | None,
     *,
+    persons: int,
+    roster: bool,
     smoke: bool,
     search: bool,
     desks: bool,
@@ -95,6 +101,10 @@ def main(
         voted = _measure_vote(quiet=as_json)
         _print_results(voted, tables.vote, as_json=as_json)
         sys.exit(0 if voted.counted == voted.households else 1)
+    elif roster:
+        imported = _measure_roster(persons, quiet=as_json)
+        _print_results(imported, import_bench.show, as_json=as_json)
+        sys.exit(0 if imported.meets_goals else 1)
     elif search:
         found = _measure_search(cases or search_bench.CASES, quiet=as_json)
         _print_results(found, tables.search, as_json=as_json)
@@ -155,6 +165,14 @@ def _measure_vote(*, quiet: bool) -> vote_bench.VoteFigures:
         pids = {each.name: each.pid for each in components(cell) if each.pid}
         with display.stage(f"{vote_bench.CONNECTIONS} connections have cast the ballots of an estate"):
             return vote_bench.measure(cell, pids)
+
+
+def _measure_roster(persons: int, *, quiet: bool) -> import_bench.RosterFigures:
+    cell, display = Cell(ROSTER_FOLDER), Display(quiet=quiet)
+    # Whoever has been imported once would be known.
+    delete_data(cell)
+    with _running_cell(cell, display), display.stage(f"Rosters of up to {persons:,} persons are imported"):
+        return import_bench.measure(cell, persons)
 
 
 def _measure_search(cases: int, *, quiet: bool) -> search_bench.SearchFigures:

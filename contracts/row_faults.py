@@ -9,10 +9,18 @@ COLUMNS = {
     "address": Text("registered address", "户籍地址"),
     "area_m2": Text("area", "建筑面积"),
     "birthday": Text("date of birth", "出生日期"),
+    "building": Text("building", "楼"),
     "code": Text("code of the unit", "房屋编码"),
+    "community": Text("community", "社区"),
     "date": Text("date", "日期"),
     "died_on": Text("date of death", "死亡日期"),
+    "doorway": Text("doorway", "单元"),
+    "estate": Text("estate", "小区"),
     "fictional": Text("fictional", "虚构"),
+    "flat": Text("flat", "门牌"),
+    "floor": Text("floor", "楼层"),
+    "grid": Text("grid", "网格"),
+    "home": Text("address", "住址"),
     "household": Text("household code", "户编码"),
     "id_kind": Text("kind of document", "证件类型"),
     "id_number": Text("identity number", "身份证号"),
@@ -71,7 +79,10 @@ REASONS = {
         "is hidden or filtered out; show it if it is to be imported, or else delete it",
         "被隐藏或筛选掉了；需要导入的请取消隐藏和筛选，不需要的请删除",
     ),
-    "household_has_head": Text("this household has a head already", "这一户已经有户主"),
+    "household_has_head": Text(
+        "this household has a head already; a home has one, so give another relation",
+        "这一户已经有户主；一套住房只登记一名户主，其余的人请改写关系，如“其他”",
+    ),
     "length": Text("is too long or has signs that cannot be printed", "太长，或含有无法显示的字符"),
     "no_such_birthday": Text("contains a date that does not exist", "其中的出生日期不存在"),
     "not_a_code": Text("is not a code; copy it from the list of units", "不是编码，请从房屋清单中复制"),
@@ -141,6 +152,66 @@ REASONS = {
         "is not a household of your community on that day", "不是本社区的户编码，或那时还没有这一户"
     ),
     "unknown_place": Text("is not a place of your community", "不是本社区的位置编码"),
+    # Addresses
+    "address_is_a_date": Text(
+        "was turned into a date by the spreadsheet; format the column as text and type it again",
+        "被表格软件改成了日期；请把这一列设为文本格式后重新填写",
+    ),
+    "another_community": Text(
+        "is not yours; leave the row to that community, or to the administrator",
+        "不是本社区；请把这一行交给那个社区或管理员导入",
+    ),
+    "building_elsewhere": Text(
+        "is not the one that this building has on record or in another row; a building lies in one grid",
+        "与这栋楼已登记的或其他行填写的网格不同；一栋楼只属于一个网格，请改成一致",
+    ),
+    "building_missing": Text(
+        "names no building; write it as 幸福小区3号楼2单元101", "缺少楼号，请写成“幸福小区3号楼2单元101”"
+    ),
+    "community_needed": Text(
+        "is needed to tell where this home is; add it in a column 社区",
+        "无法从住址判断，请在“社区”一列中写明",
+    ),
+    "doorway_missing": Text(
+        "names no doorway, and this building has some; add it", "缺少单元，而这栋楼分单元，请补上单元号"
+    ),
+    "doorway_unknown": Text(
+        "names a doorway, and this flat is on record without one; leave it out",
+        "写了单元，而这个门牌登记时不分单元，请去掉单元号",
+    ),
+    "flat_missing": Text(
+        "names no flat; write it as 3号楼2单元101 or 平房5号", "缺少门牌，请写成“3号楼2单元101”或“平房5号”"
+    ),
+    "grid_needed": Text(
+        "is needed for a new building, as the community has several; add it in a column 网格",
+        "这栋楼还没有登记，而社区有几个网格；请在“网格”一列中写明，或核对小区名称和楼号",
+    ),
+    "no_grids": Text(
+        "does not exist in this community yet; add its grids first", "这个社区还没有网格，请先添加网格"
+    ),
+    "no_such_community": Text(
+        "is not on record; write it as in the list of communities, or add it there first",
+        "没有这个社区；请按社区名单中的名称填写，或先添加这个社区",
+    ),
+    "no_such_grid": Text(
+        "is not one grid of this community; write it as in the list of grids, or add it there first",
+        "对不上这个社区的网格；请按网格名单中的名称填写，或先添加这个网格",
+    ),
+    "not_an_address": Text(
+        "cannot be read; write it as 幸福小区3号楼2单元101, 幸福小区3-2-101 or 河边平房5号",
+        "看不出楼号和门牌，请写成“幸福小区3号楼2单元101”“幸福小区3-2-101”或“河边平房5号”",
+    ),
+    "place_closes": Text(
+        "is new, in a grid or building that is about to be closed; import it after that day",
+        "所在的网格或楼栋即将撤销，不能新增住房；请在撤销生效后再导入",
+    ),
+    "several_buildings": Text(
+        "fits several buildings; add the estate or the grid", "有几栋楼都符合，请写明小区或网格"
+    ),
+    "several_homes": Text(
+        "fits several doorways or homes of the same name; ask the administrator to rename one",
+        "这栋楼登记了几个同名的单元或门牌，请管理员先改正名称",
+    ),
 }
 _WRONG = Text("is not right", "有误")
 

@@ -8,7 +8,7 @@ from uuid import UUID
 import msgspec
 
 from contracts.limits import described
-from contracts.registry.views.people import ColumnRead, ImportKind, RowFault
+from contracts.registry.views.people import ColumnRead, ImportKind, NewPlaces, RowFault
 
 
 class ImportState(StrEnum):
@@ -53,6 +53,7 @@ class ImportView(msgspec.Struct, frozen=True, kw_only=True):
     columns: tuple[ColumnRead, ...]
     passed_over: Annotated[tuple[int, ...], described("Rows with totals, notes or a repeated heading.")]
     other_phones: Annotated[tuple[int, ...], described("Rows whose phone differs from the record.")] = ()
+    new_places: NewPlaces | None = None
 
 
 class ImportFile(msgspec.Struct, frozen=True, kw_only=True):

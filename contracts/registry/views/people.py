@@ -85,6 +85,26 @@ class ColumnRead(msgspec.Struct, frozen=True, kw_only=True):
     read_as: str | None
 
 
+class GrownBuilding(msgspec.Struct, frozen=True, kw_only=True):
+    """A building that a file adds, or adds homes to, with the Chinese names of the places above it."""
+
+    community: str
+    grid: str
+    name: str
+    is_new: bool
+    homes: Annotated[int, described("How many homes are new.")]
+    resembles: Annotated[str | None, described("An estate nearby that a new name may be a misspelling of.")]
+
+
+class NewPlaces(msgspec.Struct, frozen=True, kw_only=True):
+    """How many places the addresses in a file add, and the first 500 buildings, doubtful ones first."""
+
+    buildings: int
+    doorways: int
+    homes: int
+    items: tuple[GrownBuilding, ...]
+
+
 class ImportReport(msgspec.Struct, frozen=True, kw_only=True):
     """The result of checking or importing a file. If it has any fault, nothing is imported.
 
@@ -101,6 +121,7 @@ class ImportReport(msgspec.Struct, frozen=True, kw_only=True):
     passed_over: tuple[int, ...] = ()
     corrected: int = 0
     other_phones: tuple[int, ...] = ()
+    new_places: NewPlaces | None = None
 
 
 class EarlierValue(msgspec.Struct, frozen=True, kw_only=True):

@@ -27,7 +27,7 @@ from gateway.settings import MIB
 routes = Routes("imports", "Long files of persons and units, imported in the background.")
 
 _IMPORT = "/people/import-jobs/<uuid:import_id>"
-_EDITORS = only(Role.COMMITTEE, Role.CLERK)
+_EDITORS = only(Role.COMMITTEE, Role.CLERK, Role.OPERATOR)
 _CSV = "text/csv"
 _XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 # Registry reads the file before it answers.
@@ -64,7 +64,7 @@ def start_import(form: dict[str, Any]) -> Response:
     Up to 50,000 rows and 20 MB, or 5 MB once compressed; a larger file is refused at once. All rows are
     imported, or none. With `skip_faulty`, the valid rows are imported and the others are returned in the
     result file. With `dry_run` nothing is imported. With `correct`, persons on record are updated where the
-    file differs.
+    file differs. An operator imports for the whole district, without `correct`.
     """
     command = command_id(principal().subject)
     key = send_query(GetImportKey())

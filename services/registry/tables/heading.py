@@ -1,7 +1,7 @@
 """Finds a table's heading, which may follow titles and notes and may span two rows. Pure."""
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Container, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from services.registry.tables.cells import Row, compact
@@ -18,6 +18,9 @@ class Layout:
     `needed` lists the mandatory columns. A name in `alternatives` may match several columns of a file; the
     first non-empty cell is used. A file with a hidden row is refused, unless `reports_hidden` says that
     the reader of its lines reports such a row itself.
+
+    Of `one_of` a file needs at least one; where it has none, a heading in `stand_ins` is read as the column
+    given there.
     """
 
     def __init__(
@@ -27,7 +30,10 @@ class Layout:
         needed: Sequence[str],
         alternatives: Sequence[str] = (),
         reports_hidden: bool = False,
+        one_of: Sequence[str] = (),
+        stand_ins: Mapping[str, str] | None = None,
     ) -> None:
+        self.one_of, self.stand_ins = tuple(one_of), stand_ins or {}
         self.reports_hidden = reports_hidden
         self.columns, self.needed, self.alternatives = columns, tuple(needed), frozenset(alternatives)
         self._names = {
@@ -50,6 +56,13 @@ class Layout:
         """Return a heading's rank in the order of preference."""
         text = _normalise(heading)
         return self._order.get(text, self._order.get(_REMARKS.sub("", text), len(self._order)))
+
+    def missing(self, names: Container[str | None]) -> list[str]:
+        """Return the preferred headings of the needed columns that are not among `names`."""
+        found = [self.called(name) for name in self.needed if name not in names]
+        if self.one_of and not any(name in names for name in self.one_of):
+            found.append("/".join(map(self.called, self.one_of)))
+        return found
 
     def called(self, name: str) -> str:
         """Return the preferred heading of a column."""
@@ -84,7 +97,7 @@ def find(rows: Sequence[Row], layout: Layout) -> Heading | None:
 def check(heading: Heading | None, layout: Layout) -> Heading:
     """Check that all needed columns are there. Raises: UnfitFile."""
     names = set() if heading is None else _column_names(heading)
-    missing = [layout.called(name) for name in layout.needed if name not in names]
+    missing = layout.missing(names)
     if heading is None or missing:
         raise UnfitFile("column_missing", columns="、".join(missing))
     return heading
@@ -105,11 +118,15 @@ def _candidate_headings(rows: Sequence[Row], layout: Layout) -> Iterator[Heading
 
 
 def _build_heading(texts: Sequence[str], layout: Layout, *, below: int) -> Heading:
-    columns = (
+    columns = [
         Column(position, text, layout.name_of(text) if len(text) <= _LONGEST else None)
         for position, text in enumerate(texts)
         if text
-    )
+    ]
+    if not any(each.name in layout.one_of for each in columns):
+        columns = [
+            each._replace(name=layout.stand_ins.get(compact(each.heading), each.name)) for each in columns
+        ]
     return Heading(tuple(columns), below)
 
 
@@ -131,6 +148,8 @@ def _merge_two_rows(upper: list[str], lower: list[str], layout: Layout) -> list[
             texts.append(both if layout.knows(both) and below != above else below)
         elif layout.knows(both):
             texts.append(both)
+        elif layout.name_of(above) in layout.one_of and layout.knows(below):
+            texts.append(below)
         else:
             return None
     return texts

@@ -102,7 +102,7 @@ def _find_sheet(content: bytes, layout: Layout, most: int) -> tuple[Sequence[Row
 
 
 def _has_needed_columns(heading: Heading, layout: Layout) -> bool:
-    return set(layout.needed) <= {column.name for column in heading.columns}
+    return not layout.missing({column.name for column in heading.columns})
 
 
 def _should_skip(row: Row, line: Line, heading: Heading, layout: Layout) -> bool:
@@ -113,7 +113,7 @@ def _should_skip(row: Row, line: Line, heading: Heading, layout: Layout) -> bool
     first = compact(filled[0]) if filled else ""
     if not first or _TOTAL_ALONE.fullmatch(first):
         return True
-    if all(name in line.cells for name in layout.needed):
+    if not layout.missing(line.cells):
         return False
     return _TOTAL.match(first) is not None or (len(filled) == 1 and _NOTE.match(first) is not None)
 

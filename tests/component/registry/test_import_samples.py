@@ -2,6 +2,7 @@
 
 import csv
 import io
+import re
 from datetime import date
 from pathlib import Path
 
@@ -13,12 +14,15 @@ from openpyxl.worksheet.worksheet import Worksheet
 from contracts.registry.views.people import ImportKind
 from ops.commands.people import sample_
 from services.registry.residents.imports import units
+from services.registry.residents.imports.addresses.placing import Written, place
 from services.registry.residents.imports.columns import Faults
-from services.registry.residents.imports.layouts import LAYOUTS
+from services.registry.residents.imports.layouts import ADDRESS, LAYOUTS
 from services.registry.residents.imports.newcomer import parse_newcomer
 from services.registry.residents.imports.sample import sample
+from services.registry.tables.cells import Cell
 from services.registry.tables.errors import UnfitFile
 from services.registry.tables.reader import Table, read
+from tests.unit.registry.test_addresses import a_directory
 
 TODAY = date(2026, 6, 1)
 KINDS = pytest.mark.parametrize("kind", list(ImportKind))
@@ -52,11 +56,17 @@ def test_a_sample_is_read_column_by_column_once_it_is_filled_in(kind: ImportKind
     found, faults = table(kind, filled_in(kind)), Faults()
     assert len(found.lines) == 2
     assert None not in [column.name for column in found.columns]
+    rows = {line.number: Written._make(line.text(name) or "" for name in ADDRESS) for line in found.lines}
+    (home,) = set(place(rows, a_directory(), faults, community=None).values())
+    lines = [
+        line._replace(cells={**line.cells, "code": Cell(home), "household": Cell(home)})
+        for line in found.lines
+    ]
     if kind is ImportKind.UNITS:
-        (deed,) = units.parse_deeds(found.lines, faults, demo=True, today=TODAY)
+        (deed,) = units.parse_deeds(lines, faults, demo=True, today=TODAY)
         assert len(deed.owners) == 2
     else:
-        people = [parse_newcomer(line, faults, demo=True, today=TODAY).person for line in found.lines]
+        people = [parse_newcomer(line, faults, demo=True, today=TODAY).person for line in lines]
         assert [each.name for each in people] == ["示例甲", "示例乙"]
     assert faults.found == []
 
@@ -73,6 +83,11 @@ def test_a_sample_explains_columns_that_are_read() -> None:
         rows = [(ImportKind(row["kind"]), row["column"]) for row in csv.DictReader(stream)]
     assert len(set(rows)) == len(rows)
     assert [column for kind, column in rows if column not in LAYOUTS[kind].columns] == []
+
+
+@KINDS
+def test_a_sample_names_no_place_of_the_demo(kind: ImportKind) -> None:
+    assert not re.search("c0[1-5]|阳泉|四矿|矿区|0303", str(table_of(io.BytesIO(sample(kind)))))
 
 
 def test_the_machine_writes_the_same_table(tmp_path: Path) -> None:

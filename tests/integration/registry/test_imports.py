@@ -303,7 +303,6 @@ def test_every_unit_that_is_not_right_is_named(estate: Database) -> None:
         (5, "place", "unknown_place"),
         (6, "owner_organisation", "person_or_organisation"),
         (7, "owner_name", "required"),
-        (8, "since", "out_of_range"),
         (10, "code", "rows_differ"),
         (10, "owner_name", "twice_in_the_file"),
         (11, "code", "not_a_code"),

@@ -178,7 +178,7 @@ def test_who_does_not_keep_persons_changes_and_reveals_nothing(
     [
         ({"household": FOREIGN}, "unknown_household"),
         ({"household": "\0"}, "unknown_household"),
-        ({"since": date(2012, 5, 31)}, "unknown_household"),
+        ({"since": date(1900, 5, 31)}, "unknown_household"),
         ({"since": date(2099, 1, 1)}, "unknown_household"),
         ({"id_number": "110105194912310021"}, "invalid"),
         ({"id_number": NUMBER}, "conflict"),

@@ -196,6 +196,7 @@ def test_every_fault_has_words_that_say_what_to_do() -> None:
             "places/calendar",
             "places/reference",
             "residents/imports",
+            "residents/imports/addresses",
             "residents/people",
             "tables",
         )

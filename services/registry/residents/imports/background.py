@@ -38,7 +38,7 @@ from services.registry.residents.imports.plan import (
     lines_of,
 )
 from services.registry.residents.imports.result_file import result_file
-from services.registry.residents.people.authority import managed_community
+from services.registry.residents.people.authority import imported_community
 from services.registry.residents.people.settings import person_settings
 from services.registry.tables.reader import Table, read
 
@@ -49,7 +49,7 @@ _STEP = 1_000
 
 def start(command: StartImport, uow: UnitOfWork) -> ImportReceipt:
     """导入: validate a file and queue its import. Raises: Forbidden, UnfitFile, TooManyImports."""
-    managed_community(uow.principal)
+    imported_community(uow.principal, correct=command.correct)
     rows = len(_read_encrypted_table(command.content, command.kind).lines)
     under_way = jobs.count_unfinished(uow.connection, uow.principal.subject)
     job = imports.new_job(command, uow.principal, rows=rows, under_way=under_way, now=uow.now)
@@ -108,10 +108,12 @@ def _run_import(job: Job, uow: UnitOfWork, database: Database) -> Job:
     assert job.content is not None, "a finished import is not taken"
     table = _read_encrypted_table(job.content, job.kind)
     lines = lines_of(table, job.kind)
-    terms = ImportOptions(job.kind, job.correct, managed_community(job.principal), local_day(uow.now))
+    community = imported_community(job.principal, correct=job.correct)
+    terms = ImportOptions(job.kind, job.correct, community, local_day(uow.now))
     compare = compare_valid_rows if job.skip_faulty else compare_rows
     plan: Plan = compare(uow.connection, table, lines, terms, tell(ImportState.CHECKING))
     if not job.dry_run and (job.skip_faulty or not plan.report.faults):
+        repository.prefer_indexes(uow.connection)
         write(plan, uow, tell(ImportState.WRITING))
     result = seal_for(_registry_recipient().public, result_file(table, lines, plan.report, job))
     return imports.finish(job, plan.report, result, now=uow.now)

@@ -27,8 +27,9 @@ def change_of(each: Newcomer, found: RegisteredPerson, faults: Faults) -> Change
     """
     assert found.latest is not None, "whoever lives somewhere has a residence"
     person = merge_details(found.person, each.person)
+    relation = each.relation if each.has_relation else found.latest.relation
     residence = ended_by_death(
-        msgspec.structs.replace(found.latest, household=each.household, relation=each.relation),
+        msgspec.structs.replace(found.latest, household=each.household, relation=relation),
         found.latest,
         died=found.person.died_on,
         dies=person.died_on,

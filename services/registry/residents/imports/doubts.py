@@ -22,7 +22,6 @@ class AmbiguityResolver:
         rows: Iterable[Newcomer],
         register: Register,
         households: Mapping[str, Household],
-        community: str,
         *,
         correct: bool,
     ) -> None:
@@ -33,7 +32,7 @@ class AmbiguityResolver:
             self._numbers[listed].add(each.person.id_number)
         self._names = {(household, name) for household, name, _ in self._numbers}
         self._birthdays = {(household, birthday) for household, _, birthday in self._numbers}
-        self._register, self._households, self._community = register, households, community
+        self._register, self._households = register, households
 
     def is_meant(self, each: Newcomer, doubt: DoubtfulPerson) -> bool:
         """Return whether a row corrects the identity number, birthday or name of a person on record.
@@ -50,7 +49,8 @@ class AmbiguityResolver:
         if doubt.code != "of_another_name":
             return True
         return (
-            known.latest.relation is each.relation
+            each.has_relation
+            and known.latest.relation is each.relation
             and (each.household, name_of(known.person.name)) not in self._names
             and not self._register.at_home(each.household, each.person.name)
         )
@@ -75,9 +75,9 @@ class AmbiguityResolver:
         return (
             before is not None
             and each.person.id_number is not None
-            and before.community == self._community
+            and before.community == self._households[each.household].community
             and each.since in (None, known.latest.valid_from)
-            and self._households[each.household].exists_on(known.latest.valid_from)
+            and self._households[each.household].stands_until(known.latest.valid_from)
         )
 
     def may_be_renamed(self, each: Newcomer, done: set[UUID]) -> bool:
@@ -85,7 +85,7 @@ class AmbiguityResolver:
         return any(
             known.person.person_id not in done
             and known.latest is not None
-            and known.latest.relation is each.relation
+            and each.may_be(known.latest.relation)
             and None in (each.person.id_number, known.person.id_number)
             and not self._is_listed(known, each.household)
             for known in self._register.of_age(each.household, each.person.birthday)

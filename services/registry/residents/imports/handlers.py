@@ -19,6 +19,7 @@ from contracts.registry.queries.people import CheckRows
 from contracts.registry.views.people import ImportReport, Relation
 from services.registry import metrics
 from services.registry.residents.imports import repository
+from services.registry.residents.imports.addresses import repository as addresses
 from services.registry.residents.imports.changes import Change
 from services.registry.residents.imports.errors import BrokenRows
 from services.registry.residents.imports.plan import Plan, plan
@@ -66,13 +67,15 @@ def import_rows(message: ImportRows, uow: UnitOfWork) -> ImportReport:
 
 def write(plan: Plan, uow: UnitOfWork, pace: Callable[[Iterable[Any]], Iterable[Any]] = iter) -> None:
     """Apply the changes of an import plan."""
+    if plan.placed.directory is not None and plan.placed.directory.added:
+        addresses.save(plan.placed.directory, uow, pace)
     _prefetch_persons([each.person.person_id for each in plan.changes], uow)
     _prefetch_persons([each.person.person_id for each in plan.newcomers], uow)
     _demote_changed_heads(plan.changes, uow)
     _save_corrections(pace(plan.changes), uow)
     _save_newcomers(pace(plan.newcomers), uow)
     if plan.deeds:
-        _save_deeds(plan.deeds, uow)
+        _save_deeds(plan, uow, pace)
     uow.after_commit(lambda: metrics.IMPORTED.labels(plan.report.kind).inc(plan.report.new))
 
 
@@ -115,11 +118,11 @@ def _save_newcomers(newcomers: Iterable[RegisteredPerson], uow: UnitOfWork) -> N
             uow.store(ResidenceStore).put(person.person_id, residence)
 
 
-def _save_deeds(deeds: list[Deed], uow: UnitOfWork) -> None:
+def _save_deeds(plan: Plan, uow: UnitOfWork, pace: Callable[[Iterable[Deed]], Iterable[Deed]]) -> None:
     """Add new units, and transfer the ownership of existing ones."""
-    known = repository.property_of(uow.connection, deeds)
+    known = repository.property_of(uow.connection, plan.deeds, plan.placed.new_households())
     persons = dict(known.persons)
-    for deed in deeds:
+    for deed in pace(plan.deeds):
         for owner in deed.owners:
             _ensure_owner(owner, persons, uow)
         unit = known.units.get(deed.code)
@@ -163,7 +166,7 @@ def _build_unit(deed: Deed, known: ExistingProperty) -> Unit:
         place=deed.place,
         use=deed.use,
         area_hundredths_m2=deed.area_hundredths_m2,
-        valid_from=known.began[deed.place],
+        valid_from=min(deed.since or date.max, known.began[deed.place]),
     )
 
 

@@ -115,7 +115,7 @@ def view(job: Job, progress: Progress) -> ImportView:
         requested_at=job.requested_at,
         expires_at=job.expires_at,
         rows=job.rows,
-        handled=job.rows if is_over else progress.handled,
+        handled=job.rows if is_over else min(progress.handled, job.rows),
         new=report.new,
         known=report.known,
         corrected=report.corrected,
@@ -124,4 +124,5 @@ def view(job: Job, progress: Progress) -> ImportView:
         columns=report.columns,
         passed_over=report.passed_over,
         other_phones=report.other_phones,
+        new_places=report.new_places,
     )

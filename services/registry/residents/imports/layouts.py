@@ -3,6 +3,46 @@
 from contracts.registry.views.people import ImportKind
 from services.registry.tables.heading import Layout
 
+# The columns that say where a home is, from the largest place to the smallest.
+ADDRESS = {
+    "community": ("社区", "社区名称", "所属社区", "所在社区", "居委会", "村社区", "社区居委会"),
+    "grid": ("网格", "网格名称", "所属网格", "所在网格", "网格号", "网格编号"),
+    "estate": ("小区", "小区名称", "所属小区", "所在小区", "居住小区", "楼院", "院落", "小区/街巷", "街巷"),
+    "building": (
+        "楼",
+        "楼号",
+        "楼栋",
+        "楼栋号",
+        "楼栋名称",
+        "楼幢",
+        "楼幢号",
+        "栋",
+        "栋号",
+        "幢",
+        "幢号",
+        "楼座",
+    ),
+    "doorway": ("单元", "单元号", "门洞", "楼门", "楼门号"),
+    "floor": ("楼层", "层", "所在楼层"),
+    "flat": ("门牌", "门牌号", "门牌号码", "房号", "房间号", "房间", "室号", "户室", "户室号", "室", "门号"),
+    "home": (
+        "住址",
+        "现住址",
+        "家庭住址",
+        "家庭地址",
+        "详细住址",
+        "详细地址",
+        "居住地址",
+        "现居住地址",
+        "现居住地",
+        "居住地",
+        "现住地址",
+        "房屋地址",
+        "房屋坐落",
+        "坐落",
+    ),
+}
+
 LAYOUTS: dict[ImportKind, Layout] = {
     ImportKind.PERSONS: Layout(
         {
@@ -62,9 +102,12 @@ LAYOUTS: dict[ImportKind, Layout] = {
             "address": ("户籍地址", "户籍所在地", "户口所在地", "户籍地", "户籍详细地址", "地址"),
             "since": ("入住日期", "入住时间", "迁入日期", "迁入时间", "搬入日期", "居住开始日期"),
             "died_on": ("死亡日期", "去世日期", "死亡时间", "去世时间", "死亡年月日", "date of death"),
+            **ADDRESS,
         },
-        needed=("household", "relation", "name"),
-        alternatives=("phone",),
+        needed=("name",),
+        one_of=("home", "flat", "household"),
+        alternatives=("phone", "home"),
+        stand_ins={"地址": "home"},
         reports_hidden=True,
     ),
     ImportKind.UNITS: Layout(
@@ -97,8 +140,12 @@ LAYOUTS: dict[ImportKind, Layout] = {
             "owner_id_kind": ("产权人证件类型", "产权人证件种类", "业主证件类型", "证件类型", "证件种类"),
             "owner_organisation": ("产权单位", "产权单位名称", "单位名称"),
             "since": ("取得日期", "取得时间", "登记日期", "过户日期", "产权取得日期"),
+            **ADDRESS,
         },
-        needed=("code", "area_m2"),
+        needed=("area_m2",),
+        one_of=("home", "flat", "code"),
+        alternatives=("home",),
+        stand_ins={"地址": "home"},
         reports_hidden=True,
     ),
 }

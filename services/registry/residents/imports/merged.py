@@ -32,11 +32,12 @@ def _is_merged(lines: Sequence[Line]) -> bool:
     return (
         len(given) < len(codes)
         and len(set(given)) == len(given)
-        and all(_is_head(line) == (_HOUSEHOLD in line.cells) for line in lines)
+        and all(is_head(line) == (_HOUSEHOLD in line.cells) for line in lines)
     )
 
 
-def _is_head(line: Line) -> bool:
+def is_head(line: Line) -> bool:
+    """Return whether a row is that of a household's head."""
     try:
         return relation_of(line.text("relation") or "") is Relation.HEAD
     except Unreadable:

@@ -24,6 +24,11 @@ class Newcomer(NamedTuple):
     household: str
     relation: Relation
     since: date | None
+    has_relation: bool = True
+
+    def may_be(self, relation: Relation) -> bool:
+        """Return whether the row gives this relation to the head, or none."""
+        return not self.has_relation or self.relation is relation
 
     @property
     def known_by(self) -> str:
@@ -35,7 +40,6 @@ def parse_newcomer(line: Line, faults: Faults, *, demo: bool, today: date) -> Ne
     """Parse a row into a person and their household, recording any faults."""
     faults.check(line)
     household, name = faults.required(line, "household", code_of), faults.required(line, "name", name_of)
-    faults.required(line, "relation")
     relation = faults.read(line, "relation", relation_of, "not_one_of_these")
     kind = faults.id_kind(line, "id_kind")
     number = faults.id_number(line, "id_number", kind)
@@ -69,7 +73,7 @@ def parse_newcomer(line: Line, faults: Faults, *, demo: bool, today: date) -> Ne
             faults.add(line.number, column, code)
         if since is not None and since < person.birthday:
             faults.add(line.number, "since", "before_birth")
-    return Newcomer(line.number, person, household, relation or Relation.OTHER, since)
+    return Newcomer(line.number, person, household, relation or Relation.OTHER, since, relation is not None)
 
 
 def _parse_birthday(line: Line, faults: Faults, number: str | None) -> date | None:

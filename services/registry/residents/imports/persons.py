@@ -40,20 +40,20 @@ def check(
     known: ExistingRecords,
     faults: Faults,
     *,
-    community: str,
+    community: str | None,
     today: date,
     correct: bool = False,
 ) -> Outcome:
     """Compare the rows with the register; return the persons to add and the persons to correct.
 
     Persons are corrected only if `correct` is true. Faults are recorded in `faults`. A former resident who
-    returns keeps their id.
+    returns keeps their id. Without a `community`, households of the whole district count.
     """
     fresh: dict[int, RegisteredPerson] = {}
     changes: dict[int, Change] = {}
     other_phones: list[int] = []
     done = set[UUID]()
-    doubts = AmbiguityResolver(newcomers, known.register, known.households, community, correct=correct)
+    doubts = AmbiguityResolver(newcomers, known.register, known.households, correct=correct)
     for each in newcomers:
         if faults.of(each.row):
             continue
@@ -161,10 +161,10 @@ def _with_new_residence(
 
 
 def _check_household(
-    each: Newcomer, known: ExistingRecords, faults: Faults, *, community: str, today: date
+    each: Newcomer, known: ExistingRecords, faults: Faults, *, community: str | None, today: date
 ) -> None:
     household = known.households.get(each.household)
-    if household is None or household.community != community:
+    if household is None or community not in (None, household.community):
         faults.add(each.row, "household", "unknown_household")
-    elif each.since is not None and (each.since > today or not household.exists_on(each.since)):
+    elif each.since is not None and (each.since > today or not household.stands_until(each.since)):
         faults.add(each.row, "since", "out_of_range")

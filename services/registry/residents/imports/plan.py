@@ -12,6 +12,9 @@ from contracts.registry.commands.people import ImportRows
 from contracts.registry.queries.people import CheckRows
 from contracts.registry.views.people import ColumnRead, ImportKind, ImportReport, RowFault
 from services.registry.residents.imports import persons, repository, units
+from services.registry.residents.imports.addresses.merged import fill_addresses
+from services.registry.residents.imports.addresses.preview import preview
+from services.registry.residents.imports.addresses.rows import Placed, place_rows
 from services.registry.residents.imports.changes import Change
 from services.registry.residents.imports.columns import Faults
 from services.registry.residents.imports.layouts import LAYOUTS
@@ -21,6 +24,7 @@ from services.registry.residents.imports.persons import ExistingRecords
 from services.registry.residents.imports.units import Deed
 from services.registry.residents.people import repository as people
 from services.registry.residents.people.identity import RegisteredPerson
+from services.registry.residents.people.person import Household
 from services.registry.residents.people.settings import person_settings
 from services.registry.tables.reader import Line, Table, read
 from services.registry.tables.values import code_of
@@ -32,11 +36,14 @@ Pace = Callable[[Iterable[T]], Iterable[T]]
 
 
 class ImportOptions(NamedTuple):
-    """The options of a comparison: the kind of file, whether to correct, the community and the date."""
+    """The options of a comparison: the kind of file, whether to correct, the community and the date.
+
+    Without a community, the file may be about the whole district.
+    """
 
     kind: ImportKind
     correct: bool
-    community: str
+    community: str | None
     today: date
 
 
@@ -47,6 +54,7 @@ class Plan(NamedTuple):
     newcomers: list[RegisteredPerson]
     changes: list[Change]
     deeds: list[Deed]
+    placed: Placed
 
 
 def plan(connection: Connection, asked: ImportRows | CheckRows, *, community: str, today: date) -> Plan:
@@ -57,28 +65,63 @@ def plan(connection: Connection, asked: ImportRows | CheckRows, *, community: st
 
 
 def lines_of(table: Table, kind: ImportKind) -> list[Line]:
-    """Return the rows of a file, each with the code of its household."""
-    return fill_households(table.lines) if kind is ImportKind.PERSONS else table.lines
+    """Return the rows of a file, each with what merged cells say of its home."""
+    if kind is ImportKind.PERSONS:
+        return fill_addresses(fill_households(table.lines), homes=True)
+    return fill_addresses(table.lines, homes=False)
 
 
 def compare_rows(
     connection: Connection, table: Table, lines: Sequence[Line], terms: ImportOptions, pace: Pace[Line] = iter
 ) -> Plan:
     """Compare rows with the data on record and return the plan."""
-    faults, today, demo = Faults(), terms.today, person_settings().demo
-    if terms.kind is ImportKind.UNITS:
-        deeds = units.parse_deeds(pace(lines), faults, demo=demo, today=today)
-        fresh = units.check(
-            deeds, repository.property_of(connection, deeds), faults, community=terms.community
-        )
-        return Plan(_build_report(table, len(fresh), len(deeds), faults, terms), [], [], fresh)
-    newcomers = YieldingList(parse_newcomer(line, faults, demo=demo, today=today) for line in pace(lines))
-    known = _load_existing(connection, newcomers)
+    faults = Faults()
+    placed = place_rows(
+        connection, lines, faults, kind=terms.kind, community=terms.community, today=terms.today
+    )
+    compare = _compare_units if terms.kind is ImportKind.UNITS else _compare_persons
+    found = compare(connection, table, placed, terms, faults, pace=pace)
+    if placed.directory is None or found.report.faults:
+        return found
+    return found._replace(report=msgspec.structs.replace(found.report, new_places=preview(placed.directory)))
+
+
+def _compare_units(
+    connection: Connection,
+    table: Table,
+    placed: Placed,
+    terms: ImportOptions,
+    faults: Faults,
+    *,
+    pace: Pace[Line],
+) -> Plan:
+    parsed = units.parse_deeds(pace(placed.lines), faults, demo=person_settings().demo, today=terms.today)
+    deeds = YieldingList(each._replace(place=placed.homes.get(each.place, each.place)) for each in parsed)
+    known = repository.property_of(connection, deeds, placed.new_households())
+    fresh = units.check(deeds, known, faults, community=terms.community)
+    return Plan(_build_report(table, len(fresh), len(deeds), faults, terms), [], [], fresh, placed)
+
+
+def _compare_persons(
+    connection: Connection,
+    table: Table,
+    placed: Placed,
+    terms: ImportOptions,
+    faults: Faults,
+    *,
+    pace: Pace[Line],
+) -> Plan:
+    today, demo = terms.today, person_settings().demo
+    parsed = (parse_newcomer(line, faults, demo=demo, today=today) for line in pace(placed.lines))
+    newcomers = YieldingList(
+        each._replace(household=placed.homes.get(each.household, each.household)) for each in parsed
+    )
+    known = _load_existing(connection, newcomers, placed.new_households())
     new, changes, other_phones = persons.check(
         newcomers, known, faults, community=terms.community, today=today, correct=terms.correct
     )
     report = _build_report(table, len(new), len(newcomers), faults, terms, corrected=len(changes))
-    return Plan(msgspec.structs.replace(report, other_phones=tuple(other_phones)), new, changes, [])
+    return Plan(msgspec.structs.replace(report, other_phones=tuple(other_phones)), new, changes, [], placed)
 
 
 def compare_valid_rows(
@@ -93,7 +136,7 @@ def compare_valid_rows(
         faulty = {each.row for each in part.report.faults}
         found += part.report.faults
         if terms.kind is ImportKind.UNITS:
-            rest = _other_rows_of_faulty_units(lines, faulty)
+            rest = _other_rows_of_faulty_units(part.placed.lines, faulty)
             found += [RowFault(row=row, column="code", code="rest_of_unit") for row in rest]
             faulty |= rest
         lines = [line for line in lines if line.number not in faulty]
@@ -131,11 +174,13 @@ def columns_of(table: Table) -> tuple[ColumnRead, ...]:
     return tuple(ColumnRead(heading=each.heading[:60], read_as=each.name) for each in table.columns)
 
 
-def _load_existing(connection: Connection, newcomers: list[Newcomer]) -> ExistingRecords:
-    households = {each.household for each in newcomers}
+def _load_existing(
+    connection: Connection, newcomers: list[Newcomer], new: dict[str, Household]
+) -> ExistingRecords:
+    households = {each.household for each in newcomers} - new.keys()
     register = people.register_of(connection, [each.person for each in newcomers], households)
     return ExistingRecords(
-        households=people.households(connection, households | register.households()),
+        households=people.households(connection, households | register.households()) | new,
         heads=people.heads(connection, [code for code in households if "\0" not in code]),
         register=register,
     )

@@ -1,7 +1,7 @@
 """Queries for the data on record that a file refers to. Writing is done by the stores."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import date
 from typing import NamedTuple
 from uuid import UUID
@@ -12,10 +12,12 @@ from sqlalchemy import Connection
 
 from services.registry.residents.imports.units import Deed, ExistingProperty
 from services.registry.residents.people import repository as people
+from services.registry.residents.people.person import Household
 from services.registry.residents.people.settings import person_settings
 from services.registry.residents.property.unit import Ownership, Unit
 
 _IS_ALONE = sa.text("SELECT pg_try_advisory_xact_lock(20120602)")
+_BY_INDEX, _PLAN_ANEW = sa.text("SET LOCAL enable_seqscan = off"), sa.text("DISCARD PLANS")
 _PLACES = sa.text(
     "SELECT code, place_above(code, 'community'), valid_from FROM place "
     "WHERE code = ANY(:codes) AND tier IN ('household', 'building')"
@@ -42,10 +44,22 @@ def try_lock_imports(connection: Connection) -> bool:
     return bool(connection.execute(_IS_ALONE).scalar_one())
 
 
-def property_of(connection: Connection, deeds: Sequence[Deed]) -> ExistingProperty:
-    """Return the units and owners on record that a file refers to."""
+def prefer_indexes(connection: Connection) -> None:
+    """Make the rest of the transaction use indexes.
+
+    A plan that was made for a nearly empty table reads all of it for each foreign key, however it grows.
+    """
+    connection.execute(_BY_INDEX)
+    connection.execute(_PLAN_ANEW)
+
+
+def property_of(
+    connection: Connection, deeds: Sequence[Deed], new: Mapping[str, Household]
+) -> ExistingProperty:
+    """Return the units and owners on record that a file refers to; `new` are the homes that it adds."""
     rows = connection.execute(_PLACES, {"codes": _well_formed_codes(each.place for each in deeds)})
     places = {row[0]: _PlaceInfo(row[1], row[2]) for row in rows}
+    places |= {code: _PlaceInfo(each.community, each.valid_from) for code, each in new.items()}
     codes = _well_formed_codes(each.code for each in deeds)
     found = [msgspec.convert(row, Unit) for row in connection.execute(_UNITS, {"codes": codes}).mappings()]
     owned: dict[UUID, list[Ownership]] = defaultdict(list)

@@ -122,17 +122,17 @@ def _check_name(line: Line, column: str, name: str, faults: Faults) -> None:
         faults.add(line.number, column, "length")
 
 
-def check(found: Sequence[Deed], known: ExistingProperty, faults: Faults, *, community: str) -> list[Deed]:
+def check(
+    found: Sequence[Deed], known: ExistingProperty, faults: Faults, *, community: str | None
+) -> list[Deed]:
     """Return the new units and those with new owners; faults are recorded."""
     fresh = []
     for deed in found:
         row = deed.rows[0]
         unit = known.units.get(deed.code)
-        if known.communities.get(deed.place) != community:
+        if deed.place not in known.communities or community not in (None, known.communities[deed.place]):
             faults.add(row, "place", "unknown_place")
         elif unit is None:
-            if deed.since is not None and deed.since < known.began[deed.place]:
-                faults.add(row, "since", "out_of_range")
             fresh.append(deed)
         elif not _is_same_unit(unit, deed):
             faults.add(row, "code", "on_record_otherwise")

@@ -16,6 +16,14 @@ def managed_community(principal: Principal) -> str:
     return community
 
 
+def imported_community(principal: Principal, *, correct: bool) -> str | None:
+    """Return the community that the caller imports files for; None for the whole district.
+
+    An operator adds people anywhere, but neither reads nor corrects their records. Raises: Forbidden.
+    """
+    return None if principal.has(Role.OPERATOR) and not correct else managed_community(principal)
+
+
 def may_view(principal: Principal, community: str | None) -> bool:
     """Return whether the caller may see the masked persons of a community. Raises: Forbidden."""
     if principal.has(*_OVERSEERS):

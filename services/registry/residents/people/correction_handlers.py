@@ -74,7 +74,7 @@ def _check_residence(
     latest: Residence, earlier: list[Residence], person: Person, community: str, uow: UnitOfWork
 ) -> None:
     """Check a corrected residence. Raises: UnknownHousehold, MovedBefore, HeadKnown."""
-    check_household(uow, latest.household, community, latest.valid_from)
+    check_household(uow, latest.household, community, latest.valid_from, born=person.birthday)
     overlaps = bool(earlier) and latest.valid_from < (earlier[0].valid_to or latest.valid_from)
     if (
         overlaps

@@ -46,7 +46,7 @@ def register_person(message: RegisterPerson, uow: UnitOfWork) -> PersonReceipt:
         address=message.address,
     )
     check(person, demo=person_settings().demo, today=today(uow))
-    check_household(uow, message.household, community, message.since)
+    check_household(uow, message.household, community, message.since, born=person.birthday)
     _check_head(uow, message.household, message.relation)
     known = _find_former_resident(person, message.household, uow)
     if known is not None:
@@ -92,7 +92,7 @@ def move_person(message: MovePerson, uow: UnitOfWork) -> PersonReceipt:
     if person.died_on is not None:
         raise MovedBefore("this person has died")
     if message.household is not None:
-        check_household(uow, message.household, None, message.on)
+        check_household(uow, message.household, None, message.on, born=person.birthday)
         _check_head(uow, message.household, message.relation)
     resident = Resident(
         person=person,
@@ -111,10 +111,15 @@ def move_person(message: MovePerson, uow: UnitOfWork) -> PersonReceipt:
     return PersonReceipt(person_id=message.person_id, household=message.household)
 
 
-def check_household(uow: UnitOfWork, code: str, community: str | None, on: date) -> None:
-    """Check that a household exists on a day, and in `community` if given."""
+def check_household(uow: UnitOfWork, code: str, community: str | None, on: date, *, born: date) -> None:
+    """Check that somebody can live in a household from a day on, and that it is in `community` if given.
+
+    The day may be before the household was put on record.
+    """
     found = repository.households(uow.connection, [code]).get(code)
-    if found is None or not found.exists_on(on) or community not in (None, found.community):
+    if found is None or community not in (None, found.community):
+        raise UnknownHousehold(household=code)
+    if not found.exists_on(on) and not born <= on < found.valid_from <= today(uow):
         raise UnknownHousehold(household=code)
     if on > today(uow):
         raise UnknownHousehold("a residence cannot begin in the future", household=code)

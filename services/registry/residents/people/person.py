@@ -65,7 +65,11 @@ class Household(NamedTuple):
 
     def exists_on(self, day: date) -> bool:
         """Return whether the household exists on `day`."""
-        return self.valid_from <= day and (self.valid_to is None or day < self.valid_to)
+        return self.valid_from <= day and self.stands_until(day)
+
+    def stands_until(self, day: date) -> bool:
+        """Return whether the household has not ended by `day`. Homes are older than their records."""
+        return self.valid_to is None or day < self.valid_to
 
 
 def merge_details(person: Person, update: Person) -> Person:

@@ -1,13 +1,15 @@
 <script setup lang="ts">
-import { onUnmounted, ref } from 'vue'
+import { onUnmounted, ref, watch } from 'vue'
 import { attempt } from '../../api/attempt'
 import { href, url } from '../../api/routes'
+import { may, relearn } from '../../shell/session'
 import { words } from '../../words/words'
 import { begin, checked, doing, follow, isLost, job, leave, recall, type ImportFile } from './job'
 import Result from './Result.vue'
 import { t } from './words'
 
 /** A whole table of people or flats: checked first, then imported while one may do something else. */
+const emit = defineEmits<{ saved: [] }>()
 const file = ref<File>()
 const kind = ref('persons')
 const correct = ref(false)
@@ -20,6 +22,13 @@ const watchIt = () => follow(() => isWatched)
 void recall().then(() => {
   isReady.value = true
   void watchIt()
+})
+
+watch(doing, (state, before) => {
+  if (!isReady.value || state || !before || job.value?.state !== 'done' || job.value.dry_run) return
+  // The place picker offers the new buildings at once.
+  if (job.value.new_places) void relearn()
+  emit('saved')
 })
 
 function choose(event: Event) {
@@ -82,7 +91,7 @@ function another() {
         <p id="file-how" class="soft">{{ t.fileHow }} {{ t.needed[kind] }}</p>
         <p><a :href="href(url('/people/import-samples/{kind}', { kind }))" download>{{ t.sample }}</a></p>
       </div>
-      <label v-if="kind === 'persons'" class="tick"><input v-model="correct" type="checkbox"><span>{{ t.correct }}<small class="soft">{{ t.correctHow }}</small></span></label>
+      <label v-if="kind === 'persons' && (may('clerk') || may('committee'))" class="tick"><input v-model="correct" type="checkbox"><span>{{ t.correct }}<small class="soft">{{ t.correctHow }}</small></span></label>
       <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
       <div class="check">
         <button class="button main" :disabled="sending.busy">{{ sending.busy ? t.sending : t.check }}</button>

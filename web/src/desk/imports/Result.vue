@@ -3,6 +3,7 @@ import { computed } from 'vue'
 import { href, url } from '../../api/routes'
 import type { ImportView } from '../../api/types'
 import { inChinese } from '../../words/words'
+import NewPlaces from './NewPlaces.vue'
 import { t } from './words'
 
 /** What has become of a file: what is wrong row by row, how its columns were read, and what can be done now. */
@@ -56,6 +57,7 @@ const passedOver = computed(() => listed(props.job.passed_over))
       </table>
       <p v-if="hasMore">{{ t.more }}</p>
     </template>
+    <NewPlaces v-if="job.new_places" :places="job.new_places" :is-saved="!job.dry_run" />
   </section>
   <section v-if="job.columns.length" class="beside">
     <h3>{{ t.columns }}</h3>

@@ -9,8 +9,8 @@ const zh = {
   fileHow: '表格（.xlsx、.xls、.et、.ods）或文本（.csv），最多5万行。标题、合计和多余的列可以保留。',
   sample: '下载空白表格',
   needed: {
-    persons: '必须有户编码、与户主关系、姓名，每人还要有身份证号，或出生日期和电话。',
-    units: '必须有房屋编码和建筑面积，每个产权人一行。',
+    persons: '必须有姓名和住址（小区、楼、单元、门牌，分列或写在一格），每人还要有身份证号，或出生日期和电话。新的楼栋请写明社区和网格。',
+    units: '必须有住址和建筑面积，每个产权人一行。',
   } as Record<string, string>,
   correct: '更正已登记的内容',
   correctHow: '与文件不同的，以文件为准。原来的内容留在记录中。',
@@ -41,6 +41,15 @@ const zh = {
   download: '下载有错误的行',
   downloadHow: '表格中写明了每行的原因。改好后可以直接导入。一天后删除。',
 
+  newPlaces: (isSaved: boolean, buildings: number, homes: number): string =>
+    `${isSaved ? '已' : '将'}新建${buildings ? `${buildings}栋楼、` : ''}${homes}套住房`,
+  newPlacesHow: '请核对名称：同一个小区写法不同，会被当作两个小区。',
+  newHomes: '新建住房',
+  knownBuilding: '（原有楼栋）',
+  resembles: (estate: string): string => `与“${estate}”相似。如是同一个小区，请在文件中改成相同的写法。`,
+  allBuildings: (count: number): string => `显示${count}栋楼`,
+  unlisted: (homes: number): string => `另有${homes}套住房在其他楼栋。`,
+
   faults: '有错误的行',
   row: '行号',
   wrong: '原因',
@@ -48,14 +57,22 @@ const zh = {
   columns: '每一列读作',
   ignored: '未使用',
   otherPhones: (count: number, rows: string): string =>
-    `有${count}人的电话与登记的不同，没有改动，请核对这些行：${rows}。要以文件为准，请勾选“更正已登记的内容”后重新导入。`,
+    `有${count}人的电话与登记的不同，没有改动，请核对这些行：${rows}。要以文件为准，请由社区勾选“更正已登记的内容”后重新导入。`,
   passedOver: (rows: string): string => `没有当作居民或房屋的行（如合计、备注）：${rows}`,
   fields: {
     address: '户籍地址',
     area_m2: '建筑面积',
     birthday: '出生日期',
+    building: '楼',
     code: '房屋编码',
+    community: '社区',
     died_on: '死亡日期',
+    doorway: '单元',
+    estate: '小区',
+    flat: '门牌',
+    floor: '楼层',
+    grid: '网格',
+    home: '住址',
     household: '户编码',
     id_kind: '证件类型',
     owner_id_kind: '产权人证件类型',
@@ -83,8 +100,8 @@ const en: typeof zh = {
   sample: 'Download an empty table',
   needed: {
     persons:
-      'It needs the household code, the relation to the head and the name, and for each person an identity number, or a date of birth and a phone.',
-    units: 'It needs the code of the unit and its area, with one row for each owner.',
+      'It needs names and addresses (estate, building, doorway and flat, in columns or in one cell), and for each person an identity number, or a date of birth and a phone. A new building needs its community and grid.',
+    units: 'It needs the address of each unit and its area, with one row for each owner.',
   },
   correct: 'Correct what is on record',
   correctHow: 'Where the file differs, the file counts. The earlier values stay on record.',
@@ -115,6 +132,15 @@ const en: typeof zh = {
   downloadHow:
     'The table says what is wrong with each. Once they are right, import it as it is. It is deleted after a day.',
 
+  newPlaces: (isSaved, buildings, homes) =>
+    `${isSaved ? 'Added' : 'To be added'}: ${buildings ? `${buildings} ${buildings === 1 ? 'building' : 'buildings'} and ` : ''}${homes} ${homes === 1 ? 'home' : 'homes'}`,
+  newPlacesHow: 'Check the names: an estate that is spelt in two ways becomes two estates.',
+  newHomes: 'New homes',
+  knownBuilding: '(on record)',
+  resembles: estate => `Similar to “${estate}”. If it is the same estate, spell it the same way in the file.`,
+  allBuildings: count => `Show ${count} buildings`,
+  unlisted: homes => `New homes in other buildings: ${homes}.`,
+
   faults: 'Rows with errors',
   row: 'Row',
   wrong: 'What is wrong',
@@ -122,14 +148,22 @@ const en: typeof zh = {
   columns: 'How each column was read',
   ignored: 'not used',
   otherPhones: (count, rows) =>
-    `Phones that differ from the record and were not changed: ${count}. See rows ${rows}. To take them, import the file again with corrections.`,
+    `Phones that differ from the record and were not changed: ${count}. See rows ${rows}. To take them, the community imports the file again with corrections.`,
   passedOver: rows => `Rows that are no person or flat, such as totals and notes: ${rows}`,
   fields: {
     address: 'registered address',
     area_m2: 'area',
     birthday: 'date of birth',
+    building: 'building',
     code: 'code of the unit',
+    community: 'community',
     died_on: 'date of death',
+    doorway: 'doorway',
+    estate: 'estate',
+    flat: 'flat',
+    floor: 'floor',
+    grid: 'grid',
+    home: 'address',
     household: 'household code',
     id_kind: 'kind of document',
     owner_id_kind: "kind of the owner's document",

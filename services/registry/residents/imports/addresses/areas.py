@@ -1,0 +1,38 @@
+"""The communities and grids that addresses name. Pure."""
+
+import re
+from collections import defaultdict
+from collections.abc import Sequence
+
+from contracts.registry.events import Tier
+from services.registry.places.organisation.names import PlaceNames, community_key
+from services.registry.places.organisation.place import Place
+from services.registry.residents.imports.addresses.spelling import plain
+
+_STREET = re.compile("^-?.{2,8}?街道(办事处)?")
+_REMARK = re.compile(r"[(（].*")
+
+
+class Areas:
+    """The district with its communities and grids of today."""
+
+    def __init__(self, places: Sequence[Place]) -> None:
+        self.names = PlaceNames(each for each in places if not each.street_office)
+        self.communities = {
+            each.code: plain(community_key(_REMARK.sub("", each.name_zh))) + "社区"
+            for each in places
+            if each.tier is Tier.COMMUNITY and not each.street_office
+        }
+        self.grids = defaultdict[str | None, list[str]](list)
+        for each in places:
+            if each.tier is Tier.GRID:
+                self.grids[each.parent].append(each.code)
+        names = "|".join(re.escape(plain(each.name_zh)) for each in places if each.tier is Tier.DISTRICT)
+        self._district = re.compile(f"^(.*[省市州盟]-?)?({names})(?!小区)")
+
+    def split(self, address: str) -> tuple[list[str], str]:
+        """Return the communities that a plain address begins with, and what follows them in it."""
+        address = _STREET.sub("", self._district.sub("", address)).lstrip("-")
+        name, word, rest = address.partition("社区")
+        found = [code for code, each in self.communities.items() if each == name + word] if word else []
+        return found, rest.lstrip("-") if found else address

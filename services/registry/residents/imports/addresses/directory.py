@@ -1,0 +1,157 @@
+"""The buildings, doorways and homes on record by address, and those that a file adds. Pure."""
+
+import re
+from collections import defaultdict
+from collections.abc import Iterable, Sequence
+from datetime import date
+from itertools import count
+from typing import NamedTuple
+
+from contracts.registry.events import Tier
+from services.registry.places.organisation.place import LONGEST_CODE
+from services.registry.residents.imports.addresses import spelling
+from services.registry.residents.imports.addresses.areas import Areas
+from services.registry.residents.imports.addresses.spelling import Address, estate_key, plain
+from services.registry.tables.errors import Unreadable
+
+# The code of a building leaves room for those of its doorways and homes.
+_LONGEST_GRID_CODE = 16
+_SHORT_NUMBER = re.compile("[0-9]{1,4}")
+_BEFORE_THE_FLAT = re.compile(".*(单元|号楼|[栋幢座排]|平房)-?")
+
+
+class Site(NamedTuple):
+    """A place as far as addresses need it; `closes` if its end is decided."""
+
+    code: str
+    tier: str
+    parent: str
+    name_zh: str
+    name_en: str
+    valid_from: date
+    closes: bool = False
+
+
+class Directory:
+    """Finds places by address; `added` are the new ones, each after the place that it lies in.
+
+    `sites` are the places of today, and `taken` all codes that were ever given.
+    """
+
+    def __init__(self, areas: Areas, sites: Sequence[Site], taken: Iterable[str], *, today: date) -> None:
+        self.areas = areas
+        self.added: list[Site] = []
+        self.sites = {each.code: each for each in sites}
+        self._taken = {code.lower() for code in taken}
+        # Nobody knows how old a home is. Moves and deaths of the recent past must fit into its time.
+        self._first_day = date(today.year - 1, 1, 1)
+        self._counters = defaultdict[str, "count[int]"](lambda: count(1))
+        self._below = defaultdict[str, list[Site]](list)
+        self._parts: dict[str, dict[str, list[Site]]] = {}
+        self._by_name = defaultdict[tuple[str, str], list[Site]](list)
+        self._by_number = defaultdict[tuple[str, str], list[Site]](list)
+        self.estates: dict[str, str] = {}
+        for each in sites:
+            self._below[each.parent].append(each)
+            if each.tier == Tier.BUILDING and each.parent in self.sites:
+                self._index(each, *self._read(each.name_zh))
+
+    def _read(self, name: str) -> tuple[str, str]:
+        return spelling.building_of(self.areas.split(plain(name))[1])
+
+    def _index(self, building: Site, estate: str, number: str) -> None:
+        community = self.community_of(building)
+        self.estates[building.code] = estate
+        for within in (community, ""):
+            self._by_name[within, f"{estate_key(estate)} {number}"].append(building)
+            self._by_number[within, number].append(building)
+
+    def above(self, site: Site, tier: Tier) -> Site:
+        """Return the place of a tier that a place lies in, or is."""
+        while site.tier != tier:
+            site = self.sites[site.parent]
+        return site
+
+    def community_of(self, site: Site) -> str:
+        """Return the code of the community that a place lies in."""
+        return self.above(site, Tier.COMMUNITY).code
+
+    def buildings(self, address: Address, community: str | None) -> list[Site]:
+        """Return the buildings with the estate and number of an address, in a community or in all."""
+        return self._by_name.get((community or "", f"{estate_key(address.estate)} {address.number}"), [])
+
+    def numbered(self, number: str, community: str | None) -> list[Site]:
+        """Return the buildings of any estate that have a number."""
+        return self._by_number.get((community or "", number), [])
+
+    def add_building(self, address: Address, grid: Site) -> Site:
+        """Add a building to a grid. Raises: Unreadable."""
+        estate = address.estate
+        if estate in {"", "平房"}:
+            estate = self.areas.communities[grid.parent] + estate
+        names = (estate, estate)
+        if address.number:
+            gap = " " if estate[-1].isascii() else ""
+            names = (f"{estate}{gap}{address.number}{address.kind}", f"{estate}, building {address.number}")
+        if self._read(names[0]) != (address.estate, address.number):
+            # The next file would not find it again.
+            raise Unreadable("not_an_address")
+        start = f"{grid.code}-b" if len(grid.code) <= _LONGEST_GRID_CODE else "b"
+        building = self._add(Tier.BUILDING, grid, self._free_code(start, digits=3), *names)
+        self._index(building, address.estate, address.number)
+        return building
+
+    def parts_of(self, whole: Site) -> dict[str, list[Site]]:
+        """Return the doorways of a building, or the homes of a doorway, by their numbers."""
+        if whole.code not in self._parts:
+            self._parts[whole.code] = parts = {}
+            for each in self._below.get(whole.code, ()):
+                parts.setdefault(_number_of(each, whole), []).append(each)
+        return self._parts[whole.code]
+
+    def home(self, building: Site, address: Address) -> Site:
+        """Return the home at an address in a building, which is added if need be. Raises: Unreadable."""
+        way, flat = address.doorway, address.flat
+        names = (f"{way}{'排' if address.is_bungalow else '单元'}", f", doorway {way}") if way else ("", "")
+        doorway = self._part(Tier.DOORWAY, building, way, *names)
+        is_house = not address.number and flat[-1].isdigit()
+        return self._part(Tier.HOUSEHOLD, doorway, flat, f"{flat}号" if is_house else flat, f", {flat}")
+
+    def _part(self, tier: Tier, whole: Site, number: str, zh: str, en: str) -> Site:
+        parts = self.parts_of(whole)
+        if number not in parts:
+            start = f"{whole.code}-{tier.value[0]}"
+            code = start + number
+            if not _SHORT_NUMBER.fullmatch(number) or not self._is_free(code):
+                code = self._free_code(f"{start}x", digits=2)
+            if len(code) > LONGEST_CODE:
+                code = self._free_code(tier.value[0], digits=6)
+            parts[number] = [self._add(tier, whole, code, whole.name_zh + zh, whole.name_en + en)]
+        if len(parts[number]) > 1:
+            raise Unreadable("several_homes")
+        return parts[number][0]
+
+    def _add(self, tier: Tier, whole: Site, code: str, zh: str, en: str) -> Site:
+        if whole.closes:
+            raise Unreadable("place_closes")
+        # Only a building may be older than what it lies in.
+        since = self._first_day if tier is Tier.BUILDING else max(self._first_day, whole.valid_from)
+        self.sites[code] = site = Site(code, tier, whole.code, zh, en, since)
+        self._taken.add(code.lower())
+        self.added.append(site)
+        return site
+
+    def _is_free(self, code: str) -> bool:
+        return code.lower() not in self._taken
+
+    def _free_code(self, start: str, *, digits: int) -> str:
+        return next(filter(self._is_free, (f"{start}{each:0{digits}d}" for each in self._counters[start])))
+
+
+def _number_of(part: Site, whole: Site) -> str:
+    """Return the number of a doorway or home on record, whose name may or may not repeat the whole's."""
+    name = plain(part.name_zh)
+    own = name.removeprefix(plain(whole.name_zh)).strip("-")
+    if part.tier == Tier.DOORWAY:
+        return spelling.doorway_of(own)
+    return spelling.flat_of(own) or spelling.flat_of(_BEFORE_THE_FLAT.sub("", name)) or name

@@ -1,0 +1,188 @@
+"""Decides which home each row of a file means. What could mean several is a fault. Pure."""
+
+import re
+from collections.abc import Iterable, Mapping
+from typing import NamedTuple
+
+from chassis.yielding import iter_yielding
+from services.registry.residents.imports.addresses.areas import Areas
+from services.registry.residents.imports.addresses.directory import Directory, Site
+from services.registry.residents.imports.addresses.spelling import (
+    LONGEST,
+    Address,
+    address_of,
+    estate_key,
+    joined,
+)
+from services.registry.residents.imports.columns import Faults
+from services.registry.tables.errors import Unreadable
+
+COMMUNITY, GRID, HOME = "community", "grid", "home"
+_NAMES_ITS_FLOOR = re.compile("[-－层楼]|[0-9]{3}")
+
+
+class Written(NamedTuple):
+    """The cells of a row that say where a home is; empty where the row has none."""
+
+    community: str = ""
+    grid: str = ""
+    estate: str = ""
+    building: str = ""
+    doorway: str = ""
+    floor: str = ""
+    flat: str = ""
+    home: str = ""
+
+
+class _Wanted(NamedTuple):
+    address: Address
+    community: str | None
+    grid: str | None
+
+    @property
+    def estate(self) -> tuple[str | None, str]:
+        return self.community, estate_key(self.address.estate)
+
+
+class _Unplaced(Unreadable):
+    """A fault of the community or the grid, rather than of the address."""
+
+    def __init__(self, column: str, code: str) -> None:
+        super().__init__(code)
+        self.column = column
+
+
+def place(
+    rows: Mapping[int, Written], directory: Directory, faults: Faults, *, community: str | None
+) -> dict[int, str]:
+    """Return the code of each row's home, adding missing places to the directory; faults are recorded.
+
+    `community` is the only one that the rows may name, or None for the whole district.
+    """
+    wanted: dict[Written, _Wanted] = {}
+    refused: dict[Written, Unreadable] = {}
+    for written in iter_yielding(dict.fromkeys(rows.values())):
+        try:
+            wanted[written] = _read(written, directory.areas, community)
+        except Unreadable as error:
+            refused[written] = error
+    finder, homes = _Finder(directory, wanted.values()), dict[Written, str]()
+    # Rows that say more come first, so that the order of the rows makes no difference.
+    for written in iter_yielding(sorted(wanted, key=lambda each: _gaps(wanted[each]))):
+        try:
+            homes[written] = finder.home(wanted[written]).code
+        except Unreadable as error:
+            refused[written] = error
+    for row, written in iter_yielding(rows.items()):
+        if (fault := refused.get(written)) is not None:
+            faults.add(row, fault.column if isinstance(fault, _Unplaced) else HOME, fault.code)
+    return {row: homes[written] for row, written in iter_yielding(rows.items()) if written in homes}
+
+
+def _gaps(wanted: _Wanted) -> tuple[bool, ...]:
+    return not wanted.address.estate, wanted.grid is None, not wanted.address.doorway
+
+
+def _read(written: Written, areas: Areas, own: str | None) -> _Wanted:
+    named, address = _address(written, areas)
+    if written.community:
+        named = [each.code for each in areas.names.communities(written.community[:LONGEST])]
+        if not named:
+            raise _Unplaced(COMMUNITY, "no_such_community")
+    if own is not None and named and own not in named:
+        raise _Unplaced(COMMUNITY, "another_community")
+    community = own or _only(named) or _only(list(areas.communities))
+    if not written.grid:
+        return _Wanted(address, community, None)
+    grids = areas.names.grids(written.grid[:LONGEST], community=community)
+    if len(grids) != 1:
+        is_open = community is None and bool(grids)
+        raise _Unplaced(COMMUNITY, "community_needed") if is_open else _Unplaced(GRID, "no_such_grid")
+    return _Wanted(address, grids[0].parent, grids[0].code)
+
+
+def _only(codes: list[str]) -> str | None:
+    return codes[0] if len(codes) == 1 else None
+
+
+def _address(written: Written, areas: Areas) -> tuple[list[str], Address]:
+    """Read the address in columns, or else that in one cell, which other columns may complete."""
+    estate, building, doorway, floor, flat, home = written[2:]
+    if floor and flat and not _NAMES_ITS_FLOOR.search(flat):
+        flat = f"{floor.rstrip('层楼Ff')}层{flat}".replace("-", "负")
+    if not home or (flat and estate):
+        cells = (estate, building, doorway, flat)
+    elif flat and not _is_whole(home):
+        cells = (home, building, doorway, flat)
+    elif building and not _is_whole(home):
+        cells = (estate, building, doorway, home)
+    else:
+        cells = (home, "", "", "")
+    named, text = areas.split(joined(*cells))
+    if not text:
+        raise Unreadable("required")
+    address = address_of(text)
+    if home and estate and address.estate in {"", "平房"}:
+        address = address._replace(estate=areas.split(joined(estate))[1] + address.estate)
+    return named, address
+
+
+def _is_whole(home: str) -> bool:
+    """Return whether a cell names a building by its number, and a flat in it."""
+    try:
+        return bool(address_of(joined(home)).number)
+    except Unreadable:
+        return False
+
+
+class _Finder:
+    """Finds or adds homes, with regard to what the whole file says."""
+
+    def __init__(self, directory: Directory, wanted: Iterable[_Wanted]) -> None:
+        self._directory = directory
+        self._numbered_estates = {each.estate for each in iter_yielding(wanted) if each.address.number}
+
+    def home(self, wanted: _Wanted) -> Site:
+        building, address = self._building(wanted), wanted.address
+        doorways = self._directory.parts_of(building)
+        is_without = any(address.flat in self._directory.parts_of(each) for each in doorways.get("", ()))
+        if address.number and not address.doorway and not is_without and doorways.keys() - {""}:
+            raise Unreadable("doorway_missing")
+        if address.number and address.doorway and is_without and address.doorway not in doorways:
+            raise Unreadable("doorway_unknown")
+        return self._directory.home(building, address)
+
+    def _building(self, wanted: _Wanted) -> Site:
+        address, community, grid = wanted
+        named = self._directory.buildings(address, community)
+        found = _within(named, grid)
+        if not found and not address.estate:
+            found = _within(self._directory.numbered(address.number, community), grid)
+        if len(found) == 1:
+            return found[0]
+        if community is None:
+            raise _Unplaced(COMMUNITY, "community_needed")
+        if found:
+            raise Unreadable("several_buildings")
+        # Bungalows and streets reach over several grids, and every grid may have a building 1.
+        if named and address.estate and address.number:
+            raise _Unplaced(GRID, "building_elsewhere")
+        if not address.number and (address.estate.endswith("小区") or self._is_estate(wanted)):
+            raise Unreadable("building_missing")
+        return self._directory.add_building(
+            address, self._directory.sites[grid or self._only_grid(community)]
+        )
+
+    def _is_estate(self, wanted: _Wanted) -> bool:
+        """Return whether a name has numbered buildings, and is not a street, which may have houses too."""
+        return wanted.estate in self._numbered_estates and wanted.address.estate[-1] not in "路街巷道弄村同"
+
+    def _only_grid(self, community: str) -> str:
+        grids = self._directory.areas.grids[community]
+        if len(grids) != 1:
+            raise _Unplaced(GRID, "grid_needed" if grids else "no_grids")
+        return grids[0]
+
+
+def _within(buildings: list[Site], grid: str | None) -> list[Site]:
+    return buildings if grid is None else [each for each in buildings if each.parent == grid]

@@ -1,0 +1,124 @@
+"""Reads the places that addresses are compared with, and stores new ones."""
+
+from collections import defaultdict
+from collections.abc import Callable, Collection, Iterable, Sequence
+from datetime import date
+from typing import Any
+
+import sqlalchemy as sa
+from sqlalchemy import Connection
+
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.refusal import Unavailable
+from chassis.yielding import YieldingList, iter_yielding
+from contracts.registry.events import Tier
+from services.registry.places.organisation.community import Group
+from services.registry.places.organisation.place import Place
+from services.registry.places.organisation.repository import (
+    Communities,
+    PlaceStore,
+    lock_definitions,
+    places_on,
+)
+from services.registry.residents.imports.addresses.areas import Areas
+from services.registry.residents.imports.addresses.directory import Directory, Site
+
+_AT_ONCE = 1000
+_PAGE = 5000
+_SITES = sa.text("""
+SELECT code, tier, coalesce(parent, '') AS parent, name_zh, name_en, valid_from, valid_to IS NOT NULL AS ends,
+       valid_from <= :today AND (valid_to IS NULL OR :today < valid_to) AND NOT street_office AS stands
+FROM place WHERE code > :after ORDER BY code LIMIT :limit
+""")
+_SCHEDULED = sa.text(
+    "SELECT code, definition->>'valid_to' IS NOT NULL FROM reference_version "
+    "WHERE kind = 'place' AND number IS NULL"
+)
+_ENDING = sa.text("SELECT code FROM place WHERE code = ANY(:codes) AND valid_to IS NOT NULL")
+_KNOWN = sa.text("SELECT code FROM place WHERE code = ANY(:codes)")
+_DWELLINGS = sa.text(
+    "SELECT place, min(code) FROM property_unit "
+    "WHERE place = ANY(:codes) AND use = 'dwelling' AND valid_to IS NULL GROUP BY place"
+)
+_GROUPS = sa.text("""
+SELECT doorway.parent, min(group_code) FROM place doorway JOIN place home ON home.parent = doorway.code
+JOIN grouped_household ON household = home.code JOIN resident_group g ON g.code = group_code
+WHERE doorway.parent = ANY(:codes) AND g.valid_to IS NULL GROUP BY doorway.parent
+""")
+
+
+def directory_of(connection: Connection, today: date) -> Directory:
+    """Load the places of the district, a page at a time, so that other work goes on meanwhile."""
+    scheduled = connection.execute(_SCHEDULED).all()
+    closing = {code for code, closes in scheduled if closes}
+    sites, taken, after = YieldingList[Site](), [code for code, _ in scheduled], ""
+    while rows := connection.execute(_SITES, {"today": today, "after": after, "limit": _PAGE}).all():
+        sites += (Site._make((*row[:6], row.ends or row.code in closing)) for row in rows if row.stands)
+        taken += (row.code for row in rows)
+        after = rows[-1].code
+    tiers = (Tier.DISTRICT, Tier.COMMUNITY, Tier.GRID)
+    areas = [
+        each for tier in tiers for each in places_on(connection, today, parent=None, tier=tier, ended=False)
+    ]
+    return Directory(Areas(areas), sites, taken, today=today)
+
+
+def known_codes(connection: Connection, codes: Collection[str]) -> set[str]:
+    """Return those of the codes that places have."""
+    return set(connection.scalars(_KNOWN, {"codes": [code for code in codes if "\0" not in code]}))
+
+
+def dwellings_in(connection: Connection, homes: Collection[str]) -> dict[str, str]:
+    """Return the code of the dwelling on record for each of these homes that has one."""
+    return {row[0]: row[1] for row in connection.execute(_DWELLINGS, {"codes": list(homes)})}
+
+
+def save(directory: Directory, uow: UnitOfWork, pace: Callable[[Iterable[Any]], Iterable[Any]]) -> None:
+    """Store the added places, and publish the buildings.
+
+    Raises: Unavailable if the places have changed since they were read; the next attempt sees that.
+    """
+    lock_definitions(uow.connection)
+    store, added = uow.store(PlaceStore), directory.added
+    for start in range(0, len(added), _AT_ONCE):
+        store.prefetch(each.code for each in added[start : start + _AT_ONCE])
+    if any(store.get(each.code) for each in iter_yielding(added)) or _lie_in_closing(uow.connection, added):
+        raise Unavailable("the places have just changed; try again")
+    for each in pace(added):
+        place = Place(
+            code=each.code,
+            tier=Tier(each.tier),
+            parent=each.parent,
+            name_zh=each.name_zh,
+            name_en=each.name_en,
+            fictional=False,
+            valid_from=each.valid_from,
+        )
+        store.define(place.code, place, place.event(), subject=f"place:{place.code}")
+    _join_groups(directory, uow)
+
+
+def _lie_in_closing(connection: Connection, added: Sequence[Site]) -> bool:
+    parents = {each.parent for each in added} - {each.code for each in added}
+    scheduled = {code for code, closes in connection.execute(_SCHEDULED) if closes}
+    return bool(parents & scheduled or connection.execute(_ENDING, {"codes": list(parents)}).first())
+
+
+def _join_groups(directory: Directory, uow: UnitOfWork) -> None:
+    """Put each new home into the resident group 居民小组 of its building, which is founded if need be."""
+    homes = defaultdict[Site, list[str]](list)
+    for each in iter_yielding(directory.added):
+        if each.tier == Tier.HOUSEHOLD:
+            homes[directory.above(each, Tier.BUILDING)].append(each.code)
+    rows = uow.connection.execute(_GROUPS, {"codes": [each.code for each in homes]})
+    groups = {row[0]: row[1] for row in rows}
+    for building, codes in homes.items():
+        group = Group(
+            code=groups.get(building.code, f"{building.code}-rg"),
+            community=directory.community_of(building),
+            name_zh=f"{building.name_zh}居民小组",
+            name_en=f"{building.name_en}: residents",
+            valid_from=building.valid_from,
+            households=tuple(codes),
+        )
+        uow.store(Communities).append(group)

@@ -1,0 +1,111 @@
+"""Gives the rows that name their home by address the code of that home."""
+
+import re
+from collections.abc import Collection, Mapping, Sequence
+from datetime import date
+from typing import NamedTuple
+
+from sqlalchemy import Connection
+
+from chassis.yielding import YieldingList
+from contracts.registry.events import Tier
+from contracts.registry.views.people import ImportKind, UnitUse
+from services.registry.residents.imports.addresses import repository
+from services.registry.residents.imports.addresses.directory import Directory
+from services.registry.residents.imports.addresses.placing import Written, place
+from services.registry.residents.imports.columns import Faults, use_of
+from services.registry.residents.imports.layouts import ADDRESS
+from services.registry.residents.people.person import Household
+from services.registry.tables.cells import Cell
+from services.registry.tables.reader import Line
+from services.registry.tables.values import code_of
+
+_CODES = {ImportKind.PERSONS: ("household",), ImportKind.UNITS: ("place", "code")}
+_IS_ADDRESS = re.compile(r"[\u4e00-\u9fff#].*\d|\d.*[\u4e00-\u9fff#]|单元|^\d+-\d+-\d+$")
+_LOOKED_AT = 100
+
+
+class Placed(NamedTuple):
+    """The rows with the codes of their homes; `directory` is None if no row has an address.
+
+    `homes` has the codes by their lower case, in which cells are read.
+    """
+
+    lines: Sequence[Line]
+    directory: Directory | None = None
+    homes: Mapping[str, str] = {}
+
+    def new_households(self) -> dict[str, Household]:
+        """Return the homes that the rows add."""
+        if (directory := self.directory) is None:
+            return {}
+        return {
+            each.code: Household(each.code, each.valid_from, None, directory.community_of(each))
+            for each in YieldingList(directory.added)
+            if each.tier == Tier.HOUSEHOLD
+        }
+
+
+def place_rows(
+    connection: Connection,
+    lines: Sequence[Line],
+    faults: Faults,
+    *,
+    kind: ImportKind,
+    community: str | None,
+    today: date,
+) -> Placed:
+    """Find the home of each row that has an address and no code of a place; faults are recorded."""
+    lines, columns = YieldingList(lines), _CODES[kind]
+    codes = {code_of(text) for line in lines if (text := _code_cell(line, columns))}
+    known = repository.known_codes(connection, codes) if codes else set()
+    found = ((line.number, _written(line, columns, known, has_addresses=not codes)) for line in lines)
+    written = {row: each for row, each in found if each is not None}
+    if not written:
+        return Placed(lines)
+    directory = repository.directory_of(connection, today)
+    homes = place(written, directory, faults, community=community)
+    if kind is ImportKind.PERSONS:
+        placed = YieldingList(
+            _with(line, household=homes.get(line.number, "")) if line.number in written else line
+            for line in lines
+        )
+    else:
+        dwellings = repository.dwellings_in(connection, set(homes.values()))
+        placed = YieldingList(
+            _as_unit(line, homes[line.number], dwellings) if line.number in homes else line
+            for line in lines
+            if line.number in homes or line.number not in written
+        )
+    return Placed(placed, directory, {code.lower(): code for code in homes.values()})
+
+
+def _code_cell(line: Line, columns: Sequence[str]) -> str:
+    return next(filter(None, map(line.text, columns)), "")
+
+
+def _written(
+    line: Line, columns: Sequence[str], known: Collection[str], *, has_addresses: bool
+) -> Written | None:
+    """Return the address of a row, or None if its code counts. A roster's own numbers are no such codes."""
+    code = _code_cell(line, columns)
+    if code and code_of(code) in known:
+        return None
+    written = Written._make(line.text(name) or "" for name in ADDRESS)
+    if written.flat or written.home:
+        return written
+    if code:
+        return written._replace(home=code) if _IS_ADDRESS.search(code[:_LOOKED_AT]) else None
+    return written if any(written) or has_addresses else None
+
+
+def _as_unit(line: Line, home: str, dwellings: Mapping[str, str]) -> Line:
+    """Return a row of a unit with its place and code. A shop or a parking space keeps a code of its own."""
+    own = line.text("code") or ""
+    if own.isascii() and own and use_of(line.text("use") or "") not in {None, UnitUse.DWELLING}:
+        return _with(line, place=home)
+    return _with(line, place=home, code=dwellings.get(home, home))
+
+
+def _with(line: Line, **texts: str) -> Line:
+    return line._replace(cells={**line.cells, **{name: Cell(text) for name, text in texts.items()}})

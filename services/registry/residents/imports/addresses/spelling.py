@@ -1,0 +1,187 @@
+"""Reads addresses as people write them: `幸福小区三栋2单元101室`, `3#2-101`, `河边平房3排5号`. Pure."""
+
+import re
+from typing import NamedTuple
+
+from services.registry.tables.cells import half_width
+from services.registry.tables.errors import Unreadable
+from services.wording import is_words
+
+LONGEST = 80
+_DIGITS = {char: str(value) for value, char in enumerate("零一二三四五六七八九")} | {"〇": "0"}
+_NUMERAL = "[零〇一二三四五六七八九十百]+"
+_NUMERALS = re.compile(f"{_NUMERAL}|[0-9]+")
+_COUNTED = re.compile("(?:(.)百零?)?(?:(.)?(十))?(.)?")
+_LABEL = f"(?:(?<![A-Z])[A-Z][0-9]*|[0-9]+[A-Z]?|{_NUMERAL})"
+_SIDE = "[东西南北中左右前后甲乙丙丁]{1,2}"
+_WAY = f"(?P<way>{_LABEL}|{_SIDE})号?(?P<kind>单元|门洞|门|梯|排)"
+_IS_LABEL = re.compile(f"{_SIDE}|(?:{_SIDE})?{_LABEL}")
+_GAPS = re.compile(r"[\s,、/_~‐-―−-]+")
+_NUMBERED = re.compile(
+    f"(?P<estate>(?:(?!单元).)*?)第?(?P<number>[0-9]+-[0-9]+(?!楼)|{_LABEL})-?"
+    "(?P<kind>号楼|号?[栋幢座]楼?|#楼|#(?=.)|楼)(?P<rest>.*)"
+)
+_IN_A_STREET = re.compile(
+    f"(?P<estate>(?:(?!单元).)*?)(?P<number>{_LABEL})(?P<kind>号)院?-?(?P<rest>{_LABEL}.*)"
+)
+_BUNGALOWS = re.compile("(?P<estate>.*?平房)区?(?P<rest>.*)")
+_DASHED = re.compile(f"(?P<estate>.*?)(?P<number>{_LABEL})-(?P<rest>(?:{_LABEL}|{_SIDE}).*)")
+_NAMED = re.compile(f"(?P<estate>.+?)-?(?P<rest>(?:{_WAY}|[0-9]|{_NUMERAL}[号室]$).*)")
+_DOORWAY = re.compile(f"第?{_WAY}-?(?P<flat>.*)")
+_SHORT_DOORWAY = re.compile(f"(?P<way>{_LABEL})-(?P<flat>.+)")
+_LAST_DOORWAY = re.compile(f"{_WAY}$")
+_FLOOR = re.compile(f"([0-9]+|{_NUMERAL})[层楼]-?(.+)")
+_FLAT = re.compile(
+    f"((?:负|地下室?|附|{_SIDE})?{_LABEL}(?:[-附之]{_LABEL})?(?:{_SIDE})?|{_SIDE})(?:号?[室户房院]|[号门#])?"
+)
+_REMARK = re.compile(r"\([^()]*\)$")
+# What a spreadsheet makes of 3-2-1 and of 2-1.
+_DATE = re.compile(r"(19|20)\d\d[-/]\d\d?[-/]\d\d?( 0?0:00(:00)?)?|\d\d?月\d\d?日")
+_SHORTEST_WITH_FLOOR = 3
+
+
+class Address(NamedTuple):
+    """The parts of an address, with numbers in digits.
+
+    A building without a `number` is known by the name in `estate`. `kind` is the word after its number.
+    `doorway` is empty where a building has none.
+    """
+
+    estate: str
+    number: str
+    doorway: str
+    flat: str
+    kind: str = "号楼"
+
+    @property
+    def is_bungalow(self) -> bool:
+        """Whether the home is one of a group of bungalows 平房, which stand in rows."""
+        return not self.number and self.estate.endswith("平房")
+
+
+def plain(text: str) -> str:
+    """Return a text in half width and capitals, with one hyphen for whatever separates its parts."""
+    return _GAPS.sub("-", half_width(text).upper().removesuffix(".0")).strip("-'。")
+
+
+def in_digits(text: str) -> str:
+    """Write every number in digits, without leading zeros: `二十一` is 21, and `一零一` is 101."""
+    return _NUMERALS.sub(lambda found: _digits_of(found[0]), text)
+
+
+def _digits_of(numeral: str) -> str:
+    if "十" not in numeral and "百" not in numeral:
+        return "".join(_DIGITS.get(char, char) for char in numeral).lstrip("0") or "0"
+    found = _COUNTED.fullmatch(numeral)
+    if found is None:
+        return numeral
+    hundreds, tens, ten, ones = found.groups()
+    parts = (hundreds or "零", tens or ("一" if ten else "零"), ones or "零")
+    if not all(each in _DIGITS for each in parts):
+        return numeral
+    return "".join(_DIGITS[each] for each in parts).lstrip("0")
+
+
+def joined(start: str, building: str = "", doorway: str = "", flat: str = "") -> str:
+    """Return the cells of an address as one plain text. Raises: Unreadable."""
+    cells = (start, building, doorway, flat)
+    if any(len(each) > LONGEST for each in cells):
+        raise Unreadable("length")
+    if any("?" in half_width(each) or "\ufffd" in each for each in cells):
+        raise Unreadable("character_lost")
+    if any(_DATE.fullmatch(each) for each in cells):
+        raise Unreadable("address_is_a_date")
+    start, building, doorway, flat = map(plain, cells)
+    flat = _without_repeated(flat, building, doorway)
+    if _IS_LABEL.fullmatch(building.removesuffix("号")):
+        building = f"{building.removesuffix('号')}号楼"
+    if _IS_LABEL.fullmatch(doorway):
+        doorway += "单元"
+    if building.startswith(start):
+        start = ""
+    text = "-".join(filter(None, (start, building, doorway, flat)))
+    if text and not is_words(text, LONGEST):
+        raise Unreadable("length")
+    return text
+
+
+def _without_repeated(flat: str, building: str, doorway: str) -> str:
+    """Return `101` for `3-2-101` and `2-101` where other cells name building 3 and doorway 2."""
+    *before, last = flat.split("-")
+    if not before:
+        return flat
+    number, way = (re.sub("[^0-9A-Z]", "", in_digits(each)) for each in (building, doorway))
+    if before == [number, way] or (before == [way] and len(last) >= _SHORTEST_WITH_FLOOR):
+        return last
+    return flat.partition("-")[2] if not way and len(before) > 1 and before[0] == number else flat
+
+
+def address_of(text: str) -> Address:
+    """Read a plain text as the address of a home. Raises: Unreadable."""
+    text = _REMARK.sub("", text)
+    found = (
+        _NUMBERED.fullmatch(text)
+        or _BUNGALOWS.fullmatch(text)
+        or _IN_A_STREET.fullmatch(text)
+        or _DASHED.fullmatch(text)
+        or _NAMED.fullmatch(text)
+    )
+    if found is None:
+        raise Unreadable("not_an_address")
+    parts = found.groupdict()
+    estate, number = _estate_of(parts["estate"]), in_digits(parts.get("number", ""))
+    if not number and (_IS_LABEL.fullmatch(estate) or _DOORWAY.match(estate)):
+        raise Unreadable("building_missing")
+    kind = "号" if number and parts.get("kind") == "号" else "号楼"
+    if number and not number[-1].isdigit() and parts.get("kind") in {"座", "栋"}:
+        kind = parts["kind"]
+    return Address(estate, number, *_doorway_and_flat(parts["rest"].strip("-")), kind=kind)
+
+
+def _estate_of(text: str) -> str:
+    return re.sub("(?<![0-9A-Z])-|-(?![0-9A-Z])", "", text)
+
+
+def _doorway_and_flat(text: str) -> tuple[str, str]:
+    found = _DOORWAY.fullmatch(text) or _SHORT_DOORWAY.fullmatch(text)
+    doorway, written = ("", text) if found is None else (in_digits(found["way"]), found["flat"])
+    if not written:
+        raise Unreadable("flat_missing")
+    flat = flat_of(written)
+    if flat is None:
+        raise Unreadable("not_an_address")
+    return doorway, flat
+
+
+def flat_of(text: str) -> str | None:
+    """Return the number of a flat: `101` for `1层101室`, and `5层东` for `五楼东户`; None if it is none."""
+    floor = ""
+    if found := _FLOOR.fullmatch(text):
+        floor, text = in_digits(found[1]), found[2]
+    found = _FLAT.fullmatch(text)
+    if found is None:
+        return None
+    flat = in_digits(found[1])
+    names_its_floor = len(flat) >= _SHORTEST_WITH_FLOOR and flat.startswith(floor)
+    return flat if not floor or names_its_floor else f"{floor}层{flat}"
+
+
+def building_of(name: str) -> tuple[str, str]:
+    """Return the estate and the number in the plain name of a building on record."""
+    name = _REMARK.sub("", name)
+    for text in (name, re.sub("(?<=[号#])院?$", "楼", name)):
+        found = _NUMBERED.fullmatch(text)
+        if found is not None and not found["rest"]:
+            return _estate_of(found["estate"]), in_digits(found["number"])
+    return _estate_of(name.replace("平房区", "平房")), ""
+
+
+def doorway_of(name: str) -> str:
+    """Return the number in the plain name of a doorway on record; empty if it has none."""
+    found = _LAST_DOORWAY.search(name)
+    return in_digits(found["way"] if found else name if _IS_LABEL.fullmatch(name) else "")
+
+
+def estate_key(estate: str) -> str:
+    """Return what is equal in all spellings of an estate's name: `桥头一区` and `桥头1区小区`."""
+    return in_digits(estate.replace("小区", ""))

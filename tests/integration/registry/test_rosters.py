@@ -1,0 +1,107 @@
+"""A roster by address creates buildings, doorways, homes and residents."""
+
+from datetime import date
+from uuid import uuid4
+
+import pytest
+
+from bench.generated.roster import roster
+from chassis.data.engine import Database
+from chassis.principal import Principal
+from chassis.refusal import Forbidden
+from contracts.registry.commands.people import ImportRows
+from contracts.registry.queries.people import FindHomes, ListPersons
+from contracts.registry.views.imports import ImportView
+from contracts.registry.views.people import ImportKind
+from contracts.vocabulary import Role
+from services.registry.places.organisation.place import check_tree
+from services.registry.places.organisation.repository import PlaceStore
+from services.registry.residents.imports import background
+from services.registry.residents.people.homes import find_homes
+from services.registry.residents.people.queries import list_persons
+from services.registry.service import COMMANDS
+from tests.integration.registry.test_import_jobs import seen, started
+from tests.integration.registry.test_imports import CLERK, HOME, HUSBAND, WIFE, a_csv, counts, taken
+from tests.support.messages import a_command, answer_of, rows, sent
+from tests.unit.registry.neighbours import correcting, registering
+
+OPERATOR = Principal(subject=str(uuid4()), roles=frozenset({Role.OPERATOR}))
+NEW = "SELECT tier, count(*) FROM place WHERE name_zh LIKE '示例%' GROUP BY tier ORDER BY tier"
+AT_HOME = "四矿小区1号楼1单元101"
+
+
+def imported(database: Database, content: bytes, by: Principal = OPERATOR, **terms: object) -> ImportView:
+    receipt = started(database, content, by, **terms)
+    assert background.run_next(database)
+    return seen(database, receipt, by)
+
+
+def test_an_operator_previews_and_imports_the_roster_of_the_district_once(founded: Database) -> None:
+    content = roster(200, [("桥头", "第一网格"), ("段南沟社区", "2")])
+    told, before = len(sent(founded)), counts(founded)[0]
+    checked = imported(founded, content, dry_run=True)
+    assert (checked.faults, checked.new, rows(founded, NEW)) == ((), 200, [])
+    assert checked.new_places is not None
+    assert [(each.community, each.name, each.homes) for each in checked.new_places.items] == [
+        ("桥头社区", "示例花园1期1号楼", 50),
+        ("段南沟社区", "示例花园1期2号楼", 50),
+    ]
+    assert imported(founded, content).new_places == checked.new_places
+    again = imported(founded, content)
+    assert (again.new, again.known, again.new_places) == (0, 200, None)
+    assert rows(founded, NEW) == [("building", 2), ("doorway", 10), ("household", 100)]
+    assert (counts(founded)[0] - before, len(sent(founded)) - told) == (200, 2)
+    (home,) = find_homes(founded, CLERK, FindHomes(address="示例花园1期2-3-101")).items
+    assert home.residents == 2
+    assert rows(founded, "SELECT count(*) FROM resident_group WHERE name_zh LIKE '示例%'") == [(2,)]
+    with founded.reading() as connection:
+        check_tree(each.value for each in PlaceStore.read(connection, "", {}))
+
+
+def test_an_operator_neither_reads_nor_corrects_the_register(estate: Database) -> None:
+    content = a_csv(("住址", "姓名", "身份证号"), (AT_HOME, "王小花", WIFE))
+    assert imported(estate, content).new == 1
+    assert started(estate, content, OPERATOR, correct=True)["code"] == "forbidden"
+    with pytest.raises(Forbidden):
+        list_persons(estate, OPERATOR, ListPersons(place=HOME, cursor=None, limit=20))
+
+
+def test_a_row_that_is_left_out_adds_no_place(founded: Database) -> None:
+    heading = ("网格", "住址", "姓名", "身份证号")
+    content = a_csv(heading, (1, "示例里1-1-101", "王小花", WIFE), (1, "示例里2-1-101", "李建国", "1"))
+    assert imported(founded, content, CLERK, skip_faulty=True).faulty == 1
+    assert rows(founded, NEW) == [("building", 1), ("doorway", 1), ("household", 1)]
+
+
+def test_a_code_counts_before_an_address_and_a_rosters_own_number_does_not(estate: Database) -> None:
+    heading = ("户编号", "住址", "姓名", "身份证号")
+    people = (HOME, "别处9-9-9", "王小花", WIFE), ("017", AT_HOME, "李建国", HUSBAND)
+    assert taken(estate, a_csv(heading, *people))["new"] == 2
+    assert taken(estate, a_csv(heading, (AT_HOME, "", "王小花", WIFE)))["known"] == 1
+    assert rows(estate, "SELECT DISTINCT household FROM residence") == [(HOME,)]
+
+
+def test_a_roster_without_relations_corrects_none(estate: Database) -> None:
+    taken(estate, a_csv(("住址", "关系", "姓名", "身份证号"), (AT_HOME, "户主", "王小花", WIFE)))
+    content = a_csv(("住址", "姓名", "身份证号"), (AT_HOME, "王小花", WIFE))
+    command = ImportRows(command_id=uuid4(), kind=ImportKind.PERSONS, content=content, correct=True)
+    (body,) = COMMANDS.process(estate, [a_command(command, CLERK)])
+    assert (answer_of(body)["known"], rows(estate, "SELECT relation FROM residence")) == (1, [("head",)])
+
+
+def test_people_may_have_lived_there_before_the_home_was_on_record(estate: Database) -> None:
+    taken(estate, a_csv(("住址", "姓名", "身份证号", "入住日期"), (AT_HOME, "王小花", WIFE, "1998-03-01")))
+    ((person_id, since),) = rows(estate, "SELECT person_id, valid_from FROM residence")
+    assert since == date(1998, 3, 1)
+    for command in (correcting(person_id, since=date(1997, 3, 1)), registering(HOME, since=date(2001, 1, 1))):
+        (body,) = COMMANDS.process(estate, [a_command(command, CLERK)])
+        assert "code" not in answer_of(body)
+
+
+def test_flats_and_their_owners_are_imported_by_address(founded: Database) -> None:
+    heading = ("网格", "房屋坐落", "建筑面积", "产权单位", "取得日期")
+    owners = [(1, "示例里1栋101", "68.25", name, "1999-01-01") for name in ("甲公司", "乙公司")]
+    assert taken(founded, a_csv(heading, *owners), ImportKind.UNITS)["new"] == 1
+    assert taken(founded, a_csv(heading, *owners), ImportKind.UNITS)["known"] == 1
+    found = "SELECT name_zh, u.valid_from FROM property_unit u JOIN place p ON p.code = u.place"
+    assert rows(founded, found) == [("示例里1号楼101", date(1999, 1, 1))]
