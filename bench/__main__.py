@@ -168,9 +168,9 @@ def _measure_vote(*, quiet: bool) -> vote_bench.VoteFigures:
 
 
 def _measure_roster(persons: int, *, quiet: bool) -> import_bench.RosterFigures:
-    cell, display = Cell(ROSTER_FOLDER), Display(quiet=quiet)
     # Whoever has been imported once would be known.
-    delete_data(cell)
+    delete_data(Cell(ROSTER_FOLDER))
+    cell, display = Cell(ROSTER_FOLDER), Display(quiet=quiet)
     with _running_cell(cell, display), display.stage(f"Rosters of up to {persons:,} persons are imported"):
         return import_bench.measure(cell, persons)
 

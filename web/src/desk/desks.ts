@@ -61,7 +61,6 @@ const DESKS: readonly Desk[] = [
     roles: ['clerk', 'committee', 'dispatcher', 'inspector'],
     page: () => import('./people/People.vue'),
   },
-  { name: 'imports', to: '/desk/imports', roles: ['clerk', 'committee', 'operator'], page: () => import('./imports/Imports.vue') },
   { name: 'calls', to: '/desk/calls', roles: ['hotline', 'clerk'], page: () => import('./calls/Calls.vue') },
   { name: 'papers', to: '/desk/papers', roles: ['clerk'], page: () => import('./papers/Papers.vue') },
   { name: 'accounts', to: '/accounts', roles: ['operator'], page: () => import('./Accounts.vue') },
@@ -72,6 +71,12 @@ const DESKS: readonly Desk[] = [
     page: () => import('./operations/Operations.vue'),
   },
   { name: 'reference', to: '/reference', roles: ['operator'], page: () => import('./reference/Reference.vue') },
+  {
+    name: 'imports',
+    to: '/desk/imports',
+    roles: ['clerk', 'committee', 'operator'],
+    page: () => import('./imports/Imports.vue'),
+  },
   {
     name: 'handed_over',
     to: '/desk/handed',
