@@ -104,7 +104,7 @@ class Directory:
     def parts_of(self, whole: Site) -> dict[str, list[Site]]:
         """Return the doorways of a building, or the homes of a doorway, by their numbers."""
         if whole.code not in self._parts:
-            self._parts[whole.code] = parts = {}
+            self._parts[whole.code] = parts = dict[str, list[Site]]()
             for each in self._below.get(whole.code, ()):
                 parts.setdefault(_number_of(each, whole), []).append(each)
         return self._parts[whole.code]
