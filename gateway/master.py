@@ -31,6 +31,7 @@ class Master:
         self._until = 0.0
         checks = {name: self._worker_check(name) for name in _NAMES}
         self._watch = CellMonitor(settings)
+        registry.register(self._watch.metrics)
         self._health_server = HealthServer(
             settings.metrics_port,
             checks,

@@ -99,3 +99,10 @@ transfers = sa.Table(
     sa.Index("transfers_of_owner", "owner"),
     sa.Index("transfers_by_expiry", "expires_at"),
 )
+
+# The departments whose software has connected at least once.
+connected_departments = sa.Table(
+    "connected_departments",
+    metadata,
+    sa.Column("code", sa.Text, primary_key=True),
+)

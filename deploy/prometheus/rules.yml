@@ -123,7 +123,10 @@ groups:
           runbook_url: docs/runbook/department-floods.md
 
       - alert: DepartmentDoesNotTakeItsOrders
-        expr: sum by (queue) (rabbitmq_detailed_queue_messages{queue=~"department[.][A-Z]+", queue!="department.SBX"}) > 0
+        # A department whose software has never connected works in the browser.
+        expr: |
+          sum by (queue) (rabbitmq_detailed_queue_messages{queue=~"department[.][A-Z]+", queue!="department.SBX"}) > 0
+            unless max by (queue) (qiaotou_department_without_software) == 1
         for: 4h
         labels: { severity: ticket }
         annotations:

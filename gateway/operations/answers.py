@@ -66,12 +66,16 @@ class ProcessView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class DepartmentQueue(msgspec.Struct, frozen=True, kw_only=True):
-    """The orders waiting for a department's software, and since when it has been disconnected."""
+    """The orders waiting for a department's software, and since when it has been disconnected.
+
+    A department is `without_software` until some has connected; it works in the browser.
+    """
 
     code: str
     messages: int
     consumers: int
     unread_since: datetime | None
+    without_software: bool = False
 
 
 class ServiceQueues(msgspec.Struct, frozen=True, kw_only=True):

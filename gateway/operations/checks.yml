@@ -10,7 +10,9 @@ groups:
         annotations: { runbook_url: docs/runbook/postgres-away.md }
 
       - alert: DepartmentReadsNothing
-        expr: sum by (queue) (qiaotou_department_unread_messages) > 0
+        expr: |
+          sum by (queue) (qiaotou_department_unread_messages) > 0
+            unless max by (queue) (qiaotou_department_without_software) == 1
         labels: { severity: ticket }
         annotations: { runbook_url: docs/runbook/department-away.md }
 

@@ -5,6 +5,7 @@ import shutil
 from collections import defaultdict
 from collections.abc import Callable, Mapping, Sequence
 from datetime import datetime, timedelta
+from functools import partial
 from pathlib import Path
 from urllib.parse import unquote, urlsplit
 
@@ -15,6 +16,7 @@ from gateway.operations.history import NOTHING, ConditionStarts, CounterHistory
 from gateway.operations.rules import Rule, Share, Values, metrics_of, read_rules
 from gateway.operations.samples import Sample
 from gateway.operations.scraping import Scrape, scrape_all, targets_of
+from gateway.operations.software import REPLIES, DepartmentSoftware, store_connected
 from gateway.operations.upkeep import Upkeep
 from gateway.operations.words import ALERTS, FIGURES, part_names
 from gateway.settings import GatewaySettings
@@ -49,6 +51,7 @@ class Observer:
         free_bytes: Callable[[], int],
         upkeep: Upkeep,
         vhost: str,
+        software: DepartmentSoftware,
         further: Callable[[], Sequence[Sample]] = tuple,
     ) -> None:
         self._scrape = scrape
@@ -56,6 +59,7 @@ class Observer:
         self._free_bytes = free_bytes
         self._upkeep = upkeep
         self._vhost = vhost
+        self.software = software
         self._further = further
         # Every alert whose condition holds, with what it is about, however short that has lasted.
         self.holding: set[tuple[str, str]] = set()
@@ -76,7 +80,8 @@ class Observer:
             if each.labels.get("vhost", self._vhost) == self._vhost
         ]
         queues = parts.Queues(samples)
-        departments = queues.departments()
+        departments = self.software.note(queues.departments(), samples)
+        samples += self.software.samples()
         samples += parts.own_samples(scrapes, samples, self._free_bytes)
         samples += parts.unread_samples(departments)
         samples += self._upkeep.look(at)
@@ -140,13 +145,14 @@ def observer_of(settings: GatewaySettings, further: Callable[[], Sequence[Sample
     """Create the observer of the configured processes; `further` supplies additional samples."""
     rules = (*read_rules(), *read_rules(OWN_RULES))
     targets = targets_of(settings.observed)
-    wanted = metrics_of(rules) | _SHOWN
+    wanted = metrics_of(rules) | _SHOWN | {REPLIES}
     return Observer(
         lambda: scrape_all(targets, wanted=wanted),
         rules=rules,
         upkeep=Upkeep(settings.public_url, settings.backup_record, expected=settings.mode == "production"),
         free_bytes=lambda: shutil.disk_usage(settings.media_dir).free,
         further=further,
+        software=DepartmentSoftware(partial(store_connected, settings.database_url)),
         vhost=unquote(urlsplit(node_urls(settings.amqp_uri)[0]).path[1:]),
     )
 

@@ -4,6 +4,8 @@ from collections import defaultdict
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import datetime
 
+from msgspec.structs import replace
+
 from contracts.naming import PARTITIONS, command_queue, department_queue, inbox_queue, query_queue
 from contracts.topology import RPC_SERVICES
 from gateway.operations.answers import DepartmentQueue, Disk, ProcessView, ServiceQueues
@@ -123,12 +125,4 @@ def unread_since(
     departments: Iterable[DepartmentQueue], since: Mapping[str, datetime]
 ) -> tuple[DepartmentQueue, ...]:
     """Return the department queues, each with the time since which it has had no consumer."""
-    return tuple(
-        DepartmentQueue(
-            code=each.code,
-            messages=each.messages,
-            consumers=each.consumers,
-            unread_since=since.get(each.code),
-        )
-        for each in departments
-    )
+    return tuple(replace(each, unread_since=since.get(each.code)) for each in departments)

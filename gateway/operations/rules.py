@@ -7,6 +7,7 @@ from collections.abc import Callable, Mapping, Sequence
 from datetime import timedelta
 from math import prod
 from pathlib import Path
+from typing import Any
 
 import msgspec
 import yaml
@@ -84,37 +85,52 @@ class Share(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Rule(msgspec.Struct, frozen=True, kw_only=True):
-    """An alert rule, which fires once a condition has been true long enough; `page` is its runbook page."""
+    """An alert rule, which fires once a condition has been true long enough; `page` is its runbook page.
+
+    It leaves out the subjects for which `unless` is true.
+    """
 
     name: str
     conditions: tuple[Limit | Share, ...]
     after: timedelta
     urgent: bool
     page: str
+    unless: Limit | Share | None = None
 
     def beyond(self, samples: Sequence[Sample], increase: Increase) -> Values:
         """Return the subjects that match now, each with the value of its first true condition."""
         found = [each.beyond(samples, increase) for each in self.conditions]
-        return {about: value for values in reversed(found) for about, value in values.items()}
+        excepted = {} if self.unless is None else self.unless.beyond(samples, increase)
+        return {
+            about: value
+            for values in reversed(found)
+            for about, value in values.items()
+            if about not in excepted
+        }
 
 
 def read_rules(path: Path = RULES) -> tuple[Rule, ...]:
     """Read all alert rules. Raises: ValueError for a condition of an unsupported form."""
     [group] = yaml.safe_load(path.read_text(encoding="utf-8"))["groups"]
-    return tuple(
-        Rule(
-            name=rule["alert"],
-            conditions=tuple(map(_parse_condition, " ".join(rule["expr"].split()).split(" or "))),
-            after=_parse_duration(rule.get("for", "0s")),
-            urgent=rule["labels"]["severity"] == "page",
-            page=Path(rule["annotations"]["runbook_url"]).stem,
-        )
-        for rule in group["rules"]
+    return tuple(map(_parse_rule, group["rules"]))
+
+
+def _parse_rule(rule: Mapping[str, Any]) -> Rule:
+    conditions, _, unless = " ".join(rule["expr"].split()).partition(" unless ")
+    if unless and " or " in conditions:
+        raise ValueError(f"in Prometheus, `unless` covers only the last condition of {rule['alert']}")
+    return Rule(
+        name=rule["alert"],
+        conditions=tuple(map(_parse_condition, conditions.split(" or "))),
+        after=_parse_duration(rule.get("for", "0s")),
+        urgent=rule["labels"]["severity"] == "page",
+        page=Path(rule["annotations"]["runbook_url"]).stem,
+        unless=_parse_condition(unless) if unless else None,
     )
 
 
 def metrics_of(rules: Sequence[Rule]) -> frozenset[str]:
-    """Return the names of all metrics that the rules use."""
+    """Return the names of the metrics that make rules fire."""
     conditions = [condition for rule in rules for condition in rule.conditions]
     limits = {each.selector.metric for each in conditions if isinstance(each, Limit)}
     shares = {

@@ -6,6 +6,7 @@ from datetime import UTC, datetime
 
 import msgspec
 import structlog
+from prometheus_client.registry import Collector
 
 from gateway.operations.mailing import Seen, mailer_of
 from gateway.operations.observer import observer_of
@@ -25,6 +26,7 @@ class CellMonitor:
     def __init__(self, settings: GatewaySettings) -> None:
         self._mailer = mailer_of(settings)
         self._observer = observer_of(settings, self._mailer.samples)
+        self.metrics: Collector = self._observer.software
         self._seen: Seen | None = None
         self._answer = b""
         self._asked_at = float("-inf")

@@ -221,6 +221,10 @@ tests:
         values: "0x200 50331648x10 0x90"
       - series: 'rabbitmq_detailed_queue_messages{vhost="qiaotou", queue="department.CGJ"}'
         values: "3x300"
+      - series: 'rabbitmq_detailed_queue_messages{vhost="qiaotou", queue="department.TYJ"}'
+        values: "3x300"
+      - series: 'qiaotou_department_without_software{job="gateway", queue="department.TYJ"}'
+        values: "1x300"
       - series: 'rabbitmq_detailed_queue_messages{vhost="qiaotou", queue="department.SBX"}'
         values: "1x300"
       - series: 'rabbitmq_detailed_queue_messages{vhost="qiaotou", queue="department.CGJ.dead"}'

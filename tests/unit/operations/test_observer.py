@@ -1,14 +1,17 @@
 """What operators are told of a cell, by what its processes tell."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from datetime import UTC, datetime, timedelta
 from typing import Any
+
+import psycopg
 
 from gateway.operations.answers import Operations, Problem, Urgency
 from gateway.operations.observer import OWN_RULES, Observer
 from gateway.operations.rules import read_rules
 from gateway.operations.samples import Sample
 from gateway.operations.scraping import CONSUMERS, MESSAGES, Scrape
+from gateway.operations.software import REPLIES, DepartmentSoftware
 from gateway.operations.upkeep import Upkeep
 
 BEGAN = datetime(2026, 7, 1, 8, tzinfo=UTC)
@@ -19,7 +22,10 @@ WELL = {"database": True, "broker": True}
 class Cell:
     """Processes that tell what a test sets, and a clock."""
 
-    def __init__(self) -> None:
+    def __init__(self, connected: set[str] | None = None) -> None:
+        self.connected = set() if connected is None else connected
+        self.has_database = True
+        self.replies: dict[str, int] = {}
         self.now = BEGAN
         self.free_bytes = 50 * GIB
         self.processes: dict[str, dict[str, Any]] = {"intake": {"health": WELL}, "gateway": {"health": WELL}}
@@ -31,7 +37,19 @@ class Cell:
             free_bytes=lambda: self.free_bytes,
             upkeep=Upkeep("http://127.0.0.1", "", expected=True),
             vhost="ours",
+            software=DepartmentSoftware(self._store),
         )
+
+    def _store(self, codes: Collection[str]) -> set[str]:
+        if not self.has_database:
+            raise psycopg.OperationalError
+        self.connected |= set(codes)
+        return set(self.connected)
+
+    def exported(self) -> list[str]:
+        """The queues that Prometheus is told to leave alone."""
+        [gauge] = self._observer.software.collect()
+        return [each.labels["queue"] for each in gauge.samples]
 
     def after(self, **time: float) -> Operations:
         """Look at the cell after some time."""
@@ -49,6 +67,7 @@ class Cell:
             Sample("qiaotou_http_requests_total", {"status": status}, number)
             for status, number in self.requests.items()
         ]
+        requests += [Sample(REPLIES, {"department": code}, number) for code, number in self.replies.items()]
         ours = [Scrape(process=name, up=bool(told), **told) for name, told in self.processes.items()]
         return [*ours, Scrape(process="rabbitmq", up=True, samples=(*queues, *requests))]
 
@@ -81,6 +100,39 @@ def test_a_department_whose_software_stops_is_named_at_once_with_the_time() -> N
     assert cell.after(seconds=5).problems == ()
 
 
+def named_after_five_hours(cell: Cell) -> dict[str, list[str]]:
+    cell.queues = {"department.CGJ": (3, 0), "department.GAF": (3, 0)}
+    cell.after(seconds=1)
+    return {each.alert: [part.code for part in each.affected] for each in cell.after(hours=5).problems}
+
+
+def test_a_department_without_software_is_no_alarm_and_one_that_had_some_is_even_after_a_restart() -> None:
+    cell = Cell()
+    assert [each.without_software for each in cell.after(seconds=0).departments] == [False, True]
+    for each in (cell, Cell(cell.connected)):
+        assert named_after_five_hours(each) == {
+            "DepartmentDoesNotTakeItsOrders": ["CGJ"],
+            "DepartmentReadsNothing": ["CGJ"],
+        }
+        assert each.exported() == ["department.GAF"]
+
+
+def test_software_that_was_connected_only_between_two_looks_is_known_by_its_messages() -> None:
+    cell = Cell()
+    cell.replies = {"GAF": 1, "CGJ": 0}
+    assert named_after_five_hours(cell)["DepartmentReadsNothing"] == ["GAF"]
+
+
+def test_software_that_connects_while_the_database_is_away_is_stored_later() -> None:
+    cell = Cell()
+    cell.has_database = False
+    cell.after(seconds=0)
+    assert cell.exported() == []
+    cell.has_database = True
+    assert named_after_five_hours(cell)["DepartmentReadsNothing"] == ["CGJ"]
+    assert cell.connected == {"CGJ"}
+
+
 def test_an_urgent_alert_is_announced_before_it_fires() -> None:
     cell = Cell()
     cell.processes["intake"] = {}
@@ -109,7 +161,7 @@ def test_a_further_process_has_a_name_and_alerts_of_its_own() -> None:
 
 
 def test_the_most_urgent_comes_first() -> None:
-    cell = Cell()
+    cell = Cell({"CGJ"})
     cell.queues["department.CGJ"] = (3, 0)
     cell.free_bytes = GIB
     assert [each.alert for each in cell.after(seconds=0).problems] == ["DiskLow", "DepartmentReadsNothing"]

@@ -12,8 +12,10 @@ const emit = defineEmits<{ open: [page: string] }>()
 const GB = 2 ** 30
 
 const nameOf = (code: string) => named(state.names, code)
-const waiting = computed(() => state.departments.filter(each => each.messages))
-const quiet = computed(() => state.departments.filter(each => !each.messages))
+const withSoftware = computed(() => state.departments.filter(each => !each.without_software))
+const inBrowser = computed(() => state.departments.length - withSoftware.value.length)
+const waiting = computed(() => withSoftware.value.filter(each => each.messages))
+const quiet = computed(() => withSoftware.value.filter(each => !each.messages))
 const connected = computed(() => quiet.value.filter(each => each.consumers).length)
 const unconnected = computed(() => quiet.value.length - connected.value)
 const stateOf = ({ up, failing }: ProcessView) =>
@@ -36,6 +38,7 @@ const stateOf = ({ up, failing }: ProcessView) =>
       </table>
       <p v-if="connected" class="soft">{{ t.connected(connected) }}</p>
       <p v-if="unconnected" class="soft">{{ t.unconnected(unconnected) }}</p>
+      <p v-if="inBrowser" class="soft">{{ t.inBrowser(inBrowser) }}</p>
     </section>
     <section class="card tall">
       <h2>{{ t.processes }}</h2>

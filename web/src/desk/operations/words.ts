@@ -25,6 +25,7 @@ const zh = {
   departments: '部门软件',
   connected: (n: number): string => `${n}个部门已连接`,
   unconnected: (n: number): string => `${n}个部门未连接，也没有工单在等`,
+  inBrowser: (n: number): string => `${n}个部门还没有连接过软件，在浏览器里办理`,
   department: '部门',
   inQueue: '等待接收',
   reader: '软件',
@@ -154,6 +155,7 @@ const en: typeof zh = {
   },
 
   departments: 'Software of departments',
+  inBrowser: n => `Departments that have never connected software, and work in the browser: ${n}`,
   connected: n => (n === 1 ? '1 department is connected' : `${n} departments are connected`),
   unconnected: n =>
     n === 1

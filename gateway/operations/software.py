@@ -1,0 +1,70 @@
+"""Tells the departments whose software has stopped from those that have never had any."""
+
+from collections.abc import Callable, Collection, Iterator, Sequence
+
+import psycopg
+import structlog
+from msgspec.structs import replace
+from prometheus_client.core import GaugeMetricFamily, Metric
+from prometheus_client.registry import Collector
+
+from contracts.naming import department_queue
+from gateway.operations.answers import DepartmentQueue
+from gateway.operations.samples import Sample
+
+log = structlog.get_logger()
+
+WITHOUT_SOFTWARE, REPLIES = "qiaotou_department_without_software", "qiaotou_department_replies_total"
+_TIMEOUT_S = 2
+_ADD = "INSERT INTO connected_departments (code) SELECT unnest(%s::text[]) ON CONFLICT DO NOTHING"
+_ALL = "SELECT code FROM connected_departments"
+
+
+class DepartmentSoftware(Collector):
+    """Remembers whose software has connected; `store` saves codes and returns all that were ever saved."""
+
+    def __init__(self, store: Callable[[Collection[str]], set[str]]) -> None:
+        self._store = store
+        self._seen: set[str] = set()
+        self._stored: set[str] | None = None
+        self._without: tuple[str, ...] = ()
+
+    def note(
+        self, departments: Sequence[DepartmentQueue], samples: Sequence[Sample]
+    ) -> list[DepartmentQueue]:
+        """Note who is connected, and return the departments with those marked that never were."""
+        # A program that connects only for a moment is known by its messages.
+        replied = {each.labels.get("department") for each in samples if each.name == REPLIES and each.value}
+        self._seen |= {each.code for each in departments if each.consumers or each.code in replied}
+        if self._stored is None or not self._seen <= self._stored:
+            try:
+                self._stored = self._store(self._seen)
+            except psycopg.Error as error:
+                log.warning("operations.software_not_stored", error=type(error).__name__)
+        if self._stored is not None:
+            known = self._stored | self._seen
+            self._without = tuple(each.code for each in departments if each.code not in known)
+        return [replace(each, without_software=each.code in self._without) for each in departments]
+
+    def samples(self) -> list[Sample]:
+        """Return a sample for the queue of each department whose software has never connected."""
+        return [Sample(WITHOUT_SOFTWARE, {"queue": department_queue(code)}, 1) for code in self._without]
+
+    def collect(self) -> Iterator[Metric]:
+        """Yield the same for Prometheus."""
+        gauge = GaugeMetricFamily(
+            WITHOUT_SOFTWARE,
+            "1 for the queue of a department whose software has never connected",
+            labels=["queue"],
+        )
+        for each in self.samples():
+            gauge.add_metric([each.labels["queue"]], each.value)
+        yield gauge
+
+
+def store_connected(url: str, codes: Collection[str]) -> set[str]:
+    """Save that these departments' software has connected, and return all such. Raises: psycopg.Error."""
+    # No connection is kept: gunicorn's workers would inherit it.
+    with psycopg.connect(url, connect_timeout=_TIMEOUT_S, tcp_user_timeout=_TIMEOUT_S * 1000) as connection:
+        connection.execute(_ADD, (sorted(codes),))
+        return {row[0] for row in connection.execute(_ALL)}
