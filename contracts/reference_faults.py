@@ -88,8 +88,24 @@ REASONS = {
     ),
     "department_exists": Text("is a department already", "已经有这个部门，请换一个编码"),
     "new_department": Text(
-        "is new, and ./qiaotou department add creates a department",
-        "还没有这个部门；请核对编码，或请运维人员先添加部门",
+        "is new; add it at Departments first, or with ./qiaotou department add",
+        "还没有这个部门；请核对编码，或先在“部门管理”里添加",
+    ),
+    "department_named": Text("is the name of a department already", "已经有这个部门，请换一个名称"),
+    "department_was_removed": Text(
+        "is the name of a removed department; bring that back", "这个部门已撤销，请在已撤销的部门里恢复它"
+    ),
+    "names_removed_department": Text(
+        "names a department that was removed", "责任部门已撤销，请换一个部门，或先恢复它"
+    ),
+    "department_needed": Text("is part of the system and stays", "是系统必需的，不能撤销；可以改名"),
+    "department_has_categories": Text(
+        "is responsible for {count} categories; move them to another department first",
+        "还是{count}个类别的责任部门，请先把这些类别转给其他部门",
+    ),
+    "department_has_orders": Text(
+        "has {count} open orders; have them completed or redirected first",
+        "还有{count}张未办结的工单，请先办结，或请调度员改派",
     ),
     # Anything in a table
     "unfit_name": Text(

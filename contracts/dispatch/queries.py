@@ -125,3 +125,15 @@ class CountOpenOrders(DispatchQuery[OpenOrders]):
     """Count the open orders that a reorganisation would affect."""
 
     method: ClassVar[str] = "open_orders"
+
+
+class DepartmentOrders(msgspec.Struct, frozen=True, kw_only=True):
+    """The number of open orders by department; departments without any are omitted."""
+
+    departments: dict[str, int]
+
+
+class CountDepartmentOrders(DispatchQuery[DepartmentOrders]):
+    """Count the orders that keep a department from being removed."""
+
+    method: ClassVar[str] = "department_orders"

@@ -45,13 +45,18 @@ class PlaceDefined(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class DepartmentDefined(msgspec.Struct, frozen=True, kw_only=True):
-    """A department of the district; `former` names its predecessors."""
+    """A department of the district; `former` names its predecessors.
+
+    A `removed` one gets no new orders. One that is `browser_only` has no queue, and is sent no messages.
+    """
 
     type: ClassVar[str] = "registry.department.defined.v1"
     code: str
     name_zh: str
     name_en: str
     former: str = ""
+    removed: bool | msgspec.UnsetType = msgspec.UNSET
+    browser_only: bool | msgspec.UnsetType = msgspec.UNSET
 
 
 class CategoryDefined(msgspec.Struct, frozen=True, kw_only=True):

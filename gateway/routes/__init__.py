@@ -38,6 +38,7 @@ from gateway.routes.registry import (
     announcements,
     community,
     contacts,
+    departments,
     district,
     identity,
     imports,
@@ -50,6 +51,7 @@ from gateway.routes.registry import (
     rounds,
     sessions,
     setup,
+    staffing,
 )
 
 ALL = (
@@ -57,6 +59,7 @@ ALL = (
     sessions.routes,
     identity.routes,
     accounts.routes,
+    staffing.routes,
     media.routes,
     uploads.routes,
     cases.routes,
@@ -97,6 +100,7 @@ ALL = (
     district.routes,
     reference.routes,
     reference_changes.routes,
+    departments.routes,
     responsibility.routes,
     figures.routes,
     rounds.routes,

@@ -217,6 +217,12 @@ class ReferenceJobForm(ReferenceForm):
     """The same for a file that is checked or loaded in the background."""
 
 
+class StaffForm(Strict):
+    """Whether a list of staff is only checked."""
+
+    dry_run = QueryFlag(load_default=False)
+
+
 class YearForm(Strict):
     """Whether a file with the working days of a year is only checked."""
 

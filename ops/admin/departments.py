@@ -1,11 +1,18 @@
 """Adding, removing and changing departments while the cell runs; each operation can be repeated."""
 
 import time
+from collections.abc import Iterator
+from contextlib import contextmanager
 
 import msgspec
 
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.local_time import local_day
+from contracts.dispatch.queries import CountDepartmentOrders
+from contracts.envelope import uuid7
+from contracts.registry.commands.reference import DefineDepartment
 from gateway.auth.sessions import CACHED_S
-from ops.admin.service_database import service_database
+from ops.admin.service_database import AT_THE_MACHINE, context_of_operator, service_database
 from ops.cell import Cell
 from ops.definitions import department_codes
 from ops.department_list import DepartmentList
@@ -18,7 +25,12 @@ from ops.runtime.supervision import Supervisor
 from ops.servers.broker_access import BrokerAccess
 from ops.servers.department_queues import DepartmentQueues
 from ops.servers.servers import Servers
-from services.registry.places.organisation.repository import all_departments
+from services.dispatch.work_order.desk_counts import department_orders
+from services.registry.places.departments.handlers import check_removable, set_standing
+from services.registry.places.organisation.department import Department
+from services.registry.places.organisation.repository import all_departments, lock_definitions
+from services.registry.places.reference.handlers import define_department
+from services.registry.seed import withdraw_department
 
 _REFERENCE_S = 30
 
@@ -49,10 +61,8 @@ class DepartmentAdmin:
 
     def all(self) -> list[DepartmentStatus]:
         """Return every department, including removed ones. Raises: OperatorError."""
-        removed, servers = self._list.amendments().removed, Servers(self._cell)
-        # The district may have changed their names.
-        with service_database(servers.databases, "registry") as database, database.reading() as connection:
-            departments = all_departments(connection)
+        servers = Servers(self._cell)
+        departments = _departments_of(servers).values()
         queues = DepartmentQueues(servers.broker.url("operator"))
         states = queues.states([each.code for each in departments])
         return [
@@ -60,7 +70,7 @@ class DepartmentAdmin:
                 code=each.code,
                 name_zh=each.name_zh,
                 name_en=each.name_en,
-                state=_state_label(each.code, removed),
+                state=_state_label(each),
                 waiting=None if (queue := states[each.code]) is None else queue.messages,
                 consumers=0 if queue is None else queue.consumers,
             )
@@ -68,15 +78,31 @@ class DepartmentAdmin:
         ]
 
     def add(self, code: str, *, zh: str | None, en: str | None) -> None:
-        """Add a department, and give its software access. Raises: OperatorError."""
+        """Give a department's software access; the department is added or brought back if need be.
+
+        Raises: OperatorError.
+        """
         stage = self._display.stage
         with self._cell.locked("departments"):
-            self._list.add(code, zh=zh, en=en)
             servers = Servers(self._cell)
+            known = None if is_built_in(code) else _departments_of(servers).get(code)
+            if known is None:
+                self._list.add(code, zh=zh, en=en)
+            else:
+                self._list.add(code, zh=zh or known.name_zh, en=en or known.name_en)
             with stage("Creating queue and broker user"):
                 BrokerAccess(self._cell, servers.broker).grant(code)
             with stage("Informing services"):
-                self._seed(servers)
+                seed(self._cell, servers, mode=self._cell.mode)
+                with _changing_registry(servers) as uow:
+                    set_standing(code, uow, removed=False, browser_only=False)
+                if known is not None and (zh or en):
+                    with _changing_registry(servers) as uow:
+                        renaming = DefineDepartment(
+                            command_id=uuid7(), code=code, on=local_day(uow.now), name_zh=zh, name_en=en
+                        )
+                        define_department(renaming, uow)
+                wait_for_reference_data(servers.databases, seconds=_REFERENCE_S)
             with stage("Issuing token"):
                 write_settings(self._cell, servers)
 
@@ -99,26 +125,47 @@ class DepartmentAdmin:
     def remove(self, code: str, *, drop_queue: bool) -> int:
         """Revoke all access of a department; return the number of messages left in its queue.
 
-        Raises: OperatorError.
+        Raises: OperatorError, also while categories or open orders name it.
         """
         stage = self._display.stage
         with self._cell.locked("departments"):
-            self._list.remove(code)
             servers = Servers(self._cell)
+            if code not in _departments_of(servers):
+                raise OperatorError(
+                    f"There is no department {code}; ./qiaotou department list shows them all."
+                )
+            with service_database(servers.databases, "dispatch") as database:
+                orders = department_orders(database, AT_THE_MACHINE, CountDepartmentOrders()).departments
+            with _changing_registry(servers) as uow:
+                check_removable(code, uow, open_orders=orders.get(code, 0))
+                withdraw_department(code, uow)
+            if code in self._list.codes():
+                self._list.remove(code)
             with stage("Deleting broker user, closing connections"):
                 BrokerAccess(self._cell, servers.broker).revoke(code)
             with stage("Revoking tokens and sessions"):
-                self._seed(servers)
+                wait_for_reference_data(servers.databases, seconds=_REFERENCE_S)
                 revoke_all_sessions(servers, code)
                 settings_path(self._cell, code).unlink(missing_ok=True)
                 time.sleep(CACHED_S)
             with stage("Checking queue"):
                 return DepartmentQueues(servers.broker.url("operator")).remove(code, drop=drop_queue)
 
-    def _seed(self, servers: Servers) -> None:
-        """Load the reference data into registry, and wait until every service has received it."""
-        seed(self._cell, servers, mode=self._cell.mode)
-        wait_for_reference_data(servers.databases, seconds=_REFERENCE_S)
+
+def _departments_of(servers: Servers) -> dict[str, Department]:
+    """Return the departments as registry has them, with those that were added or renamed in the browser."""
+    with service_database(servers.databases, "registry") as database, database.reading() as connection:
+        return {each.code: each for each in all_departments(connection)}
+
+
+@contextmanager
+def _changing_registry(servers: Servers) -> Iterator[UnitOfWork]:
+    with (
+        service_database(servers.databases, "registry") as database,
+        database.writing(context_of_operator()) as uow,
+    ):
+        lock_definitions(uow.connection)
+        yield uow
 
 
 def is_built_in(code: str) -> bool:
@@ -126,7 +173,9 @@ def is_built_in(code: str) -> bool:
     return code in department_codes()
 
 
-def _state_label(code: str, removed: tuple[str, ...]) -> str:
-    if code in removed:
+def _state_label(department: Department) -> str:
+    if department.removed:
         return "removed"
-    return "of the district" if is_built_in(code) else "added"
+    if department.browser_only:
+        return "browser only"
+    return "of the district" if is_built_in(department.code) else "added"

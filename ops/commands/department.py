@@ -53,7 +53,7 @@ def list_(cell: Cell, *, as_json: bool) -> None:
 @click.option("--en", help="English name, required for a new department.")
 @click.pass_obj
 def add(cell: Cell, code: str, zh: str | None, en: str | None) -> None:
-    """Add the department CODE (three to eight letters A to Z), or restore a removed one."""
+    """Give department CODE (three to eight letters A to Z) access for software; add or restore it."""
     display = Display()
     DepartmentAdmin(cell, display).add(code, zh=zh, en=en)
     display.print(f"Start its software with    {load_command(cell, code)}")
@@ -77,7 +77,7 @@ def rotate(cell: Cell, code: str) -> None:
 @click.option("--yes", is_flag=True, help="Also remove a department of the reference data.")
 @click.pass_obj
 def remove(cell: Cell, code: str, *, drop_queue: bool, yes: bool) -> None:
-    """Revoke all access of department CODE; its past work is kept."""
+    """Revoke all access of department CODE, which no category or open order names; its past work is kept."""
     if is_built_in(code) and not yes:
         raise OperatorError(
             f"Cases are assigned to {code}, a department of the reference data. Add --yes to remove it."

@@ -27,6 +27,7 @@ from services.registry.definitions import DefinitionStore
 from services.registry.places import reference_data
 from services.registry.places.calendar.handlers import fill_year
 from services.registry.places.calendar.repository import YearStore
+from services.registry.places.departments.handlers import set_standing
 from services.registry.places.organisation.category import Category
 from services.registry.places.organisation.community import bodies_of, groups_of
 from services.registry.places.organisation.department import Department
@@ -92,8 +93,18 @@ def seeding(database: Database, amended: Amendments) -> Iterator[UnitOfWork]:
     """Lock the reference data in a unit of work, and end the sign-ins of removed departments."""
     with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
         lock_definitions(uow.connection)
-        delete_credentials(uow.connection, departments=amended.removed)
         yield uow
+        # Those without a queue were dealt with before, and may have been brought back in the browser since.
+        known = uow.store(DepartmentStore).all()
+        for code in amended.removed:
+            if code in known and not known[code].browser_only:
+                withdraw_department(code, uow)
+
+
+def withdraw_department(code: str, uow: UnitOfWork) -> None:
+    """Record that a department is removed and has no queue, and end the sign-ins of its people."""
+    set_standing(code, uow, removed=True, browser_only=True)
+    delete_credentials(uow.connection, departments=[code])
 
 
 def has_demo_accounts(connection: Connection) -> bool:

@@ -32,6 +32,7 @@ from services.registry.accounts import queries as accounts_queries
 from services.registry.accounts.codes import queries as codes
 from services.registry.accounts.sessions import handlers as sessions
 from services.registry.accounts.sessions import queries as session_queries
+from services.registry.accounts.staffing import handlers as staffing
 from services.registry.care.agreements import handlers as agreements
 from services.registry.care.agreements import queries as agreement_queries
 from services.registry.care.community import handlers as community
@@ -55,6 +56,7 @@ from services.registry.messaging.delivery.settings import any_configured, config
 from services.registry.messaging.notices import handlers as notices
 from services.registry.places import locating
 from services.registry.places.calendar import queries as calendar
+from services.registry.places.departments import handlers as departments
 from services.registry.places.district import handlers as district
 from services.registry.places.district import queries as district_queries
 from services.registry.places.organisation import queries as organisation
@@ -98,6 +100,7 @@ COMMANDS = CommandProcessor(
         *reference.COMMANDS,
         *district.COMMANDS,
         *reference_jobs.COMMANDS,
+        *departments.COMMANDS,
         *round_handlers.COMMANDS,
         *announcements.COMMANDS,
         *watches.COMMANDS,
@@ -116,6 +119,7 @@ QUERIES = QueryProcessor(
     (
         *accounts_queries.QUERIES,
         *staff_queries.QUERIES,
+        *staffing.QUERIES,
         *colleagues.QUERIES,
         *grids.QUERIES,
         *invitations.QUERIES,
@@ -125,6 +129,7 @@ QUERIES = QueryProcessor(
         *session_queries.QUERIES,
         *organisation.QUERIES,
         *district_queries.QUERIES,
+        *departments.QUERIES,
         *outlines.QUERIES,
         *locating.QUERIES,
         *calendar.QUERIES,

@@ -37,7 +37,7 @@ from tests.e2e.planting import (
 
 # A POST with an Idempotency-Key is a command. Any other that a reader may use is here or in `Scene.bodies`.
 WRITING_POSTS = re.compile(
-    rf"{API}/(sessions|second-factor|invitations|me/password|me/contacts)(/.*)?"
+    rf"{API}/(sessions|second-factor|invitations|invitation-slips|staff-lists|me/password|me/contacts)(/.*)?"
     rf"|{API}/(accounts/[^/]+/invitations|messages/[^/]+/read|votes/[^/]+/ballots)"
     r"|/open311/v2/requests.*"
 )

@@ -68,11 +68,17 @@ def test_after_a_rotation_only_the_new_settings_are_good_for_anything(
     assert settings_path(added.cell, CODE).stat().st_mode & 0o777 == 0o600
 
 
-def test_after_removal_nobody_of_it_gets_in_and_what_waited_is_there_when_it_comes_back(
+def test_it_is_removed_once_its_orders_are_elsewhere_and_then_nobody_of_it_gets_in(
     added: Any, enrolment: DepartmentAdmin
 ) -> None:
     old, officer = added.department(CODE), _sign_in(added).json()["token"]
     case_id = _designated(added, CODE)
+    clock.drain(added)
+    with pytest.raises(OperatorError, match="1 open orders"):
+        enrolment.remove(CODE, drop_queue=False)
+    assert _orders(old) == 200
+    elsewhere = {"category": "0202", "lead": "CGJ", "reason": "路灯由城管局负责"}
+    assert added.person("dispatcher").post(f"/cases/{case_id}/category", elsewhere).ok
     clock.drain(added)
 
     kept = enrolment.remove(CODE, drop_queue=False)
@@ -87,9 +93,21 @@ def test_after_removal_nobody_of_it_gets_in_and_what_waited_is_there_when_it_com
         enrolment.rotate(CODE)
 
     enrolment.add(CODE, zh=None, en=None)
-    added.handle(CODE, case_id)
+    added.handle(CODE, _designated(added, CODE))
     assert _sign_in(added).status_code == 201
     assert not accepts_login(old["QIAOTOU_AMQP_URI"])
+
+
+def test_one_that_was_added_in_the_browser_is_given_software_later(
+    district: Any, enrolment: DepartmentAdmin
+) -> None:
+    code = district.person("operator").post("/departments", {"name_zh": "河道管理所"}).json()["code"]
+    assert (_listed(district)[code]["state"], _listed(district)[code]["waiting"]) == ("browser only", None)
+    enrolment.add(code, zh=None, en=None)
+    district.handle(code, _designated(district, code))
+    assert (_listed(district)[code]["state"], _listed(district)[code]["name_zh"]) == ("added", "河道管理所")
+    clock.drain(district)
+    enrolment.remove(code, drop_queue=True)
 
 
 @pytest.mark.parametrize(
@@ -99,6 +117,7 @@ def test_after_removal_nobody_of_it_gets_in_and_what_waited_is_there_when_it_com
         (("add", "XXX"), "needs its names"),
         (("add", "XXX", "--zh", "\n", "--en", EN), "printable"),
         (("add", "CGJ", "--zh", ZH, "--en", EN), "cannot be changed here"),
+        (("remove", "CGJ", "--yes"), "categories"),
         (("remove", "XXX"), "There is no department XXX"),
         (("rotate", "XXX"), "There is no department XXX"),
     ],

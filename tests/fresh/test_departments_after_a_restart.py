@@ -34,6 +34,7 @@ def test_a_restart_keeps_who_was_added_rotated_and_removed(cell: Cell) -> None:
     old = {code: settings(cell, code)[URI] for code in (ROTATED, REMOVED)}
     enrolment.add(ADDED, zh="林业局", en="Forestry")
     enrolment.rotate(ROTATED)
+    ReferenceAdmin(Servers(cell).databases).load(b"code,dept\n0806,MZJ\n", on=None, dry_run=False)
     enrolment.remove(REMOVED, drop_queue=False)
     told = _files(cell)
 

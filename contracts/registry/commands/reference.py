@@ -105,10 +105,7 @@ class DefineCategory(RegistryCommand[ReferenceChange]):
 
 
 class DefineDepartment(RegistryCommand[ReferenceChange]):
-    """Rename a department.
-
-    To add or remove a department, with its queue and access, use `./qiaotou department`.
-    """
+    """Rename a department."""
 
     method: ClassVar[str] = "define_department"
     command_id: UUID

@@ -14,6 +14,7 @@ from contracts.registry.views.outlines import Coordinates, Outlines
 from contracts.registry.views.reference import (
     CalendarView,
     CategoryView,
+    DepartmentUses,
     DepartmentView,
     GridFound,
     PlaceView,
@@ -120,3 +121,9 @@ class GetCalendarYear(RegistryQuery[CalendarView]):
 
     method: ClassVar[str] = "calendar_year"
     year: int
+
+
+class ListDepartmentUses(RegistryQuery[DepartmentUses]):
+    """The departments, each with the categories that name it."""
+
+    method: ClassVar[str] = "department_uses"

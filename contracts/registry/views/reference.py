@@ -72,13 +72,15 @@ class CategoryView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class DepartmentView(msgspec.Struct, frozen=True, kw_only=True):
-    """A department."""
+    """A department. A `removed` one gets no new orders; one that is `browser_only` has no queue."""
 
     code: str
     name_zh: str
     name_en: str
     former: str
     earlier_names: tuple[EarlierName, ...] = ()
+    removed: bool | UnsetType = UNSET
+    browser_only: bool | UnsetType = UNSET
 
 
 class CalendarView(msgspec.Struct, frozen=True, kw_only=True):
@@ -182,3 +184,21 @@ class ReferenceJobView(msgspec.Struct, frozen=True, kw_only=True):
     handled: int = 0
     outcome: ReferenceOutcome | None = None
     refusal: ReferenceRefusal | None = None
+
+
+class DepartmentUse(msgspec.Struct, frozen=True, kw_only=True):
+    """A department and what names it: categories, today or by a scheduled change, and open orders.
+
+    It can be removed once there are none, unless it is `needed` by the system.
+    """
+
+    department: DepartmentView
+    categories: tuple[str, ...]
+    needed: bool
+    open_orders: int = 0
+
+
+class DepartmentUses(msgspec.Struct, frozen=True, kw_only=True):
+    """Every department, including removed ones, by code."""
+
+    items: tuple[DepartmentUse, ...]

@@ -124,7 +124,7 @@ def change_account(body: dict[str, Any], account_id: UUID) -> Response:
     command = ChangeAccount(command_id=command_id(principal().subject), account_id=account_id, **body)
     with _ending_sessions(account_id, only_if_unknown=True):
         changed = send_command(command)
-    _update_sessions(changed)
+    update_sessions(changed)
     return answer(changed)
 
 
@@ -156,7 +156,7 @@ def close_account(body: dict[str, Any], account_id: UUID) -> Response:
         closed = send_command(command)
     app_services().sessions.close_account(str(account_id))
     if command.successor is not None:
-        _update_sessions(send_query(GetStaffAccount(account_id=command.successor)))
+        update_sessions(send_query(GetStaffAccount(account_id=command.successor)))
     return answer(closed)
 
 
@@ -226,7 +226,7 @@ def accept_second_factor(body: dict[str, Any]) -> Response:
     return answer(send_query(AcceptSecondFactor(**body)))
 
 
-def _update_sessions(account: StaffAccount) -> None:
+def update_sessions(account: StaffAccount) -> None:
     """Apply an account's appointments to its open sessions."""
     app_services().sessions.appoint(
         str(account.account_id), display_name=account.display_name, appointments=account.appointments

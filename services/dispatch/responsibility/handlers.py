@@ -13,7 +13,7 @@ from contracts.registry.events import (
     WorkingHoursDefined,
 )
 from services.dispatch.responsibility.matrix import assign, assignment
-from services.dispatch.responsibility.repository import Department, Departments, Responsibilities
+from services.dispatch.responsibility.repository import Department, Departments, Responsibilities, drop_unsent
 
 
 def category_defined(event: CategoryDefined, uow: UnitOfWork) -> None:
@@ -24,7 +24,13 @@ def category_defined(event: CategoryDefined, uow: UnitOfWork) -> None:
 
 def department_defined(event: DepartmentDefined, uow: UnitOfWork) -> None:
     """Save a department."""
-    uow.store(Departments).put(event.code, Department(event.code, event.name_zh, event.name_en))
+    removed, browser_only = event.removed is True, event.browser_only is True
+    uow.store(Departments).put(
+        event.code, Department(event.code, event.name_zh, event.name_en, removed, browser_only)
+    )
+    if browser_only:
+        # Its first order may have overtaken this event.
+        drop_unsent(uow.connection, event.code)
 
 
 def calendar_published(event: CalendarPublished, uow: UnitOfWork) -> None:

@@ -22,7 +22,7 @@ _COUNTS = sa.text(
     "SELECT (SELECT count(DISTINCT category) FROM responsibility), (SELECT count(*) FROM department), "
     "(SELECT count(*) FROM working_year)"
 )
-_CODES = sa.text("SELECT code FROM department ORDER BY code")
+_CODES = sa.text("SELECT code FROM department WHERE NOT browser_only ORDER BY code")
 
 _DATED = """
 WITH dated AS (
@@ -76,7 +76,7 @@ def _load_assignments(connection: Connection, category: str) -> tuple[Responsibi
 
 
 def reply_queues(database: Database) -> list[str]:
-    """Return the names of all reply queues: the shared one, and one for each department."""
+    """Return the names of all reply queues: the shared one, and one for each department with a queue."""
     with database.reading() as connection:
         return [SHARED_REPLIES_QUEUE, *map(reply_queue, connection.scalars(_CODES))]
 

@@ -9,6 +9,7 @@ from sqlalchemy import Connection
 from chassis.data import bulk, direct
 from chassis.data.store import Change, Store
 from chassis.data.table_store import TableStore, columns
+from contracts.naming import department_queue
 from services.dispatch.responsibility.matrix import Assignment, Matrix
 
 metadata = sa.MetaData()
@@ -30,12 +31,16 @@ department = sa.Table(
     sa.Column("code", sa.Text, primary_key=True),
     sa.Column("name_zh", sa.Text, nullable=False),
     sa.Column("name_en", sa.Text, nullable=False),
+    sa.Column("removed", sa.Boolean, nullable=False, server_default="false"),
+    sa.Column("browser_only", sa.Boolean, nullable=False, server_default="false"),
 )
 
 _MATRIX = (
     f"SELECT {columns(responsibility)} FROM responsibility "  # noqa: S608 - the model's names
     "WHERE category = ANY(%(keys)s) ORDER BY category, valid_from"
 )
+_WITHOUT_QUEUE = "SELECT code FROM department WHERE browser_only"
+_DROP_UNSENT = "DELETE FROM outbox WHERE sent_at IS NULL AND destination = %(destination)s"
 _ASSIGN = (
     "ON CONFLICT (category, valid_from) DO UPDATE SET department = EXCLUDED.department, "
     'kind = EXCLUDED.kind, urgency = EXCLUDED.urgency, "limit" = EXCLUDED."limit"'
@@ -64,15 +69,34 @@ class Responsibilities(Store[str, Matrix]):
 
 
 class Department(msgspec.Struct, frozen=True):
-    """A department's code and names."""
+    """A department's code and names. A `removed` one gets no new orders; `browser_only` has no queue."""
 
     code: str
     name_zh: str
     name_en: str
+    removed: bool = False
+    browser_only: bool = False
 
 
 class Departments(TableStore[str, Department], table=department, upsert=True):
     """The departments, by code."""
+
+    _without_queue: frozenset[str] | None = None
+
+    def has_queue(self, code: str) -> bool:
+        """Return whether messages can be sent to a department; one query serves a whole batch."""
+        if changed := self._staged.get(code) or self._kept.get(code):
+            return not changed.browser_only
+        if self._without_queue is None:
+            self._without_queue = frozenset(
+                row[0] for row in direct.rows(self.connection, _WITHOUT_QUEUE, {})
+            )
+        return code not in self._without_queue
+
+
+def drop_unsent(connection: Connection, code: str) -> None:
+    """Delete the messages that wait for a department's queue, which it does not have."""
+    direct.execute(connection, _DROP_UNSENT, {"destination": department_queue(code)})
 
 
 def department_exists(connection: Connection, code: str) -> bool:

@@ -134,11 +134,12 @@ def hand_in_statement(command: HandInStatement, uow: UnitOfWork) -> StatementRec
 
 
 def is_department(code: str | None, uow: UnitOfWork) -> bool:
-    """Return whether a code names an existing department other than the sandbox."""
+    """Return whether a code names a department that is neither removed nor the sandbox."""
     if code is None or code == SANDBOX:
         return False
     # PostgreSQL takes no null character even to compare.
-    return "\0" not in code and uow.store(Departments).get(code) is not None
+    found = None if "\0" in code else uow.store(Departments).get(code)
+    return found is not None and not found.removed
 
 
 def _load_named_statement(statement_id: UUID | None, sha256: str, uow: UnitOfWork) -> NamedStatement:

@@ -1,4 +1,4 @@
-"""Counts of work orders waiting at the caller's desks, and open in each grid."""
+"""Counts of work orders waiting at the caller's desks, and open in each grid and department."""
 
 from typing import Any
 
@@ -8,7 +8,13 @@ from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden
 from contracts.desks import Desk, DeskCount, DeskCounts
-from contracts.dispatch.queries import CountDesks, CountOpenOrders, OpenOrders
+from contracts.dispatch.queries import (
+    CountDepartmentOrders,
+    CountDesks,
+    CountOpenOrders,
+    DepartmentOrders,
+    OpenOrders,
+)
 from contracts.vocabulary import Role
 from services.dispatch.work_order.party import Waiting
 
@@ -28,6 +34,10 @@ AND EXISTS (SELECT FROM work_order WHERE id = order_id AND community = %(communi
 _OF_GRIDS = (
     "SELECT grid, count(*) FROM work_order WHERE state IN ('offered', 'signed', 'suspended') GROUP BY grid"
 )
+_OF_DEPARTMENTS = """
+SELECT p.department, count(*) FROM work_order_part p JOIN work_order o ON o.id = p.order_id
+WHERE p.open AND NOT o.sandbox GROUP BY p.department
+"""
 _DECIDED_BY_THE_CENTRE = [Waiting.APPROVAL, Waiting.REDIRECT]
 
 
@@ -57,4 +67,18 @@ def open_orders(database: Database, principal: Principal, _query: CountOpenOrder
         return OpenOrders(grids=dict(direct.rows(connection, _OF_GRIDS, {})))
 
 
-QUERIES = (answer(CountDesks, desk_counts), answer(CountOpenOrders, open_orders))
+def department_orders(
+    database: Database, principal: Principal, _query: CountDepartmentOrders
+) -> DepartmentOrders:
+    """Return on how many orders each department has work to do. Raises: Forbidden."""
+    if not principal.has(Role.OPERATOR):
+        raise Forbidden
+    with database.reading() as connection:
+        return DepartmentOrders(departments=dict(direct.rows(connection, _OF_DEPARTMENTS, {})))
+
+
+QUERIES = (
+    answer(CountDesks, desk_counts),
+    answer(CountOpenOrders, open_orders),
+    answer(CountDepartmentOrders, department_orders),
+)

@@ -10,6 +10,7 @@ from chassis.lifecycle import Trigger
 from contracts.dispatch.views import OrderReceipt
 from services.dispatch import metrics
 from services.dispatch.deadline.repository import Ledger, Schedule, Timetable
+from services.dispatch.responsibility.repository import Departments
 from services.dispatch.work_order import timers as order_timers
 from services.dispatch.work_order.callers import Caller, caller_of
 from services.dispatch.work_order.decision import StepOutcome, ToDepartment
@@ -125,7 +126,9 @@ def _publish_outcome(outcome: StepOutcome, uow: UnitOfWork) -> None:
 
 
 def to_department(addressed: ToDepartment, order: WorkOrder, uow: UnitOfWork) -> None:
-    """Put a message about an order on a department's queue."""
+    """Put a message about an order on a department's queue, if it has one."""
+    if not uow.store(Departments).has_queue(addressed.department):
+        return
     uow.outbox.to_department(
         addressed.message,
         department=addressed.department,

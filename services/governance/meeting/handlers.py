@@ -111,7 +111,7 @@ def adopt_resolution(message: AdoptResolution, uow: UnitOfWork) -> ResolutionRec
     """
     by = _authorize_chair(Step.ADOPT, uow)
     item, meeting = _load_agenda_item(message, uow)
-    if uow.store(Departments).get(message.lead) is None:
+    if (lead := uow.store(Departments).get(message.lead)) is None or lead.removed:
         raise UnknownDepartment(lead=message.lead)
     return _save_resolution(adopt(item, meeting, message, by=by, now=uow.now), uow, step=Step.ADOPT)
 

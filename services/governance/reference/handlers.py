@@ -19,7 +19,9 @@ from services.governance.reference.repository import (
 
 def department_defined(event: DepartmentDefined, uow: UnitOfWork) -> None:
     """Store a department."""
-    uow.store(Departments).put(event.code, Department(event.code, event.name_zh, event.name_en))
+    uow.store(Departments).put(
+        event.code, Department(event.code, event.name_zh, event.name_en, removed=event.removed is True)
+    )
 
 
 def place_defined(event: PlaceDefined, uow: UnitOfWork) -> None:

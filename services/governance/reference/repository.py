@@ -16,6 +16,7 @@ department = sa.Table(
     sa.Column("code", sa.Text, primary_key=True),
     sa.Column("name_zh", sa.Text, nullable=False),
     sa.Column("name_en", sa.Text, nullable=False),
+    sa.Column("removed", sa.Boolean, nullable=False, server_default="false"),
 )
 
 grid = sa.Table(
@@ -52,11 +53,12 @@ _COUNTS = sa.text(
 
 
 class Department(msgspec.Struct, frozen=True):
-    """A department's code and names."""
+    """A department's code and names; a `removed` one is given no work."""
 
     code: str
     name_zh: str
     name_en: str
+    removed: bool = False
 
 
 class Grid(msgspec.Struct, frozen=True):

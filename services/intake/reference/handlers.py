@@ -56,7 +56,7 @@ def mirror_category(event: CategoryDefined, uow: UnitOfWork) -> None:
 
 def mirror_department(event: DepartmentDefined, uow: UnitOfWork) -> None:
     """Save a department's code."""
-    uow.store(DepartmentStore).put(event.code, Department(code=event.code))
+    uow.store(DepartmentStore).put(event.code, Department(code=event.code, removed=event.removed is True))
 
 
 def mirror_year(event: CalendarPublished, uow: UnitOfWork) -> None:

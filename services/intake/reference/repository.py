@@ -40,7 +40,12 @@ categories = sa.Table(
     sa.Column("valid_to", sa.Date),
 )
 
-departments = sa.Table("departments", metadata, sa.Column("code", sa.Text, primary_key=True))
+departments = sa.Table(
+    "departments",
+    metadata,
+    sa.Column("code", sa.Text, primary_key=True),
+    sa.Column("removed", sa.Boolean, nullable=False, server_default="false"),
+)
 
 grid_change = sa.Table(
     "grid_change",
@@ -138,9 +143,13 @@ def category_of(uow: UnitOfWork, code: str | None) -> Category | None:
 
 
 def unknown_departments(uow: UnitOfWork, codes: Iterable[str]) -> tuple[str, ...]:
-    """Return the codes that match no department."""
+    """Return the codes that match no department, or one that is removed."""
     departments = uow.store(DepartmentStore)
-    return tuple(code for code in codes if not is_code(code) or departments.get(code) is None)
+    return tuple(
+        code
+        for code in codes
+        if not is_code(code) or (known := departments.get(code)) is None or known.removed
+    )
 
 
 def well_formed_codes(*codes: str | None) -> list[str]:

@@ -65,6 +65,7 @@ class Category(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Department(msgspec.Struct, frozen=True, kw_only=True):
-    """A department to which cases can be assigned."""
+    """A department to which cases can be assigned, unless it is `removed`."""
 
     code: str
+    removed: bool = False

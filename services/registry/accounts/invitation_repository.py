@@ -1,5 +1,6 @@
 """Invitations and new passwords in PostgreSQL. Invitations expire in real time, not by the cell clock."""
 
+from collections.abc import Collection
 from datetime import datetime, timedelta
 from typing import ClassVar
 from uuid import UUID
@@ -54,6 +55,7 @@ _TAKE = sa.text(
     "DELETE FROM invitation WHERE token_hash = :token_hash AND expires_at > clock_timestamp() "
     "RETURNING account_id"
 )
+_LOCK = sa.text("SELECT FROM invitation WHERE account_id = ANY(:ids) ORDER BY account_id FOR UPDATE")
 _WITHDRAW = sa.text("DELETE FROM invitation WHERE account_id = :account_id")
 _SET_PASSWORD = sa.text(
     "UPDATE credential SET password_hash = :password_hash WHERE account_id = :account_id RETURNING login"
@@ -91,6 +93,11 @@ def consume(connection: Connection, token_hash: bytes) -> UUID | None:
     """Consume an invitation and return its account id; None if there is no such invitation."""
     found: UUID | None = connection.execute(_TAKE, {"token_hash": token_hash}).scalar_one_or_none()
     return found
+
+
+def lock(connection: Connection, account_ids: Collection[UUID]) -> None:
+    """Keep these accounts' invitations from being accepted until the transaction ends."""
+    connection.execute(_LOCK, {"ids": list(account_ids)})
 
 
 def withdraw(connection: Connection, account_id: UUID) -> None:

@@ -1,12 +1,13 @@
 """Handlers that set a password, given an invitation's one-time token or the current password."""
 
-from datetime import timedelta
+from datetime import datetime, timedelta
 from hashlib import sha256
 from secrets import token_urlsafe
 from uuid import uuid4
 
 from chassis.context import Context
 from chassis.data.engine import Database
+from chassis.data.unit_of_work import UnitOfWork
 from chassis.mail import is_address
 from chassis.processing.queries import answer_in_context
 from chassis.refusal import Invalid, NotFound
@@ -20,7 +21,7 @@ from services.registry.accounts import (
     second_factor_repository,
     staff_reads,
 )
-from services.registry.accounts.account import LONGEST_PASSWORD, SHORTEST_PASSWORD
+from services.registry.accounts.account import LONGEST_PASSWORD, SHORTEST_PASSWORD, Account
 from services.registry.accounts.errors import WrongInvitation, WrongPassword
 from services.registry.accounts.history import record
 from services.registry.accounts.letter import letter
@@ -45,37 +46,41 @@ def issue(database: Database, context: Context, query: IssueInvitation) -> Invit
     require_operator(context.required())
     if query.email is not None and not is_address(query.email):
         raise Invalid("no e-mail address", field="email")
-    token, lost = token_urlsafe(32), passwords().unknown()
-    link = f"{query.site.rstrip('/')}/invitation#{token}"
-    delivery_id = uuid4() if query.email is not None and configured(Channel.EMAIL) else None
+    lost = passwords().unknown()
     with database.writing(context) as uow:
         known = uow.store(AccountStore).get(query.account_id)
         login = invitation_repository.set_password(uow.connection, query.account_id, lost)
         if known is None or login is None:
             raise NotFound
         require_open(known.value)
-        expires_at = invitation_repository.issue(
-            uow.connection,
-            query.account_id,
-            token_hash=_hash_token(token),
-            lifetime=LIFETIME,
-            delivery_id=delivery_id,
-        )
-        if delivery_id is not None:
-            email = letter(query.email or "", known.value.display_name, login, link, until=expires_at)
-            uow.store(Deliveries).append(Delivery(delivery_id=delivery_id, content=email, lifetime=LIFETIME))
-            contact_repository.save(
-                uow.connection, Contact(query.account_id, Channel.EMAIL, query.email or "")
-            )
         if identity_repository.remove(uow.connection, query.account_id):
             record(uow, query.account_id, AccountAction.IDENTITY_REMOVED)
         if query.remove_second_factor:
             second_factor_repository.remove(uow.connection, query.account_id)
             record(uow, query.account_id, AccountAction.SECOND_FACTOR_REMOVED)
-        record(uow, query.account_id, AccountAction.INVITED)
-    if delivery_id is not None:
-        return InvitationIssued(link=None, qr=None, expires_at=expires_at)
-    return InvitationIssued(link=link, qr=picture_of(link), expires_at=expires_at)
+        link, expires_at = replace_invitation(
+            known.value, uow, login=login, site=query.site, email=query.email
+        )
+    return InvitationIssued(link=link, qr=link and picture_of(link), expires_at=expires_at)
+
+
+def replace_invitation(
+    account: Account, uow: UnitOfWork, *, login: str, site: str, email: str | None = None
+) -> tuple[str | None, datetime]:
+    """Give a stored account a new invitation; return its link, unless it is e-mailed, and its end."""
+    token, account_id = token_urlsafe(32), account.account_id
+    link = f"{site.rstrip('/')}/invitation#{token}"
+    delivery_id = uuid4() if email is not None and configured(Channel.EMAIL) else None
+    expires_at = invitation_repository.issue(
+        uow.connection, account_id, token_hash=_hash_token(token), lifetime=LIFETIME, delivery_id=delivery_id
+    )
+    record(uow, account_id, AccountAction.INVITED)
+    if email is None or delivery_id is None:
+        return link, expires_at
+    content = letter(email, account.display_name, login, link, until=expires_at)
+    uow.store(Deliveries).append(Delivery(delivery_id=delivery_id, content=content, lifetime=LIFETIME))
+    contact_repository.save(uow.connection, Contact(account_id, Channel.EMAIL, email))
+    return None, expires_at
 
 
 def accept(database: Database, context: Context, query: AcceptInvitation) -> InvitationAccepted:

@@ -13,6 +13,7 @@ from chassis.refusal import Conflict, Forbidden, Invalid
 from contracts.appointments import Appointment, standing_on
 from contracts.registry.commands.accounts import ChangeAccount, InviteAccount
 from contracts.vocabulary import Role
+from services.refusals import UnknownDepartment
 from services.registry.accounts.account import (
     COMMUNITY,
     DEPARTMENT,
@@ -199,4 +200,7 @@ def _check_appointments(given: Iterable[Appointment], posting_of: PostingOf, *, 
     for each in given:
         if each.last_day is not None and each.last_day < max(today, each.first_day or today):
             raise UnfitPeriod
-        check_roles_and_place(each, posting_of(each))
+        posting = posting_of(each)
+        check_roles_and_place(each, posting)
+        if posting.department is not None and posting.department.removed:
+            raise UnknownDepartment(department=each.department)

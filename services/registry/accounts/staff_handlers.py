@@ -35,16 +35,21 @@ def invite(command: InviteAccount, uow: UnitOfWork) -> StaffAccount:
     account = staff.invite(command, _posting_loader(uow), today=local_day(uow.now))
     if uow.store(AccountStore).get(account.account_id) is not None:
         raise Conflict(account_id=str(account.account_id))
+    open_invited(account, uow, login=command.login, unknown_hash=passwords().unknown())
+    return view_of(Member(login=command.login, invited=True, signed_in=False, account=account))
+
+
+def open_invited(account: Account, uow: UnitOfWork, *, login: str, unknown_hash: str) -> None:
+    """Store a new account with the hash of a password that nobody knows. Raises: LoginTaken."""
     logins = uow.store(CredentialStore)
-    if logins.get(command.login) is not None:
+    if logins.get(login) is not None:
         raise LoginTaken("this login is taken")
-    logins.put(command.login, Credential(account.account_id, passwords().unknown(), unused=True))
+    logins.put(login, Credential(account.account_id, unknown_hash, unused=True))
     define_account(account, uow)
     # Until an invitation is issued there is one that nobody can accept, so that it counts as invited.
     nobodys = Invitation(account.account_id, token_bytes(32), uow.now)
     uow.store(InvitationStore).put(account.account_id, nobodys)
     record(uow, account.account_id, AccountAction.OPENED, appointments=account.appointments)
-    return view_of(Member(login=command.login, invited=True, signed_in=False, account=account))
 
 
 def change(command: ChangeAccount, uow: UnitOfWork) -> StaffAccount:

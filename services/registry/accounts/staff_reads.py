@@ -20,6 +20,7 @@ LEFT JOIN identity p USING (account_id) LEFT JOIN second_factor f USING (account
 LEFT JOIN delivery d USING (delivery_id)
 """
 _ONE = sa.text(f"{_STAFF} WHERE a.account_id = :account_id")
+_ALL = sa.text(f"{_STAFF} ORDER BY c.login")
 # An appointment is found by its place and its role even before it begins.
 _PAGE = sa.text(
     f"{_STAFF} WHERE c.login > :after AND (:closed OR a.closed_at IS NULL) "
@@ -70,6 +71,11 @@ def member(connection: Connection, account_id: UUID) -> Member | None:
     """Return a staff account by id, or None."""
     row = connection.execute(_ONE, {"account_id": account_id}).mappings().one_or_none()
     return None if row is None else _member_from_row(row)
+
+
+def members(connection: Connection) -> Sequence[Member]:
+    """Return all staff accounts, including closed ones, ordered by login."""
+    return [_member_from_row(row) for row in connection.execute(_ALL).mappings()]
 
 
 def page(

@@ -34,6 +34,7 @@ from tests.contract.samples import (
     reference,
     rounds,
     setup,
+    staffing,
     votes,
 )
 from tests.contract.samples.common import (
@@ -314,6 +315,7 @@ ANSWERS = {
         *announcements.ANSWERS,
         *reference.ANSWERS,
         *district.ANSWERS,
+        *staffing.ANSWERS,
         AccountView(
             account_id=WORKER,
             login="worker-c01-g03",

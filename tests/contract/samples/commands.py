@@ -28,6 +28,7 @@ from tests.contract.samples import (
     reference,
     rounds,
     setup,
+    staffing,
     votes,
 )
 from tests.contract.samples.common import (
@@ -87,6 +88,7 @@ COMMANDS = {
         *announcements.COMMANDS,
         *reference.COMMANDS,
         *district.COMMANDS,
+        *staffing.COMMANDS,
     ),
     "intake": (
         to("intake", ReplayParked)(command_id=COMMAND, key=str(MESSAGE), because="已修复"),

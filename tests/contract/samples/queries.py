@@ -39,6 +39,7 @@ from tests.contract.samples import (
     reference,
     rounds,
     setup,
+    staffing,
 )
 from tests.contract.samples.common import AT, CASE, DAY, EXPORT, ORDER, PHOTO, POINT, TOPIC, VOTE, WORKER
 
@@ -175,6 +176,7 @@ QUERIES = (
     *accounts.QUERIES,
     *reference.QUERIES,
     *district.QUERIES,
+    *staffing.QUERIES,
     ListPlaces(on=DAY, parent="c01", tier=Tier.GRID, ended=True),
     registry.FindCaller(phone="12000000000", name="王小花"),
     registry.ListCallers(phone="12000000000"),

@@ -71,7 +71,8 @@ def test_nobody_signs_in_for_a_removed_department_and_it_stays_on_record(staffed
     officers = "SELECT login FROM credential WHERE login LIKE 'officer-%' ORDER BY login LIMIT 2"
     assert rows(staffed, officers) == [("officer-clh",), ("officer-com",)]
     assert rows(staffed, "SELECT count(*) FROM department, account WHERE department = 'CGJ'")[0][0] > 0
-    assert len(sent(staffed)) == before
+    [told] = sent(staffed)[before:]
+    assert decode_data(told.data, DepartmentDefined).removed
     seeded(staffed, "test")
     assert rows(staffed, "SELECT count(*) FROM credential WHERE login = 'officer-cgj'") == [(1,)]
 

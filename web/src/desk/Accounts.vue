@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, defineAsyncComponent, ref } from 'vue'
 import { attempt } from '../api/attempt'
 import type { StaffAccount } from '../api/types'
 import Sheet from '../ui/Sheet.vue'
@@ -11,6 +11,9 @@ import Panes from './Panes.vue'
 import Rows from './Rows.vue'
 import { FILTERS, placeOf, readPlaces, readStaff, rolesOf, staff, type Filter } from './staff'
 import { t } from './words'
+
+const FILE = 'file'
+const StaffFile = defineAsyncComponent(() => import('./staffing/StaffFile.vue'))
 
 const search = ref('')
 const withClosed = ref(false)
@@ -54,10 +57,11 @@ void load()
 </script>
 
 <template>
-  <Panes :title="t.accounts" :chosen="!!chosen" @back="choose('')">
+  <Panes :title="t.accounts" :chosen="!!chosen || chosenId === FILE" @back="choose('')">
     <template #list>
       <div class="tools">
         <button type="button" class="button main" @click="inviting = true">{{ t.invite }}</button>
+        <button type="button" class="button" @click="choose(FILE)">{{ t.fromFile }}</button>
         <input v-model="search" class="input" type="search" :aria-label="t.findPeople" :placeholder="t.findPeople">
         <select v-model="filter" class="input" :aria-label="t.which">
           <option v-for="(name, value) in t.filters" :key="value" :value="value">{{ name }}</option>
@@ -77,6 +81,7 @@ void load()
     </template>
 
     <AccountPage v-if="chosen" :key="chosen.account_id" :account="chosen" @changed="load" />
+    <StaffFile v-else-if="chosenId === FILE" />
     <p v-else class="aside">{{ t.choose }}</p>
   </Panes>
 </template>

@@ -56,7 +56,7 @@ const [first, last] = [day('first_day'), day('last_day')]
           </optgroup>
         </template>
         <template v-else>
-          <option v-for="each in kind === 'community' ? communities : departments" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
+          <option v-for="each in kind === 'community' ? communities : departments.filter(({ removed }) => !removed)" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
         </template>
       </select>
       <input v-else :id="`${id}place`" class="input" :value="t.district" disabled>

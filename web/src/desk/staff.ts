@@ -34,8 +34,9 @@ export const FILTERS: Record<Filter, (account: StaffAccount) => boolean> = {
   notDelivered: ({ mail }) => mail === 'failed' || mail === 'unknown',
 }
 
-export async function readPlaces(): Promise<void> {
-  if (departments.value.length) return
+/** Learn what places and departments are called: once, or `anew`. */
+export async function readPlaces(anew = false): Promise<void> {
+  if (departments.value.length && !anew) return
   const [first, second, third] = await Promise.all([
     api.get(url('/reference/places', { tier: 'community' })),
     api.get(url('/reference/places', { tier: 'grid' })),

@@ -76,6 +76,7 @@ const zh = {
   // An invitation
   sent: (email: string, until: string): string => `设置密码的链接已发送到${email}，有效期至${until}。`,
   handOver: '请把这张单子交给本人。链接只显示这一次。',
+  fromFile: '导入名单',
   slip: '设置密码',
   slipHow: '用手机扫描二维码，或在浏览器中打开链接。只能使用一次。',
   validUntil: (when: string): string => `有效期至${when}`,
@@ -208,6 +209,7 @@ const en: typeof zh = {
 
   sent: (email, until) => `The link to set a password was sent to ${email}. It is valid until ${until}.`,
   handOver: 'Give this slip to the person. The link is shown only once.',
+  fromFile: 'Import a list',
   slip: 'Set your password',
   slipHow: 'Scan the code with a phone, or open the link in a browser. It works once.',
   validUntil: when => `Valid until ${when}`,

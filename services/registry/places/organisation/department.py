@@ -15,17 +15,27 @@ LONGEST_NAME = 60
 
 
 class Department(msgspec.Struct, frozen=True, kw_only=True):
-    """A department; `former` names its predecessors."""
+    """A department; `former` names its predecessors.
+
+    A `removed` one stays defined, because cases refer to it. One that is `browser_only` has no queue.
+    """
 
     code: str
     name_zh: str
     name_en: str
     former: str = ""
+    removed: bool = False
+    browser_only: bool = False
 
     def event(self) -> DepartmentDefined:
         """Return the event for the other services."""
         return DepartmentDefined(
-            code=self.code, name_zh=self.name_zh, name_en=self.name_en, former=self.former
+            code=self.code,
+            name_zh=self.name_zh,
+            name_en=self.name_en,
+            former=self.former,
+            removed=self.removed or msgspec.UNSET,
+            browser_only=self.browser_only or msgspec.UNSET,
         )
 
 

@@ -33,6 +33,8 @@ departments = sa.Table(
     sa.Column("name_zh", sa.Text, nullable=False),
     sa.Column("name_en", sa.Text, nullable=False),
     sa.Column("former", sa.Text, nullable=False),
+    sa.Column("removed", sa.Boolean, nullable=False, server_default="false"),
+    sa.Column("browser_only", sa.Boolean, nullable=False, server_default="false"),
     sa.Column("emitted", sa.Integer, nullable=False),
 )
 

@@ -53,15 +53,18 @@ def category(before: Category | None, command: DefineCategory, code: str) -> Cat
 
 
 def department(before: Department, command: DefineDepartment) -> Department:
-    """Return a renamed department."""
-    return msgspec.structs.replace(before, **_provided_fields(command, "name_zh", "name_en"))
+    """Return a renamed department; one without an English name goes by its new Chinese one."""
+    given = _provided_fields(command, "name_zh", "name_en")
+    if before.name_en == before.name_zh and "name_zh" in given:
+        given.setdefault("name_en", given["name_zh"])
+    return msgspec.structs.replace(before, **given)
 
 
 def as_next_version(new: D, old: D | None, *, on: date) -> D:
     """Return `new` as the next version of `old`, effective from the day `on`.
 
     A place keeps its first day. A category's `valid_from` is reset if its kind, department, urgency or limit
-    changes. A department keeps its former names.
+    changes. A department keeps its former names, its queue, and whether it is removed.
 
     Raises: Invalid.
     """
@@ -78,9 +81,12 @@ def as_next_version(new: D, old: D | None, *, on: date) -> D:
     if isinstance(new, Category) and isinstance(old, Category):
         changed = any(getattr(new, field) != getattr(old, field) for field in _TASK)
         return msgspec.structs.replace(new, valid_from=on if changed else old.valid_from)
-    if isinstance(new, Department) and isinstance(old, Department) and new.name_zh != old.name_zh:
+    if isinstance(new, Department) and isinstance(old, Department):
+        is_same = old.name_zh == new.name_zh
         former = old.former if old.name_zh in old.former else f"{old.former}, {old.name_zh}".lstrip(", ")
-        return msgspec.structs.replace(new, former=former)
+        return msgspec.structs.replace(
+            new, former=new.former if is_same else former, removed=old.removed, browser_only=old.browser_only
+        )
     return new
 
 

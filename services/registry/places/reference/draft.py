@@ -14,6 +14,8 @@ from chassis.yielding import iter_yielding
 from contracts.registry.events import Tier
 from contracts.registry.views.reference import ReferenceChange, ReferenceKind
 from services.registry.places.calendar.repository import WorkingHoursStore
+from services.registry.places.organisation.category import Category
+from services.registry.places.organisation.department import Department
 from services.registry.places.organisation.errors import ReferenceDataError
 from services.registry.places.organisation.place import Place
 from services.registry.places.organisation.version import (
@@ -95,6 +97,14 @@ class Draft:
         """
         self._validate_and_store([self._build_version(each, self._on) for each in places])
 
+    def save_department(self, department: Department) -> None:
+        """Store a department that is added, removed or given a queue, which no file or form does.
+
+        Raises: UnfitReference.
+        """
+        if department != self.before(ReferenceKind.DEPARTMENT, department.code):
+            self._validate_and_store([self._build_version(department, self._on)])
+
     def _validate_and_store(self, new: list[Version]) -> list[ReferenceChange]:
         befores = {each.key: self._previous_definition(each) for each in new}
         first = [each for version in new for each in self._baseline_version(version)]
@@ -119,6 +129,7 @@ class Draft:
             if new != old:
                 self._check_names(new)
                 self._check_day(new, old)
+                self._check_department(new, old)
                 yield self._build_version(new, self._on)
                 if isinstance(new, Place) and new.valid_to is not None and new.tier is Tier.GRID:
                     yield from self._versions_of_moved_buildings(new, new.valid_to)
@@ -134,6 +145,18 @@ class Draft:
         names.append(getattr(new, "street", None) or "-")
         if not all(is_words(each, _LONGEST_NAME) for each in names):
             raise UnfitReference.because(ReferenceDataError(new.code, "unfit_name", longest=_LONGEST_NAME))
+
+    def _check_department(self, new: Definition, old: Definition | None) -> None:
+        """Check that no category is given to a removed department. Raises: UnfitReference."""
+        if not isinstance(new, Category) or (new.valid_to is not None and new.valid_to <= self._on):
+            return
+        is_as_before = isinstance(old, Category) and (old.department, old.valid_to) == (
+            new.department,
+            new.valid_to,
+        )
+        named = self._present.departments.get(new.department or "")
+        if named is not None and named.removed and not is_as_before:
+            raise UnfitReference.because(ReferenceDataError(new.code, "names_removed_department"))
 
     def _check_day(self, new: Definition, old: Definition | None) -> None:
         """Check that a change does not alter the past. Raises: Invalid, UnfitReference."""

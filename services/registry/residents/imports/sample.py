@@ -27,7 +27,17 @@ _TEXT = "@"
 
 
 def sample(kind: ImportKind) -> bytes:
-    """Return the template workbook (.xlsx) for a kind of import.
+    """Return the template workbook (.xlsx) for a kind of import."""
+    rows = [row for row in _load_sample_rows() if row["kind"] == kind]
+    explained = [
+        [LAYOUTS[kind].called(row["column"]), row["zh"], row["en"], row["first"], row["second"]]
+        for row in rows
+    ]
+    return workbook_of(_TITLES[kind], explained)
+
+
+def workbook_of(title: str, explained: Sequence[Sequence[str]]) -> bytes:
+    """Return a template from each column's heading, its explanation in both languages and two examples.
 
     The examples stand in columns on the second sheet, so that nobody imports them by mistake.
     """
@@ -35,14 +45,8 @@ def sample(kind: ImportKind) -> bytes:
 
     book, stream = Workbook(), io.BytesIO()
     table = book.worksheets[0]
-    table.title = _TITLES[kind]
-    rows = [row for row in _load_sample_rows() if row["kind"] == kind]
-    headings = [LAYOUTS[kind].called(row["column"]) for row in rows]
-    _fill_sheet(table, [headings], [_WIDTH] * len(headings))
-    explained = [
-        [heading, row["zh"], row["en"], row["first"], row["second"]]
-        for heading, row in zip(headings, rows, strict=True)
-    ]
+    table.title = title
+    _fill_sheet(table, [[each[0] for each in explained]], [_WIDTH] * len(explained))
     _fill_sheet(book.create_sheet("填写说明"), [_EXPLAINED, *explained], _WIDTHS)
     book.save(stream)
     return stream.getvalue()

@@ -68,10 +68,10 @@ const items = computed(() => {
   }[props.field.kind as string]
   const all =
     offered?.() ??
-    (departments?.value?.items ?? []).filter(({ code }) =>
+    (departments?.value?.items ?? []).filter(({ code, removed }) =>
       props.step === 'excuse_part'
         ? excusable.value?.includes(code)
-        : ![SANDBOX, account.value?.department].includes(code),
+        : !removed && ![SANDBOX, account.value?.department].includes(code),
     )
   return all.map(each => ({ key: each.code, name: nameOf(each), hint: '' }))
 })

@@ -28,7 +28,9 @@ const choices = (verb: 'move' | 'end', options: Option[], but: string | null = n
     .map(({ value, label }) => ({ value: `${verb} ${value}`, label: (verb === 'end' ? t.endsFor : t.goesTo)(label) }))
 const posts = computed(() => [
   ...choices('move', props.communities),
-  ...departments.value.map(each => ({ value: `department ${each.code}`, label: t.goesTo(nameOf(each)) })),
+  ...departments.value
+    .filter(each => !each.removed)
+    .map(each => ({ value: `department ${each.code}`, label: t.goesTo(nameOf(each)) })),
 ])
 const rename = ({ code, name_zh, name_en }: PlaceView) => (plan.value.names[code] = { name_zh, name_en })
 const renamed = computed(() => [props.unit, ...partsOf(props.unit.code)].filter(({ code }) => plan.value.names[code]))

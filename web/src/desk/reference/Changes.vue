@@ -8,7 +8,7 @@ import { t } from './words'
 /** Changes, each with the day from which it holds and what became of each field. */
 defineProps<{ changes: ReferenceChange[]; named?: boolean }>()
 
-const isFlag = (field: string) => ['small', 'photos', 'fictional'].includes(field)
+const isFlag = (field: string) => ['small', 'photos', 'fictional', 'removed', 'browser_only'].includes(field)
 
 function shown(field: string, value: string | null): string {
   if (!value) return t.none

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue'
+import { computed, defineAsyncComponent, ref, watch } from 'vue'
 import { attempt } from '../../api/attempt'
 import { nameOf, words } from '../../words/words'
 import { useChoice } from '../choice'
@@ -20,7 +20,9 @@ const HOURS = 'time/hours'
 const FILE = 'file'
 const REPLIES = 'replies'
 const DISTRICT = 'district'
+const DEPARTMENTS = 'departments'
 const NEW = 'new'
+const Departments = defineAsyncComponent(() => import('../departments/Departments.vue'))
 
 const { chosen, choose } = useChoice()
 const kindOf = (key: string) => (key.split('/')[0]! in t.kinds ? (key.split('/')[0] as Kind | 'time') : null)
@@ -33,7 +35,11 @@ const code = computed(() => chosen.value.split('/')[1] ?? '')
 const item = computed(() => itemOf(kind.value, code.value))
 const year = computed(() => years.value.find(each => `time/${each.year}` === chosen.value))
 const isKnown = computed(
-  () => [HOURS, FILE, REPLIES, DISTRICT].includes(chosen.value) || code.value === NEW || !!item.value || !!year.value,
+  () =>
+    [HOURS, FILE, REPLIES, DISTRICT, DEPARTMENTS].includes(chosen.value) ||
+    code.value === NEW ||
+    !!item.value ||
+    !!year.value,
 )
 
 const planned = computed(
@@ -105,6 +111,7 @@ watch(chosen, key => (kind.value = kindOf(key) ?? kind.value))
           <button type="button" class="button" @click="choose(FILE)">{{ t.fromFile }}</button>
           <button type="button" class="button" @click="choose(REPLIES)">{{ t.replies }}</button>
           <button type="button" class="button" @click="choose(DISTRICT)">{{ ofDistrict.title }}</button>
+          <button type="button" class="button" @click="choose(DEPARTMENTS)">{{ t.manageDepartments }}</button>
           <a class="button" href="/desk/danger-rules">{{ t.dangerRules }}</a>
         </div>
         <div class="count">
@@ -120,6 +127,7 @@ watch(chosen, key => (kind.value = kindOf(key) ?? kind.value))
 
     <p v-if="!items || !isKnown" class="aside">{{ items ? t.choose : loading.fault || words.loading }}</p>
     <FilePage v-else-if="chosen === FILE" @saved="load" />
+    <Departments v-else-if="chosen === DEPARTMENTS" @saved="load" />
     <ReadyTexts v-else-if="chosen === REPLIES" />
     <article v-else-if="chosen === DISTRICT" class="page">
       <header><h2>{{ ofDistrict.title }}</h2></header>
@@ -138,6 +146,6 @@ watch(chosen, key => (kind.value = kindOf(key) ?? kind.value))
   gap: var(--gap-2);
 }
 .actions .button {
-  flex: 1;
+  flex: 1 0 auto;
 }
 </style>

@@ -35,7 +35,7 @@ const itemsOf = (kind: Kind, values: Value[]): Item[] =>
   values.map(value => ({
     kind,
     key: keyOf(kind, value.code),
-    isClosed: 'valid_to' in value && !isOffered(value),
+    isClosed: ('valid_to' in value && !isOffered(value)) || ('removed' in value && !!value.removed),
     value,
   }))
 

@@ -1,0 +1,48 @@
+"""Commands that add, remove and bring back departments, all from today on."""
+
+from typing import Annotated, ClassVar
+from uuid import UUID
+
+from contracts.limits import Code, described, limited
+from contracts.registry.commands.base import RegistryCommand
+from contracts.registry.views.reference import DepartmentView, ReferenceChanges
+
+_Name = Annotated[str, limited(minLength=1, maxLength=60)]
+
+
+class AddDepartment(RegistryCommand[DepartmentView]):
+    """Add a department that works in the browser. Its code is made from its name.
+
+    `./qiaotou department add` gives it a queue, if it gets software of its own.
+    """
+
+    method: ClassVar[str] = "add_department"
+    command_id: UUID
+    name_zh: _Name
+    name_en: _Name | None = None
+
+
+class RemoveDepartment(RegistryCommand[DepartmentView]):
+    """Remove a department that no category names; `open_orders` is what dispatch has counted for it."""
+
+    method: ClassVar[str] = "remove_department"
+    command_id: UUID
+    code: Code
+    open_orders: int
+
+
+class RestoreDepartment(RegistryCommand[DepartmentView]):
+    """Bring back a department that was removed."""
+
+    method: ClassVar[str] = "restore_department"
+    command_id: UUID
+    code: Code
+
+
+class MoveCategories(RegistryCommand[ReferenceChanges]):
+    """Give all categories of a department to another, also in changes that are scheduled. Orders stay."""
+
+    method: ClassVar[str] = "move_categories"
+    command_id: UUID
+    code: Code
+    department: Annotated[Code, described("The department that takes them over.")]

@@ -1,0 +1,68 @@
+"""Views of a list of staff that is loaded from a file, and of invitation slips."""
+
+from datetime import datetime
+from enum import StrEnum
+from uuid import UUID
+
+import msgspec
+
+from contracts.appointments import Appointment
+
+
+class StaffOutcome(StrEnum):
+    """What a list of staff does for one person."""
+
+    NEW = "new"  # 新开通
+    EXTENDED = "extended"  # 增加任职
+    KNOWN = "known"  # 已有账号
+
+
+class ListedPerson(msgspec.Struct, frozen=True, kw_only=True):
+    """A person of the file, with the numbers of their rows and the appointments that these name.
+
+    `account_id` is null for an account that is not opened yet. `mailed` says that the invitation goes by
+    e-mail.
+    """
+
+    rows: tuple[int, ...]
+    display_name: str
+    login: str
+    appointments: tuple[Appointment, ...]
+    outcome: StaffOutcome
+    account_id: UUID | None = None
+    mailed: bool = False
+
+
+class FaultyStaffRow(msgspec.Struct, frozen=True, kw_only=True):
+    """A row that changes nothing: the reason as a code word, and what would be right in both languages."""
+
+    row: int
+    display_name: str
+    code: str
+    zh: str
+    en: str
+
+
+class ListedStaff(msgspec.Struct, frozen=True, kw_only=True):
+    """The people of a file and its faulty rows, both in the file's order."""
+
+    people: tuple[ListedPerson, ...]
+    faults: tuple[FaultyStaffRow, ...]
+
+
+class InvitationSlip(msgspec.Struct, frozen=True, kw_only=True):
+    """An invitation to print. Its `link` is shown only here, also as a picture `qr` (a data URL)."""
+
+    account_id: UUID
+    display_name: str
+    login: str
+    appointments: tuple[Appointment, ...]
+    link: str
+    qr: str
+    expires_at: datetime
+
+
+class InvitationSlips(msgspec.Struct, frozen=True, kw_only=True):
+    """Invitations to print, in the order in which they were asked for."""
+
+    items: tuple[InvitationSlip, ...]

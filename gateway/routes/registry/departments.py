@@ -1,0 +1,58 @@
+"""Adding, removing and bringing back departments, for operators."""
+
+from flask import Response
+from msgspec.structs import replace
+
+from contracts.dispatch.queries import CountDepartmentOrders
+from contracts.registry.commands.departments import (
+    AddDepartment,
+    MoveCategories,
+    RemoveDepartment,
+    RestoreDepartment,
+)
+from contracts.registry.queries.reference import ListDepartmentUses
+from contracts.registry.views.reference import DepartmentUses, DepartmentView
+from gateway.app_services import principal, send_command, send_query
+from gateway.auth.access import OPERATOR
+from gateway.http.headers import command_id
+from gateway.http.parsing import code_in_path
+from gateway.http.responses import answer
+from gateway.routing.routes import Routes
+
+routes = Routes("departments", "Adding, removing and bringing back departments.")
+
+_DEPARTMENT = "/departments/<code>"
+_PROBLEMS = ("unknown_department", "unfit_reference", "key_reused")
+
+routes.command(
+    "/departments", AddDepartment, OPERATOR, status=201, problems=_PROBLEMS[1:], example={"name_zh": "林业局"}
+)
+routes.command(f"{_DEPARTMENT}/restoration", RestoreDepartment, OPERATOR, problems=_PROBLEMS, example={})
+routes.command(
+    f"{_DEPARTMENT}/categories/move",
+    MoveCategories,
+    OPERATOR,
+    problems=_PROBLEMS,
+    example={"department": "ZJJ"},
+)
+
+
+@routes.view("GET", "/departments", OPERATOR, answer=DepartmentUses)
+def department_uses() -> Response:
+    """Return the departments, including removed ones, with the categories and open orders that name them."""
+    found, orders = send_query(ListDepartmentUses()), send_query(CountDepartmentOrders()).departments
+    items = (replace(each, open_orders=orders.get(each.department.code, 0)) for each in found.items)
+    return answer(DepartmentUses(items=tuple(items)))
+
+
+@routes.view(
+    "POST", f"{_DEPARTMENT}/removal", OPERATOR, answer=DepartmentView, problems=(*_PROBLEMS, "not_found")
+)
+def remove_department(code: str) -> Response:
+    """Remove a department that no category and no open order names. It gets no new orders.
+
+    Its past work, its people's accounts and the access of its software stay.
+    """
+    command, code = command_id(principal().subject), code_in_path(code)
+    orders = send_query(CountDepartmentOrders()).departments.get(code, 0)
+    return answer(send_command(RemoveDepartment(command_id=command, code=code, open_orders=orders)))

@@ -1,0 +1,1 @@
+"""Staff accounts from a spreadsheet, and their invitation slips."""

@@ -1,0 +1,77 @@
+"""Finds communities, grids and departments by the names that people write. Pure."""
+
+import re
+from collections.abc import Iterable, Sequence
+from difflib import get_close_matches
+
+from contracts.registry.events import Tier
+from services.registry.accounts.staffing.faults import RowError
+from services.registry.places.organisation.department import Department
+from services.registry.places.organisation.names import PlaceNames
+from services.registry.places.organisation.place import Place
+from services.registry.tables.cells import compact
+
+_OF_THE_SERVICE_CENTRE = re.compile(r"(党群|便民)?服务(中心|站)$")
+_OF_THE_DISTRICT = re.compile(r"^.{0,6}?[区县]")
+_SHORT_NAMES = {
+    "城管局": "城市管理局",
+    "住建局": "住房和城乡建设局",
+    "人社局": "人力资源和社会保障局",
+    "卫健局": "卫生健康局",
+    "应急局": "应急管理局",
+    "市场监管局": "市场监督管理局",
+    "市监局": "市场监督管理局",
+    "医保局": "医疗保障局",
+    "交通局": "交通运输局",
+    "残联": "残疾人联合会",
+}
+
+
+class Directory:
+    """The communities, grids and departments that exist today."""
+
+    def __init__(self, places: Iterable[Place], departments: Iterable[Department]) -> None:
+        self._places, self._departments = list(places), list(departments)
+        self._names = PlaceNames(self._places)
+
+    def community(self, text: str) -> Place:
+        """Return the community of this name. Raises: RowError."""
+        found = self._names.communities(text) or self._names.communities(_OF_THE_SERVICE_CENTRE.sub("", text))
+        known = [each for each in self._places if each.tier is Tier.COMMUNITY]
+        return _only(found, text, known, unknown="unknown_community")
+
+    def grid(self, text: str, community: Place | None) -> Place:
+        """Return the grid of this name, in a community or in the whole district. Raises: RowError."""
+        code = None if community is None else community.code
+        known = [each for each in self._places if each.tier is Tier.GRID and code in {None, each.parent}]
+        return _only(self._names.grids(text, community=code), text, known, unknown="unknown_grid")
+
+    def department(self, text: str) -> Department:
+        """Return the department of this name, also as `区城管局`. Raises: RowError."""
+        if found := self.find_department(text):
+            return found
+        raise RowError("unknown_department", given=text, like=_nearest(text, self._departments))
+
+    def find_department(self, text: str) -> Department | None:
+        """Return the department of this name, if there is one."""
+        plain = compact(text)
+        short = _OF_THE_DISTRICT.sub("", plain)
+        names = {compact(each.name_zh).removeprefix("区"): each for each in self._departments}
+        names |= {key: each for each in self._departments for key in (compact(each.name_zh), each.code)}
+        tried = (plain, plain.upper(), short, _SHORT_NAMES.get(short, short))
+        return next((names[each] for each in tried if each in names), None)
+
+
+def _only(found: Sequence[Place], text: str, known: Sequence[Place], *, unknown: str) -> Place:
+    if len(found) == 1:
+        return found[0]
+    if found:
+        raise RowError("several_places", given=text)
+    if not known:
+        raise RowError("no_places")
+    raise RowError(unknown, given=text, like=_nearest(text, known))
+
+
+def _nearest(text: str, known: Sequence[Place] | Sequence[Department]) -> str:
+    names = [each.name_zh for each in known]
+    return f"“{next(iter(get_close_matches(text, names, n=1) or names), '')}”"

@@ -1,0 +1,101 @@
+"""Why a row of a list of staff changes nothing, in words for people. Pure."""
+
+from contracts.registry.views.staffing import FaultyStaffRow
+from contracts.text import Text
+
+_LONGEST_WORD = 80
+REASONS = {
+    "hidden_row": Text(
+        "The row is hidden or filtered out; show it to import it, or delete it.",
+        "这一行被隐藏或筛选掉了；要导入，请取消隐藏，不要则请删去。",
+    ),
+    "name_missing": Text("The name is missing; fill it in.", "没有填写姓名，请补上。"),
+    "unfit_name": Text(
+        "The name is too long or has signs that cannot be printed; type it again.",
+        "姓名太长，或含有无法显示的字符，请重新输入。",
+    ),
+    "several_names": Text("The row names several people; give each a row.", "一行写了几个人，请每人写一行。"),
+    "character_lost": Text(
+        "A rare character of the name has become a question mark; type it again, and save the file as .xlsx.",
+        "姓名里的生僻字在保存时变成了问号；请重新输入，并保存为 .xlsx 文件。",
+    ),
+    "columns_differ": Text(
+        "“{given}” stands in several columns with different contents; keep the right one.",
+        "有几列都是“{given}”，内容却不同，请只保留正确的一列。",
+    ),
+    "post_missing": Text("The post is missing; write one of {posts}.", "没有填写岗位，请填写：{posts}。"),
+    "unknown_post": Text(
+        "The post “{given}” is not known; write one of {posts}.", "不认识岗位“{given}”，请改成：{posts}。"
+    ),
+    "community_missing": Text(
+        "This post belongs to a community; fill in its name.", "这个岗位要填写社区，请补上社区名称。"
+    ),
+    "unknown_community": Text(
+        "There is no community “{given}”; write its name as on record, such as {like}, or add it first.",
+        "没有“{given}”这个社区；请按登记的名称填写，如{like}，或先添加这个社区。",
+    ),
+    "grid_missing": Text(
+        "A grid worker needs a grid; fill in its name.", "网格员要填写网格，请补上网格名称。"
+    ),
+    "unknown_grid": Text(
+        "There is no grid “{given}” there; write its name as on record, such as {like}, or add it first.",
+        "找不到“{given}”这个网格；请核对社区，按登记的名称填写，如{like}，或先添加这个网格。",
+    ),
+    "several_places": Text(
+        "“{given}” can mean several places; write the full names of the community and the grid.",
+        "叫“{given}”的不止一处，请写明社区和网格的全称。",
+    ),
+    "no_places": Text(
+        "No such communities or grids are on record yet; add them first.",
+        "还没有登记这里的社区或网格，请先导入。",
+    ),
+    "department_missing": Text(
+        "This post belongs to a department; fill in its name.", "这个岗位要填写部门，请补上部门名称。"
+    ),
+    "unknown_department": Text(
+        "There is no department “{given}”; write its name as on record, such as {like}, or add it first.",
+        "没有“{given}”这个部门；请按登记的名称填写，如{like}，或先添加这个部门。",
+    ),
+    "unfit_login": Text(
+        "A login has 3 to 64 letters, digits, dots, dashes or underscores; leave it empty to have one made.",
+        "登录名须是3至64位字母、数字、点、横线或下划线；不填则按姓名的拼音生成。",
+    ),
+    "login_taken": Text(
+        "The login {login} belongs to {name}; choose another, or leave it empty.",
+        "登录名 {login} 是{name}的；请换一个，或者不填。",
+    ),
+    "unfit_email": Text(
+        "The e-mail address is none; write it as zhangsan@example.cn, or leave it empty.",
+        "邮箱写得不对；请写成 zhangsan@example.cn 这样，或者不填。",
+    ),
+    "which_namesake": Text(
+        "The file has several people of this name; give this row the phone or the login of one of them.",
+        "文件里有几个人都叫这个名字；请在这一行填上手机号或登录名，分清是哪一位。",
+    ),
+    "namesake": Text(
+        "The account {login} has this name and another post. For the same person, give {login} as the login; "
+        "for somebody else, a new one.",
+        "已有同名账号 {login}，岗位不同。是同一个人，请在登录名一列填 {login}；不是，请填一个新的登录名。",
+    ),
+    "account_closed": Text(
+        "The account {login} is closed. Remove the row, or give a new login to open another.",
+        "账号 {login} 已停用。请删去这一行；要重新开通，请填一个新的登录名。",
+    ),
+    "too_many_posts": Text(
+        "One person has at most {most} appointments; remove some.", "一个人最多有{most}项任职，请删去多余的。"
+    ),
+}
+
+
+class RowError(ValueError):
+    """A row changes nothing; `code` is a key of `REASONS`, and `words` fill in its text."""
+
+    def __init__(self, code: str, **words: str) -> None:
+        super().__init__(code)
+        self.code, self.words = code, words
+
+    def view(self, row: int, name: str) -> FaultyStaffRow:
+        """Return the fault as it is shown for a row."""
+        words = {key: text[:_LONGEST_WORD] for key, text in self.words.items()}
+        en, zh = (text.format_map(words) for text in REASONS[self.code])
+        return FaultyStaffRow(row=row, display_name=name[:_LONGEST_WORD], code=self.code, zh=zh, en=en)

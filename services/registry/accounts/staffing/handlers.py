@@ -1,0 +1,172 @@
+"""Handlers that open accounts from a list of staff, and make invitation slips."""
+
+import time
+from uuid import UUID, uuid4
+
+import msgspec
+
+from chassis.context import Context
+from chassis.data.engine import Database
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.local_time import local_day
+from chassis.processing.queries import answer, answer_in_context
+from contracts.registry.events import Tier
+from contracts.registry.queries.staffing import (
+    LARGEST_STAFF_FILE_BYTES,
+    GetStaffSample,
+    IssueSlips,
+    LoadStaff,
+)
+from contracts.registry.views.accounts import AccountAction, AccountState
+from contracts.registry.views.staffing import InvitationSlip, InvitationSlips, ListedPerson, ListedStaff
+from services.registry.accounts import invitation_repository, staff_reads
+from services.registry.accounts.account import Account
+from services.registry.accounts.handlers import define_account
+from services.registry.accounts.history import record
+from services.registry.accounts.invitations import replace_invitation
+from services.registry.accounts.passwords import passwords
+from services.registry.accounts.qr import picture_of
+from services.registry.accounts.repository import AccountStore, CredentialStore
+from services.registry.accounts.staff import appointments_of, require_operator
+from services.registry.accounts.staff_handlers import open_invited
+from services.registry.accounts.staffing.directory import Directory
+from services.registry.accounts.staffing.plan import Person, plan_of
+from services.registry.accounts.staffing.rows import LAYOUT
+from services.registry.accounts.staffing.sample import staff_sample
+from services.registry.messaging.delivery import contact_repository
+from services.registry.messaging.delivery.contact_repository import Contact
+from services.registry.messaging.delivery.message import Channel
+from services.registry.messaging.delivery.settings import configured
+from services.registry.places.organisation.repository import all_departments, lock_definitions, places_on
+from services.registry.tables.reader import read
+
+MOST_ROWS = 1000
+
+
+def load_staff(database: Database, context: Context, query: LoadStaff) -> ListedStaff:
+    """Open the accounts and add the appointments that a file lists. Raises: Forbidden, UnfitFile."""
+    require_operator(context.required())
+    table = read(query.content, LAYOUT, most_rows=MOST_ROWS, largest_bytes=LARGEST_STAFF_FILE_BYTES)
+    # One for all: nobody knows its password, and a hash for each would take seconds.
+    unknown_hash = "" if query.dry_run else passwords().unknown()
+    opened: dict[str, Account] = {}
+    with database.writing(context) as uow:
+        if not query.dry_run:
+            # The same file may be sent twice at once.
+            lock_definitions(uow.connection)
+        plan = plan_of(table.lines, _directory(uow), staff_reads.members(uow.connection))
+        if not query.dry_run:
+            opened = _open(
+                [each for each in plan.people if each.member is None], uow, unknown_hash=unknown_hash
+            )
+            for each in plan.people:
+                _extend(each, uow)
+    _send_invitations(
+        [each for each in plan.people if each.login in opened], opened, database, context, query
+    )
+    people = (_view_of(each, opened.get(each.login)) for each in plan.people)
+    return ListedStaff(people=tuple(people), faults=tuple(plan.faults))
+
+
+def _directory(uow: UnitOfWork) -> Directory:
+    places = [
+        place
+        for tier in (Tier.COMMUNITY, Tier.GRID)
+        for place in places_on(uow.connection, None, parent=None, tier=tier, ended=False)
+    ]
+    return Directory(places, (each for each in all_departments(uow.connection) if not each.removed))
+
+
+def _open(people: list[Person], uow: UnitOfWork, *, unknown_hash: str) -> dict[str, Account]:
+    """Open an account for each person, and return them by login."""
+    accounts = {
+        each.login: Account(
+            account_id=uuid4(), display_name=each.name, roles=(), appointments=each.appointments
+        ).on(local_day(uow.now))
+        for each in people
+    }
+    uow.store(CredentialStore).prefetch(accounts)
+    uow.store(AccountStore).prefetch(each.account_id for each in accounts.values())
+    for login, account in accounts.items():
+        open_invited(account, uow, login=login, unknown_hash=unknown_hash)
+    return accounts
+
+
+def _extend(person: Person, uow: UnitOfWork) -> None:
+    """Add to an existing account the appointments that it lacks."""
+    if person.member is None or not person.added:
+        return
+    known = uow.store(AccountStore).get(person.member.account.account_id)
+    assert known is not None, "accounts are never deleted"
+    appointments = (*appointments_of(known.value), *person.added)
+    account = msgspec.structs.replace(known.value, appointments=appointments).on(local_day(uow.now))
+    define_account(account, uow)
+    record(uow, account.account_id, AccountAction.CHANGED, appointments=appointments)
+
+
+def _send_invitations(
+    people: list[Person], opened: dict[str, Account], database: Database, context: Context, query: LoadStaff
+) -> None:
+    """Store the e-mail addresses of new accounts, and invite them there if the cell has a mail server."""
+    if not any(each.email for each in people):
+        return
+    with database.writing(context) as uow:
+        for each in (each for each in people if each.email):
+            account = opened[each.login]
+            if configured(Channel.EMAIL):
+                replace_invitation(account, uow, login=each.login, site=query.site, email=each.email)
+            else:
+                contact_repository.save(
+                    uow.connection, Contact(account.account_id, Channel.EMAIL, each.email)
+                )
+
+
+def _view_of(person: Person, opened: Account | None) -> ListedPerson:
+    account = opened if person.member is None else person.member.account
+    return ListedPerson(
+        rows=tuple(row.number for row in person.rows),
+        display_name=person.name,
+        login=person.login,
+        appointments=person.appointments,
+        outcome=person.outcome,
+        account_id=None if account is None else account.account_id,
+        mailed=person.member is None and bool(person.email) and configured(Channel.EMAIL),
+    )
+
+
+def issue_slips(database: Database, context: Context, query: IssueSlips) -> InvitationSlips:
+    """Return new invitations for those of the accounts that wait for a password. Raises: Forbidden."""
+    require_operator(context.required())
+    with database.writing(context) as uow:
+        invitation_repository.lock(uow.connection, query.account_ids)
+        slips = [_slip(each, uow, site=query.site) for each in dict.fromkeys(query.account_ids)]
+    return InvitationSlips(items=tuple(_with_picture(each) for each in slips if each is not None))
+
+
+def _slip(account_id: UUID, uow: UnitOfWork, *, site: str) -> InvitationSlip | None:
+    member = staff_reads.member(uow.connection, account_id)
+    if member is None or member.state is not AccountState.INVITED:
+        return None
+    link, expires_at = replace_invitation(member.account, uow, login=member.login, site=site)
+    return InvitationSlip(
+        account_id=account_id,
+        display_name=member.account.display_name,
+        login=member.login,
+        appointments=appointments_of(member.account),
+        link=link or "",
+        qr="",
+        expires_at=expires_at,
+    )
+
+
+def _with_picture(slip: InvitationSlip) -> InvitationSlip:
+    # Each takes a hundredth of a second, and sign-ins go on between them.
+    time.sleep(0)
+    return msgspec.structs.replace(slip, qr=picture_of(slip.link))
+
+
+QUERIES = (
+    answer(GetStaffSample, staff_sample),
+    answer_in_context(LoadStaff, load_staff),
+    answer_in_context(IssueSlips, issue_slips),
+)

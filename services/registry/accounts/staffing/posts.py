@@ -1,0 +1,66 @@
+"""The roles behind the posts 岗位 that people write into a list of staff. Pure."""
+
+import re
+
+from contracts.vocabulary import Role
+from services.registry.accounts.staffing.faults import RowError
+from services.registry.tables.cells import compact, half_width
+
+# The first word of each role is the one that is recommended.
+WORDS: dict[Role, tuple[str, ...]] = {
+    Role.GRID_WORKER: ("网格员", "网格长", "网格管理员", "网格工作人员", "网格社工"),
+    Role.CLERK: (
+        *("服务中心工作人员", "服务中心", "服务站工作人员", "窗口", "窗口工作人员", "窗口人员", "受理员"),
+        *("社区工作人员", "社区工作者", "社区专干", "社工"),
+    ),
+    Role.COMMITTEE: (
+        *("居委会", "居委会主任", "居委会委员", "居委会成员", "居委主任", "社区主任", "社区书记", "社区委员"),
+        *("社区党委书记", "社区党支部书记", "社区党总支书记"),
+    ),
+    Role.DEPARTMENT: ("部门经办人", "部门经办", "部门", "部门联络员", "部门负责人", "部门工作人员"),
+    Role.DISPATCHER: ("调度员", "调度", "派单员", "派遣员", "分派员", "指挥调度员"),
+    Role.HOTLINE: (
+        "热线",
+        "热线员",
+        "热线坐席",
+        "热线接线员",
+        "热线话务员",
+        "接线员",
+        "话务员",
+        "坐席",
+        "坐席员",
+    ),
+    Role.ARCHIVIST: ("档案员", "档案管理员", "归档员"),
+    Role.INSPECTOR: ("督查员", "督察员", "督办员", "督查", "督察"),
+    Role.OPERATOR: ("运维", "运维人员", "运维管理员", "系统管理员"),
+}
+RECOMMENDED = "、".join(words[0] for words in WORDS.values())
+_ROLES = {word: role for role, words in WORDS.items() for word in (*words, role.replace("_", ""))}
+# Titles that say what somebody does only together with where they work.
+_LEADERS = frozenset({"主任", "书记", "党委书记", "党支部书记", "党总支书记", "委员", "负责人"})
+_STAFF = frozenset(
+    {"工作人员", "经办人", "经办", "联络员", "办事员", "干事", "科员", "科长", "股长", "局长", "队长"}
+)
+_BETWEEN = re.compile(r"[、,;/+]|兼(?!职)任?")
+_BESIDE = re.compile(r"\([^)]*\)|[专兼]职|副|12345|_")
+_OF_THE_CENTRE = re.compile(r"^区?(指挥中心|指导中心|中心)|^区|^社区")
+
+
+def roles_of(text: str, *, in_department: bool) -> tuple[Role, ...]:
+    """Return the roles in a cell such as `社区副主任兼网格长`. Raises: RowError."""
+    posts = [post for each in _BETWEEN.split(_BESIDE.sub("", half_width(text))) if (post := compact(each))]
+    if not posts:
+        raise RowError("post_missing", posts=RECOMMENDED)
+    return tuple(dict.fromkeys(_role_of(post, in_department=in_department) for post in posts))
+
+
+def _role_of(post: str, *, in_department: bool) -> Role:
+    if role := _ROLES.get(post.lower()) or _ROLES.get(_OF_THE_CENTRE.sub("", post)):
+        return role
+    if in_department and post in _LEADERS | _STAFF:
+        return Role.DEPARTMENT
+    if post in _LEADERS:
+        return Role.COMMITTEE
+    if post in _STAFF:
+        return Role.CLERK
+    raise RowError("unknown_post", given=post, posts=RECOMMENDED)

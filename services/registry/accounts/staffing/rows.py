@@ -1,0 +1,149 @@
+"""Reads the rows of a list of staff. Pure."""
+
+import re
+from collections.abc import Iterator
+from contextlib import suppress
+from typing import NamedTuple
+
+from chassis.mail import is_address
+from contracts.appointments import Appointment
+from contracts.vocabulary import Role
+from services.registry.accounts.account import LONGEST_NAME, is_login
+from services.registry.accounts.staffing.directory import Directory
+from services.registry.accounts.staffing.faults import RowError
+from services.registry.accounts.staffing.posts import roles_of
+from services.registry.tables.cells import compact, half_width
+from services.registry.tables.heading import Layout
+from services.registry.tables.reader import Line
+from services.registry.tables.values import name_of
+from services.wording import is_words
+
+LAYOUT = Layout(
+    {
+        "name": ("姓名", "名字", "人员姓名", "工作人员", "工作人员姓名"),
+        "post": ("岗位", "角色", "岗位名称", "工作岗位", "职务", "职位", "role"),
+        "community": ("社区", "所在社区", "所属社区", "社区名称"),
+        "grid": ("网格", "所在网格", "所属网格", "负责网格", "责任网格", "网格名称"),
+        "department": ("部门", "所在部门", "所属部门", "部门名称"),
+        "unit": (
+            "单位",
+            "所在单位",
+            "工作单位",
+            "所属单位",
+            "单位名称",
+            "社区/网格/部门",
+            "社区/部门",
+            "社区/网格",
+        ),
+        "phone": ("手机号", "手机", "手机号码", "电话", "联系电话", "联系方式"),
+        "login": ("登录名", "用户名", "账号", "登录账号"),
+        "email": ("邮箱", "电子邮箱", "电子邮件", "e-mail"),
+    },
+    needed=("name", "post"),
+    alternatives=("post", "phone", "unit"),
+    reports_hidden=True,
+)
+_LONGEST_CELL = 200
+_BETWEEN = re.compile(r"[、,;]")
+_LOST = re.compile("[?\ufffd]")
+_MOBILE_DIGITS = 11
+
+
+class StaffRow(NamedTuple):
+    """A row without a fault. Login, phone and e-mail address are empty if it has none."""
+
+    number: int
+    name: str
+    appointments: tuple[Appointment, ...]
+    login: str
+    phone: str
+    email: str
+
+
+def name_in(line: Line) -> str:
+    """Return the name in a row, empty if it has none."""
+    return name_of(_cell(line, "name"))
+
+
+def row_of(line: Line, directory: Directory) -> StaffRow:
+    """Read a row. Raises: RowError."""
+    if line.hidden:
+        raise RowError("hidden_row")
+    if line.differing:
+        raise RowError("columns_differ", given=LAYOUT.called(min(line.differing)))
+    name = _checked_name(name_in(line))
+    appointments = tuple(dict.fromkeys(_appointments(line, directory)))
+    login, email = _digits_or_text(_cell(line, "login")).lower(), compact(_cell(line, "email")).lower()
+    if login and not is_login(login):
+        raise RowError("unfit_login")
+    if email and not is_address(email):
+        raise RowError("unfit_email")
+    phone = re.sub(r"\D", "", _digits_or_text(_cell(line, "phone")))[-_MOBILE_DIGITS:]
+    return StaffRow(line.number, name, appointments, login, phone, email)
+
+
+def _cell(line: Line, column: str) -> str:
+    return half_width((line.text(column) or "")[:_LONGEST_CELL]).strip()
+
+
+def _digits_or_text(text: str) -> str:
+    """Undo what spreadsheets do to long numbers: `'138…`, `138….0` and `1.38…E+10`."""
+    plain = compact(text).lstrip("'")
+    if re.fullmatch(r"\d{1,15}\.0|\d\.\d+[eE]\+?1?\d", plain):
+        return f"{float(plain):.0f}"
+    return plain
+
+
+def _checked_name(name: str) -> str:
+    if not name:
+        raise RowError("name_missing")
+    if _LOST.search(name):
+        raise RowError("character_lost")
+    if _BETWEEN.search(name):
+        raise RowError("several_names")
+    if not is_words(name, LONGEST_NAME):
+        raise RowError("unfit_name")
+    return name
+
+
+def _appointments(line: Line, directory: Directory) -> Iterator[Appointment]:
+    """Yield an appointment for each role and place; a role ignores the places that it does not need."""
+    community, grid, department, unit = (
+        _cell(line, column) for column in ("community", "grid", "department", "unit")
+    )
+    is_of_department = not community and bool(department or (unit and directory.find_department(unit)))
+    for role in roles_of(_cell(line, "post"), in_department=is_of_department):
+        if role is Role.GRID_WORKER:
+            yield from _in_grids(grid, community, unit, directory)
+        elif role in (Role.CLERK, Role.COMMITTEE):
+            for each in _names(community or unit, missing="community_missing"):
+                yield Appointment(roles=(role,), community=_community_of(each, directory))
+        elif role is Role.DEPARTMENT:
+            if not (department or unit):
+                raise RowError("department_missing")
+            yield Appointment(roles=(role,), department=directory.department(department or unit).code)
+        else:
+            yield Appointment(roles=(role,))
+
+
+def _in_grids(grids: str, community: str, unit: str, directory: Directory) -> Iterator[Appointment]:
+    within = directory.community(community) if community else None
+    if within is None and unit:
+        with suppress(RowError):
+            within, unit = directory.community(unit), ""
+    for each in _names(grids or unit, missing="grid_missing"):
+        found = directory.grid(each, within)
+        yield Appointment(roles=(Role.GRID_WORKER,), community=found.parent, grid=found.code)
+
+
+def _community_of(text: str, directory: Directory) -> str | None:
+    """Return the community that a text names, or that of the grid that it names. Raises: RowError."""
+    if text.endswith("网格"):
+        return directory.grid(text, None).parent
+    return directory.community(text).code
+
+
+def _names(text: str, *, missing: str) -> list[str]:
+    if found := [name for each in _BETWEEN.split(text) if (name := each.strip())]:
+        return found
+    raise RowError(missing)

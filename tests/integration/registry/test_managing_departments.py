@@ -1,0 +1,92 @@
+"""Departments are added, removed and brought back without a terminal."""
+
+from datetime import timedelta
+from uuid import uuid4
+
+from contracts.appointments import Appointment
+from contracts.registry.commands.departments import (
+    AddDepartment,
+    MoveCategories,
+    RemoveDepartment,
+    RestoreDepartment,
+)
+from contracts.registry.commands.reference import DefineCategory, DefineDepartment, LoadReference
+from contracts.registry.queries.reference import ListDepartmentUses
+from contracts.vocabulary import Role
+from demo.district.seed import seed
+from services.registry.amendments import Amendments
+from services.registry.places.departments.handlers import list_uses
+from tests.integration.registry.staffing import OPERATOR, change, do, employ, sign_in, today
+from tests.support.messages import data_of, sent
+
+
+def ask(database, command, **fields):
+    return do(database, command(command_id=uuid4(), **fields))
+
+
+def why(answer):
+    return answer["fields"]["why"]
+
+
+def use_of(database, code):
+    return next(
+        each
+        for each in list_uses(database, OPERATOR, ListDepartmentUses()).items
+        if each.department.code == code
+    )
+
+
+def start(database, **amended):
+    seed(database, mode="test", district="140303", amended=Amendments(**amended))
+
+
+def test_a_department_is_added_by_its_name_and_has_no_queue_whatever_changes(staffed):
+    assert ask(staffed, AddDepartment, name_zh="林业局")["code"] == "LYJ"
+    assert ask(staffed, AddDepartment, name_zh="旅游局")["code"] == "LYJA"
+    assert why(ask(staffed, AddDepartment, name_zh="林业局 ")) == "department_named"
+    ask(staffed, DefineDepartment, code="LYJ", on=today(staffed), name_zh="林草局")
+    ask(staffed, LoadReference, content="编码,名称\nLYJ,林业和草原局\n".encode())
+    start(staffed)
+    told = [data_of(each) for each in sent(staffed) if each.subject == "department:LYJ"]
+    assert [(each["name_en"], each["browser_only"]) for each in told] == [
+        ("林业局", True),
+        ("林草局", True),
+        ("林业和草原局", True),
+    ]
+
+
+def test_a_department_is_removed_only_when_nothing_names_it_today_or_later(staffed):
+    day = today(staffed)
+    ask(staffed, DefineCategory, code="0202", on=day + timedelta(days=9), department="TYJ")
+    assert use_of(staffed, "TYJ").categories == ("0202", "0806")
+    assert why(ask(staffed, RemoveDepartment, code="TYJ", open_orders=0)) == "department_has_categories"
+    ask(staffed, MoveCategories, code="TYJ", department="MZJ")
+    assert {"0202", "0806"} <= set(use_of(staffed, "MZJ").categories)
+    assert why(ask(staffed, RemoveDepartment, code="TYJ", open_orders=1)) == "department_has_orders"
+    assert ask(staffed, RemoveDepartment, code="TYJ", open_orders=0)["removed"]
+    start(staffed)
+    assert use_of(staffed, "TYJ").department.removed
+    assert (
+        why(ask(staffed, DefineCategory, code="0806", on=day, department="TYJ")) == "names_removed_department"
+    )
+    assert ask(staffed, MoveCategories, code="MZJ", department="TYJ")["code"] == "unknown_department"
+    officer = Appointment(roles=(Role.DEPARTMENT,), department="TYJ")
+    assert change(staffed, employ(staffed), appointments=(officer,))["code"] == "unknown_department"
+    assert not ask(staffed, RestoreDepartment, code="TYJ")["removed"]
+    assert ask(staffed, DefineCategory, code="0806", on=day, department="TYJ")["version"]
+
+
+def test_the_guidance_centre_stays(staffed):
+    ask(staffed, MoveCategories, code="DDC", department="MZJ")
+    assert why(ask(staffed, RemoveDepartment, code="DDC", open_orders=0)) == "department_needed"
+
+
+def test_one_that_an_older_version_removed_is_brought_back_for_good(staffed):
+    start(staffed, removed=("TYJ",))
+    known = use_of(staffed, "TYJ").department
+    assert (known.removed, known.browser_only) == (True, True)
+    ask(staffed, RestoreDepartment, code="TYJ")
+    employ(staffed, Appointment(roles=(Role.DEPARTMENT,), department="TYJ"))
+    start(staffed, removed=("TYJ",))
+    assert not use_of(staffed, "TYJ").department.removed
+    assert sign_in(staffed).department == "TYJ"

@@ -1,0 +1,210 @@
+"""Who the rows of a list of staff are, and why a row changes nothing."""
+
+import io
+import re
+from datetime import UTC, date, datetime
+from uuid import uuid4
+
+import pytest
+from openpyxl import Workbook, load_workbook
+
+from contracts.appointments import Appointment
+from contracts.registry.events import Tier
+from contracts.registry.queries.staffing import GetStaffSample
+from contracts.vocabulary import Role
+from services.registry.accounts.account import Account
+from services.registry.accounts.staff_reads import Member
+from services.registry.accounts.staffing.directory import Directory
+from services.registry.accounts.staffing.faults import REASONS
+from services.registry.accounts.staffing.logins import login_for
+from services.registry.accounts.staffing.plan import plan_of
+from services.registry.accounts.staffing.posts import roles_of
+from services.registry.accounts.staffing.rows import LAYOUT
+from services.registry.accounts.staffing.sample import staff_sample
+from services.registry.places.organisation.department import Department
+from services.registry.places.organisation.place import Place
+from services.registry.tables.reader import read
+
+
+def place(code, name):
+    parent = code.partition("-")[0] if "-" in code else "district"
+    tier = Tier.GRID if "-" in code else Tier.COMMUNITY
+    return Place(
+        code=code,
+        tier=tier,
+        parent=parent,
+        name_zh=name,
+        name_en=name,
+        fictional=False,
+        valid_from=date(2020, 1, 1),
+    )
+
+
+NAMES = {
+    "c1": "东风社区",
+    "c2": "红旗社区",
+    "c3": "新建社区",
+    "c1-1": "第一网格",
+    "c1-2": "第二网格",
+    "c2-1": "第一网格",
+}
+DIRECTORY = Directory(
+    [place(code, name) for code, name in NAMES.items()],
+    [Department(code="CGJ", name_zh="城市管理局", name_en="Urban management")],
+)
+HEADING = "姓名,岗位,社区,网格,部门,手机号,登录名,邮箱\n"
+CLEAN = HEADING + (
+    "张三,网格员,东风社区,第一网格,,13800000001,,\n"
+    "李四,部门经办人,,,城市管理局,,li.si,lisi@example.cn\n"
+    "张三,网格员,东风社区,第二网格,,13800000001,,\n"
+    "王五,居委会,红旗社区,,,,,\n"
+    "赵六,调度员,,,,,,\n"
+)
+FIRST, SECOND = (Appointment(roles=(Role.GRID_WORKER,), community="c1", grid=f"c1-{n}") for n in (1, 2))
+DISPATCHER = Appointment(roles=(Role.DISPATCHER,))
+EXPECTED = [
+    ("张三", "zhangsan", (FIRST, SECOND), ""),
+    ("李四", "li.si", (Appointment(roles=(Role.DEPARTMENT,), department="CGJ"),), "lisi@example.cn"),
+    ("王五", "wangwu", (Appointment(roles=(Role.COMMITTEE,), community="c2"),), ""),
+    ("赵六", "zhaoliu", (DISPATCHER,), ""),
+]
+
+
+def planned(file, *members):
+    content = file if isinstance(file, bytes) else file.encode()
+    return plan_of(read(content, LAYOUT, most_rows=100, largest_bytes=2**20).lines, DIRECTORY, members)
+
+
+def member(login, name, *appointments, closed=False):
+    closed_at = datetime(2021, 1, 1, tzinfo=UTC) if closed else None
+    account = Account(
+        account_id=uuid4(), display_name=name, roles=(), appointments=appointments, closed_at=closed_at
+    )
+    return Member(login=login, invited=False, signed_in=True, account=account)
+
+
+def workbook(text, *, hidden=False):
+    book, stream = Workbook(), io.BytesIO()
+    for line in text.splitlines():
+        book.worksheets[0].append([int(cell) if cell.isdigit() else cell for cell in line.split(",")])
+    book.worksheets[0].row_dimensions[2].hidden = hidden
+    book.save(stream)
+    return stream.getvalue()
+
+
+VARIANTS = {
+    "clean": CLEAN,
+    "GBK with CRLF": CLEAN.replace("\n", "\r\n").encode("gbk"),
+    "UTF-16 with tabs": CLEAN.replace(",", "\t").encode("utf-16"),
+    "semicolons and a byte order mark": CLEAN.replace(",", ";").encode("utf-8-sig"),
+    "title and total": f"某某区工作人员名单\n\n{CLEAN}合计,5\n",
+    "workbook with numbers": workbook(CLEAN.replace("第二网格", "2")),
+    "capitals": CLEAN.replace("li.si", "Li.Si ").replace("lisi@", "LiSi@"),
+    "exponent": CLEAN.replace("13800000001", "1.3800000001E+10", 1),
+    "aligned names": CLEAN.replace("张三", "张　三", 1).replace(",,", ",无,"),
+    "other words": CLEAN.replace("网格员", "专职网格员")
+    .replace("部门经办人", "科员")
+    .replace("居委会", "副主任"),
+    "short names": CLEAN.replace("东风社区", "东风")
+    .replace("第一网格", "1号网格")
+    .replace("城市管理局", "区城管局"),
+    "one column of places": "序号,姓名,职务,社区/网格/部门,账号,电子邮箱\n"
+    "1,张三,网格员,东风社区第一网格、东风二网格,,\n"
+    "2,李四,联络员,城市管理局,li.si,lisi@example.cn\n"
+    "3,王五,社区书记,红旗社区居委会,,\n4,赵六,调度员,指导中心,,\n",
+}
+
+
+@pytest.mark.parametrize("variant", VARIANTS)
+def test_ordinary_variants_of_a_list_give_the_same_people(variant):
+    plan = planned(VARIANTS[variant])
+    assert plan.faults == []
+    assert [(each.name, each.login, each.appointments, each.email) for each in plan.people] == EXPECTED
+
+
+FAULTS = {
+    "hidden_row": "张三,调度员",
+    "name_missing": ",调度员",
+    "unfit_name": f"{'长' * 65},调度员",
+    "several_names": "张三、李四,调度员",
+    "character_lost": "王?,调度员",
+    "columns_differ": "张三,调度员,,,,,,,李四",
+    "post_missing": "张三,,东风社区",
+    "unknown_post": "张三,管理员",
+    "community_missing": "张三,居委会",
+    "unknown_community": "张三,居委会,东凤社区",
+    "grid_missing": "张三,网格员,东风社区",
+    "unknown_grid": "张三,网格员,红旗社区,第二网格",
+    "several_places": "张三,网格员,,第一网格",
+    "no_places": "张三,网格员,新建社区,第一网格",
+    "department_missing": "张三,部门经办人",
+    "unknown_department": "张三,部门经办人,,,林业局",
+    "unfit_login": "张三,调度员,,,,,张三",
+    "login_taken": "张三,调度员,,,,,wangwu",
+    "unfit_email": "张三,调度员,,,,,,zhangsan",
+    "which_namesake": "张三,调度员\n张三,热线,,,,13800000001\n张三,热线,,,,13800000002",
+    "namesake": "王五,运维",
+    "account_closed": "赵六,调度员",
+    "too_many_posts": "孙七,运维,,,,,sunqi",
+}
+
+
+@pytest.mark.parametrize("code", REASONS)
+def test_every_fault_names_its_row_and_says_in_chinese_what_would_be_right(code):
+    members = (
+        member("wangwu", "王五", DISPATCHER),
+        member("zhaoliu", "赵六", DISPATCHER, closed=True),
+        member("sunqi", "孙七", *[DISPATCHER] * 20),
+    )
+    text = f"{HEADING.strip()},名字\n{FAULTS[code]}\n周八,档案员\n"
+    plan = planned(workbook(text, hidden=True) if code == "hidden_row" else text, *members)
+    [fault] = plan.faults
+    assert (fault.row, fault.code) == (2, code)
+    assert re.search("请|须是", fault.zh)
+    assert "{" not in fault.zh + fault.en
+    assert plan.people[-1].login == "zhouba"
+
+
+def test_a_misspelt_place_is_answered_with_the_nearest_name():
+    [fault] = planned(f"{HEADING}张三,居委会,红期社区\n").faults
+    assert "“红旗社区”" in fault.zh
+
+
+def test_namesakes_get_an_account_each_and_keep_it_when_the_rows_are_sorted_otherwise():
+    rows = ["张三,网格员,东风,1,,13800000001\n", "张三,网格员,东风,2,,13800000002\n"]
+    first = planned(HEADING + "".join(rows)).people
+    assert [each.login for each in first] == ["zhangsan", "zhangsan2"]
+    members = [member(each.login, each.name, *each.appointments) for each in first]
+    again = planned(HEADING + "".join(reversed(rows)), *members).people
+    assert [(each.login, each.outcome) for each in again] == [("zhangsan2", "known"), ("zhangsan", "known")]
+
+
+def test_a_made_login_leaves_alone_one_that_a_later_row_asks_for():
+    people = planned(f"{HEADING}张三,调度员\n章三,热线,,,,,zhangsan\n").people
+    assert [each.login for each in people] == ["zhangsan2", "zhangsan"]
+
+
+def test_an_appointment_that_has_ended_is_not_revived():
+    ended = Appointment(roles=(Role.DISPATCHER,), last_day=date(2021, 1, 1))
+    [person] = planned(f"{HEADING}王五,调度员\n", member("wangwu", "王五", ended)).people
+    assert person.added == ()
+
+
+@pytest.mark.parametrize(
+    ("name", "login"), [("曾小明", "zengxiaoming"), ("吕布", "lvbu"), ("李", "li2"), ("\ue000", "user")]
+)
+def test_a_login_is_the_pinyin_of_the_name(name, login):
+    assert login_for(name, ()) == login
+
+
+def test_somebody_with_two_posts_in_one_cell_has_both():
+    assert roles_of("社区副主任兼网格长（兼职）", in_department=False) == (Role.COMMITTEE, Role.GRID_WORKER)
+
+
+def test_the_examples_of_the_template_are_right():
+    book = load_workbook(io.BytesIO(staff_sample(None, None, GetStaffSample()).content))
+    for example in list(book.worksheets[1].iter_cols(min_row=2, values_only=True))[3:]:
+        book.worksheets[0].append(example)
+    book.save(stream := io.BytesIO())
+    plan = planned(stream.getvalue())
+    assert ([each.login for each in plan.people], plan.faults) == (["zhangsan", "li.si"], [])

@@ -1,0 +1,72 @@
+<script setup lang="ts">
+import type { ListedStaff } from '../../api/types'
+import { inChinese } from '../../words/words'
+import { postOf } from './slips'
+import { t } from './words'
+
+/** What a list of staff does: its faulty rows, then its people. */
+defineProps<{ list: ListedStaff }>()
+</script>
+
+<template>
+  <section v-if="list.faults.length" class="faults">
+    <h3>{{ t.faults(list.faults.length) }}</h3>
+    <ul tabindex="0">
+      <li v-for="each in list.faults" :key="each.row">
+        <strong>{{ t.row(each.row) }} {{ each.display_name }}</strong> {{ inChinese() ? each.zh : each.en }}
+      </li>
+    </ul>
+  </section>
+  <div v-if="list.people.length" class="people" tabindex="0" role="group" :aria-label="t.title">
+    <table>
+      <thead><tr><th scope="col">{{ t.rows }}</th><th scope="col">{{ t.name }}</th><th scope="col">{{ t.login }}</th><th scope="col">{{ t.posts }}</th><th scope="col">{{ t.outcome }}</th></tr></thead>
+      <tbody>
+        <tr v-for="each in list.people" :key="each.login">
+          <td>{{ each.rows.join(', ') }}</td>
+          <th scope="row">{{ each.display_name }}</th>
+          <td>{{ each.login }}</td>
+          <td>
+            <p v-for="post in each.appointments.map(postOf)" :key="post">{{ post }}</p>
+            <p v-if="each.rows.length > 1 && each.outcome !== 'known'" class="soft">{{ t.merged }}</p>
+          </td>
+          <td>{{ t.outcomes[each.outcome] }}<p v-if="each.mailed" class="soft">{{ t.byMail }}</p></td>
+        </tr>
+      </tbody>
+    </table>
+  </div>
+</template>
+
+<style scoped>
+.faults {
+  padding: var(--gap-3) var(--gap-4);
+  border-radius: var(--round);
+  background: var(--seal-pale);
+}
+h3 {
+  margin: 0 0 var(--gap-2);
+  font-size: var(--size-m);
+}
+ul,
+.people {
+  max-height: 24rem;
+  overflow: auto;
+}
+li + li {
+  margin-top: var(--gap-2);
+}
+table {
+  width: 100%;
+  border-collapse: collapse;
+}
+th,
+td {
+  padding: var(--gap-2);
+  border-top: 1px solid var(--line);
+  text-align: left;
+  vertical-align: top;
+}
+th,
+td:last-child {
+  white-space: nowrap;
+}
+</style>

@@ -1,0 +1,109 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import type { InvitationSlip } from '../../api/types'
+import { usePageClass } from '../../ui/pageClass'
+import { moment } from '../../words/time'
+import { words } from '../../words/words'
+import { t as accounts } from '../words'
+import { postOf } from './slips'
+
+/** Invitation slips on paper, eight to a sheet, with those of one place together. */
+const { slips } = defineProps<{ slips: InvitationSlip[] }>()
+usePageClass('has-slips')
+
+const TO_A_SHEET = 8
+const placeCode = ({ appointments: [first] }: InvitationSlip) =>
+  `${first?.community ?? ''} ${first?.department ?? ''} ${first?.grid ?? ''}`
+const sheets = computed(() => {
+  const sorted = [...slips].sort((one, other) => placeCode(one).localeCompare(placeCode(other)))
+  return Array.from({ length: Math.ceil(sorted.length / TO_A_SHEET) }, (_, n) =>
+    sorted.slice(n * TO_A_SHEET, (n + 1) * TO_A_SHEET),
+  )
+})
+</script>
+
+<template>
+  <Teleport to="body">
+    <div class="invitation-slips">
+      <div v-for="(sheet, number) in sheets" :key="number" class="leaf">
+        <section v-for="each in sheet" :key="each.account_id">
+          <div>
+            <p>{{ words.qiaotou }} · {{ accounts.slip }}</p>
+            <h3>{{ each.display_name }}</h3>
+            <p v-if="each.appointments[0]">{{ postOf(each.appointments[0]) }}</p>
+            <p>{{ accounts.login }} <strong>{{ each.login }}</strong></p>
+          </div>
+          <img :src="each.qr" alt="" width="120" height="120">
+          <p class="whole">{{ accounts.slipHow }} {{ accounts.validUntil(moment(each.expires_at)) }}</p>
+          <p class="whole link">{{ each.link }}</p>
+        </section>
+      </div>
+    </div>
+  </Teleport>
+</template>
+
+<style scoped>
+.invitation-slips {
+  display: none;
+}
+@media print {
+  .invitation-slips {
+    display: block;
+    background: #fff;
+    color: #000;
+    font-size: 9pt;
+    line-height: 1.4;
+  }
+  .leaf {
+    display: grid;
+    grid-template-columns: 1fr 1fr;
+  }
+  .leaf + .leaf {
+    break-before: page;
+  }
+  section {
+    display: grid;
+    align-content: start;
+    min-height: 62mm;
+    padding: 4mm;
+    border: 1px dashed #000;
+    break-inside: avoid;
+    gap: 1mm 2mm;
+    grid-template-columns: minmax(0, 1fr) 32mm;
+    overflow-wrap: anywhere;
+  }
+  h3 {
+    margin: 1mm 0;
+    font-size: 15pt;
+  }
+  strong {
+    font-size: 12pt;
+  }
+  img {
+    width: 32mm;
+    height: 32mm;
+  }
+  .whole {
+    grid-column: 1 / -1;
+  }
+  .link {
+    font: 7pt / 1.3 ui-monospace, Menlo, Consolas, monospace;
+  }
+}
+</style>
+
+<style>
+@media print {
+  @page {
+    size: A4;
+    margin: 15mm;
+  }
+  .has-slips body > :not(.invitation-slips) {
+    display: none;
+  }
+  .has-slips .invitation-slips,
+  .has-slips .invitation-slips * {
+    visibility: visible;
+  }
+}
+</style>
