@@ -77,3 +77,8 @@ Search = Annotated[
         "of several words, all. Punctuation counts as a blank."
     ),
 ]
+Street = Annotated[
+    str,
+    limited(minLength=1, maxLength=120),
+    described("The name of a street office: only the communities that belong to it today."),
+]

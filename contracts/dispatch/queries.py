@@ -40,6 +40,7 @@ class ListOrders(DispatchQuery[OrderPage]):
 
     `case_ids` restricts it to the cases that the gateway's text search has found. `or_number` adds to
     these the cases whose number contains it, since that search misses cases that a department has given up.
+    `communities` restricts it to these, which the gateway has found in a street office.
     """
 
     method: ClassVar[str] = "list_orders"
@@ -57,6 +58,7 @@ class ListOrders(DispatchQuery[OrderPage]):
     cursor: Cursor | None = None
     limit: PageSize = 20
     or_number: Code | None = None
+    communities: tuple[Code, ...] | None = None
 
 
 class ListOrdersOfCase(DispatchQuery[OrderPage]):

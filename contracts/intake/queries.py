@@ -36,7 +36,18 @@ from contracts.intake.views.figures import (
     Workload,
 )
 from contracts.intake.views.notes import EarlierCases, Notes, ReadyReplies
-from contracts.limits import LONGEST_TEXT, Code, Cursor, PageSize, Search, Version, described, limited, one_of
+from contracts.limits import (
+    LONGEST_TEXT,
+    Code,
+    Cursor,
+    PageSize,
+    Search,
+    Street,
+    Version,
+    described,
+    limited,
+    one_of,
+)
 from contracts.rpc import A, Query
 from contracts.vocabulary import Evidence
 
@@ -83,6 +94,7 @@ class ListCases(IntakeQuery[CasePage]):
     ever_in: _EverIn | None = None
     confidential: Annotated[bool, described("Only confidential cases, or only the others.")] | None = None
     to_redact: Annotated[bool, described("Confidential, with a department, and not redacted yet.")] = False
+    street: Street | None = None
 
 
 class FindCalls(IntakeQuery[CasePage]):
@@ -283,10 +295,13 @@ class GetExportChunk(IntakeQuery[ExportChunk]):
 
 
 class GetFigures(IntakeQuery[Figures]):
-    """All figures for each group in a scope, from `since` up to, not including, `until`."""
+    """All figures for each group in a scope, from `since` up to, not including, `until`.
+
+    The groups of `street` are the names of street offices, each with the communities that belong to it today.
+    """
 
     method: ClassVar[str] = "figures"
-    scope: Annotated[str, one_of("district", "community", "department", "category")] = "district"
+    scope: Annotated[str, one_of("district", "community", "department", "category", "street")] = "district"
     since: _FirstDay | None = None
     until: _DayAfter | None = None
     cut_on: _CutOn | None = None

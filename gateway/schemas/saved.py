@@ -7,10 +7,10 @@ from typing import Any
 import marshmallow as ma
 from marshmallow import fields
 
-from contracts.dispatch.queries import ListOrders
 from contracts.intake.queries import ListCases
 from gateway.schemas.derived import query_of
 from gateway.schemas.fields import OneOf, Strict
+from gateway.schemas.orders import WORKED_OUT, OrdersOfStreet
 
 # A cursor only belongs to one list that was read, and a search can contain the name of a person.
 _NOT_SAVED = ("cursor", "q")
@@ -26,10 +26,8 @@ class Listed(StrEnum):
 
 _SCHEMAS: Mapping[Listed, Any] = {
     Listed.CASES: query_of(ListCases),
-    Listed.ORDERS: query_of(ListOrders, without=("case_ids", "or_number")),
-    Listed.DEPARTMENT_ORDERS: query_of(
-        ListOrders, without=("department", "waiting", "case_ids", "or_number")
-    ),
+    Listed.ORDERS: query_of(OrdersOfStreet, without=WORKED_OUT),
+    Listed.DEPARTMENT_ORDERS: query_of(OrdersOfStreet, without=("department", "waiting", *WORKED_OUT)),
 }
 
 

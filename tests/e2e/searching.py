@@ -42,7 +42,7 @@ WRITING_POSTS = re.compile(
     r"|/open311/v2/requests.*"
 )
 # These only narrow or continue a list.
-NARROWING = {"cursor", "since", "until", "on", "cut_on", "due_before", "state", "ever_in", "order"}
+NARROWING = {"cursor", "street", "since", "until", "on", "cut_on", "due_before", "state", "ever_in", "order"}
 WORD_SEARCHES = ("q", "text")
 _PARAMETER = re.compile(r"<(?:any\((?P<choices>[^)]*)\):|[^:>]+:)?(?P<name>\w+)>")
 _LINK = re.compile(rf"{API}/files/[\w.~=-]+")

@@ -92,7 +92,9 @@ def test_a_file_is_checked_before_it_counts(district: District, desk: Page) -> N
     desk.get_by_text("已导入1项").wait_for()
 
 
-def test_a_community_comes_from_a_list_by_name_and_is_renamed_and_removed(desk: Page) -> None:
+def test_a_community_comes_from_a_list_by_name_and_is_renamed_and_removed(
+    district: District, desk: Page
+) -> None:
     name = f"东凤{uuid4().hex[:4]}社区"
     desk.get_by_role("button", name="导入文件").click()
     for rows, says in (
@@ -107,6 +109,13 @@ def test_a_community_comes_from_a_list_by_name_and_is_renamed_and_removed(desk: 
     check(desk)
     desk.get_by_role("button", name="全部导入").click()
     desk.get_by_text("已导入 1 个社区、2 个网格").wait_for()
+    operator = district.person("operator")
+    eventually(
+        lambda: [each["group"] for each in operator.get("/figures?scope=street").json()["groups"]],
+        lambda streets: "城关街道" in streets,
+    )
+    for path in ("/cases", "/orders"):
+        assert district.person("dispatcher").get(f"{path}?street=城关街道").json()["items"] == []
 
     desk.get_by_label("种类").select_option("place")
     desk.get_by_role("searchbox").fill(name[2:])

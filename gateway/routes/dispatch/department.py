@@ -11,7 +11,7 @@ from flask import Response
 from chassis.refusal import NotFound
 from chassis.rpc_client import RemoteRefusal
 from contracts.dispatch import commands, views
-from contracts.dispatch.queries import GetAnswer, GetOrder, ListOrders
+from contracts.dispatch.queries import GetAnswer, GetOrder
 from contracts.dispatch.views import AnswerView, OrderPage
 from contracts.intake.queries import FindHandledCases, GetCaseForDepartment
 from contracts.intake.views.cases import CaseView
@@ -23,10 +23,11 @@ from gateway.http.refusals import UnknownOrder
 from gateway.http.responses import answer
 from gateway.media.serving import SHOWN_TYPES
 from gateway.routes import decided, evidence, lists
+from gateway.routes.dispatch.listing import orders_listed
 from gateway.routes.sandbox import example_case
-from gateway.routing.forwarding import query_view
 from gateway.routing.routes import Routes
 from gateway.schemas.derived import query_of
+from gateway.schemas.orders import WORKED_OUT, OrdersOfStreet
 
 routes = Routes("department", "The orders of a department.")
 
@@ -35,10 +36,9 @@ ORDER = "/department/orders/<uuid:order_id>"
 _OPEN = ("offered", "signed", "suspended")
 # A case's number or a part of it, also as messages write it: 尾号0007.
 _NUMBER = re.compile("(?:尾号)?([0-9][0-9-]{2,21})")
-_list = query_view(ListOrders, lists.orders)
 
 
-class OrdersAsked(ListOrders):
+class OrdersAsked(OrdersOfStreet):
     """The query parameters of a department's list of orders."""
 
     q: Search | None = None
@@ -61,7 +61,7 @@ routes.command(
     "/department/orders",
     HANDLERS,
     answer=OrderPage,
-    query=query_of(OrdersAsked, without=("department", "waiting", "case_ids", "or_number")),
+    query=query_of(OrdersAsked, without=("department", "waiting", *WORKED_OUT)),
     problems=("invalid", "malformed_cursor"),
 )
 def list_orders(query: dict[str, Any]) -> Response:
@@ -75,7 +75,7 @@ def list_orders(query: dict[str, Any]) -> Response:
         query["case_ids"] = found.case_ids
         if number := _NUMBER.fullmatch(normalize("NFKC", words).strip()):
             query["or_number"] = number[1]
-    return _list(query)
+    return orders_listed(query)
 
 
 @routes.view("GET", ORDER, HANDLERS, answer=DepartmentOrder, problems=("unknown_order",))

@@ -1,26 +1,39 @@
 """The orders of the district, and the decisions of the dispatcher."""
 
+from typing import Any
+
+from flask import Response
+
 from contracts.dispatch import commands
-from contracts.dispatch.queries import GetOrder, ListOrders
+from contracts.dispatch.queries import GetOrder
+from contracts.dispatch.views import OrderPage
 from gateway.auth.access import DISPATCHER, DISTRICT
 from gateway.routes import lists
 from gateway.routes.common import WORDS
+from gateway.routes.dispatch.listing import orders_listed
 from gateway.routing.routes import Routes
+from gateway.schemas.derived import query_of
+from gateway.schemas.orders import WORKED_OUT, OrdersOfStreet
 
 routes = Routes("orders", "The orders of the district, and the decisions of the dispatcher.")
 
 _ORDER = "/orders/<uuid:order_id>"
 _STEP = ("unknown_order", "illegal_transition", "stale_version", "key_reused", "not_the_sandbox")
 
-routes.query(
+
+@routes.view(
+    "GET",
     "/orders",
-    ListOrders,
     DISTRICT,
-    name="list_district_orders",
-    without=("case_ids", "or_number"),
-    finish=lists.orders,
+    answer=OrderPage,
+    query=query_of(OrdersOfStreet, without=WORKED_OUT),
     problems=("malformed_cursor", "unknown_department"),
 )
+def list_district_orders(query: dict[str, Any]) -> Response:
+    """Return a page of the district's orders, newest first unless `order` says otherwise."""
+    return orders_listed(query)
+
+
 routes.query(
     _ORDER,
     GetOrder,

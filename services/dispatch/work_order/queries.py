@@ -79,6 +79,7 @@ def list_orders(database: Database, principal: Principal, query: ListOrders) -> 
         case=_case_filters(query) | _own_community(principal, query),
         case_ids=query.case_ids,
         or_number=query.or_number,
+        communities=query.communities,
         drills=department == SANDBOX and principal.has(Role.DISPATCHER, Role.DEPARTMENT),
         order=order,
         after=behind and reads.PagePosition(behind.offered_at, behind.order_id, behind.danger, behind.due_at),

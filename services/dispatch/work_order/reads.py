@@ -73,6 +73,7 @@ class OrderFilters(NamedTuple):
     order: PageOrder
     after: PagePosition | None
     limit: int
+    communities: tuple[str, ...] | None = None
 
 
 class _Sorting(NamedTuple):
@@ -177,6 +178,7 @@ def _filter_conditions(filters: OrderFilters) -> list[str]:
         "o.state = %(state)s": filters.state is not None,
         "o.waits = %(waiting)s": filters.waiting is not None,
         _found_condition(filters): filters.case_ids is not None,
+        "o.community = ANY(%(communities)s)": filters.communities is not None,
         "NOT o.sandbox": not filters.drills,
         _due_before_condition("(SELECT cell_now())", filters): filters.overdue,
         _due_before_condition("%(due_before)s", filters): filters.due_before is not None,
@@ -203,6 +205,7 @@ def _sql_parameters(filters: OrderFilters) -> dict[str, Any]:
         "waiting": filters.waiting and filters.waiting.value,
         "due_before": filters.due_before,
         "case_ids": None if filters.case_ids is None else list(filters.case_ids),
+        "communities": None if filters.communities is None else list(filters.communities),
         "or_number": filters.or_number,
         **filters.case,
     }

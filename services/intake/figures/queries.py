@@ -6,6 +6,7 @@ from datetime import date, datetime, timedelta
 from typing import NamedTuple
 from uuid import UUID
 
+from msgspec.structs import replace
 from sqlalchemy import Connection
 
 from chassis.context import Context
@@ -40,6 +41,8 @@ HALF_A_YEAR = timedelta(days=183)
 LONGEST = timedelta(days=3660)
 MINIMUM_VOLUME = 10
 PAGE_MAX = 500
+# No scope of its own: nothing is counted or published by it.
+BY_STREET = "street"
 _MAY_LOOK_BEHIND = (Role.DISPATCHER, Role.INSPECTOR, Role.ARCHIVIST, Role.OPERATOR)
 _MAY_SEE_GRIDS = (*_MAY_LOOK_BEHIND, Role.CLERK, Role.COMMITTEE)
 
@@ -60,10 +63,35 @@ def figures(database: Database, context: Context, query: GetFigures) -> views.Fi
     A grid's figures describe a single worker, so only supervising roles may see them. Raises: Invalid,
     Forbidden.
     """
+    if query.scope == BY_STREET:
+        return _figures_of_streets(database, query)
     scope, principal = _parse_scope(query.scope), context.principal
     if scope is Scope.GRID and (principal is None or not principal.has(*_MAY_SEE_GRIDS)):
         raise Forbidden
     return _load_figures(database, scope, query)
+
+
+def _figures_of_streets(database: Database, query: GetFigures) -> views.Figures:
+    """Add up the figures of the communities that belong to each street office."""
+    of_communities = _load_figures(database, Scope.COMMUNITY, query)
+    with database.reading() as connection:
+        streets = reads.streets(connection)
+    members = defaultdict[str, list[views.GroupFigures]](list)
+    for each in of_communities.groups:
+        if each.group in streets:
+            members[streets[each.group]].append(each)
+    groups = tuple(
+        views.GroupFigures(
+            group=street, figures=tuple(_figure_view(each, _sum_ratios(found, each)) for each in Figure)
+        )
+        for street, found in sorted(members.items())
+    )
+    return replace(of_communities, scope=BY_STREET, groups=groups)
+
+
+def _sum_ratios(groups: Iterable[views.GroupFigures], figure: Figure) -> Ratio:
+    found = [_find_ratio(each.figures, figure) for each in groups]
+    return Ratio(sum(each.numerator for each in found), sum(each.denominator for each in found))
 
 
 def _load_figures(database: Database, scope: Scope, query: GetFigures | RankCommunities) -> views.Figures:

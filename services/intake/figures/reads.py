@@ -24,14 +24,16 @@ _SUMS = sa.text(
     f"UNION ALL SELECT grp, {_LESS} FROM figure_sum WHERE scope = :scope AND day >= :until AND day < :last"
     ") AS summed GROUP BY grp"
 )
-# A grid that was founded later counts if it has taken over cases of the period.
+# A grid that was founded later counts if it has taken over cases of the period. One that was removed on its
+# first day does not.
 _GRIDS = sa.text("""
 SELECT code, parent FROM places WHERE tier = 'grid' AND (
-    valid_from < :until AND (valid_to IS NULL OR valid_to > :since)
+    valid_from < :until AND (valid_to IS NULL OR valid_to > greatest(:since, valid_from))
     OR code IN (SELECT successor FROM grid_change)
     AND EXISTS (SELECT FROM figure_sum WHERE scope = 'grid' AND grp = code AND day >= :since AND day < :until)
 ) ORDER BY code
 """)
+_STREETS = sa.text("SELECT code, street FROM places WHERE street IS NOT NULL")
 _SHORTEST_MONTH, _INTO_THE_NEXT = timedelta(days=28), timedelta(days=31)
 _COLUMN = {
     Scope.DISTRICT: f"'{WHOLE_DISTRICT}'",
@@ -113,6 +115,11 @@ def grids(connection: Connection, period: Period, *, on: date) -> dict[str, str]
     today = {row[0]: row[1] for row in connection.execute(_GRIDS, Period(date.min, date.max)._asdict())}
     then = {grid: community_on(grid, on, changes) for grid in found}
     return {grid: community or today.get(code, found[grid]) for grid, (code, community) in then.items()}
+
+
+def streets(connection: Connection) -> dict[str, str]:
+    """Return the street office of each community that belongs to one."""
+    return {row.code: row.street for row in connection.execute(_STREETS)}
 
 
 def counted_cases(

@@ -27,6 +27,7 @@ def mirror_place(event: PlaceDefined, uow: UnitOfWork) -> None:
         parent=event.parent,
         valid_from=event.valid_from,
         valid_to=event.valid_to,
+        street=event.street or None,
     )
     uow.store(PlaceStore).put(place.code, place)
 

@@ -24,6 +24,7 @@ places = sa.Table(
     sa.Column("parent", sa.Text),
     sa.Column("valid_from", sa.Date, nullable=False),
     sa.Column("valid_to", sa.Date),
+    sa.Column("street", sa.Text),
 )
 
 categories = sa.Table(
@@ -59,7 +60,8 @@ grid_change = sa.Table(
 
 # In the order of a place's fields.
 _PLACES = (
-    "SELECT place.code, place.tier, place.parent, place.valid_from, place.valid_to, above.parent "
+    "SELECT place.code, place.tier, place.parent, place.valid_from, place.valid_to, above.parent, "
+    "place.street "
     "FROM places AS place LEFT JOIN places AS above ON above.code = place.parent "
     "WHERE place.code = ANY(%(codes)s)"
 )

@@ -33,6 +33,7 @@ class Place(msgspec.Struct, frozen=True, kw_only=True):
     valid_from: date
     valid_to: date | None
     above: str | None = None
+    street: str | None = None
 
     def as_grid(self, day: date) -> Grid | None:
         """Return this place as a grid, or None if it is not a grid that exists on `day`."""

@@ -52,6 +52,7 @@ QUERIES = (
     intake.FindCalls(q="路灯", callers=(WORKER,)),
     intake.ListCases(
         ever_in="o01",
+        street="城关街道",
         state="answered",
         grid="c01-g03",
         category="0202",
@@ -119,6 +120,7 @@ QUERIES = (
         department="CGJ",
         waiting="approval",
         or_number="0123",
+        communities=("c01",),
         overdue=True,
         due_before=AT,
         case_id=CASE,

@@ -43,6 +43,7 @@ _HANDED = """c.case_id = ANY(ARRAY(
     )
 )) AND c.archived_at IS NULL AND c.aside_at IS NULL"""
 _EVER_IN = "(%(ever_in)s IN (c.community, c.grid) OR c.former_places ? %(ever_in)s)"
+_OF_STREET = "c.community = ANY(ARRAY(SELECT code FROM places WHERE street = %(street)s))"
 # As `Case.confidential` says it.
 IS_CONFIDENTIAL = f"(c.confidential_by IS NOT NULL OR c.category IS NOT DISTINCT FROM '{WRONGDOING}')"
 _TO_REDACT = f"{IS_CONFIDENTIAL} AND c.redaction IS NULL AND c.lead IS NOT NULL AND {_UNFINISHED}"
@@ -133,10 +134,12 @@ def filter_condition(listing: Listing, behind: Cursor | None) -> str:
         terms.append(_UNFINISHED)
     if listing.filters.archivable:
         terms += ["c.state = 'closed'", _index_hint(State.CLOSED), _ARCHIVABLE]
-    if listing.filters.handed_to is not None:
-        terms.append(_HANDED)
-    if listing.filters.ever_in is not None:
-        terms.append(_EVER_IN)
+    by_value = {
+        _HANDED: listing.filters.handed_to,
+        _EVER_IN: listing.filters.ever_in,
+        _OF_STREET: listing.filters.street,
+    }
+    terms += [term for term, value in by_value.items() if value is not None]
     if listing.filters.confidential is not None:
         terms.append(IS_CONFIDENTIAL if listing.filters.confidential else f"NOT {IS_CONFIDENTIAL}")
     if listing.filters.to_redact:
@@ -265,6 +268,8 @@ def sql_parameters(listing: Listing) -> dict[str, Any]:
         parameters |= {"callers": list(filters.callers)}
     if filters.ever_in is not None:
         parameters |= {"ever_in": filters.ever_in}
+    if filters.street is not None:
+        parameters |= {"street": filters.street}
     if (sought := filters.sought) is not None:
         parameters |= {f"word_{number}": word for number, word in enumerate(sought.words)}
         parameters |= {f"key_{number}": [key, place_key(key)] for number, key in enumerate(sought.keys)}

@@ -17,6 +17,9 @@ from services.intake.case.lifecycle import State
 from services.intake.case.search import terms
 from services.intake.case.search.terms import SearchTerms
 from services.intake.reference.values import is_code
+from services.wording import is_words
+
+_LONGEST_STREET = 120
 
 
 class Filters(msgspec.Struct, frozen=True, kw_only=True):
@@ -29,6 +32,7 @@ class Filters(msgspec.Struct, frozen=True, kw_only=True):
     archivist can archive now. `handed_to` selects cases last handed over to that colleague. `ever_in` selects
     cases that are, or once were, in that community or grid. `to_redact` selects confidential cases that are
     assigned to a department but not yet redacted. `callers` selects what the hotline took from these people.
+    `street` selects the cases of the communities that belong to the street office of this name.
     """
 
     state: State | None = None
@@ -47,6 +51,7 @@ class Filters(msgspec.Struct, frozen=True, kw_only=True):
     confidential: bool | None = None
     to_redact: bool = False
     callers: tuple[UUID, ...] = ()
+    street: str | None = None
 
 
 def parse_filters(principal: Principal, request: ListCases | ExportFilters, *, mine: bool = False) -> Filters:
@@ -75,6 +80,7 @@ def parse_filters(principal: Principal, request: ListCases | ExportFilters, *, m
         ever_in=_parse_code(request.ever_in, "ever_in") if isinstance(request, ListCases) else None,
         confidential=request.confidential if isinstance(request, ListCases) else None,
         to_redact=isinstance(request, ListCases) and request.to_redact,
+        street=_parse_street(request.street) if isinstance(request, ListCases) else None,
     )
 
 
@@ -85,6 +91,12 @@ def _parse_state(value: str | None) -> State | None:
         return State(value)
     except ValueError as error:
         raise Invalid(field="state") from error
+
+
+def _parse_street(name: str | None) -> str | None:
+    if name is not None and not is_words(name, _LONGEST_STREET):
+        raise Invalid(field="street")
+    return name
 
 
 def _parse_code(value: str | None, field: str) -> str | None:

@@ -8,7 +8,7 @@ import Sheet from '../../ui/Sheet.vue'
 import { nameOf } from '../../words/words'
 import Frame from '../Frame.vue'
 import { useKeys } from '../keys'
-import { communities, nameOfCode, readNames } from '../queue/names'
+import { communities, nameOfCode, readNames, streetOf, streets } from '../queue/names'
 import { dayOf } from '../staff'
 import StandIn from './StandIn.vue'
 import { t } from './words'
@@ -35,7 +35,7 @@ const isFound = (grid: GridView) =>
 const shown = computed(() =>
   all.value.filter(
     each =>
-      (!community.value || each.community === community.value) &&
+      (!community.value || [each.community, streetOf(each.community)].includes(community.value)) &&
       (!onlyVacant.value || isVacant(each)) &&
       isFound(each),
   ),
@@ -69,6 +69,7 @@ function done(what: string) {
         <input ref="field" v-model="typed" class="input" type="search" :aria-label="t.find" :placeholder="t.find">
         <select v-model="community" class="input" :aria-label="t.every">
           <option value="">{{ t.every }}</option>
+          <option v-for="each in streets" :key="each">{{ each }}</option>
           <option v-for="each in communities" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
         </select>
         <label class="tick"><input v-model="onlyVacant" type="checkbox">{{ t.onlyVacant }}</label>

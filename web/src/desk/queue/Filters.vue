@@ -9,7 +9,7 @@ import type { SavedFilter } from '../../api/types'
 import { account, categories, isOffered, places } from '../../shell/session'
 import Sheet from '../../ui/Sheet.vue'
 import { nameOf } from '../../words/words'
-import { communities, readNames } from './names'
+import { communities, readNames, streets } from './names'
 import { t } from './words'
 
 /** What a list shows: one of its views, a place, a category; and what somebody has saved of these. */
@@ -29,6 +29,7 @@ const SAVED = 'saved '
 const [first] = Object.keys(props.views) as [string]
 const view = ref(first)
 const place = ref('')
+const street = ref('')
 const category = ref('')
 const name = ref('')
 const narrowing = ref(false)
@@ -38,15 +39,16 @@ const saved = ref<SavedFilter[]>([])
 const own = account.value?.community
 const offered = computed(() => {
   const grids = places.value.filter(({ tier, parent }) => tier === 'grid' && (!own || parent === own))
-  return (props.by === 'community' ? communities.value : grids).filter(isOffered)
+  return (props.by === 'community' ? communities.value : grids).filter(each => isOffered(each) && (!street.value || each.street === street.value))
 })
 const kinds = computed(() => categories.value.filter(each => each.parent && isOffered(each)))
 const chosen = computed(() => ({
   ...props.views[view.value]!.parameters,
   ...(place.value && { [props.by]: place.value }),
+  ...(street.value && { street: street.value }),
   ...(category.value && { category: category.value }),
 }))
-const isNarrow = computed(() => !!(place.value || category.value))
+const isNarrow = computed(() => !!(street.value || place.value || category.value))
 watch(chosen, wanted => {
   if (!isSame(wanted, parameters.value)) parameters.value = wanted
 })
@@ -71,7 +73,8 @@ const selected = computed({
 function open(wanted: string) {
   const kept = saved.value.find(each => SAVED + each.name === wanted)
   if (!kept) return void (view.value = wanted)
-  const { [props.by]: where = '', category: what = '', ...rest } = kept.parameters
+  const { [props.by]: where = '', street: office = '', category: what = '', ...rest } = kept.parameters
+  street.value = office
   place.value = where
   category.value = what
   view.value = Object.keys(props.views).find(key => isSame(props.views[key]!.parameters, rest)) ?? first
@@ -87,7 +90,7 @@ const save = () =>
 const forget = (of: string) => change(() => api.delete(pathOf(of)))
 
 function clear() {
-  place.value = category.value = ''
+  street.value = place.value = category.value = ''
 }
 </script>
 
@@ -102,6 +105,10 @@ function clear() {
     <button type="button" class="button" :class="{ narrow: isNarrow }" @click="narrowing = true">{{ t.filters }}</button>
     <Sheet v-model="narrowing" :title="t.filters">
       <div class="fields">
+        <select v-if="by === 'community' && (streets.length || street)" v-model="street" class="input" :aria-label="t.street" @change="place = ''">
+          <option value="">{{ t.everyStreet }}</option>
+          <option v-for="each in streets" :key="each">{{ each }}</option>
+        </select>
         <select v-model="place" class="input" :aria-label="t.place">
           <option value="">{{ by === 'community' ? t.everyCommunity : t.everyPlace }}</option>
           <option v-for="each in offered" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>

@@ -2,7 +2,7 @@ import { computed, shallowRef } from 'vue'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { DepartmentView, PlaceView } from '../../api/types'
-import { categories, places } from '../../shell/session'
+import { categories, isOffered, places } from '../../shell/session'
 import { nameOf } from '../../words/words'
 
 export const communities = shallowRef<PlaceView[]>([])
@@ -36,3 +36,8 @@ const named = computed(
 /** Return the name of a category, a place or a department; its code while nothing else is known. */
 export const nameOfCode = (code: string | null | undefined): string =>
   code ? nameOf(named.value.get(code)) || code : ''
+
+/** The street offices that communities belong to, by name. */
+export const streets = computed(() => [...new Set(communities.value.filter(isOffered).flatMap(each => each.street ?? []))])
+export const streetOf = (community: string): string =>
+  communities.value.find(each => each.code === community)?.street ?? ''

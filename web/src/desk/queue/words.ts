@@ -28,6 +28,8 @@ const zh = {
 
   // Filters
   filters: '筛选',
+  street: '街道',
+  everyStreet: '全部街道',
   everyCommunity: '全部社区',
   everyPlace: '全部网格',
   everyCategory: '全部类别',
@@ -69,6 +71,8 @@ const en: typeof zh = {
   heldBy: name => `${name} is at work on this`,
 
   filters: 'Filter',
+  street: 'Street office',
+  everyStreet: 'Every street office',
   everyCommunity: 'Every community',
   everyPlace: 'Every grid',
   everyCategory: 'Every category',

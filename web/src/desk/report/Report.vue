@@ -10,7 +10,7 @@ import { moment } from '../../words/time'
 import Frame from '../Frame.vue'
 import { daysOf } from '../queue/days'
 import { howLong } from '../queue/due'
-import { nameOfCode, readNames } from '../queue/names'
+import { nameOfCode, readNames, streetOf, streets } from '../queue/names'
 import Groups from './Groups.vue'
 import { t } from './words'
 
@@ -39,15 +39,17 @@ const lateNow = read(() => url('/orders', { overdue: true, order: 'due', limit: 
 void readNames()
 
 const work = found.answer
-/** The whole district's numbers. */
-const sumOf = (of: Workload | null): Omit<GroupWork, 'group'> => {
+/** The numbers of the whole district, or of a street office. */
+const sumOf = (of: Workload | null, street?: string): Omit<GroupWork, 'group'> => {
   const sum = { reported: 0, closed: 0, open: 0, late: 0 }
   for (const each of of?.communities ?? []) {
+    if (street && streetOf(each.group) !== street) continue
     for (const name of Object.keys(sum) as (keyof typeof sum)[]) sum[name] += each[name]
   }
   return sum
 }
 const district = computed(() => sumOf(work.value))
+const ofStreets = computed(() => streets.value.map(group => ({ group, ...sumOf(work.value, group) })))
 const districtBefore = computed(() => sumOf(before.value))
 
 const rates = computed(() =>
@@ -106,6 +108,7 @@ usePageClass('has-report')
           <div class="groups">
             <Groups :title="t.communities" :groups="work.communities" />
             <div><Groups :title="t.departments" :groups="work.departments" /><p class="soft how">{{ t.departmentsHow }}</p></div>
+            <Groups v-if="ofStreets.length" :title="t.streets" :groups="ofStreets" />
           </div>
           <section>
             <h3>{{ t.longest }} <span v-if="longest.length" class="soft">{{ t.longestOf(longest.length, allLate) }}</span></h3>

@@ -13,6 +13,7 @@ const zh = {
   openThen: '当周末在办',
   lateThen: '当周末超期',
   lateOf: '超期/在办',
+  streets: '各街道',
   communities: '各社区',
   departments: '各部门',
   departmentsHow: '上报和结案按主办部门计；在办是仍由部门办理的案件。',
@@ -50,6 +51,7 @@ const en: typeof zh = {
   openThen: 'Open at its end',
   lateThen: 'Late at its end',
   lateOf: 'Late/open',
+  streets: 'Street offices',
   communities: 'Communities',
   departments: 'Departments',
   departmentsHow:

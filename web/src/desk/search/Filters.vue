@@ -10,7 +10,7 @@ import Sheet from '../../ui/Sheet.vue'
 import { nameOf } from '../../words/words'
 import Cap from '../Cap.vue'
 import { useKeys } from '../keys'
-import { communities } from '../queue/names'
+import { communities, streets } from '../queue/names'
 import { criteria, searchFor, isRestricted, savedOf, type Criteria } from './criteria'
 import { source } from './found'
 import { t } from './words'
@@ -19,6 +19,7 @@ import { t } from './words'
 const saved = read(() => '/me/filters', { canWait: true })
 const { list, states, hasPeriod } = source()
 const own = computed(() => saved.answer.value?.items.filter(each => each.list === list) ?? [])
+const offered = computed(() => communities.value.filter(each => !criteria.street || each.street === criteria.street))
 const saving = ref(false)
 const name = ref('')
 const sending = attempt()
@@ -51,9 +52,13 @@ useKeys([{ keys: ['1', '2', '3'], name: () => t.openSaved, does: key => open(Num
         <option v-for="each in categories.filter(({ parent }) => parent)" :key="each.code" :value="each.code">{{ each.code }} {{ nameOf(each) }}</option>
       </select>
     </div>
+    <div v-if="streets.length || criteria.street" class="field">
+      <label for="street">{{ t.street }}</label>
+      <select id="street" v-model="criteria.street" class="input" @change="criteria.community = ''"><option value="">{{ t.any }}</option><option v-for="each in streets" :key="each">{{ each }}</option></select>
+    </div>
     <div class="field">
       <label for="community">{{ t.community }}</label>
-      <select id="community" v-model="criteria.community" class="input"><option value="">{{ t.any }}</option><option v-for="each in communities" :key="each.code" :value="each.code">{{ nameOf(each) }}</option></select>
+      <select id="community" v-model="criteria.community" class="input"><option value="">{{ t.any }}</option><option v-for="each in offered" :key="each.code" :value="each.code">{{ nameOf(each) }}</option></select>
     </div>
     <div v-if="hasPeriod" class="field"><label for="since">{{ t.since }}</label><input id="since" v-model="criteria.since" class="input" type="date"></div>
     <div v-if="hasPeriod" class="field"><label for="until">{{ t.until }}</label><input id="until" v-model="criteria.until" class="input" type="date"></div>

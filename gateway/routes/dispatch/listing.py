@@ -1,0 +1,22 @@
+"""Answers a request for a list of orders."""
+
+from typing import Any
+
+from flask import Response
+
+from contracts.dispatch.queries import ListOrders
+from contracts.registry.events import Tier
+from contracts.registry.queries.reference import ListPlaces
+from gateway.app_services import send_query
+from gateway.routes import lists
+from gateway.routing.forwarding import query_view
+
+_list = query_view(ListOrders, lists.orders)
+
+
+def orders_listed(query: dict[str, Any]) -> Response:
+    """Return a page of orders. Dispatch knows no street offices, so it is given their communities."""
+    if (street := query.pop("street", None)) is not None:
+        communities = send_query(ListPlaces(tier=Tier.COMMUNITY, ended=True))
+        query["communities"] = tuple(each.code for each in communities if each.street == street)
+    return _list(query)
