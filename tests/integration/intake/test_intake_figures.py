@@ -288,7 +288,7 @@ def test_who_may_not_look_is_refused_and_what_makes_no_sense_too(intake: Intake)
         queries.figures(intake.database, asking(None), GetFigures(scope="grid"))
     with pytest.raises(Forbidden):
         queries.figure_cases(intake.database, RESIDENT, ListFigureCases(figure="completion"))
-    for wrong in ({"scope": "street"}, {"since": date(2020, 1, 2), "until": date(2020, 1, 1)}):
+    for wrong in ({"scope": "province"}, {"since": date(2020, 1, 2), "until": date(2020, 1, 1)}):
         with pytest.raises(Invalid):
             queries.figures(intake.database, asking(None), GetFigures(**wrong))  # type: ignore[arg-type]
     with pytest.raises(Invalid):

@@ -41,11 +41,8 @@ _NO_PLACE = re.compile(
     r"^[总合小共]计|[总合小]计:?$|^共?\d+个(社区|网格)?$|^(填[表报]|制表|审核|联系|负责|单位|日期|电话|备?注|说明).{0,6}:"
 )
 _SEVERAL = re.compile(r"[、,，;；\r\n]+")
-_FAULTS = {
-    "formula_failed": re.compile(r"^#[A-Z/0]{3,}[!?]?$"),
-    "digits_lost": re.compile(r"^\d(\.\d+)?e\+?0*([4-9]|[1-9]\d+)$", re.IGNORECASE),
-    "character_lost": re.compile("[?\ufffd]"),
-}
+_FAILED_FORMULA = re.compile(r"#[A-Z/0]{3,}[!?]?")
+_ROUNDED_NUMBER = re.compile(r"\d(\.\d+)?e\+?0*([4-9]|[1-9]\d+)", re.IGNORECASE)
 
 
 class Entry(NamedTuple):
@@ -81,8 +78,9 @@ def places_of(entries: Iterable[Entry], tree: Tree) -> dict[Place, int]:
         if street is not None:
             other, first = streets.setdefault(community.code, (street, row))
             if street != other:
-                names = {"name": name, "street": street, "other": other}
-                raise ReferenceDataError(f"row {row}", "two_streets", first=first, **names)
+                raise ReferenceDataError(
+                    f"row {row}", "two_streets", first=first, name=name, street=street, other=other
+                )
             found[community.code] = replace(community, street=street), first
         for each in grids:
             place(community, each, row)
@@ -138,9 +136,12 @@ def _checked(text: str, row: int) -> str:
     name = name_of(text)
     if not name or len(name) > _LONGEST_NAME:
         raise ReferenceDataError(f"row {row}", "unfit_name", longest=_LONGEST_NAME)
-    for why, pattern in _FAULTS.items():
-        if pattern.search(name):
-            raise ReferenceDataError(f"row {row}", why, name=name)
+    if _FAILED_FORMULA.fullmatch(name):
+        raise ReferenceDataError(f"row {row}", "formula_failed", name=name)
+    if _ROUNDED_NUMBER.fullmatch(name):
+        raise ReferenceDataError(f"row {row}", "digits_lost", name=name)
+    if "?" in name or "\ufffd" in name:
+        raise ReferenceDataError(f"row {row}", "character_lost", name=name)
     return name
 
 
