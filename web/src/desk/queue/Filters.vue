@@ -39,7 +39,9 @@ const saved = ref<SavedFilter[]>([])
 const own = account.value?.community
 const offered = computed(() => {
   const grids = places.value.filter(({ tier, parent }) => tier === 'grid' && (!own || parent === own))
-  return (props.by === 'community' ? communities.value : grids).filter(each => isOffered(each) && (!street.value || each.street === street.value))
+  return (props.by === 'community' ? communities.value : grids).filter(
+    each => isOffered(each) && (!street.value || each.street === street.value),
+  )
 })
 const kinds = computed(() => categories.value.filter(each => each.parent && isOffered(each)))
 const chosen = computed(() => ({

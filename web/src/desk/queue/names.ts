@@ -38,6 +38,8 @@ export const nameOfCode = (code: string | null | undefined): string =>
   code ? nameOf(named.value.get(code)) || code : ''
 
 /** The street offices that communities belong to, by name. */
-export const streets = computed(() => [...new Set(communities.value.filter(isOffered).flatMap(each => each.street ?? []))])
+export const streets = computed(() => [
+  ...new Set(communities.value.filter(isOffered).flatMap(each => each.street ?? [])),
+])
 export const streetOf = (community: string): string =>
   communities.value.find(each => each.code === community)?.street ?? ''

@@ -15,7 +15,16 @@ export const criteria = reactive({
 export type Criteria = typeof criteria
 type Parameter = keyof Criteria
 
-const NOTHING: Criteria = { q: '', state: '', category: '', street: '', community: '', since: '', until: '', order: 'newest' }
+const NOTHING: Criteria = {
+  q: '',
+  state: '',
+  category: '',
+  street: '',
+  community: '',
+  since: '',
+  until: '',
+  order: 'newest',
+}
 
 export const searchFor = (given: Partial<Criteria>): void => void Object.assign(criteria, NOTHING, given)
 
