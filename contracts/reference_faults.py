@@ -135,34 +135,79 @@ REASONS = {
     "no_geojson": Text(
         "is no GeoJSON with polygons: {cause}", "不是 GeoJSON，请在地图软件里把面图层导出为 GeoJSON"
     ),
-    "no_features": Text("has no features", "没有任何图形，请重新导出"),
+    "no_kml": Text("is no KML that can be read", "KML 内容有误，请在地图软件里重新导出"),
+    "no_map_file": Text(
+        "is no zipped shapefile, KML, KMZ or GeoJSON",
+        "不是边界文件；请选择 Shapefile 的 zip 压缩包、KML、KMZ 或 GeoJSON。rar、7z 请解压后重新压缩成 zip",
+    ),
+    "no_zip": Text(
+        "is a zip that is damaged, has a password or an unusual compression",
+        "压缩包已损坏、设有密码或压缩方式特殊，请解压后重新压缩成不带密码的 zip",
+    ),
+    "too_large_unpacked": Text(
+        "is larger than {most_mb} MB when unpacked",
+        "解压后超过{most_mb} MB，请只保留社区和网格图层，或分批导入",
+    ),
+    "too_many_files": Text(
+        "holds more than {most} files", "压缩包里超过{most}个文件，请只保留社区和网格图层"
+    ),
+    "too_many_features": Text("has more than {most} features", "超过{most}个图形，请只保留社区和网格图层"),
+    "too_intricate": Text(
+        "takes too much time or memory to read", "图形过于复杂，无法读完；请在地图软件里简化，或分批导入"
+    ),
+    "part_missing": Text(
+        "is a part of a shapefile; zip it with its .dbf, .shx and .prj",
+        "缺少配套文件，请把同名的 .shp、.dbf、.shx 和 .prj 一起压缩成 zip",
+    ),
+    "damaged_layer": Text(
+        "is damaged, or does not belong to its .dbf", "图层已损坏，或与同名的 .dbf 不配套，请重新导出"
+    ),
+    "no_features": Text(
+        "has no features with an area", "没有面状图形，请导出社区或网格的面图层（Shapefile、KML 或 GeoJSON）"
+    ),
     "unnamed": Text(
         "has no property `code` or `name` that says whose outline it is",
-        "没有注明是哪个社区或网格，请加上“编码”或“名称”属性",
+        "没有注明是哪个社区或网格，请加上“社区名称”或“网格名称”属性",
     ),
     "not_outlined": Text(
-        "is no community or grid on record", "不是已登记的社区或网格，请核对编码或名称，或先导入这个地点"
+        "is no community or grid on record", "不是已登记的社区或网格，请核对名称，或先导入这个地点"
     ),
     "several_places": Text(
-        "is the name of several places; give the code", "有几个地点都叫这个名称，请加上“编码”属性"
-    ),
-    "too_many_positions": Text(
-        "has an outline of more than {most} positions", "边界超过{most}个点，请先在地图软件里简化"
+        "is the name of several places; name its community too",
+        "有几个地点都叫这个名称，请加上“社区名称”属性",
     ),
     "no_area": Text("has an outline without an area", "边界没有围成一块面，请导出面图层，而不是点或线"),
-    "in_metres": Text(
-        "has a position in metres: {at}. Export longitude and latitude in degrees",
-        "坐标 {at} 是以米为单位的投影坐标，请导出为经纬度（CGCS2000 或 WGS-84）",
+    # Positions
+    "old_datum": Text(
+        "is in Beijing 1954 or Xi'an 1980; have it converted to CGCS2000",
+        "用的是北京54或西安80坐标系，请让测绘单位转换为2000国家大地坐标系（CGCS2000）",
+    ),
+    "unknown_system": Text(
+        "has a position in an unknown system: {at}. Have it converted to CGCS2000",
+        "坐标 {at} 可能是地方独立坐标系，请让测绘单位转换为2000国家大地坐标系（CGCS2000）",
+    ),
+    "meridian_missing": Text(
+        "is in metres and does not name its zone; add the .prj or state the central meridian",
+        "坐标以米为单位，但没有注明投影带；请附上 .prj 文件，或在“导入边界”里选择本区所在的位置",
+    ),
+    "zone_missing": Text(
+        "has a position in metres without its zone: {at}. Import outlines first, or add its number",
+        "坐标 {at} 没有带号，无法确定位置；请先导入本区的边界，或改用经纬度、含带号的坐标",
     ),
     "outside_china": Text(
-        "has a position outside China: {at}. Longitude comes first",
-        "坐标 {at} 不在中国境内；经度在前，纬度在后",
+        "has a position outside China: {at}", "坐标 {at} 不在中国境内，请核对；经纬度应形如 116.3912, 39.9075"
+    ),
+    "far_from_district": Text(
+        "lies {km} km from the district's other places", "距本区已有的地点约{km}公里，请核对坐标和坐标系"
+    ),
+    "far_from_the_rest": Text(
+        "lies {km} km from the rest of the file", "距文件中的其他地点约{km}公里，请核对坐标"
     ),
 }
 _TIERS = {"district": "区", "community": "社区", "grid": "网格", "building": "楼栋", "doorway": "单元"}
 _SUBJECTS = (
     (re.compile(r"^row (\d+)$"), r"第\1行"),
-    (re.compile(r"^feature (\d+)$"), r"第\1个图形"),
+    (re.compile(r"(?:^| )feature (\d+)$"), r"第\1个图形"),
     (re.compile(r"^the (file|table)$"), "文件"),
 )
 

@@ -26,6 +26,9 @@ LONG_IMPORT_MAX_BYTES = 20 * MIB + 64 * 1024
 _UPLOADING = "media.upload"
 _LIMITS = {
     _UPLOADING: UPLOAD_MAX_BYTES,
+    "outlines.load_outlines": IMPORT_MAX_BYTES,
+    "outlines.preview_outlines": IMPORT_MAX_BYTES,
+    "reference changes.load_reference": IMPORT_MAX_BYTES,
     "people.import_rows": IMPORT_MAX_BYTES,
     "imports.start_import": LONG_IMPORT_MAX_BYTES,
     "uploads.begin_upload": LARGEST_BYTES,

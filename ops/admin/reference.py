@@ -3,12 +3,13 @@
 from datetime import date
 
 from contracts.envelope import uuid7
+from contracts.registry.commands.outlines import LoadOutlines
 from contracts.registry.commands.reference import LoadReference, SetWorkingHours
 from contracts.registry.queries.reference import CheckReference, ExportReference, ListReferenceChanges
 from contracts.registry.views.outlines import Coordinates
 from contracts.registry.views.reference import ReferenceChange, ReferenceChanges, ReferenceKind
 from ops.admin.service_database import AT_THE_MACHINE, DatabaseUrls, context_of_operator, service_database
-from services.registry.places.reference import handlers, queries
+from services.registry.places.reference import handlers, outline_files, queries
 
 
 class ReferenceAdmin:
@@ -28,6 +29,14 @@ class ReferenceAdmin:
             command = LoadReference(command_id=uuid7(), content=content, on=on, coordinates=coordinates)
             with database.writing(context_of_operator()) as uow:
                 return handlers.load(command, uow)
+
+    def load_outlines(self, command: LoadOutlines, *, dry_run: bool) -> ReferenceChanges:
+        """Store the outlines in a file; with `dry_run`, only return what would change."""
+        with service_database(self._databases, "registry") as database:
+            # What is not flushed is not stored.
+            begin = database.transaction if dry_run else database.writing
+            with begin(context_of_operator()) as uow:
+                return outline_files.load(command, uow)
 
     def set_hours(self, hours: str, *, on: date) -> ReferenceChange:
         """Change the working hours from a day on."""

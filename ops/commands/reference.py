@@ -8,7 +8,9 @@ from pathlib import Path
 import click
 import msgspec
 
-from contracts.registry.views.outlines import Coordinates
+from contracts.envelope import uuid7
+from contracts.registry.commands.outlines import LoadOutlines
+from contracts.registry.views.outlines import MERIDIANS_DEG, Coordinates
 from contracts.registry.views.reference import ChangedField, ReferenceChange, ReferenceKind
 from ops.admin.reference import ReferenceAdmin
 from ops.commands.common import cell_option, existing_cell, is_help
@@ -41,8 +43,16 @@ def commands(context: click.Context, folder: Path) -> None:
     type=click.Choice([each.value for each in Coordinates], case_sensitive=False),
     default=Coordinates.WGS_84.value,
     show_default=True,
-    help="Those of a GeoJSON file.",
+    help="Those of positions in degrees.",
 )
+@click.option(
+    "--meridian",
+    type=click.Choice(MERIDIANS_DEG),
+    metavar="DEGREES",
+    help="The central meridian of outlines in metres that do not name their zone, such as 114.",
+)
+@click.option("--leave-unmatched", is_flag=True, help="Leave out outlines of no known place.")
+@click.option("--allow-far", is_flag=True, help="Accept outlines far from the district's other places.")
 @click.option("--dry-run", is_flag=True, help="Only show what would change.")
 @click.option("--json", "as_json", is_flag=True, help="Print JSON.")
 @click.pass_obj
@@ -52,12 +62,29 @@ def import_(
     first_day: datetime | None,
     *,
     coordinates: str,
+    meridian: int | None,
+    leave_unmatched: bool,
+    allow_far: bool,
     dry_run: bool,
     as_json: bool,
 ) -> None:
     """Add and change what FILE contains: all of its rows, or none. Other items stay as they are."""
     on = None if first_day is None else first_day.date()
-    done = admin.load(path.read_bytes(), on=on, dry_run=dry_run, coordinates=Coordinates(coordinates))
+    content, system = path.read_bytes(), Coordinates(coordinates)
+    if not (meridian or leave_unmatched or allow_far):
+        done = admin.load(content, on=on, dry_run=dry_run, coordinates=system)
+    elif on is None:
+        outlines = LoadOutlines(
+            command_id=uuid7(),
+            content=content,
+            coordinates=system,
+            meridian_deg=meridian,
+            leave_unmatched=leave_unmatched,
+            allow_far=allow_far,
+        )
+        done = admin.load_outlines(outlines, dry_run=dry_run)
+    else:
+        raise click.UsageError("Outlines hold from today on: leave out --from.")
     if as_json:
         click.echo(json.dumps(msgspec.to_builtins(done), ensure_ascii=False))
     elif done.items:

@@ -62,6 +62,7 @@ from services.registry.places.district import queries as district_queries
 from services.registry.places.organisation import queries as organisation
 from services.registry.places.outlines import queries as outlines
 from services.registry.places.reference import handlers as reference
+from services.registry.places.reference import outline_files
 from services.registry.places.reference import queries as reference_queries
 from services.registry.privacy import deletion, key_rotation, own_data
 from services.registry.privacy import handlers as data_requests
@@ -97,6 +98,7 @@ COMMANDS = CommandProcessor(
         *data_requests.COMMANDS,
         *importing.COMMANDS,
         *imports.COMMANDS,
+        *outline_files.COMMANDS,
         *reference.COMMANDS,
         *district.COMMANDS,
         *reference_jobs.COMMANDS,
@@ -131,6 +133,7 @@ QUERIES = QueryProcessor(
         *district_queries.QUERIES,
         *departments.QUERIES,
         *outlines.QUERIES,
+        *outline_files.QUERIES,
         *locating.QUERIES,
         *calendar.QUERIES,
         *people_queries.QUERIES,

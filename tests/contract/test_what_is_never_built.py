@@ -26,6 +26,7 @@ ALLOWED = {
         "DefinePlace.point",
         "Facility.point",
         "FacilityGiven.point",
+        "MeridianChoice.latitude_deg",
         "PlaceView.latitude_deg",
         "Point.latitude_deg",
         "Position.latitude_deg",

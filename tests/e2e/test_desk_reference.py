@@ -1,6 +1,5 @@
 """An operator changes the district's reference data in the web client, one by one and by a file."""
 
-import json
 from collections.abc import Iterator
 from datetime import date, timedelta
 from uuid import uuid4
@@ -12,10 +11,13 @@ from tests.e2e.conftest import District
 from tests.e2e.desk import check, open_desk
 from tests.e2e.district import eventually
 from tests.e2e.test_reference_changes import today
+from tests.support.outlines import box, layer, projected, zipped
 
 pytestmark = pytest.mark.slow
 
 LAST_YEAR_SHOWN = 2
+# Gauss-Krüger metres around 114°, without the number of the zone.
+UNZONED_114 = 4547
 
 
 @pytest.fixture(scope="module")
@@ -75,21 +77,32 @@ def test_a_file_is_checked_before_it_counts(district: District, desk: Page) -> N
     desk.get_by_text("已导入1项").wait_for()
     assert category(district, "78")["name_zh"] == name
 
-    ring = [[113.54, 37.82], [113.54, 37.825], [113.546, 37.825], [113.54, 37.82]]
-    outline = {
-        "type": "Feature",
-        "properties": {"code": "c38-g06"},
-        "geometry": {"type": "Polygon", "coordinates": [ring]},
+
+def test_outlines_are_seen_on_a_map_before_they_are_saved(district: District, desk: Page) -> None:
+    places = district.person("operator").get("/reference/places?parent=c38").json()["items"]
+    grid = next(each["name_zh"] for each in places if each["code"] == "c38-g06")
+    features = [
+        ({"SQMC": "c38", "WGMC": name}, [projected(box((113.54, 37.82), n), UNZONED_114)])
+        for n, name in enumerate((grid, "第九十网格"))
+    ]
+    file = {
+        "name": "边界.zip",
+        "mimeType": "application/zip",
+        "buffer": zipped(layer("网格", features, epsg=None)),
     }
-    content = json.dumps({"type": "FeatureCollection", "features": [outline]})
-    file = {"name": "边界.geojson", "mimeType": "application/geo+json", "buffer": content.encode()}
-    desk.get_by_label("文件", exact=True).set_input_files([file])
-    desk.get_by_label("边界的坐标系").select_option("gcj-02")
+    desk.get_by_role("button", name="导入边界").click()
+    desk.get_by_label("边界文件").set_input_files([file])
+    expect(desk.get_by_role("group", name="边界预览").get_by_text(grid)).to_be_visible(timeout=60_000)
+    expect(desk.get_by_label("本区在哪里").locator(":checked")).to_have_text(
+        "太原以东约90公里（中央经线114°）"
+    )
+    expect(desk.get_by_role("listitem").filter(has_text="第九十网格")).to_contain_text("不是已登记的")
+    expect(desk.get_by_role("button", name="保存边界")).to_be_disabled()
     check(desk)
-    desk.get_by_role("button", name="检查文件").click()
-    desk.get_by_text("边界范围").wait_for()
-    desk.get_by_role("button", name="全部导入").click()
-    desk.get_by_text("已导入1项").wait_for()
+    desk.screenshot(path="/tmp/outlines/a.png", full_page=True)
+    desk.get_by_label("不导入这些图形").check()
+    desk.get_by_role("button", name="保存边界").click()
+    desk.get_by_text("已保存1个边界").wait_for()
 
 
 def test_a_community_comes_from_a_list_by_name_and_is_renamed_and_removed(

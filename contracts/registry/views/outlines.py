@@ -10,6 +10,8 @@ from contracts.registry.events import Tier
 Position = tuple[float, float]
 Ring = tuple[Position, ...]
 Polygons = tuple[tuple[Ring, ...], ...]
+# The central meridians of the Gauss-Krüger zones in China.
+MERIDIANS_DEG = range(75, 136, 3)
 
 
 class Coordinates(StrEnum):
@@ -47,3 +49,65 @@ class Outlines(msgspec.Struct, frozen=True, kw_only=True):
 
     type: Literal["FeatureCollection"]
     features: tuple[Outline, ...]
+
+
+class Unmatched(StrEnum):
+    """Why a feature of a file belongs to no place."""
+
+    UNNAMED = "unnamed"
+    UNKNOWN = "unknown"
+    AMBIGUOUS = "ambiguous"
+
+
+class PreviewedOutline(msgspec.Struct, frozen=True, kw_only=True):
+    """An outline in a file, in WGS-84: that of the place `code`, or else `unmatched`.
+
+    `label` is what the file calls it, or else `feature 3`, after the name of its layer.
+    """
+
+    label: str
+    code: str | None
+    tier: Tier | None
+    unmatched: Unmatched | None
+    polygons: Polygons
+
+
+class MeridianChoice(msgspec.Struct, frozen=True, kw_only=True):
+    """A central meridian, and where the file would lie with it."""
+
+    meridian_deg: int
+    longitude_deg: float
+    latitude_deg: float
+
+
+class FarOutline(msgspec.Struct, frozen=True, kw_only=True):
+    """The first outline that lies far outside the district, or far from the rest of its file."""
+
+    label: str
+    km: int
+
+
+class OutlinedPlace(msgspec.Struct, frozen=True, kw_only=True):
+    """A community, or a grid with its community as `parent`."""
+
+    code: str
+    parent: str | None
+    name_zh: str
+    name_en: str
+
+
+class OutlinePreview(msgspec.Struct, frozen=True, kw_only=True):
+    """What a file of outlines holds.
+
+    A file in metres that does not name its zone has `meridians` to choose from, and no outlines until
+    `meridian_deg` is chosen or follows from the district's positions. `places` are today's communities and
+    grids, and `missing` the codes of those that would still have no outline.
+    """
+
+    outlines: tuple[PreviewedOutline, ...]
+    in_metres: bool
+    meridian_deg: int | None
+    meridians: tuple[MeridianChoice, ...]
+    far: FarOutline | None
+    places: tuple[OutlinedPlace, ...]
+    missing: tuple[str, ...]

@@ -21,11 +21,13 @@ def operator(cell: Cell) -> str:
     return cell.token("operator")
 
 
-def hand_in(cell: Cell, token: str, to: str = "/reference/changes", **form: str) -> TestResponse:
+def hand_in(
+    cell: Cell, token: str, to: str = "/reference/changes", content: bytes = FILE, **form: str
+) -> TestResponse:
     parts = [(f'name="{name}"', text.encode()) for name, text in form.items()]
     said = [
         b"--x\r\nContent-Disposition: form-data; %s\r\n\r\n%s\r\n" % (head.encode(), body)
-        for head, body in (*parts, ('name="file"; filename="categories.csv"', FILE))
+        for head, body in (*parts, ('name="file"; filename="categories.csv"', content))
     ]
     return cell.ask(
         "POST",
@@ -56,6 +58,21 @@ def test_the_file_of_a_year_is_only_checked_or_published(cell: Cell, operator: s
     assert (cell.rpc.last().method, cell.rpc.last().command) == ("check_year", None)
     hand_in(cell, operator, "/calendar")
     assert cell.rpc.last().command.content == FILE
+
+
+def test_outlines_are_handed_over_with_what_is_said_about_them(cell, operator):
+    cell.rpc.tell("registry", "load_outlines", ReferenceChanges(version=7, items=()))
+    assert hand_in(cell, operator, "/reference/outlines", meridian_deg="113").status_code == 422
+    hand_in(cell, operator, "/reference/outlines", meridian_deg="114", leave_unmatched="true")
+    sent = cell.rpc.last().command
+    assert (sent.content, sent.meridian_deg, sent.leave_unmatched, sent.allow_far) == (FILE, 114, True, False)
+
+
+@pytest.mark.parametrize("to", ["/reference/changes", "/reference/outlines"])
+def test_a_file_may_have_five_megabytes(cell, operator, to):
+    cell.rpc.tell("registry", "load_outlines", ReferenceChanges(version=7, items=()))
+    assert hand_in(cell, operator, to, bytes(5 << 20)).status_code == 200
+    assert hand_in(cell, operator, to, bytes(6 << 20)).status_code == 413
 
 
 def test_a_table_is_a_file_that_spreadsheets_open(cell: Cell, operator: str) -> None:

@@ -1,8 +1,10 @@
 """One fixed instance of everything that is asked about changes of reference data, and answered."""
 
 from contracts.registry.commands import reference
+from contracts.registry.commands.outlines import LoadOutlines
 from contracts.registry.events import Tier
 from contracts.registry.queries import reference as registry
+from contracts.registry.queries.outlines import CheckOutlines
 from contracts.registry.views import outlines
 from contracts.registry.views.imports import ImportState
 from contracts.registry.views.outlines import Coordinates
@@ -49,6 +51,14 @@ COMMANDS = (
     reference.DefineDepartment(**_IT, code="CGJ", name_zh="城市管理综合执法局"),
     reference.SetWorkingHours(**_IT, hours=_HOURS),
     reference.PublishYear(command_id=COMMAND, year=2012, holidays=(DAY,), working_weekends=()),
+    LoadOutlines(
+        command_id=COMMAND,
+        content=b"{}",
+        coordinates=Coordinates.GCJ_02,
+        meridian_deg=114,
+        leave_unmatched=True,
+        allow_far=True,
+    ),
     reference.LoadYear(command_id=COMMAND, content=b"date,works\n2027-01-01,no\n"),
     reference.LoadReference(**_IT, content=b"code,dept\n0101,CGJ\n", coordinates=Coordinates.GCJ_02),
 )
@@ -57,6 +67,7 @@ QUERIES = (
     registry.ExportReference(kind=ReferenceKind.CATEGORY),
     registry.ExportCommunities(),
     registry.GetReferenceJob(job_id=COMMAND),
+    CheckOutlines(content=b"{}", coordinates=Coordinates.GCJ_02, meridian_deg=114),
     registry.CheckYear(content=b"date,works\n2027-01-01,no\n"),
     registry.CheckReference(content=b"code,dept\n0101,CGJ\n", on=DAY, coordinates=Coordinates.GCJ_02),
 )
@@ -72,6 +83,19 @@ _CHANGE = ReferenceChange(
 )
 _SQUARE = ((113.567, 37.871), (113.567, 37.867), (113.572, 37.867), (113.567, 37.871))
 ANSWERS = (
+    outlines.OutlinePreview(
+        outlines=(
+            outlines.PreviewedOutline(
+                label="第一网格", code="c01-g01", tier=Tier.GRID, unmatched=None, polygons=((_SQUARE,),)
+            ),
+        ),
+        in_metres=True,
+        meridian_deg=114,
+        meridians=(outlines.MeridianChoice(meridian_deg=114, longitude_deg=113.567, latitude_deg=37.871),),
+        far=outlines.FarOutline(label="第一网格", km=260),
+        places=(outlines.OutlinedPlace(code="c01-g01", parent="c01", name_zh="第一网格", name_en="Grid 1"),),
+        missing=("c01",),
+    ),
     outlines.Outlines(
         type="FeatureCollection",
         features=(

@@ -10,6 +10,7 @@ from click.testing import CliRunner, Result
 from chassis.data.engine import Database
 from ops.admin.reference import ReferenceAdmin
 from ops.commands.reference import commands
+from tests.support.outlines import zipped_shapefile
 from tests.support.places import seed_with_places
 
 
@@ -76,6 +77,14 @@ def test_outlines_are_imported_from_a_chinese_map(district: District, tmp_path: 
     said = district.said("import", str(file), "--coordinates", "gcj-02")
     assert "49 ha" in said
     assert district.said("import", str(file), "--coordinates", "gcj-02").startswith("Nothing changes")
+
+
+def test_a_shapefile_is_imported_without_what_is_unknown(district, tmp_path):
+    file = tmp_path / "outlines.zip"
+    file.write_bytes(zipped_shapefile({"桥头社区": ["第二网格", "第九十网格"]}, at=(113.5, 37.8)))
+    assert "第九十网格 is no community or grid" in str(district.run("import", str(file)).exception)
+    assert "2 would change" in district.said("import", str(file), "--leave-unmatched", "--dry-run")
+    assert "2 changed" in district.said("import", str(file), "--leave-unmatched", "--meridian", "114")
 
 
 def test_working_hours_change_from_a_day_on(district: District) -> None:

@@ -1,6 +1,8 @@
 """Outlines of communities and grids are imported as reference data, and anybody may read them."""
 
 import json
+import subprocess
+import sys
 from datetime import date
 from typing import Any
 from uuid import uuid4
@@ -13,7 +15,9 @@ from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.commands import Request
 from chassis.refusal import Refusal
+from contracts.registry.commands.outlines import LoadOutlines
 from contracts.registry.commands.reference import LoadReference
+from contracts.registry.queries.outlines import CheckOutlines
 from contracts.registry.queries.reference import CheckReference, FindGrid, ListOutlines
 from contracts.registry.views.outlines import Coordinates
 from contracts.registry.views.reference import ReferenceChange, ReferenceChanges
@@ -21,8 +25,9 @@ from contracts.vocabulary import Point, Role
 from demo.district.seed import seed as seed_demo
 from services.registry.places.locating import find_grid
 from services.registry.places.outlines.queries import outlines
-from services.registry.places.reference import queries
+from services.registry.places.reference import outline_files, queries
 from services.registry.service import COMMANDS
+from tests.support.outlines import middle_of, zipped, zipped_shapefile
 
 OPERATOR = Principal(subject=str(uuid4()), roles=frozenset({Role.OPERATOR}))
 CONTEXT = Context(principal=OPERATOR, correlation_id="t")
@@ -39,7 +44,10 @@ def geojson(code: str) -> bytes:
 
 
 def load(database: Database, code: str, **how: Any) -> tuple[ReferenceChange, ...]:
-    command = LoadReference(command_id=uuid4(), content=geojson(code), **how)
+    return run(database, LoadReference(command_id=uuid4(), content=geojson(code), **how))
+
+
+def run(database, command):
     (outcome,) = COMMANDS.run(database, [Request(command.command_id, command, CONTEXT)])
     if isinstance(outcome, Refusal):
         raise outcome
@@ -104,3 +112,52 @@ def test_a_position_near_a_corner_belongs_to_the_grid_whose_outline_holds_it(sta
         for east, north in corners:
             point = Point(longitude_deg=east + (x - east) / 10, latitude_deg=north + (y - north) / 10)
             assert find_grid(staffed, OPERATOR, FindGrid(points=(point,))).grid == grid.properties.code
+
+
+def refusal_of(database, content, **how):
+    with pytest.raises(Refusal) as refusal:
+        run(database, LoadOutlines(command_id=uuid4(), content=content, **how))
+    return refusal.value.fields["why"], refusal.value.fields["item"]
+
+
+def test_a_shapefile_is_previewed_and_saved_without_what_is_unknown(founded):
+    at = (113.5, 37.8)
+    content = zipped_shapefile({"桥头社区": ["第一网格", "第九十网格"]}, at=at, prj=False)
+    preview = outline_files.check(founded, OPERATOR, CheckOutlines(content=content))
+    assert [each.code or each.label for each in preview.outlines] == ["c01", "c01-g01", "桥头社区 第九十网格"]
+    assert (preview.far, {"c01-g01", "c01-g02"} & {*preview.missing}) == (None, {"c01-g02"})
+    assert refusal_of(founded, content) == ("not_outlined", "桥头社区 第九十网格")
+    assert drawn(founded) == {}
+
+    run(founded, LoadOutlines(command_id=uuid4(), content=content, leave_unmatched=True))
+    assert drawn(founded).keys() == {"c01", "c01-g01"}
+    longitude_deg, latitude_deg = middle_of(0, 0, at=at)
+    point = Point(longitude_deg=longitude_deg, latitude_deg=latitude_deg)
+    assert find_grid(founded, OPERATOR, FindGrid(points=(point,))).grid == "c01-g01"
+
+
+def test_outlines_far_from_the_district_are_refused_unless_the_operator_insists(founded):
+    content = zipped_shapefile({"桥头社区": []})
+    far = outline_files.check(founded, OPERATOR, CheckOutlines(content=content)).far
+    assert (far.label, far.km) == ("桥头社区", pytest.approx(1180, abs=20))
+    assert refusal_of(founded, content) == ("far_from_district", "桥头社区")
+    assert len(run(founded, LoadOutlines(command_id=uuid4(), content=content, allow_far=True))) == 1
+
+
+def test_a_zip_bomb_is_refused_by_its_size(founded):
+    assert refusal_of(founded, zipped({"a.kml": bytes(21 << 20)})) == ("too_large_unpacked", "the file")
+
+
+def test_only_operators_preview_outlines(founded):
+    clerk = Principal(subject=str(uuid4()), roles=frozenset({Role.CLERK}))
+    with pytest.raises(Refusal) as refusal:
+        outline_files.check(founded, clerk, CheckOutlines(content=geojson("c01")))
+    assert refusal.value.code == "forbidden"
+
+
+def test_the_service_loads_no_library_for_maps():
+    loaded = "import sys, services.registry.service; print(*sys.modules)"
+    modules = subprocess.run(
+        [sys.executable, "-c", loaded], capture_output=True, text=True, check=True
+    ).stdout
+    assert {"numpy", "shapely", "pyproj", "shapefile"}.isdisjoint(modules.split())

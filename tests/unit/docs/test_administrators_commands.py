@@ -67,7 +67,7 @@ def test_a_command_exists_and_a_test_runs_it(
     page: str, command: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.chdir(tmp_path)
-    for name in ("categories.csv", "outlines.geojson"):
+    for name in ("categories.csv", "outlines.geojson", "outlines.zip"):
         (tmp_path / name).touch()
     program, *arguments = shlex.split(re.sub(r"[\[\]]", "", command))
     assert program == "./qiaotou", f"{page}.md: mark the line with {NOT_TESTED!r}"

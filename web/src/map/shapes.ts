@@ -47,7 +47,7 @@ function boxOf(polygons: Polygon[]) {
 }
 
 /** Return the middle of the widest part at half the height, which is within any shape. */
-function middleOf(polygons: Polygon[]) {
+export function middleOf(polygons: Polygon[]): { at: Pair; room: number } {
   const { top, bottom } = boxOf(polygons)
   const y = (top + bottom) / 2
   const crossed = polygons.flatMap(polygon => crossings(polygon, y))

@@ -5,24 +5,32 @@ import type { MapView, Outlines, Point } from '../api/types'
 type Pair = [number, number]
 type Convert = (position: Pair) => Pair
 
-/** What maps show, and how positions in WGS-84, which is what the system stores, lie on their tiles. */
-export interface MapSource {
-  outlines: Outlines
+/** The tiles of the map service, and how positions in WGS-84, which is what the system stores, lie on them. */
+export interface Tiles {
   tiles: MapView
   onMap: Convert
   stored: Convert
+}
+/** What maps show. */
+export interface MapSource extends Tiles {
+  outlines: Outlines
 }
 
 const same: Convert = position => position
 
 /** Read what maps show. Throws: Unreachable. */
 export async function readSource(): Promise<MapSource> {
-  const [outlines, tiles] = await Promise.all([api.get('/reference/outlines'), api.get('/reference/map')])
-  if (!tiles.tiles || tiles.coordinates === 'wgs-84') return { outlines, tiles, onMap: same, stored: same }
+  const [outlines, tiles] = await Promise.all([api.get('/reference/outlines'), readTiles()])
+  return { outlines, ...tiles }
+}
+
+/** Read which tiles lie under maps. Throws: Unreachable. */
+export async function readTiles(): Promise<Tiles> {
+  const tiles = await api.get('/reference/map')
+  if (!tiles.tiles || tiles.coordinates === 'wgs-84') return { tiles, onMap: same, stored: same }
   const { default: gcoord } = await import('gcoord')
   const { WGS84, GCJ02 } = gcoord
   return {
-    outlines,
     tiles,
     onMap: position => gcoord.transform(position, WGS84, GCJ02),
     stored: position => gcoord.transform(position, GCJ02, WGS84),

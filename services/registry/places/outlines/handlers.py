@@ -1,84 +1,103 @@
-"""Imports outlines from a GeoJSON file, and seeds those of the demo."""
+"""Checks and imports a file of outlines, and seeds those of the demo."""
 
-from collections import defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Mapping
 from importlib import resources
 
 import msgspec
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import local_day
-from contracts.registry.events import Tier
-from contracts.registry.views.outlines import Coordinates
+from chassis.principal import SYSTEM, Principal
+from chassis.refusal import Forbidden
+from contracts.registry.commands.outlines import LoadOutlines
+from contracts.registry.queries.outlines import CheckOutlines
+from contracts.registry.views.outlines import Position, PreviewedOutline, Ring, Unmatched
 from contracts.registry.views.reference import ChangedField, ReferenceChange, ReferenceKind
-from services.registry.places.organisation.errors import MisplacedError
+from contracts.vocabulary import Role
+from services.registry.places.organisation.errors import MisplacedError, ReferenceDataError
 from services.registry.places.organisation.place import Place
-from services.registry.places.organisation.repository import PlaceStore
-from services.registry.places.outlines.reading import Outline, outlines_of
-from services.registry.places.outlines.repository import OutlineStore
-from services.registry.tables.cells import compact
-
-_OUTLINED = (Tier.COMMUNITY, Tier.GRID)
-# Byte order marks, the other half of a UTF-16 character, and white space.
-_BEFORE_TEXT = b"\xef\xbb\xbf\xff\xfe\0 \t\r\n"
+from services.registry.places.organisation.repository import PlaceStore, lock_definitions
+from services.registry.places.outlines.extent import check_near
+from services.registry.places.outlines.jobs import OutlinesRead, ReadOutlines, read_outlines
+from services.registry.places.outlines.outline import Outline
+from services.registry.places.outlines.repository import OutlineStore, known_positions, outlined_places
 
 
-class _Labels:
-    """The places by their codes, and those that have not ended by their names too."""
-
-    def __init__(self, places: Iterable[Place]) -> None:
-        self._codes: dict[str, set[str]] = defaultdict(set)
-        for each in places:
-            self._codes[each.code.lower()].add(each.code)
-            if each.valid_to is None:
-                self._codes[compact(each.name_zh).lower()].add(each.code)
-
-    def code_of(self, labels: Sequence[str]) -> str:
-        """Return the code of the place that the first known label means. Raises: MisplacedError."""
-        for label in labels:
-            codes = self._codes.get(label.lower(), set())
-            if len(codes) > 1:
-                raise MisplacedError(label, "several_places")
-            if codes:
-                return min(codes)
-        raise MisplacedError(labels[0], "not_outlined")
+def authorize(principal: Principal) -> None:
+    """Check that the caller may import outlines. Raises: Forbidden."""
+    if not (principal.has(Role.OPERATOR) or principal.subject == SYSTEM):
+        raise Forbidden
 
 
-def is_geojson(content: bytes) -> bool:
-    """Return whether a file is JSON, and not a table."""
-    return content.lstrip(_BEFORE_TEXT).startswith(b"{")
+def read_file(
+    asked: LoadOutlines | CheckOutlines, places: Mapping[str, Place], known: tuple[Position, ...]
+) -> OutlinesRead:
+    """Return the outlines in a file, wherever they lie. Raises: ReferenceDataError."""
+    job = ReadOutlines(
+        content=asked.content,
+        places=tuple(places.values()),
+        known=known,
+        coordinates=asked.coordinates,
+        meridian_deg=asked.meridian_deg,
+    )
+    return read_outlines(job)
 
 
-def load_outlines(
-    content: bytes, coordinates: Coordinates, uow: UnitOfWork, *, version: int
-) -> tuple[ReferenceChange, ...]:
-    """Store the outlines in a GeoJSON file; return those that change. Raises: ReferenceDataError."""
-    places = {code: each for code, each in uow.store(PlaceStore).all().items() if each.tier in _OUTLINED}
-    found = outlines_of(content, coordinates, _Labels(places.values()).code_of)
+def check_distances(found: OutlinesRead, known: tuple[Position, ...]) -> None:
+    """Check that no outline of a place lies far outside the district. Raises: ReferenceDataError."""
+    matched = (each for each in found.outlines if each.code is not None)
+    check_near([(each.label, at) for each in matched for rings in each.polygons for at in rings[0]], known)
+
+
+def load_outlines(command: LoadOutlines, uow: UnitOfWork, *, version: int) -> tuple[ReferenceChange, ...]:
+    """Store the outlines in a file; return those that change. Raises: Forbidden, ReferenceDataError."""
+    authorize(uow.principal)
+    places, known = outlined_places(uow.connection), known_positions(uow.connection)
+    found = read_file(command, places, known)
+    if not found.outlines:
+        raise ReferenceDataError("the file", "meridian_missing")
+    for each in () if command.leave_unmatched else found.outlines:
+        _check_matched(each)
+    if not command.allow_far:
+        check_distances(found, known)
+    lock_definitions(uow.connection)
+    given = [Outline(code=each.code, polygons=each.polygons) for each in found.outlines if each.code]
     store = uow.store(OutlineStore)
-    store.prefetch(each.code for each in found)
-    changes = []
-    for each in found:
-        before = store.get(each.code)
-        if before != each:
-            store.put(each.code, each)
-            changes.append(_outline_change_view(places[each.code], before, each, uow, version=version))
-    return tuple(changes)
+    store.prefetch(each.code for each in given)
+    changed = [(before, each) for each in given if (before := store.get(each.code)) != each]
+    for _, outline in changed:
+        store.put(outline.code, outline)
+    return tuple(
+        _change_view(places[each.code], before, each, uow, version=version) for before, each in changed
+    )
 
 
 def seed_demo_outlines(uow: UnitOfWork) -> None:
     """Store the demo's fictional outlines for the places that have none."""
     content = resources.files("services.registry").joinpath("data", "outlines.geojson").read_bytes()
-    found = outlines_of(content, Coordinates.WGS_84)
+    found = {
+        each["properties"]["code"]: msgspec.convert(each["geometry"]["coordinates"], tuple[Ring, ...])
+        for each in msgspec.json.decode(content)["features"]
+    }
     store = uow.store(OutlineStore)
-    store.prefetch(each.code for each in found)
-    for each in found:
+    store.prefetch(found)
+    for code, rings in found.items():
         # A demo that begins before the reform has other communities.
-        if store.get(each.code) is None and uow.store(PlaceStore).get(each.code) is not None:
-            store.put(each.code, msgspec.structs.replace(each, fictional=True))
+        if store.get(code) is None and uow.store(PlaceStore).get(code) is not None:
+            store.put(code, Outline(code=code, polygons=(rings,), fictional=True))
 
 
-def _outline_change_view(
+def _check_matched(outline: PreviewedOutline) -> None:
+    match outline.unmatched:
+        case Unmatched.UNNAMED:
+            raise ReferenceDataError(outline.label, "unnamed")
+        case Unmatched.UNKNOWN:
+            raise MisplacedError(outline.label, "not_outlined")
+        case Unmatched.AMBIGUOUS:
+            raise MisplacedError(outline.label, "several_places")
+
+
+def _change_view(
     place: Place, before: Outline | None, after: Outline, uow: UnitOfWork, *, version: int
 ) -> ReferenceChange:
     area = ChangedField(

@@ -1,11 +1,25 @@
-"""The public query handler for outlines."""
+"""Query handlers for outlines: the public ones, and the preview of a file."""
 
 from chassis.data.engine import Database
+from chassis.principal import Principal
 from chassis.processing.queries import answer_anyone
+from contracts.registry.queries.outlines import CheckOutlines
 from contracts.registry.queries.reference import ListOutlines
-from contracts.registry.views.outlines import Outline, OutlineGeometry, OutlineProperties, Outlines
+from contracts.registry.views.outlines import (
+    FarOutline,
+    Outline,
+    OutlinedPlace,
+    OutlineGeometry,
+    OutlinePreview,
+    OutlineProperties,
+    Outlines,
+    Position,
+)
+from services.registry.places.organisation.errors import ReferenceDataError
 from services.registry.places.organisation.repository import PlaceStore
-from services.registry.places.outlines.repository import outlines_of_today
+from services.registry.places.outlines.handlers import authorize, check_distances, read_file
+from services.registry.places.outlines.jobs import OutlinesRead
+from services.registry.places.outlines.repository import known_positions, outlined_places, outlines_of_today
 
 
 def outlines(database: Database, _query: ListOutlines) -> Outlines:
@@ -26,6 +40,36 @@ def outlines(database: Database, _query: ListOutlines) -> Outlines:
             for each in found
         ),
     )
+
+
+def check_outlines(database: Database, principal: Principal, query: CheckOutlines) -> OutlinePreview:
+    """Return what a file of outlines holds, without saving it. Raises: Forbidden, ReferenceDataError."""
+    authorize(principal)
+    with database.reading() as connection:
+        places, known = outlined_places(connection), known_positions(connection)
+        drawn: set[str | None] = {each.code for each in outlines_of_today(connection)}
+    found = read_file(query, places, known)
+    drawn |= {each.code for each in found.outlines}
+    return OutlinePreview(
+        outlines=found.outlines,
+        in_metres=found.in_metres,
+        meridian_deg=found.meridian_deg,
+        meridians=found.meridians,
+        far=_first_far(found, known),
+        places=tuple(
+            OutlinedPlace(code=each.code, parent=each.parent, name_zh=each.name_zh, name_en=each.name_en)
+            for each in places.values()
+        ),
+        missing=tuple(code for code, each in places.items() if code not in drawn and not each.street_office),
+    )
+
+
+def _first_far(found: OutlinesRead, known: tuple[Position, ...]) -> FarOutline | None:
+    try:
+        check_distances(found, known)
+    except ReferenceDataError as error:
+        return FarOutline(label=error.code, km=int(error.faults["km"]))
+    return None
 
 
 QUERIES = (answer_anyone(ListOutlines, outlines),)

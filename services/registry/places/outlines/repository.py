@@ -5,7 +5,10 @@ from sqlalchemy import Connection
 from sqlalchemy.dialects.postgresql import JSONB
 
 from chassis.data.table_store import TableStore
-from services.registry.places.outlines.reading import Outline
+from contracts.registry.views.outlines import Position
+from services.registry.places.organisation.place import Place
+from services.registry.places.organisation.repository import PlaceStore
+from services.registry.places.outlines.outline import Outline
 
 metadata = sa.MetaData()
 
@@ -26,6 +29,19 @@ _OF_TODAY = f"{_TODAY} ORDER BY code"
 _OF_GRIDS = (
     f"{_TODAY} WHERE tier = 'grid' AND (%(codes)s::text[] IS NULL OR code = ANY(%(codes)s)) ORDER BY code"
 )
+_OUTLINED = """
+WHERE tier IN ('community', 'grid')
+AND (valid_to IS NULL OR (cell_now() AT TIME ZONE 'Asia/Shanghai')::date < valid_to) ORDER BY code
+"""
+_POSITIONS = sa.text("""
+SELECT DISTINCT fictional, round(x::numeric, 2)::float8 AS x, round(y::numeric, 2)::float8 AS y FROM (
+    SELECT fictional, longitude_deg AS x, latitude_deg AS y FROM place
+    WHERE longitude_deg IS NOT NULL AND latitude_deg IS NOT NULL AND valid_to IS NULL
+    UNION ALL
+    SELECT place_outline.fictional, (polygons #>> '{0,0,0,0}')::float8, (polygons #>> '{0,0,0,1}')::float8
+    FROM place_outline JOIN place USING (code) WHERE valid_to IS NULL
+) AS positions
+""")
 
 
 class OutlineStore(TableStore[str, Outline], table=outlines, upsert=True):
@@ -40,3 +56,14 @@ def outlines_of_today(connection: Connection) -> list[Outline]:
 def grid_outlines(connection: Connection, codes: list[str] | None = None) -> list[Outline]:
     """Return the outlines of today's grids by code: of all, or of those that are named."""
     return OutlineStore.read(connection, _OF_GRIDS, {"codes": codes})
+
+
+def outlined_places(connection: Connection) -> dict[str, Place]:
+    """Return the communities and grids that have not ended, by code; some may begin later."""
+    return {each.value.code: each.value for each in PlaceStore.read(connection, _OUTLINED, {})}
+
+
+def known_positions(connection: Connection) -> tuple[Position, ...]:
+    """Return where the district's places lie, to a kilometre; invented ones only if it has no others."""
+    rows = connection.execute(_POSITIONS).all()
+    return tuple((each.x, each.y) for each in [row for row in rows if not row.fictional] or rows)

@@ -17,6 +17,7 @@ from chassis.working_calendar import Year
 from chassis.yielding import iter_yielding
 from contracts.envelope import uuid7
 from contracts.registry.commands import reference as asks
+from contracts.registry.commands.outlines import LoadOutlines
 from contracts.registry.events import Tier
 from contracts.registry.views.imports import ImportState
 from contracts.registry.views.reference import CalendarView, ReferenceChange, ReferenceChanges, ReferenceKind
@@ -34,8 +35,8 @@ from services.registry.places.organisation.place import ABOVE, Place
 from services.registry.places.organisation.repository import lock_definitions
 from services.registry.places.organisation.version import Definition
 from services.registry.places.organisation.version_repository import Versions, is_due, last_number
-from services.registry.places.outlines.handlers import is_geojson, load_outlines
-from services.registry.places.reference import change, communities
+from services.registry.places.outlines.formats import has_outlines
+from services.registry.places.reference import change, communities, outline_files
 from services.registry.places.reference.adding import Tree, category_code
 from services.registry.places.reference.draft import Draft
 from services.registry.places.reference.errors import UnfitReference
@@ -149,7 +150,7 @@ def load_year(command: asks.LoadYear, uow: UnitOfWork) -> CalendarView:
 def load(command: asks.LoadReference, uow: UnitOfWork, progress: Progress = untold) -> ReferenceChanges:
     """Add and update the reference data in an uploaded file. Raises: Forbidden, Invalid, UnfitReference."""
     on = command.on or local_day(uow.now)
-    if is_geojson(command.content):
+    if has_outlines(command.content):
         return _load_outlines(command, uow, on=on)
     draft = _draft(uow, on, progress)
     table = table_of(command.content)
@@ -183,15 +184,12 @@ def _refusing() -> Iterator[None]:
 
 
 def _load_outlines(command: asks.LoadReference, uow: UnitOfWork, *, on: date) -> ReferenceChanges:
-    _authorize(uow)
     if on != local_day(uow.now):
         raise Invalid("outlines hold from today on", field="on")
-    version = uow.store(Versions).last_number()
-    try:
-        items = load_outlines(command.content, command.coordinates, uow, version=version)
-    except ReferenceDataError as error:
-        raise UnfitReference.because(error) from error
-    return ReferenceChanges(version=version, items=items)
+    asked = LoadOutlines(
+        command_id=command.command_id, content=command.content, coordinates=command.coordinates
+    )
+    return outline_files.load(asked, uow)
 
 
 def apply_due(database: Database) -> int:

@@ -5,6 +5,8 @@ import { nameOf, words } from '../../words/words'
 import { useChoice } from '../choice'
 import DistrictForm from '../district/DistrictForm.vue'
 import { t as ofDistrict } from '../district/words'
+import OutlineFile from '../outlines/OutlineFile.vue'
+import { t as outlines } from '../outlines/words'
 import Panes from '../Panes.vue'
 import Rows, { type Row } from '../Rows.vue'
 import { dayOf } from '../staff'
@@ -18,6 +20,7 @@ import Year from './Year.vue'
 
 const HOURS = 'time/hours'
 const FILE = 'file'
+const OUTLINES = 'outlines'
 const REPLIES = 'replies'
 const DISTRICT = 'district'
 const DEPARTMENTS = 'departments'
@@ -36,7 +39,7 @@ const item = computed(() => itemOf(kind.value, code.value))
 const year = computed(() => years.value.find(each => `time/${each.year}` === chosen.value))
 const isKnown = computed(
   () =>
-    [HOURS, FILE, REPLIES, DISTRICT, DEPARTMENTS].includes(chosen.value) ||
+    [HOURS, FILE, OUTLINES, REPLIES, DISTRICT, DEPARTMENTS].includes(chosen.value) ||
     code.value === NEW ||
     !!item.value ||
     !!year.value,
@@ -109,6 +112,7 @@ watch(chosen, key => (kind.value = kindOf(key) ?? kind.value))
         <div class="actions">
           <button v-if="kind === 'category' || kind === 'place'" type="button" class="button" @click="choose(keyOf(kind, NEW))">{{ t.add }}</button>
           <button type="button" class="button" @click="choose(FILE)">{{ t.fromFile }}</button>
+          <button type="button" class="button" @click="choose(OUTLINES)">{{ outlines.title }}</button>
           <button type="button" class="button" @click="choose(REPLIES)">{{ t.replies }}</button>
           <button type="button" class="button" @click="choose(DISTRICT)">{{ ofDistrict.title }}</button>
           <button type="button" class="button" @click="choose(DEPARTMENTS)">{{ t.manageDepartments }}</button>
@@ -128,6 +132,10 @@ watch(chosen, key => (kind.value = kindOf(key) ?? kind.value))
     <p v-if="!items || !isKnown" class="aside">{{ items ? t.choose : loading.fault || words.loading }}</p>
     <FilePage v-else-if="chosen === FILE" @saved="load" />
     <Departments v-else-if="chosen === DEPARTMENTS" @saved="load" />
+    <article v-else-if="chosen === OUTLINES" class="page">
+      <header><h2>{{ outlines.title }}</h2></header>
+      <OutlineFile />
+    </article>
     <ReadyTexts v-else-if="chosen === REPLIES" />
     <article v-else-if="chosen === DISTRICT" class="page">
       <header><h2>{{ ofDistrict.title }}</h2></header>

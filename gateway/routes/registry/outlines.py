@@ -1,0 +1,85 @@
+"""Files of outlines, for the district's operators."""
+
+from typing import Any
+
+from flask import Response, request
+
+from contracts.registry.commands.outlines import LoadOutlines
+from contracts.registry.queries.outlines import CheckOutlines
+from contracts.registry.views.outlines import MERIDIANS_DEG, Coordinates, OutlinePreview
+from contracts.registry.views.reference import ReferenceChanges
+from contracts.vocabulary import Role
+from gateway.app_services import principal, send_command, send_query
+from gateway.auth.access import only
+from gateway.http.headers import command_id
+from gateway.http.parsing import only_file
+from gateway.http.responses import answer
+from gateway.routing.routes import Routes
+from gateway.schemas.fields import OneOf, QueryFlag, Strict
+
+routes = Routes("outlines", "Files with the outlines of communities and grids.")
+
+_OPERATOR = only(Role.OPERATOR)
+_PROBLEMS = ("unfit_reference", "unsupported_media_type")
+_TIMEOUT_S = 30.0
+
+
+class OutlinePreviewForm(Strict):
+    """The coordinate system of a file of outlines, as far as the file does not state it."""
+
+    coordinates = OneOf(
+        Coordinates,
+        load_default=Coordinates.WGS_84,
+        metadata={"description": "Those of degrees: `gcj-02` if they come from a Chinese map service."},
+    )
+    meridian_deg = OneOf(
+        map(str, MERIDIANS_DEG),
+        load_default=None,
+        metadata={"description": "The central meridian of Gauss-Krüger metres that do not name their zone."},
+    )
+
+
+class OutlineForm(OutlinePreviewForm):
+    """The coordinate system of a file of outlines, and what is let pass."""
+
+    leave_unmatched = QueryFlag(
+        load_default=False, metadata={"description": "Leave out the features of no known place."}
+    )
+    allow_far = QueryFlag(
+        load_default=False, metadata={"description": "Accept positions far from the district's others."}
+    )
+
+
+@routes.view(
+    "POST",
+    "/reference/outlines/preview",
+    _OPERATOR,
+    form=OutlinePreviewForm,
+    answer=OutlinePreview,
+    problems=_PROBLEMS,
+)
+def preview_outlines(form: dict[str, Any]) -> Response:
+    """Return the outlines in a file, sent as the part `file`, with the places that they belong to.
+
+    It is a zipped shapefile, KML, KMZ or GeoJSON. Nothing is changed.
+    """
+    return answer(send_query(CheckOutlines(**_fields_of(form)), timeout_s=_TIMEOUT_S))
+
+
+@routes.view(
+    "POST",
+    "/reference/outlines",
+    _OPERATOR,
+    form=OutlineForm,
+    answer=ReferenceChanges,
+    problems=(*_PROBLEMS, "key_reused"),
+)
+def load_outlines(form: dict[str, Any]) -> Response:
+    """Store the outlines in a file, sent as the part `file`, and return those that change."""
+    message = LoadOutlines(command_id=command_id(principal().subject), **_fields_of(form))
+    return answer(send_command(message, timeout_s=_TIMEOUT_S))
+
+
+def _fields_of(form: dict[str, Any]) -> dict[str, Any]:
+    meridian_deg = form["meridian_deg"] and int(form["meridian_deg"])
+    return form | {"meridian_deg": meridian_deg, "content": only_file(request).stream.read()}

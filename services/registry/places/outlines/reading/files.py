@@ -1,0 +1,94 @@
+"""Finds the layers in a file or in a zip of files."""
+
+import io
+import zipfile
+import zlib
+from collections.abc import Collection, Iterator, Mapping
+from pathlib import PurePosixPath
+
+from services.registry.places.organisation.errors import ReferenceDataError
+from services.registry.places.outlines.formats import SHAPEFILE, ZIP, is_geojson, is_kml
+from services.registry.places.outlines.reading.geojson import geojson_layer
+from services.registry.places.outlines.reading.kml import kml_layer
+from services.registry.places.outlines.reading.layer import Layer, check_count
+from services.registry.places.outlines.reading.shapes import shapefile_layer
+
+_LARGEST_UNPACKED, _MOST_FILES = 20 * 1024 * 1024, 1_000
+_READ = (".shp", ".shx", ".dbf", ".prj", ".kml", ".geojson", ".json")
+_ENTRY = b"PK\x01\x02"
+_ENCRYPTED, _NAMED_IN_UTF8 = 0x1, 0x800
+# The others cannot be unpacked up to a limit.
+_METHODS = (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED)
+
+
+def layers_of(content: bytes) -> list[Layer]:
+    """Return the layers with their areas; points and lines are left out. Raises: ReferenceDataError."""
+    found = list(_layers_among(_unpack(content))) if content.startswith(ZIP) else [_layer_of(content)]
+    check_count(sum(len(layer.features) for layer in found))
+    areas = [layer._replace(features=[each for each in layer.features if each.polygons]) for layer in found]
+    if not any(layer.features for layer in areas):
+        raise ReferenceDataError("the file", "no_features")
+    return [layer for layer in areas if layer.features]
+
+
+def _layer_of(content: bytes) -> Layer:
+    if is_geojson(content):
+        return geojson_layer(content)
+    if is_kml(content):
+        return kml_layer(content)
+    if content.startswith(SHAPEFILE):
+        raise ReferenceDataError("the file", "part_missing")
+    raise ReferenceDataError("the file", "no_map_file")
+
+
+def _layers_among(files: Mapping[PurePosixPath, bytes]) -> Iterator[Layer]:
+    for path, content in files.items():
+        if path.suffix == ".shp":
+            shx, dbf, prj = (files.get(path.with_suffix(each)) for each in (".shx", ".dbf", ".prj"))
+            if dbf is None:
+                raise ReferenceDataError(path.name, "part_missing")
+            layer = shapefile_layer(path.name, shp=content, shx=shx, dbf=dbf, prj=prj or b"")
+        elif path.suffix in (".kml", ".geojson") or (path.suffix == ".json" and b'"Feature' in content):
+            layer = _layer_of(content)
+        else:
+            continue
+        above = (path.stem, *reversed(path.parent.parts))
+        features = [each._replace(folders=(*each.folders, *above)) for each in layer.features]
+        yield Layer(features, layer.system, path.name)
+
+
+def _unpack(content: bytes) -> dict[PurePosixPath, bytes]:
+    if content.count(_ENTRY) > _MOST_FILES:
+        raise ReferenceDataError("the file", "too_many_files", most=_MOST_FILES)
+    try:
+        with zipfile.ZipFile(io.BytesIO(content)) as packed:
+            entries = {path: each for each in packed.infolist() if _is_read(path := _path_of(each))}
+            _check_entries(entries.values())
+            return {path: packed.open(each).read(each.file_size) for path, each in entries.items()}
+    except ReferenceDataError:
+        raise
+    except (zipfile.BadZipFile, zlib.error, EOFError, NotImplementedError, ValueError) as error:
+        raise ReferenceDataError("the file", "no_zip") from error
+
+
+def _check_entries(entries: Collection[zipfile.ZipInfo]) -> None:
+    if sum(each.file_size for each in entries) > _LARGEST_UNPACKED:
+        raise ReferenceDataError("the file", "too_large_unpacked", most_mb=_LARGEST_UNPACKED >> 20)
+    if any(each.flag_bits & _ENCRYPTED or each.compress_type not in _METHODS for each in entries):
+        raise ReferenceDataError("the file", "no_zip")
+
+
+def _is_read(path: PurePosixPath) -> bool:
+    return path.suffix in _READ and "__macosx" not in path.parts and not path.name.startswith(".")
+
+
+def _path_of(entry: zipfile.ZipInfo) -> PurePosixPath:
+    """Return a file's path in lower case; Windows writes it in GBK, and macOS in UTF-8 without saying so."""
+    name = entry.orig_filename
+    if not entry.flag_bits & _NAMED_IN_UTF8:
+        written = name.encode("cp437")
+        try:
+            name = written.decode("utf-8")
+        except UnicodeDecodeError:
+            name = written.decode("gb18030", errors="replace")
+    return PurePosixPath(name.replace("\\", "/").lower())

@@ -1,0 +1,127 @@
+"""Finds the community or grid that a feature stands for, whatever its attributes are called. Pure.
+
+An attribute counts by its name, such as `WGMC`, or because it holds names of places.
+"""
+
+import re
+from collections import defaultdict
+from collections.abc import Iterable, Sequence
+from functools import cache
+from typing import NamedTuple
+
+from contracts.registry.events import Tier
+from contracts.registry.views.outlines import Unmatched
+from services.registry.places.organisation.names import PlaceNames
+from services.registry.places.organisation.place import Place
+from services.registry.places.outlines.reading.layer import Feature
+
+# A shapefile cuts the name of an attribute at ten bytes, which leaves U+FFFD.
+_NAME = r"_?(mc|name|名称|名\ufffd*)?"
+_NUMBER = r"_?(bm|dm|bh|h|id|no|code|编码|代码|编号|序号|号|[编代序]\ufffd*)"
+_GRID, _COMMUNITY = "(ss|dy|所属|单元|基础)?(wg|网格|grid)", "(ss|所属)?(sq|社区|居委会|community)"
+_GRID_NAME, _GRID_NUMBER = re.compile(_GRID + _NAME), re.compile(_GRID + _NUMBER)
+_COMMUNITY_NAME = re.compile(_COMMUNITY + _NAME)
+_OWN_NAME = re.compile("name|name_zh|名称|mc|placemark")
+_OWN_CODE = re.compile("code|编码|代码")
+_STREET = re.compile("(ss|所属)?(jd|xz(?!q)|街道|乡镇|street|town).*")
+_LIKE_A_GRID = re.compile(r".*(第.+|[0-9一二三四五六七八九十]号?)网格")
+
+
+class Match(NamedTuple):
+    """What a feature calls itself, and its place or why it has none."""
+
+    label: str
+    place: Place | None = None
+    why: Unmatched | None = None
+
+
+class Matcher:
+    """Matches the features of one layer."""
+
+    def __init__(self, places: Sequence[Place], features: Iterable[Feature]) -> None:
+        names = PlaceNames(places)
+        self._by_code = {each.code.lower(): each for each in places}
+        self._communities, self._grids = cache(names.communities), cache(names.grids)
+        communities, grids = defaultdict[str, set[str]](set), set[str]()
+        for feature in features:
+            above = next((each.code for each in self._named_above(feature, feature.attributes)), None)
+            for key, value in _words_of(feature).items():
+                if self._communities(value):
+                    communities[key].add(value)
+                elif _LIKE_A_GRID.fullmatch(value) or self._grids(value, community=above):
+                    grids.add(key)
+        # A street office may be called like one of its communities, but its attribute names fewer of them.
+        self._of_communities = sorted(
+            communities, key=lambda key: (not _COMMUNITY_NAME.fullmatch(key), -len(communities[key]))
+        )
+        self._of_grids = grids
+
+    def match(self, feature: Feature) -> Match:
+        """Return the place of a feature: a grid if it names one, even an unknown one, or else a community."""
+        coded = self._coded(feature)
+        if coded is not None:
+            return Match(coded.name_zh, coded)
+        stated = _values(feature, _COMMUNITY_NAME)[:1]
+        above = self._communities(stated[0]) if stated else self._named_above(feature, self._of_communities)
+        labels = self._grid_labels(feature, is_community=bool(above or stated))
+        if not labels:
+            words = [*stated, *_values(feature, _OWN_NAME), *_values(feature, _OWN_CODE)]
+            label = next(iter(words or _words_of(feature).values()), "")
+            return _match_among(above, label)
+        if not (stated or above):
+            above = next(filter(None, map(self._communities, feature.folders)), [])
+        within = [each.code for each in above] if stated or above else [None]
+        found = ([grid for each in within for grid in self._grids(label, community=each)] for label in labels)
+        community = next(iter(stated or [each.name_zh for each in above]), "")
+        label = labels[0] if labels[0].startswith(community) else f"{community} {labels[0]}"
+        return _match_among(next(filter(None, found), []), label)
+
+    def _coded(self, feature: Feature) -> Place | None:
+        """Return the grid whose code a feature has, or else the community whose code it has as its own."""
+        own = _values(feature, _OWN_CODE)
+        for value in (*own, *_words_of(feature).values()):
+            place = self._by_code.get(value.lower())
+            if place is not None and (place.tier is Tier.GRID or value in own):
+                return place
+        return None
+
+    def _named_above(self, feature: Feature, keys: Iterable[str]) -> list[Place]:
+        words = _words_of(feature)
+        named = (self._communities(words[key]) for key in keys if key in words)
+        return next(filter(None, named), [])
+
+    def _grid_labels(self, feature: Feature, *, is_community: bool) -> list[str]:
+        """Return what could be the name of a feature's grid, the likeliest first."""
+        others = [
+            value
+            for key, value in _words_of(feature).items()
+            if (key in self._of_grids or (is_community and _OWN_NAME.fullmatch(key)))
+            and not self._communities(value)
+            and value not in _values(feature, _COMMUNITY_NAME)
+        ]
+        if not is_community and any(map(self._communities, feature.folders)):
+            others += _values(feature, _OWN_NAME)
+        named = [*_values(feature, _GRID_NAME), *others]
+        # An unknown name is not made up for by a number, which may count something else.
+        return named or [each for each in _values(feature, _GRID_NUMBER) if each != "0"]
+
+
+def _words_of(feature: Feature) -> dict[str, str]:
+    """Return the attributes that may name a place; a mere number, such as `OBJECTID`, does not."""
+    return {
+        key: value
+        for key, value in feature.attributes.items()
+        if not (value.replace(".", "").isdigit() or _STREET.fullmatch(key))
+    }
+
+
+def _values(feature: Feature, called: re.Pattern[str]) -> list[str]:
+    return [value for key, value in feature.attributes.items() if called.fullmatch(key)]
+
+
+def _match_among(found: Sequence[Place], label: str) -> Match:
+    if len(found) == 1:
+        return Match(label, found[0])
+    if found:
+        return Match(label, why=Unmatched.AMBIGUOUS)
+    return Match(label, why=Unmatched.UNKNOWN if label else Unmatched.UNNAMED)

@@ -1,0 +1,99 @@
+"""Turns the layers of a file into the outlines of places, in WGS-84."""
+
+from collections.abc import Callable, Iterator, Sequence
+from functools import partial
+
+from pyproj import CRS
+
+from contracts.registry.views.outlines import MeridianChoice, Position, PreviewedOutline
+from services.registry.places.organisation.errors import ReferenceDataError
+from services.registry.places.outlines.degrees import from_degrees, is_in_metres
+from services.registry.places.outlines.jobs import (
+    OutlinesRead,
+    ReadOutlines,
+    Unproject,
+    Unprojected,
+)
+from services.registry.places.outlines.reading import projection
+from services.registry.places.outlines.reading.layer import Feature, Layer
+from services.registry.places.outlines.reading.matching import Match, Matcher
+from services.registry.places.outlines.reading.thinning import thinned
+
+_Convert = Callable[[str, Position], Position]
+_Polygon = list[list[Position]]
+
+
+def outlines_of(layers: Sequence[Layer], job: ReadOutlines) -> OutlinesRead:
+    """Return the outlines in some layers; several features of one place make one.
+
+    Raises: ReferenceDataError.
+    """
+    systems = [projection.stated_system(each.system, each.name or "the file") for each in layers]
+    samples = [_middle_position(each) for each in layers]
+    choices = _choices_for(list(zip(samples, systems, strict=True)))
+    meridian = (job.meridian_deg or projection.meridian_near(choices, job.known)) if choices else None
+    if choices and meridian is None:
+        return OutlinesRead(in_metres=True, meridians=choices)
+    converters: list[_Convert] = [
+        projection.Unprojection(system, meridian)
+        if is_in_metres(sample)
+        else partial(from_degrees, coordinates=job.coordinates)
+        for sample, system in zip(samples, systems, strict=True)
+    ]
+    return OutlinesRead(
+        outlines=tuple(_outlines_in(layers, converters, job)),
+        in_metres=all(map(is_in_metres, samples)),
+        meridian_deg=meridian,
+        meridians=choices,
+    )
+
+
+def unprojected(job: Unproject) -> Unprojected:
+    """Return the positions of a table in WGS-84. Raises: ReferenceDataError."""
+    choices = _choices_for([(position, None) for _, position in job.positions])
+    convert = projection.Unprojection(None, projection.meridian_near(choices, job.known))
+    return Unprojected(positions=tuple(convert(*each) for each in job.positions))
+
+
+def _choices_for(positions: Sequence[tuple[Position, CRS | None]]) -> tuple[MeridianChoice, ...]:
+    """Return the central meridians to choose from; none if every position's zone is known."""
+    unzoned = sorted(
+        position for position, system in positions if projection.needs_meridian(position, system)
+    )
+    return projection.meridian_choices(unzoned[len(unzoned) // 2]) if unzoned else ()
+
+
+def _middle_position(layer: Layer) -> Position:
+    """Return a position that is typical of a layer, even if some of its features are astray."""
+    rings = (ring for feature in layer.features for polygon in feature.polygons for ring in polygon if ring)
+    firsts = sorted((ring[0][0], ring[0][1]) for ring in rings)
+    return firsts[len(firsts) // 2] if firsts else (0, 0)
+
+
+def _outlines_in(
+    layers: Sequence[Layer], converters: Sequence[_Convert], job: ReadOutlines
+) -> Iterator[PreviewedOutline]:
+    found: dict[str, tuple[Match, list[_Polygon]]] = {}
+    for layer, convert in zip(layers, converters, strict=True):
+        matcher = Matcher(job.places, layer.features)
+        for feature in layer.features:
+            match = matcher.match(feature)
+            subject = match.label or f"{layer.name} feature {feature.number}".lstrip()
+            key = subject if match.place is None else f"#{match.place.code}"
+            _, polygons = found.setdefault(key, (match._replace(label=subject), []))
+            polygons += _converted(feature, partial(convert, subject))
+    for match, polygons in found.values():
+        kept, place = thinned(polygons), match.place
+        if place is not None and not kept:
+            raise ReferenceDataError(match.label, "no_area")
+        yield PreviewedOutline(
+            label=match.label,
+            code=None if place is None else place.code,
+            tier=None if place is None else place.tier,
+            unmatched=match.why,
+            polygons=kept,
+        )
+
+
+def _converted(feature: Feature, convert: Callable[[Position], Position]) -> list[_Polygon]:
+    return [[[convert((each[0], each[1])) for each in ring] for ring in rings] for rings in feature.polygons]
