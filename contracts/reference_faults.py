@@ -178,6 +178,7 @@ REASONS = {
     ),
     "no_area": Text("has an outline without an area", "边界没有围成一块面，请导出面图层，而不是点或线"),
     # Positions
+    "half_position": Text("needs both longitude and latitude, or neither", "经度和纬度请都填写，或都留空"),
     "old_datum": Text(
         "is in Beijing 1954 or Xi'an 1980; have it converted to CGCS2000",
         "用的是北京54或西安80坐标系，请让测绘单位转换为2000国家大地坐标系（CGCS2000）",

@@ -29,6 +29,7 @@ _LIMITS = {
     "outlines.load_outlines": IMPORT_MAX_BYTES,
     "outlines.preview_outlines": IMPORT_MAX_BYTES,
     "reference changes.load_reference": IMPORT_MAX_BYTES,
+    "reference changes.start_reference_job": IMPORT_MAX_BYTES,
     "people.import_rows": IMPORT_MAX_BYTES,
     "imports.start_import": LONG_IMPORT_MAX_BYTES,
     "uploads.begin_upload": LARGEST_BYTES,

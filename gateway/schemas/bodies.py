@@ -205,7 +205,7 @@ class ReferenceForm(Strict):
     coordinates = OneOf(
         Coordinates,
         load_default=Coordinates.WGS_84,
-        metadata={"description": "Those of outlines: `gcj-02` if they come from a Chinese map service."},
+        metadata={"description": "Those of degrees: `gcj-02` if they come from a Chinese map service."},
     )
 
 

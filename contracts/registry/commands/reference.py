@@ -149,7 +149,8 @@ class LoadYear(RegistryCommand[CalendarView]):
 class LoadReference(RegistryCommand[ReferenceChanges]):
     """Add and update the items in a table, either all rows or none. Other items are left unchanged.
 
-    Without `on`, the changes apply from today. Outlines are sent as GeoJSON, in these `coordinates`.
+    Without `on`, the changes apply from today. Positions in degrees are in these `coordinates`. A file
+    of outlines is taken as by `LoadOutlines`.
     """
 
     method: ClassVar[str] = "load_reference"

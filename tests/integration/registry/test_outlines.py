@@ -27,7 +27,7 @@ from services.registry.places.locating import find_grid
 from services.registry.places.outlines.queries import outlines
 from services.registry.places.reference import outline_files, queries
 from services.registry.service import COMMANDS
-from tests.support.outlines import middle_of, zipped, zipped_shapefile
+from tests.support.outlines import middle_of, projected, zipped, zipped_shapefile
 
 OPERATOR = Principal(subject=str(uuid4()), roles=frozenset({Role.OPERATOR}))
 CONTEXT = Context(principal=OPERATOR, correlation_id="t")
@@ -142,6 +142,40 @@ def test_outlines_far_from_the_district_are_refused_unless_the_operator_insists(
     assert (far.label, far.km) == ("桥头社区", pytest.approx(1180, abs=20))
     assert refusal_of(founded, content) == ("far_from_district", "桥头社区")
     assert len(run(founded, LoadOutlines(command_id=uuid4(), content=content, allow_far=True))) == 1
+
+
+def move_building(database, x, y, **how):
+    content = f"编码,经度,纬度\nc01-g01-b01,{x},{y}\n".encode()
+    (change,) = run(database, LoadReference(command_id=uuid4(), content=content, **how))
+    return tuple(float(each.after) for each in change.fields)
+
+
+@pytest.mark.parametrize(
+    ("given", "how"),
+    [
+        (lambda: (113.50664, 37.80085), {"coordinates": Coordinates.GCJ_02}),
+        (lambda: projected([(113.5, 37.8)], 4526)[0], {}),
+        (lambda: projected([(113.5, 37.8)], 4547)[0][::-1], {}),
+    ],
+    ids=["GCJ-02", "metres with their zone", "swapped metres without it"],
+)
+def test_the_position_of_a_building_is_stored_where_it_is(founded, given, how):
+    assert move_building(founded, *given(), **how) == pytest.approx((113.5, 37.8), abs=0.0003)
+
+
+@pytest.mark.parametrize(
+    ("x", "y", "why"),
+    [
+        (116.4, 39.9, "far_from_district"),
+        (0, 0, "outside_china"),
+        (113.5, "", "half_position"),
+        (410_000, 3_386_000, "zone_missing"),
+    ],
+)
+def test_a_building_that_is_astray_is_refused_by_its_row(founded, x, y, why):
+    with pytest.raises(Refusal) as refusal:
+        move_building(founded, x, y)
+    assert (refusal.value.fields["item"], refusal.value.fields["why"]) == ("row 2", why)
 
 
 def test_a_zip_bomb_is_refused_by_its_size(founded):

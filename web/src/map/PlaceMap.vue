@@ -33,6 +33,11 @@ const NAMED_FROM = 16
 const MOST = 19
 /** How many degrees a name covers on a close map: of two that would lie upon each other, one is left out. */
 const NAME = { wide: 0.0014, high: 0.0002 }
+/** What a map shows of a district that has neither outlines nor positions. */
+const CHINA: L.LatLngTuple[] = [
+  [18, 73],
+  [54, 136],
+]
 
 const frame = ref<HTMLElement>()
 const fault = ref('')
@@ -75,7 +80,7 @@ function drawn(element: HTMLElement, { outlines, tiles, onMap, stored }: MapSour
   if (props.chooses) leaflet.on('moveend', tell)
   show = point => void leaflet.setView(at(point), CLOSE)
   if (props.point) show(props.point)
-  else leaflet.fitBounds((meant ?? outlined).getBounds())
+  else leaflet.fitBounds(outlines.features.length ? (meant ?? outlined).getBounds() : boundsOfPlaces())
 
   if (tiles.tiles) L.tileLayer(tiles.tiles, { maxZoom: MOST }).addTo(leaflet)
   outlined.addTo(leaflet)
@@ -113,6 +118,11 @@ function drawn(element: HTMLElement, { outlines, tiles, onMap, stored }: MapSour
       keyboard: false,
     }).addTo(leaflet)
   return leaflet
+
+  function boundsOfPlaces() {
+    const spots = places.value.filter(each => isOffered(each) && each.longitude_deg != null)
+    return L.latLngBounds(spots.length ? spots.map(each => at(each as Point)) : CHINA)
+  }
 
   function tell() {
     const { lng, lat } = leaflet.getCenter()

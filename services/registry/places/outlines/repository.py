@@ -1,5 +1,7 @@
 """Outlines in PostgreSQL."""
 
+from collections.abc import Iterable
+
 import sqlalchemy as sa
 from sqlalchemy import Connection
 from sqlalchemy.dialects.postgresql import JSONB
@@ -37,6 +39,7 @@ _POSITIONS = sa.text("""
 SELECT DISTINCT fictional, round(x::numeric, 2)::float8 AS x, round(y::numeric, 2)::float8 AS y FROM (
     SELECT fictional, longitude_deg AS x, latitude_deg AS y FROM place
     WHERE longitude_deg IS NOT NULL AND latitude_deg IS NOT NULL AND valid_to IS NULL
+    AND code NOT IN (SELECT unnest(CAST(:without AS text[])))
     UNION ALL
     SELECT place_outline.fictional, (polygons #>> '{0,0,0,0}')::float8, (polygons #>> '{0,0,0,1}')::float8
     FROM place_outline JOIN place USING (code) WHERE valid_to IS NULL
@@ -63,7 +66,10 @@ def outlined_places(connection: Connection) -> dict[str, Place]:
     return {each.value.code: each.value for each in PlaceStore.read(connection, _OUTLINED, {})}
 
 
-def known_positions(connection: Connection) -> tuple[Position, ...]:
-    """Return where the district's places lie, to a kilometre; invented ones only if it has no others."""
-    rows = connection.execute(_POSITIONS).all()
+def known_positions(connection: Connection, *, without: Iterable[str] = ()) -> tuple[Position, ...]:
+    """Return where the district's places lie, to a kilometre; invented ones only if it has no others.
+
+    The positions of the places with the codes `without` are left out, but not their outlines.
+    """
+    rows = connection.execute(_POSITIONS, {"without": list(without)}).all()
     return tuple((each.x, each.y) for each in [row for row in rows if not row.fictional] or rows)

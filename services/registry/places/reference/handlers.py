@@ -36,13 +36,14 @@ from services.registry.places.organisation.repository import lock_definitions
 from services.registry.places.organisation.version import Definition
 from services.registry.places.organisation.version_repository import Versions, is_due, last_number
 from services.registry.places.outlines.formats import has_outlines
+from services.registry.places.outlines.positions import positioned
 from services.registry.places.reference import change, communities, outline_files
 from services.registry.places.reference.adding import Tree, category_code
 from services.registry.places.reference.draft import Draft
 from services.registry.places.reference.errors import UnfitReference
 from services.registry.places.reference.progress import Progress, untold
 from services.registry.places.reference.publishing import publish_versions
-from services.registry.places.reference.tables import definitions_of, has_codes, table_of
+from services.registry.places.reference.tables import definitions_of, has_codes, has_positions, table_of
 from services.registry.tables.reader import Table
 
 # The tiers whose places people add and find by name.
@@ -156,6 +157,10 @@ def load(command: asks.LoadReference, uow: UnitOfWork, progress: Progress = unto
     table = table_of(command.content)
     with _refusing():
         found = _rows_of(table, draft, on=on, progress=progress)
+        if has_positions(table):
+            places = {row: each for each, row in found if isinstance(each, Place)}
+            placed = positioned(places, draft.definitions(Place), command.coordinates, uow.connection)
+            found = [(placed.get(row, each), row) for each, row in found]
     try:
         items = tuple(draft.save(each for each, _ in found))
     except UnfitReference as refusal:

@@ -31,7 +31,9 @@ from services.registry.tables.reader import Line, Table, read
 from services.registry.tables.values import code_of, day_of, name_of, number_of
 
 _PLACE = ("tier", "parent", "zh", "en", "fictional", "valid_from", "valid_to", "successor")
-_POSITION = {"longitude_deg": 180, "latitude_deg": 90}
+_POSITION = ("longitude_deg", "latitude_deg")
+# Projected metres have at most eight digits, with the number of their zone.
+_LARGEST_COORDINATE = 100_000_000
 _CATEGORY = ("parent", "zh", "en", "kind", "dept", "urgency", "limit", "small", "photos")
 COLUMNS: dict[ReferenceKind, tuple[str, ...]] = {
     ReferenceKind.PLACE: ("code", *_PLACE, *_POSITION, "street"),
@@ -49,8 +51,8 @@ LAYOUT = Layout(
         "valid_from": ("开始日期", "启用日期"),
         "valid_to": ("结束日期", "停用日期"),
         "successor": ("接替编码",),
-        "longitude_deg": ("经度",),
-        "latitude_deg": ("纬度",),
+        "longitude_deg": ("经度", "横坐标", "Y坐标"),
+        "latitude_deg": ("纬度", "纵坐标", "X坐标"),
         "street": ("街道", "所属街道"),
         "former": ("曾用名",),
         "kind": ("类型",),
@@ -141,6 +143,11 @@ def _read_with(content: bytes, layout: Layout) -> Table | str:
 def has_codes(table: Table) -> bool:
     """Return whether a table's rows are identified by codes, and not by names."""
     return any(column.name == "code" for column in table.columns)
+
+
+def has_positions(table: Table) -> bool:
+    """Return whether a table states positions, which `definitions_of` leaves in the table's system."""
+    return any(column.name in _POSITION for column in table.columns)
 
 
 def definitions_of(
@@ -235,7 +242,7 @@ def _normalise_cell(column: str, text: str) -> str:
     if column in ("zh", "en", "former", "street"):
         return street_name(text) if column == "street" else name_of(text)
     if column in _POSITION:
-        return _normalise_degrees(text, _POSITION[column]) if text else ""
+        return _normalise_coordinate(text) if text else ""
     plain = compact(text)
     plain = plain.upper() if column in _CAPITALS else plain.lower()
     if plain and column in _WORDS and plain not in _WORDS[column].values():
@@ -251,10 +258,10 @@ def normalise_limit(text: str) -> str:
     return f"{_AMOUNTS.get(found['amount'], found['amount'])}{_LIMIT_UNITS[found['unit']]}"
 
 
-def _normalise_degrees(text: str, most: int) -> str:
+def _normalise_coordinate(text: str) -> str:
     plain = number_of(text)
     try:
-        is_right = abs(float(plain)) <= most
+        is_right = abs(float(plain)) < _LARGEST_COORDINATE
     except ValueError:
         is_right = False
     if not is_right:

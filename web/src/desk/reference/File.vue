@@ -27,7 +27,6 @@ let checked: File
 let isWatched = true
 onUnmounted(() => (isWatched = false))
 
-const isMap = computed(() => !props.only && /json$/i.test(file.value?.name ?? ''))
 const cases = computed(() =>
   (found.value?.others ?? []).reduce((sum, { kind, code }) => sum + touchedBy(kind, code).cases, 0),
 )
@@ -59,15 +58,15 @@ async function send(isOnlyChecked: boolean) {
     checked = new File([bytes], file.value!.name)
   }
   const body = new FormData()
-  if (!isMap.value && !props.only) body.append('on', on.value)
+  if (!props.only) body.append('on', on.value)
   body.append('dry_run', String(isOnlyChecked))
-  if (isMap.value) body.append('coordinates', coordinates.value)
+  body.append('coordinates', coordinates.value)
   body.append('file', checked)
   const { outcome, refusal } = await runJob(body, told => !!(job.value = told) && isWatched)
   if (!outcome) return void (sending.fault = refusal?.detail ?? t.failed)
   if (isOnlyChecked) return void (found.value = outcome)
   const { places, others } = countsOf(outcome)
-  done.value = places && !others ? t.added(places) : t.applied(outcome.changed, dayOf(isMap.value ? today() : on.value))
+  done.value = places && !others ? t.added(places) : t.applied(outcome.changed, dayOf(on.value))
   emit('saved')
 }
 
@@ -86,21 +85,20 @@ function submit() {
       <p v-else>
         {{ t.present }}
         <a v-for="(name, table) in t.tables" :key="table" :href="href(url('/reference/tables/{table}', { table }))" download>{{ name }}</a>
-        <a :href="href('/reference/outlines')" download="outlines.geojson">{{ t.outlines }}</a>
       </p>
       <div class="field">
         <label :for="id">{{ only ? t.placesFile : t.file }}</label>
         <input :id="id" class="input" type="file" required :disabled="sending.busy" :aria-describedby="`${id}-how`" @click="forget" @change="choose">
         <p :id="`${id}-how`" class="soft">{{ only ? t.placesHow : t.fileHow }}</p>
       </div>
-      <div v-if="isMap" class="field">
+      <div v-if="!only" class="field">
         <label for="coordinates">{{ t.coordinatesOf }}</label>
         <select id="coordinates" v-model="coordinates" class="input" aria-describedby="coordinates-how" @change="found = undefined">
           <option v-for="(name, value) in t.coordinates" :key="value" :value="value">{{ name }}</option>
         </select>
         <p id="coordinates-how" class="soft">{{ t.coordinatesHow }}</p>
       </div>
-      <div v-else-if="!only" class="field">
+      <div v-if="!only" class="field">
         <label for="on">{{ t.from }}</label>
         <input id="on" v-model="on" class="input" type="date" :min="today()" required aria-describedby="on-how" @change="found = undefined">
         <p id="on-how" class="soft">{{ t.fromHow }}</p>

@@ -114,7 +114,7 @@ const zh = {
   // A file
   file: '文件',
   fileHow:
-    '表格（.xlsx、.xls、.et、.ods）或文本（.csv）；社区和网格的边界用GeoJSON（.geojson）。只改文件中有的行和列，其余不变。',
+    '表格（.xlsx、.xls、.et、.ods）或文本（.csv）。只改文件中有的行和列，其余不变。',
   present: '下载现有数据，改好后再导入：',
   tables: { communities: '社区和网格', categories: '类别', departments: '部门', places: '地点（含编码）' },
   placesFile: '社区和网格名单',
@@ -133,10 +133,9 @@ const zh = {
   existing: '已有的社区',
   noGrids: '还没有网格',
   comma: '、',
-  outlines: '边界',
-  coordinatesOf: '边界的坐标系',
-  coordinates: { 'wgs-84': 'WGS-84（卫星定位、测绘）', 'gcj-02': 'GCJ-02（高德、腾讯等地图）' },
-  coordinatesHow: '选错会偏几百米。边界导入后马上生效。',
+  coordinatesOf: '经纬度的坐标系',
+  coordinates: { 'wgs-84': 'CGCS2000、WGS-84（测绘、卫星定位）', 'gcj-02': 'GCJ-02（高德、腾讯等地图）' },
+  coordinatesHow: '只用于写有楼栋位置的文件。选错会偏几百米。',
   check: '检查文件',
   wouldChange: (n: number): string => (n ? `${n}项会改变` : '文件与现有数据相同，没有要改的。'),
   apply: '全部导入',
@@ -262,7 +261,7 @@ const en: typeof zh = {
 
   file: 'File',
   fileHow:
-    'A workbook (.xlsx, .xls, .et, .ods) or text (.csv), or the outlines of communities and grids as GeoJSON (.geojson). Rows and columns that it lacks stay as they are.',
+    'A workbook (.xlsx, .xls, .et, .ods) or text (.csv). Rows and columns that it lacks stay as they are.',
   present: 'Download what there is, change it and import it again:',
   tables: {
     communities: 'Communities and grids',
@@ -291,10 +290,9 @@ const en: typeof zh = {
   existing: 'on record',
   noGrids: 'No grids yet',
   comma: ', ',
-  outlines: 'Outlines',
-  coordinatesOf: 'Coordinates of the outlines',
-  coordinates: { 'wgs-84': 'WGS-84 (satellites, surveys)', 'gcj-02': 'GCJ-02 (Amap, Tencent and other Chinese maps)' },
-  coordinatesHow: 'The wrong ones are off by some hundred metres. Outlines are in force at once.',
+  coordinatesOf: 'System of longitudes and latitudes',
+  coordinates: { 'wgs-84': 'CGCS2000, WGS-84 (satellites, surveys)', 'gcj-02': 'GCJ-02 (Amap, Tencent and other Chinese maps)' },
+  coordinatesHow: 'Only for files with positions of buildings. The wrong one shifts them by some hundred metres.',
   check: 'Check the file',
   wouldChange: n => (n ? `${n} would change` : 'The file is the same as what is in force. Nothing would change.'),
   apply: 'Import all',
