@@ -99,7 +99,6 @@ def test_outlines_are_seen_on_a_map_before_they_are_saved(district: District, de
     expect(desk.get_by_role("listitem").filter(has_text="第九十网格")).to_contain_text("不是已登记的")
     expect(desk.get_by_role("button", name="保存边界")).to_be_disabled()
     check(desk)
-    desk.screenshot(path="/tmp/outlines/a.png", full_page=True)
     desk.get_by_label("不导入这些图形").check()
     desk.get_by_role("button", name="保存边界").click()
     desk.get_by_text("已保存1个边界").wait_for()

@@ -133,7 +133,7 @@ function forget() {
       <p id="outline-source-how" class="soft">{{ t.sourceHow }}</p>
     </div>
     <template v-if="preview && outlines.length">
-      <h3 role="status">{{ t.found(countOf('community'), countOf('grid')) }}</h3>
+      <div role="status"><h3>{{ t.found(countOf('community'), countOf('grid')) }}</h3></div>
       <template v-if="location">
         <p class="soft">{{ t.lies(whereabouts(...location)) }}</p>
         <OutlineMap :key="previews" :outlines="drawn" :label="t.map" />

@@ -44,7 +44,8 @@ const en: typeof zh = {
   present: 'Download the current outlines',
   file: 'File of outlines',
   fileHow: 'A zipped shapefile, KML, KMZ or GeoJSON of at most 5 MB. You see a map before anything is saved.',
-  tooLarge: 'The file is larger than 5 MB. Zip it, keep only the layers of communities and grids, or import it in parts.',
+  tooLarge:
+    'The file is larger than 5 MB. Zip it, keep only the layers of communities and grids, or import it in parts.',
   reading: 'Reading the file…',
   source: 'Source of the coordinates',
   sources: { 'wgs-84': 'A survey or satellites (CGCS2000, WGS-84)', 'gcj-02': 'Amap, Tencent or the like (GCJ-02)' },
@@ -75,7 +76,9 @@ const en: typeof zh = {
   missing: n => `Communities and grids that will still have no outline: ${n}`,
   save: 'Save the outlines',
   saved: n =>
-    n ? `${n === 1 ? '1 outline is' : `${n} outlines are`} saved and in force.` : 'The file has the current outlines. Nothing changes.',
+    n
+      ? `${n === 1 ? '1 outline is' : `${n} outlines are`} saved and in force.`
+      : 'The file has the current outlines. Nothing changes.',
 }
 
 /** The texts of the page that imports outlines. */

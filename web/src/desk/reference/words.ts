@@ -113,8 +113,7 @@ const zh = {
 
   // A file
   file: '文件',
-  fileHow:
-    '表格（.xlsx、.xls、.et、.ods）或文本（.csv）。只改文件中有的行和列，其余不变。',
+  fileHow: '表格（.xlsx、.xls、.et、.ods）或文本（.csv）。只改文件中有的行和列，其余不变。',
   present: '下载现有数据，改好后再导入：',
   tables: { communities: '社区和网格', categories: '类别', departments: '部门', places: '地点（含编码）' },
   placesFile: '社区和网格名单',
@@ -260,8 +259,7 @@ const en: typeof zh = {
   month: n => new Intl.DateTimeFormat('en', { month: 'long', timeZone: 'UTC' }).format(new Date(Date.UTC(2026, n - 1))),
 
   file: 'File',
-  fileHow:
-    'A workbook (.xlsx, .xls, .et, .ods) or text (.csv). Rows and columns that it lacks stay as they are.',
+  fileHow: 'A workbook (.xlsx, .xls, .et, .ods) or text (.csv). Rows and columns that it lacks stay as they are.',
   present: 'Download what there is, change it and import it again:',
   tables: {
     communities: 'Communities and grids',
@@ -291,7 +289,10 @@ const en: typeof zh = {
   noGrids: 'No grids yet',
   comma: ', ',
   coordinatesOf: 'System of longitudes and latitudes',
-  coordinates: { 'wgs-84': 'CGCS2000, WGS-84 (satellites, surveys)', 'gcj-02': 'GCJ-02 (Amap, Tencent and other Chinese maps)' },
+  coordinates: {
+    'wgs-84': 'CGCS2000, WGS-84 (satellites, surveys)',
+    'gcj-02': 'GCJ-02 (Amap, Tencent and other Chinese maps)',
+  },
   coordinatesHow: 'Only for files with positions of buildings. The wrong one shifts them by some hundred metres.',
   check: 'Check the file',
   wouldChange: n => (n ? `${n} would change` : 'The file is the same as what is in force. Nothing would change.'),
