@@ -1,11 +1,21 @@
 import pytest
 
 from chassis.refusal import Forbidden, IllegalTransition
+from contracts.dispatch.events import WorkOrderCompleted
 from services.intake.case.errors import PhoneWithheld, ReporterUnknown
 from services.intake.case.lifecycle import By, State
 from services.intake.case.steps import reaching, triage
 from tests.unit.intake.asked import QUESTION, a_department_question, an_answer
-from tests.unit.intake.builders import CLERK, FOREIGN_CLERK, NOW, OFFICER, RESIDENT, a_case, somebody
+from tests.unit.intake.builders import (
+    CLERK,
+    FOREIGN_CLERK,
+    NOW,
+    OFFICER,
+    RESIDENT,
+    a_case,
+    after_facts,
+    somebody,
+)
 
 
 def ring(*, is_responsible=True, **fields):
@@ -66,6 +76,12 @@ def test_a_question_leaves_the_case_with_its_department_which_hears_of_the_answe
     assert (asked.state, asked.due_at, asked.question) == (State.IN_PROGRESS, NOW, QUESTION)
     (answered,) = triage.answer_question(asked, an_answer(), RESIDENT, now=NOW).events
     assert answered.lead == "CGJ"
+
+
+def test_an_unanswered_question_ends_with_the_work_and_an_answered_one_stays():
+    asked = reaching.ask(a_case(state=State.IN_PROGRESS), a_department_question(), OFFICER, now=NOW).case
+    answered = triage.answer_question(asked, an_answer(), RESIDENT, now=NOW).case
+    assert [after_facts(each, WorkOrderCompleted).question for each in (asked, answered)] == [None, QUESTION]
 
 
 def test_only_a_department_that_is_at_work_on_the_case_asks():

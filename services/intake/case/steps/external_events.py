@@ -169,6 +169,8 @@ def _completion_effect(
     changes = {
         "handler_id": fact.handler_id,
         "documents": with_documents(case, fact.evidence, Stage.RESULT),
+        # Nobody waits for an answer any more; the timeline keeps the question.
+        "question": None if case.question_open else case.question,
     }
     # Whether the answer was in time depends on when dispatch accepted it, not on when the event arrives.
     result = {
