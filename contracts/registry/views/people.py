@@ -186,11 +186,13 @@ class PersonRevealed(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=Tr
 class PhoneRevealed(msgspec.Struct, frozen=True, kw_only=True):
     """A reporter's phone number. The disclosure is logged.
 
-    `stated_phone` is another number, which the reporter gave in answer to a question.
+    `stated_phone` is another number, which the reporter gave in answer to a question. `name` is how a caller
+    asked to be addressed; a name from the register is never told.
     """
 
     phone: str
     stated_phone: str | None = None
+    name: str | None = None
 
 
 class CallerFound(msgspec.Struct, frozen=True, kw_only=True):

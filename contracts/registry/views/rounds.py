@@ -95,12 +95,16 @@ class CommitmentView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class DayWritten(msgspec.Struct, frozen=True, kw_only=True):
-    """The caller's totals for today."""
+    """The caller's totals for today.
+
+    `visits` counts the entries with the result of a visit, and `households` the households with any entry.
+    """
 
     entries: int
     visits: int
     kept: int
     cases: int
+    households: int = 0
 
 
 class Round(msgspec.Struct, frozen=True, kw_only=True):

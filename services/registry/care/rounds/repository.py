@@ -146,7 +146,8 @@ SELECT EXISTS (SELECT FROM diary_entry WHERE grid = ANY(:grids) AND keeps = :pro
 """)
 _VERSIONS = "WHERE entry_id = ANY(%(ids)s) ORDER BY corrected_at DESC"
 _WRITTEN = sa.text("""
-SELECT count(*) AS entries, count(met) AS visits, count(keeps) AS kept, count(case_id) AS cases
+SELECT count(*) AS entries, count(met) AS visits, count(keeps) AS kept, count(case_id) AS cases,
+    count(DISTINCT household) AS households
 FROM diary_entry WHERE written_by = :by AND at >= :since
 """)
 _PAGE = f"""
@@ -210,12 +211,13 @@ class Reader(NamedTuple):
 
 
 class ActivityCounts(NamedTuple):
-    """The numbers of entries, visits, kept promises and cases that one account has recorded."""
+    """The numbers of entries, visits, kept promises, cases and households that one account has recorded."""
 
     entries: int
     visits: int
     kept: int
     cases: int
+    households: int
 
 
 def home(connection: Connection, code: str) -> Home | None:

@@ -116,20 +116,19 @@ def reveal(database: Database, context: Context, query: RevealPerson) -> PersonR
 def reveal_phone(database: Database, context: Context, query: RevealPhone) -> PhoneRevealed:
     """Return a reporter's phone number to whoever handles their order or danger, and log the disclosure.
 
-    The gateway has asked dispatch and intake whether the caller may have it. Raises: Forbidden, NoPhone.
+    The name that a noted caller gave comes with it. The gateway has asked dispatch and intake whether the
+    user may have them. Raises: Forbidden, NoPhone.
     """
     principal = context.required()
-    record: dict[str, Any] = {
-        "revealed_to": principal.subject,
-        "fields": [Revealable.PHONE],
-        "reason": _reason_to_ring(principal, query),
-    }
+    record: dict[str, Any] = {"revealed_to": principal.subject, "reason": _reason_to_ring(principal, query)}
     with database.writing(context) as uow:
         row = reads.person(uow.connection, query.person_id)
         found = callers.kept(uow, query.person_id) if row is None else person_of(row, person_settings().vault)
         phone = (found.phone if found else None) or query.stated_phone
         if phone is None:
             raise NoPhone
+        name = (found.name or None) if found and row is None else None
+        record["fields"] = [Revealable.NAME, Revealable.PHONE] if name else [Revealable.PHONE]
         if row is None:
             caller_repository.log_reveal(uow.connection, caller_id=query.person_id, **record)
         else:
@@ -137,9 +136,8 @@ def reveal_phone(database: Database, context: Context, query: RevealPhone) -> Ph
                 uow.connection, person_id=query.person_id, confidential=query.confidential, **record
             )
     metrics.REVEALS.inc()
-    return PhoneRevealed(
-        phone=phone, stated_phone=None if query.stated_phone == phone else query.stated_phone
-    )
+    stated_phone = None if query.stated_phone == phone else query.stated_phone
+    return PhoneRevealed(phone=phone, stated_phone=stated_phone, name=name)
 
 
 def _reason_to_ring(principal: Principal, query: RevealPhone) -> str:
