@@ -53,6 +53,33 @@ def test_a_crowd_is_merged_twice_and_taken_out_again(trail: Trail, sit_down: Sit
     trail.take(DISPATCHER, middle, "classification", {"category": "0202"})
 
 
+def test_a_merge_into_a_case_found_by_search_says_which_dangers_it_leaves_out(
+    trail: Trail, sit_down: SitDown
+) -> None:
+    mark = uuid4().hex[:8]
+    main = trail.report(text=f"主管爆裂 {mark}")
+    plain, danger = (trail.report(category=None, text="路口有水", danger=each) for each in (False, True))
+    desk = sit_down(DISPATCHER, "/desk/triage")
+    for case_id in (plain, danger):
+        choose(desk, case_id)
+        desk.keyboard.press("x")
+    desk.get_by_role("button", name="查找主案").click()
+    dialog = desk.get_by_role("dialog")
+    dialog.get_by_role("searchbox").fill(mark)
+    dialog.get_by_role("radio", name="主管爆裂").check()
+    dialog.get_by_role("button", name="并入此案").click()
+    expect(dialog.get_by_role("alert")).to_contain_text("有1件可能危及人身")
+    expect(dialog).to_contain_text(trail.case(danger)["number"])
+    check(desk)
+    dialog.get_by_role("button", name="并入其余1件").click()
+    assert trail.case_when(plain, "merged")["master_id"] == main
+    row = desk.locator(f"[data-waiting='{danger}']")
+    expect(row).to_contain_text("危及人身")
+    expect(row).not_to_contain_text("没有办成")
+    trail.take(DISPATCHER, danger, "danger/dismissal")
+    trail.take(DISPATCHER, danger, "merge", {"master": main})
+
+
 def test_the_dispatcher_reads_both_returns_before_designating_a_lead(trail: Trail, sit_down: SitDown) -> None:
     case_id = trail.report()
     first = trail.offered(case_id, "case.classified")
@@ -85,6 +112,7 @@ def test_a_danger_shows_on_any_desk_page_and_its_reporter_can_be_rung(
     page = phone.sign_in(DISPATCHER, f"/cases/{case_id}")
     page.get_by_role("button", name="查看上报人电话").click()
     expect(page.get_by_role("link", name=PHONE)).to_have_attribute("href", f"tel:{PHONE}", timeout=WAIT_MS)
+    expect(page.get_by_text("称呼：王女士")).to_be_visible()
     expect(page.locator(f"[data-danger='{case_id}']")).to_be_visible(timeout=WAIT_MS)
     expect(page.get_by_role("button", name="更正地点")).to_be_visible(timeout=WAIT_MS)
     expect(page.get_by_role("button", name="确认危险")).to_have_count(1)

@@ -4,13 +4,15 @@ import pytest
 from playwright.sync_api import Browser, expect
 
 from tests.e2e.conftest import District, SitDown
-from tests.e2e.district import WORKER, a_word
-from tests.e2e.phone import Handset, choose, handset, write
+from tests.e2e.district import WORKER, a_word, eventually
+from tests.e2e.phone import WAIT_MS, Handset, choose, handset, report, write
 from tests.e2e.walking import RESIDENT, Trail
 
 pytestmark = pytest.mark.slow
 
 OFFICER = "officer-cgj"
+# The households of this grid are on record.
+VISITOR = "worker-c02-g02"
 LISTENING = "speechSynthesis.speak = utterance => { window.spoken = utterance.text }"
 IS_ON_TOP = """element => {
     const { x, y, width, height } = element.getBoundingClientRect()
@@ -39,7 +41,62 @@ def test_the_emergency_numbers_open_where_they_can_be_tapped(phone: Handset) -> 
     tick.check()
     fire = page.locator("a[href='tel:119']").element_handle()
     page.wait_for_function(IS_ON_TOP, arg=fire, timeout=10_000)
-    expect(page.get_by_text("不要开关电器")).to_be_visible()
+    expect(page.locator(".emergency > :first-child")).to_contain_text("先到室外再打电话")
+
+
+def test_whoever_sent_a_danger_without_a_place_is_asked_where_it_is(trail: Trail, phone: Handset) -> None:
+    word = a_word()
+    page = phone.sign_in(RESIDENT)
+    report(page, f"楼道里有很浓的煤气味 {word}")
+    page.get_by_role("link", name=word).wait_for()
+    where = page.get_by_label("具体在哪里")
+    where.fill("5号楼2单元三层")
+    page.get_by_role("button", name="告知位置").click()
+    case_id = trail.person(RESIDENT).get("/cases", q=word).json()["items"][0]["case_id"]
+    eventually(lambda: str(trail.timeline(case_id)), lambda told: "具体位置：5号楼2单元三层" in told)
+    page.get_by_role("link", name=word).click()
+    expect(page.locator(".added")).to_contain_text("5号楼2单元三层", timeout=WAIT_MS)
+    expect(where).to_have_count(0)
+    trail.take("dispatcher", case_id, "danger/dismissal")
+    trail.take(RESIDENT, case_id, "withdrawal")
+
+
+def test_a_step_says_beforehand_that_it_needs_a_network(trail: Trail, phone: Handset) -> None:
+    case_id = trail.report(evidence=[trail.person(RESIDENT).photo()])
+    trail.heard(case_id, "work_order.offered")
+    page = phone.sign_in(RESIDENT, f"/cases/{case_id}")
+    page.get_by_role("button", name="删除上报时的第1张").click()
+    form = page.locator("form.asked")
+    form.wait_for()
+    with phone.offline():
+        expect(form.get_by_role("status")).to_contain_text("要联网")
+        form.locator("button.main").click()
+        expect(form.get_by_role("alert")).to_contain_text("要联网")
+    form.locator("button.main").click()
+    expect(page.get_by_role("button", name="删除上报时的第1张")).to_have_count(0, timeout=WAIT_MS)
+
+
+def test_an_entry_counts_its_household_and_can_be_reported_later(trail: Trail, phone: Handset) -> None:
+    worker, heard = trail.person(VISITOR), f"楼道灯不亮 {a_word()}"
+    homes, before = worker.get("/round/homes").json()["items"][-2:], worker.get("/round").json()["written"]
+    for home, said in zip((*homes, homes[1]), (heard, "一切都好", "又去了一次"), strict=True):
+        assert worker.post("/diary", {"household": home["code"], "heard": said}).ok
+    page = phone.sign_in(VISITOR, "/today")
+    counted = f"已走访{before['households'] + 2}户，记了{before['entries'] + 3}条"
+    expect(page.get_by_text(counted)).to_be_visible(timeout=WAIT_MS)
+    page = phone.open(f"/diary/{homes[0]['code']}")
+    card = page.get_by_role("listitem").filter(has_text=heard)
+    card.wait_for()
+    assert page.get_by_role("checkbox", name="保密").evaluate(IS_ON_TOP)
+    with phone.offline():
+        card.get_by_text("更正", exact=True).click()
+        expect(card.get_by_text("更正要联网")).to_be_visible()
+    card.get_by_role("button", name="转为上报").click()
+    expect(page.locator("#text")).to_have_value(heard)
+    page.locator("form button.main").click()
+    (case,) = eventually(lambda: worker.get("/cases", q=heard.split()[1]).json()["items"], bool)
+    assert case["address"] == homes[0]["name_zh"]
+    trail.take(VISITOR, case["case_id"], "withdrawal")
 
 
 def test_a_grid_worker_is_asked_for_the_photo_before_the_report_is_kept(phone: Handset) -> None:
@@ -53,18 +110,27 @@ def test_a_grid_worker_is_asked_for_the_photo_before_the_report_is_kept(phone: H
 
 
 def test_an_objection_reaches_the_checker_and_the_rework_reaches_the_crew(
-    trail: Trail, phone: Handset, sit_down: SitDown
+    trail: Trail, phone: Handset, sit_down: SitDown, browser: Browser
 ) -> None:
     word = a_word()
     case_id = trail.report(text=f"{word}路灯不亮")
     trail.answered(case_id)
     first = trail.person("dispatcher").get(f"/cases/{case_id}/orders").json()["items"][0]["order_id"]
-    trail.take(RESIDENT, case_id, "additions", {"text": "修错了，三单元的还黑着"})
+    with handset(browser, trail.district.base) as own:
+        page = own.sign_in(RESIDENT, f"/cases/{case_id}")
+        page.get_by_role("button", name="修错了或没修好").click()
+        page.locator("form.asked textarea").fill("修错了，三单元的还黑着")
+        page.locator("form.asked button.main").click()
+        expect(page.locator(".added")).to_contain_text("三单元的还黑着", timeout=WAIT_MS)
     page = phone.sign_in(WORKER, f"/cases/{case_id}")
     objection, form = page.get_by_text("三单元的还黑着").first, page.locator("form.card")
     expect(objection).to_be_visible()
     assert objection.bounding_box()["y"] < form.bounding_box()["y"]
     expect(form).to_contain_text("又说：修错了")
+    form.get_by_text("处理好了", exact=True).click()
+    expect(form.get_by_role("alert")).to_contain_text("请先核实")
+    at_desk = sit_down(WORKER, f"/desk/checks#{case_id}")
+    expect(at_desk.get_by_label("现在可以做")).to_contain_text("又说：修错了", timeout=WAIT_MS)
 
     check = {
         "evidence": [trail.person(WORKER).photo()],

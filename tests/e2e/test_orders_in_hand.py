@@ -37,7 +37,7 @@ def test_a_department_gets_the_number_from_signing_to_completing_and_on_record(t
     ]
     (record,) = trail.person("inspector").get(f"/people/{caller['caller']}/reveals").json()["items"]
     assert (record["fields"], record["reason"]) == (
-        ["phone"],
+        ["name", "phone"],
         f"办理工单 {trail.case(case_id)['number']}（CGJ）",
     )
     trail.by_hand(order_id, "signed command complete completed", "completion", trail.result(OFFICER))
@@ -130,6 +130,7 @@ def test_a_clerk_finds_signs_and_completes_the_communitys_order(
     desk.locator("article", has_text=word).get_by_role("button", name="签收").click()
     desk.get_by_role("button", name="查看上报人电话").click()
     expect(desk.get_by_role("link", name=PHONE)).to_have_attribute("href", f"tel:{PHONE}")
+    expect(desk.get_by_text("称呼：王女士")).to_be_visible()
     check(desk)
     desk.locator("article").get_by_role("button", name="办结").click()
     desk.locator("form input[type=file]").set_input_files(str(district.photo))

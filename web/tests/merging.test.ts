@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { SimilarCase } from '../src/api/types'
-import { classifiedFirst, differences, similarToAll } from '../src/desk/forms/merging'
+import { classifiedFirst, dangersLeftOut, differences, similarToAll } from '../src/desk/forms/merging'
 
 const MAIN = { community: 'c01', category: '0204' }
 
@@ -31,4 +31,10 @@ test('a selection is offered the cases outside it, the one that most of it resem
   })
   const found = similarToAll([like('a', 'b', 'other', 'main'), like('b', 'a', 'main')])
   expect(found.map(each => each.case_id)).toEqual(['main', 'other'])
+})
+
+test('a danger is left out of a merge unless the main case is a danger that nobody has answered', () => {
+  const reports = [{ danger: false }, { danger: true }]
+  const mains = [{ danger: false, step: 3 }, { danger: true, step: 3 }, { danger: true, step: 4 }, undefined]
+  expect(mains.map(main => dangersLeftOut(main, reports).length)).toEqual([1, 0, 1, 1])
 })

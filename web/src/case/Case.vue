@@ -5,7 +5,7 @@ import { refreshAll } from '../api/answers'
 import { now } from '../api/time'
 import type { CaseView, DepartmentOrder } from '../api/types'
 import { Origin } from '../phone/care/origin'
-import { isLiveDanger } from '../phone/danger'
+import { isLiveDanger, lacksPlace } from '../phone/danger'
 import { hasDesk } from '../shell/router'
 import { categories, may } from '../shell/session'
 import DangerNotice from '../ui/DangerNotice.vue'
@@ -24,8 +24,9 @@ import Pictures from './Pictures.vue'
 import { useRecord } from './record'
 import { markSeen } from './seen'
 import Standing from './Standing.vue'
+import { awaitsRedirect } from './state'
 import Story from './Story.vue'
-import { addedOf, decisiveOf, storyOf, whoOf, type Line } from './story'
+import { addedOf, addedSinceResult, decisiveOf, storyOf, whoOf, type Line } from './story'
 import { t } from './words'
 
 /**
@@ -42,6 +43,7 @@ const CallReporter = defineAsyncComponent(() => import('./handling/CallReporter.
 const Decided = defineAsyncComponent(() => import('./handling/Decided.vue'))
 const Redirected = defineAsyncComponent(() => import('./handling/Redirected.vue'))
 const Notice = defineAsyncComponent(() => import('../desk/confidential/Notice.vue'))
+const AddedSince = defineAsyncComponent(() => import('./steps/AddedSince.vue'))
 const Orders = defineAsyncComponent(() => import('./Orders.vue'))
 const Merged = defineAsyncComponent(() => import('./Merged.vue'))
 // A pane shows none of these.
@@ -51,6 +53,7 @@ const Earlier = defineAsyncComponent(() => import('./Earlier.vue'))
 const Notes = defineAsyncComponent(() => import('./Notes.vue'))
 const Seal = defineAsyncComponent(() => import('./Seal.vue'))
 const CheckForm = defineAsyncComponent(() => import('./steps/CheckForm.vue'))
+const AskPlace = defineAsyncComponent(() => import('./steps/AskPlace.vue'))
 const Speak = defineAsyncComponent(() => import('../ui/Speak.vue'))
 const PhoneSteps = defineAsyncComponent(() => import('./steps/PhoneSteps.vue'))
 const ReporterForm = defineAsyncComponent(() => import('./steps/ReporterForm.vue'))
@@ -65,8 +68,7 @@ const text = computed(() => caseTitle(props.view?.text, about.value.category))
 const isLong = computed(() => text.value.length > LONGEST_HEADING)
 const state = computed(() => {
   const { order, view } = props
-  const isBack = !order && view!.state === 'classified' && view!.waits_for && !may('resident')
-  if (isBack) return orders.value[0]?.state === 'recalled' ? t.recalled : t.returned
+  if (!order && awaitsRedirect(view!)) return orders.value[0]?.state === 'recalled' ? t.recalled : t.returned
   if (!order) return words.states[view!.state] ?? view!.state
   const marks = [order.sandbox && t.sandbox, order.cycle > 1 && t.cycle(order.cycle)]
   return [words.orderStates[stateOnDevice(order)], ...marks].filter(Boolean).join(' · ')
@@ -75,7 +77,7 @@ const lines = computed(() => storyOf(entries.value, orders.value, names).filter(
 const spoken = computed(() => {
   const { view } = props
   const said = decisiveOf(lines.value, view?.state ?? '')?.quotes ?? []
-  const help = isDanger.value && view?.mine ? [words.dangerSpoken, words.gas] : []
+  const help = isDanger.value && view?.mine ? [words.gas, words.dangerSpoken] : []
   const question = view?.mine && allows(view, 'answer_question') ? [words.question, view.question] : []
   return [...help, text.value, state.value, ...question, ...said.map(quote => quote.text)].join('。')
 })
@@ -150,6 +152,7 @@ const print = () => window.print()
         <div class="now unprinted">
           <Parts v-if="atHand" :order="atHand" :names="names" />
           <CallReporter v-if="order" :order="order" />
+          <AddedSince v-if="view && allows(view, 'pass_check')" :added="addedSinceResult(lines)" />
           <slot name="now"><DeskSteps v-model="step" :view="withSteps" :order="atHand" @done="recorded" /></slot>
         </div>
         <Earlier v-if="layout === 'desk' && !order" :of="caseId" />
@@ -158,6 +161,7 @@ const print = () => window.print()
 
     <div class="whole">
       <Emergency v-if="isDanger && view?.mine" :reason="words.dangerHeard" />
+      <AskPlace v-if="isPhone && view && lacksPlace(view) && !allows(view, 'answer_question')" :of="caseId" />
       <Dangers v-if="may('dispatcher')" :only="caseId" @asks="isAskedAbove = $event" />
       <DangerNotice v-if="isDanger && !isAskedAbove && !view?.mine && !may('resident')" />
       <CallInDanger v-if="isDanger && view && !view.mine && !order" :of="caseId" :confidential="!!view.confidential" />
@@ -165,7 +169,7 @@ const print = () => window.print()
       <Origin v-if="!order || order.urgency === 'U'" :case-id="caseId" :urgent="!!order || !!view?.danger" />
       <p v-if="laterOrder"><a class="button" :href="`/orders/${laterOrder.order_id}`">{{ t.laterOrder(laterOrder.cycle) }}</a></p>
       <Redirected v-if="order?.history?.length" :order="order" :orders="orders" :names="names" />
-      <Standing v-if="view" :view="view" :lines="lines" />
+      <Standing v-if="view" :view="view" :lines="lines" @done="recorded" />
       <p v-else class="soft">{{ t.handedOn }}</p>
       <template v-if="isPhone">
         <Parts v-if="order" :order="order" :names="names" />

@@ -3,8 +3,8 @@ import { computed } from 'vue'
 import { read } from '../api/answers'
 import { url } from '../api/routes'
 import { caseTitle } from '../words/title'
-import { words } from '../words/words'
 import { date } from '../desk/times'
+import { stateInList } from './state'
 import { t } from './words'
 
 /** What was reported here before and, for those who may know who reports, what the same person reported. */
@@ -26,7 +26,7 @@ const lists = computed(() => {
     <ul>
       <li v-for="each in cases" :key="each.case_id">
         <a :href="`/cases/${each.case_id}`">{{ caseTitle(each.excerpt, each.category) }}</a>
-        <span class="soft">{{ date(each.reported_at) }} · {{ words.states[each.state] }}</span>
+        <span class="soft">{{ date(each.reported_at) }} · {{ stateInList(each) }}</span>
       </li>
     </ul>
   </section>

@@ -1,6 +1,8 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, ref } from 'vue'
+import { allows } from '../api/actions'
 import type { CaseView } from '../api/types'
+import { ActionForm } from '../desk/forms/lazyForm'
 import { t as forms } from '../desk/forms/words'
 import { words } from '../words/words'
 import { decisiveOf, scoreOf, type Line } from './story'
@@ -9,6 +11,7 @@ import { t } from './words'
 
 /** Why a case stands where it does: how it ended, why it was sent back, or the result that is to be judged. */
 const props = defineProps<{ view: CaseView; lines: Line[] }>()
+const emit = defineEmits<{ done: [] }>()
 
 const line = computed(() => decisiveOf(props.lines, props.view.state))
 const isSentBack = computed(() => !!line.value && line.value.step !== 'work_order.completed')
@@ -22,6 +25,17 @@ const ending = computed(() => {
   return closure ? [t.closures[closure]] : []
 })
 const isAsked = computed(() => !props.view.mine && !!props.view.question && props.view.answer == null)
+/** A reporter who checks the work herself says so in the check. */
+const mayObject = computed(() => {
+  const { view } = props
+  return view.mine && view.state === 'answered' && allows(view, 'add_text') && !allows(view, 'pass_check')
+})
+const isObjecting = ref(false)
+
+function objected() {
+  isObjecting.value = false
+  emit('done')
+}
 </script>
 
 <template>
@@ -32,7 +46,11 @@ const isAsked = computed(() => !props.view.mine && !!props.view.question && prop
   <section v-else-if="line" class="standing" :class="{ back: isSentBack }">
     <p><strong>{{ isSentBack ? line.title : words.result }}</strong></p>
     <Told :line="line" />
-    <p v-if="view.mine && view.state === 'answered'" class="soft">{{ t.objectNow }}</p>
+    <div v-if="mayObject" class="object unprinted">
+      <ActionForm v-if="isObjecting" :view="view" step="add_text" @done="objected" @cancel="isObjecting = false" />
+      <button v-else type="button" class="button" @click="isObjecting = true">{{ t.objectNow }}</button>
+      <p class="soft">{{ t.objectHow }}</p>
+    </div>
     <p v-if="isSentBack && view.confidential && !line.quotes.length" class="soft">{{ t.reasonWithheld }}</p>
   </section>
   <p v-if="isAsked && !ending.length" class="standing back">{{ t.noAnswer }}</p>
@@ -43,6 +61,12 @@ const isAsked = computed(() => !props.view.mine && !!props.view.question && prop
   padding: var(--gap-3) var(--gap-4);
   border-radius: var(--round);
   background: var(--river-pale);
+}
+.object {
+  display: grid;
+  gap: var(--gap-1);
+  margin-top: var(--gap-3);
+  grid-template-columns: minmax(0, 1fr);
 }
 .back {
   background: var(--lantern-pale);

@@ -22,6 +22,7 @@ const zh = {
     resume: '挂起结束后，接着算剩下的时间。',
     rework: '返工，时限减半，不足一天或一小时的向上取整。',
     reopening: '重新办理，时限从头算。',
+    correction: '类别已更正，时限随之调整。',
   } as Record<string, string>,
   limit: (category: string, limit: string): string => `${category}的时限是${limit}。`,
   within: (n: string, unit: string): string =>
@@ -155,7 +156,9 @@ const zh = {
   useAdded: (text: string): string => `用我补充过的话：“${text}”`,
   sameAsBefore: '有照片与此前的完全相同',
   answerTo: (question: string): string => `答复“${question}”`,
-  objectNow: '修错了或没修好？请点下面的“补充说明”，来核查的网格员会看到。',
+  objectNow: '修错了或没修好？',
+  objectHow: '您写的话，来核查的网格员会看到。',
+  passDespite: '请先核实上面补充的情况，确实处理好了再发送。',
   laterOrder: (n: number): string => `这一轮已经结束，请打开第${n}轮的工单`,
   whyNoPosition: '手机没有定位，请写明您在哪里核查。',
   noAnswer: '已请上报人补充，还没有回复。',
@@ -207,10 +210,14 @@ const zh = {
   tooFar: '您离标注的位置较远。请到现场再发送，或在上面写明原因。',
   noPosition: '没有取得您的位置。请打开定位再发送，或在上面写明原因。',
   deadlines: '时限',
-  reasons: { initial: '首次', extension: '延期', resume: '恢复', rework: '返工', reopening: '重新办理' } as Record<
-    string,
-    string
-  >,
+  reasons: {
+    initial: '首次',
+    extension: '延期',
+    resume: '恢复',
+    rework: '返工',
+    reopening: '重新办理',
+    correction: '更正类别',
+  } as Record<string, string>,
   granted: (date: string): string => `${date}定下`,
 
   // Among the staff
@@ -258,6 +265,7 @@ const en: typeof zh = {
     resume: 'After the suspension, the time that was left.',
     rework: 'Rework has half of the limit, rounded up.',
     reopening: 'Reopened, with the whole limit.',
+    correction: 'The category was corrected, and the limit with it.',
   },
   limit: (category, limit) => `The limit for ${category} is ${limit}.`,
   within: (n, unit) => `${n} ${{ h: 'hours', wh: 'working hours', wd: 'working days', d: 'days' }[unit] ?? unit}`,
@@ -392,8 +400,9 @@ const en: typeof zh = {
   useAdded: text => `Use what I added: “${text}”`,
   sameAsBefore: 'repeats an earlier photo',
   answerTo: question => `in answer to “${question}”`,
-  objectNow:
-    'Not repaired, or the wrong thing? Choose “Add details” below, and the grid worker who checks will see it.',
+  objectNow: 'Not repaired, or the wrong thing?',
+  objectHow: 'The grid worker who checks will see what you write.',
+  passDespite: 'Look into what was added above before you pass the work.',
   laterOrder: n => `This cycle has ended. Open the order of cycle ${n}`,
   whyNoPosition: 'Your phone gave no position. Say where you made the check.',
   noAnswer: 'The reporter has been asked, and has not answered yet.',
@@ -449,6 +458,7 @@ const en: typeof zh = {
     resume: 'After a suspension',
     rework: 'Rework',
     reopening: 'Reopening',
+    correction: 'Category corrected',
   },
   granted: date => `set on ${date}`,
 

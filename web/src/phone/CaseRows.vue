@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import type { CasePage } from '../api/types'
+import { stateInList } from '../case/state'
 import { since } from '../words/time'
 import { caseTitle } from '../words/title'
 import { named, words } from '../words/words'
@@ -25,7 +26,7 @@ const noteOf = ({ grid, category, excerpt, reported_at: reportedAt }: CasePage['
       :preview="each.preview"
       :title="caseTitle(each.excerpt, each.category)"
       :note="noteOf(each)"
-      :state="[isLiveDanger(each) && words.danger, words.states[each.state] ?? each.state].filter(Boolean).join(' · ')"
+      :state="[isLiveDanger(each) && words.danger, stateInList(each)].filter(Boolean).join(' · ')"
       :tone="isLiveDanger(each) ? 'late' : 'done'"
     />
   </ul>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, defineAsyncComponent } from 'vue'
 import { readList } from '../api/answers'
 import { url } from '../api/routes'
 import { connection, entries } from '../outbox/outbox'
@@ -7,11 +7,14 @@ import Emergency from '../ui/Emergency.vue'
 import Listing from '../ui/Listing.vue'
 import { words } from '../words/words'
 import CaseRows from './CaseRows.vue'
-import { isLiveDanger } from './danger'
+import { isLiveDanger, lacksPlace } from './danger'
 import Frame from './Frame.vue'
 import Kept from './Kept.vue'
 
+const AskPlace = defineAsyncComponent(() => import('../case/steps/AskPlace.vue'))
+
 const cases = readList(url('/cases', { mine: true }))
+const latest = computed(() => cases.answer.value?.items[0])
 /** What the list of the system does not have yet, or never will: an anonymous report is nobody's. */
 const kept = computed(() => {
   const known = new Set(cases.answer.value?.items.map(each => each.case_id))
@@ -45,6 +48,7 @@ const isTicked = computed(() => kept.value.some(({ state, body }) => state !== '
   <Frame>
     <h1>{{ words.records }}</h1>
     <Emergency v-if="hasDanger || isUnsent" :calm="!hasDanger && !isTicked" :reason="hasDanger ? words.dangerHeard : words.dangerUnsent" />
+    <AskPlace v-if="latest && lacksPlace(latest)" :key="latest.case_id" :of="latest.case_id" />
     <Kept :entries="kept" />
     <Listing :reading="cases" :empty="!cases.answer.value?.items.length && !kept.length" :nothing="words.nothingYet">
       <CaseRows :page="cases.answer.value" />

@@ -6,3 +6,7 @@ const HANDLING = 3
 /** Return whether a case is a danger to life that no department has answered. */
 export const isLiveDanger = ({ danger, step }: Pick<CaseSummary, 'danger' | 'step'>): boolean =>
   !!danger && step > 0 && step <= HANDLING
+
+/** Return whether help may not find a danger that the reader has reported. A chosen building is part of the address. */
+export const lacksPlace = (each: Pick<CaseSummary, 'danger' | 'step' | 'mine' | 'address'>): boolean =>
+  !!each.mine && isLiveDanger(each) && !each.address

@@ -9,9 +9,9 @@ const NUMBERS = [119, 120, 110] as const
 
 <template>
   <div class="emergency" :class="{ calm }" role="status">
+    <p class="advice">{{ words.gas }}</p>
     <p>{{ reason }}</p>
     <a v-for="number in NUMBERS" :key="number" class="button" :href="`tel:${number}`"><b>{{ number }}</b><small>{{ words.emergency[number] }}</small></a>
-    <p class="advice">{{ words.gas }}</p>
   </div>
 </template>
 

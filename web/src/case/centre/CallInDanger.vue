@@ -4,6 +4,7 @@ import { attempt } from '../../api/attempt'
 import { Problem } from '../../api/call'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
+import type { PhoneRevealed } from '../../api/types'
 import { may } from '../../shell/session'
 import { t as ofCalls } from '../handling/words'
 import { t } from './words'
@@ -12,18 +13,19 @@ import { t } from './words'
 const props = defineProps<{ of: string; confidential?: boolean }>()
 
 const UNKNOWN = ['reporter_unknown', 'no_phone']
-const phone = ref('')
+const found = ref<PhoneRevealed>()
 const asking = attempt()
 const show = () =>
   asking.run(
-    async () => (phone.value = (await api.post(url('/cases/{case_id}/danger/contact', { case_id: props.of }))).phone),
+    async () => (found.value = await api.post(url('/cases/{case_id}/danger/contact', { case_id: props.of }))),
     error => error instanceof Problem && UNKNOWN.includes(error.code) && (asking.fault = t.noNumber),
   )
 </script>
 
 <template>
   <div v-if="may('dispatcher') || (may('grid_worker') && !confidential)" class="call unprinted">
-    <a v-if="phone" class="button" :href="`tel:${phone}`">{{ ofCalls.call(phone) }}</a>
+    <p v-if="found?.name">{{ ofCalls.name(found.name) }}</p>
+    <a v-if="found" class="button" :href="`tel:${found.phone}`">{{ ofCalls.call(found.phone) }}</a>
     <button v-else type="button" class="button" :disabled="asking.busy" @click="show">{{ ofCalls.show }}</button>
     <p v-if="asking.fault" role="alert">{{ asking.fault }}</p>
     <p v-else class="soft">{{ t.recordedInDanger }}</p>

@@ -39,6 +39,7 @@ watch(
 <template>
   <div v-if="isAtWork" class="call unprinted">
     <template v-if="found">
+      <p v-if="found.name">{{ t.name(found.name) }}</p>
       <a class="button" :href="`tel:${found.phone}`">{{ t.call(found.phone) }}</a>
       <a v-if="found.stated_phone" class="button" :href="`tel:${found.stated_phone}`">{{ t.callStated(found.stated_phone) }}</a>
     </template>

@@ -5,6 +5,7 @@ const dayIn = (locale: string, day: string): string =>
 
 const zh = {
   show: '查看上报人电话',
+  name: (name: string): string => `称呼：${name}`,
   call: (phone: string): string => `拨打 ${phone}`,
   callStated: (phone: string): string => `拨打答复里留的 ${phone}`,
   recorded: '仅用于办理本工单，每次查看都有记录。',
@@ -14,6 +15,9 @@ const zh = {
   cameBack: '区指导中心决定仍由本单位办理。',
   openNext: '打开新工单',
   reallyWithdrawDanger: '这件事可能有生命危险，撤回后不会再有人来。确定已经没有危险了吗？',
+  whereExactly: '具体在哪里？',
+  whereHow: '已经上报。请先保证安全，再写上小区、楼号、单元或附近的标志，方便来人找到。',
+  tellPlace: '告知位置',
   origins: {
     conference: '联席会议决议交办。',
     hearing: '居民听证会交办。',
@@ -26,6 +30,7 @@ const zh = {
 
 const en: typeof zh = {
   show: 'Show the reporter’s number',
+  name: name => `Ask for: ${name}`,
   call: phone => `Call ${phone}`,
   callStated: phone => `Call ${phone}, given in an answer`,
   recorded: 'For this order only. Every look-up is recorded.',
@@ -35,6 +40,10 @@ const en: typeof zh = {
   cameBack: 'The guidance centre has given the case back to you.',
   openNext: 'Open the new order',
   reallyWithdrawDanger: 'A life may be in danger, and nobody will come if you withdraw. Is the danger over?',
+  whereExactly: 'Where exactly is it?',
+  whereHow:
+    'Your report has arrived. Once you are safe, name the building, the doorway or a landmark, so that help finds it.',
+  tellPlace: 'Send the place',
   origins: {
     conference: 'Decided by the joint conference.',
     hearing: 'Decided after a hearing.',

@@ -11,8 +11,9 @@ import Photos from '../../ui/Photos.vue'
 import { caseTitle } from '../../words/title'
 import { words } from '../../words/words'
 import { offset, wayTo, whereAmI } from '../../phone/place'
-import { addedOf, decisiveOf, type Line } from '../story'
+import { addedSinceResult, type Line } from '../story'
 import { t } from '../words'
+import AddedSince from './AddedSince.vue'
 
 /** 核查: the grid worker looks at the place and says whether it has been done. */
 const props = defineProps<{ case: CaseView; lines: Line[] }>()
@@ -28,11 +29,7 @@ const fault = ref('')
 const isKept = computed(() =>
   waiting.value.some(({ caseId, kind }) => caseId === props.case.case_id && ['check', 'failCheck'].includes(kind)),
 )
-/** What was added since the department answered may say that the work is not done. */
-const addedSince = computed(() => {
-  const result = decisiveOf(props.lines, props.case.state)
-  return result ? addedOf(props.lines.slice(props.lines.indexOf(result))) : []
-})
+const addedSince = computed(() => addedSinceResult(props.lines))
 const way = computed(() => here.value && props.case.point && wayTo(here.value, props.case.point))
 const map = computed(() => {
   const point = props.case.point
@@ -88,16 +85,17 @@ async function submit() {
 <template>
   <form v-if="!isKept" class="card" novalidate @submit.prevent="submit">
     <h2>{{ words.checkAsk }}</h2>
-    <p v-for="each in addedSince" :key="each.key" class="fault">{{ t.addedSince(each.who) }}{{ each.text }}</p>
     <p v-if="way || map" class="way">
       <span v-if="way">{{ way }}</span>
       <a v-if="map" :href="map" target="_blank" rel="noreferrer">{{ words.openMap }}</a>
     </p>
     <Photos v-model="shots.evidence!" :label="words.checkHow" />
+    <AddedSince :added="addedSince" />
     <div class="choice" role="radiogroup" :aria-label="words.checkAsk">
       <label><input v-model="fields.passes" class="unseen" type="radio" name="passes" :value="true"><span class="button">{{ words.passes }}</span></label>
       <label><input v-model="fields.passes" class="unseen" type="radio" name="passes" :value="false"><span class="button">{{ words.fails }}</span></label>
     </div>
+    <p v-if="fields.passes && addedSince.length" class="fault" role="alert">{{ t.passDespite }}</p>
     <div v-if="fields.passes === false" class="field">
       <label for="reason">{{ words.whatIsLeft }}</label>
       <textarea id="reason" v-model="fields.reason" class="input" rows="3" v-bind="FailCheckLimits.reason" />

@@ -2,6 +2,7 @@
 import { read } from '../../api/answers'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
+import { awaitsRedirect, stateInList } from '../../case/state'
 import Row from '../../phone/Row.vue'
 import Listing from '../../ui/Listing.vue'
 import { moment } from '../../words/time'
@@ -19,10 +20,10 @@ const calls = read(() => url('/cases', { q: props.search || null, limit: LATEST 
 
 const noteOf = ({ number, reported_at: at, address, grid }: CaseSummary) =>
   [number, moment(at), address || named(calls.answer.value?.names, grid)].join(' · ')
-const stateOf = ({ state, lead, due_at: due }: CaseSummary) =>
-  [words.states[state], lead && named(calls.answer.value?.names, lead), due && words.dueBy(moment(due))]
-    .filter(Boolean)
-    .join(' · ')
+const stateOf = (each: CaseSummary) => {
+  const lead = each.lead && !awaitsRedirect(each) && named(calls.answer.value?.names, each.lead)
+  return [stateInList(each), lead, each.due_at && words.dueBy(moment(each.due_at))].filter(Boolean).join(' · ')
+}
 </script>
 
 <template>

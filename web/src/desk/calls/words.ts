@@ -9,7 +9,7 @@ const zh = {
   isOther: '不是本人',
   isOtherHow: '例如家人用这部电话打来。',
   name: '怎么称呼',
-  nameHow: '例如：王女士。姓名和电话只用于回访，180天后删除。',
+  nameHow: '例如：王女士。称呼和电话只用于办理和回访，180天后删除。',
   nameOfSeveral: '这个号码有几位居民共用。请写登记的姓名，这样本人可以查看进展。',
   channel: '怎样来的',
   text: '反映什么问题',
@@ -47,7 +47,8 @@ const en: typeof zh = {
   isOther: 'It is somebody else',
   isOtherHow: 'For example a relative with the same phone.',
   name: 'Their name',
-  nameHow: 'As they give it. Name and phone serve the return visit only, and are deleted after 180 days.',
+  nameHow:
+    'As they give it. Name and phone serve only to handle the case and for the return visit, and are deleted after 180 days.',
   nameOfSeveral: 'Several residents share this phone. With the name on record, the case becomes their own.',
   channel: 'How they came',
   text: 'What is the problem?',

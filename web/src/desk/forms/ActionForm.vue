@@ -2,6 +2,7 @@
 import { computed, nextTick, onMounted, ref, useId } from 'vue'
 import { attempt } from '../../api/attempt'
 import { call, signedOut, type Faults } from '../../api/call'
+import { isOffline } from '../../api/network'
 import { isFinal, upload } from '../../outbox/delivery'
 import { draft } from '../../outbox/draft'
 import { uuid } from '../../outbox/ids'
@@ -111,7 +112,7 @@ async function prepare(): Promise<PendingRequest> {
 
 function refused(error: unknown) {
   if (!isFinal(error)) {
-    sending.fault = signedOut.value ? '' : pending ? t.notSure : sending.fault
+    sending.fault = signedOut.value ? '' : isOffline.value ? t.needsNetwork : pending ? t.notSure : sending.fault
     return
   }
   ;[pending, nextKey] = [null, uuid()]
@@ -133,6 +134,7 @@ const showFaults = () => void nextTick(() => focusFirst('.faulty'))
       <h3>{{ t.steps[step] }}</h3>
       <p v-if="t.outcomes[step]" class="soft">{{ t.outcomes[step] }}</p>
     </template>
+    <p v-if="isOffline && !sending.fault" role="status"><strong>{{ t.needsNetwork }}</strong></p>
     <FormField
       v-for="field in visibleFields"
       :id="`${id}${field.name}`"

@@ -4,15 +4,16 @@ import { read } from '../../api/answers'
 import { api } from '../../api/client'
 import { ListCasesQueryLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
-import type { CasePage } from '../../api/types'
+import type { CasePage, CaseSummary } from '../../api/types'
+import { stateInList } from '../../case/state'
 import { caseTitle } from '../../words/title'
-import { words } from '../../words/words'
 import { classifiedFirst, differences } from './merging'
 import { t } from './words'
 
 /** Another open case, found by its number or by its words. */
 const props = defineProps<{ id: string; except: string | undefined }>()
 const chosen = defineModel<string>({ required: true })
+const emit = defineEmits<{ found: [main: CaseSummary] }>()
 
 const MOST = 6
 const PAUSE_MS = 200
@@ -44,8 +45,8 @@ watch(search, text => {
   <div class="cases">
     <input :id="id" v-model="search" class="input" type="search" :placeholder="t.findCase" autocomplete="off" :maxlength="ListCasesQueryLimits.q.maxlength" @keydown.enter.prevent>
     <label v-for="each in offered" :key="each.case_id" :class="{ checked: each.case_id === chosen }">
-      <input v-model="chosen" type="radio" :name="id" :value="each.case_id">
-      <span>{{ caseTitle(each.excerpt, each.category) }}<small class="soft">{{ [each.number, each.address, words.states[each.state]].filter(Boolean).join(' · ') }}</small></span>
+      <input v-model="chosen" type="radio" :name="id" :value="each.case_id" @change="emit('found', each)">
+      <span>{{ caseTitle(each.excerpt, each.category) }}<small class="soft">{{ [each.number, each.address, stateInList(each)].filter(Boolean).join(' · ') }}</small></span>
     </label>
     <p v-for="each in doubts" :key="each" class="notice late" role="alert">{{ t.differs[each] }}</p>
     <p v-if="found && !offered.length" class="soft" role="status">{{ t.noCase }}</p>

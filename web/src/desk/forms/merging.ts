@@ -1,4 +1,5 @@
 import type { CaseSummary, SimilarCase, TriageItem } from '../../api/types'
+import { isLiveDanger } from '../../phone/danger'
 
 /** What is compared of a report and the case that it is to be merged into. */
 export interface Compared {
@@ -13,6 +14,12 @@ export const differences = (main: Compared, reports: readonly Compared[]): Diffe
   (['community', 'category'] as const).filter(name =>
     reports.some(report => main[name] && report[name] && main[name] !== report[name]),
   )
+
+/** Return the reports that cannot go into a main case: a danger to life is merged only into an unresolved danger. */
+export const dangersLeftOut = <Report extends Pick<CaseSummary, 'danger'>>(
+  main: Pick<CaseSummary, 'danger' | 'step'> | undefined,
+  reports: readonly Report[],
+): Report[] => (main && isLiveDanger(main) ? [] : reports.filter(each => each.danger))
 
 /** Return the cases that `except` can be merged into: those that are classified, then new reports, each oldest first. */
 export const classifiedFirst = <Case extends Pick<CaseSummary, 'case_id' | 'step' | 'reported_at'>>(

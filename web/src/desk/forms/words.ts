@@ -336,6 +336,7 @@ const zh = {
   noReplies: '还没有常用语。先在输入框写好一段话，再到这里保存。',
   keepReply: '存为常用语',
   forDistrict: '供全区使用',
+  needsNetwork: '这一步要联网。填写的内容会保留，请在有网络时再提交。',
   notSure: '还不知道是否办成。请再按一次，不会重复办理。',
 }
 
@@ -674,6 +675,7 @@ const en: typeof zh = {
   noReplies: 'None yet. Write a text in the field first, then keep it here.',
   keepReply: 'Keep this text',
   forDistrict: 'For the whole district',
+  needsNetwork: 'This step needs a network. What you enter is kept; send it once you are back online.',
   notSure: 'We do not know yet whether this worked. Press again: it is never done twice.',
 }
 

@@ -1,5 +1,6 @@
 import type { CasePage, OrderPage } from '../../api/types'
 import { now } from '../../api/time'
+import { stateInList } from '../../case/state'
 import { may } from '../../shell/session'
 import { inOneLanguage } from '../../words/title'
 import { caseTitle } from '../../words/title'
@@ -44,7 +45,7 @@ const CASES: Source = {
       to: `/cases/${each.case_id}`,
       title: caseTitle(each.excerpt, each.category),
       note: noteOf(each.number, each.address || named(page.names, each.grid), named(page.names, each.category)),
-      state: words.states[each.state] ?? each.state,
+      state: stateInList(each),
       isLate: isLate(each.due_at),
       at: each.reported_at,
     })),

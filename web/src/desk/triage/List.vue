@@ -38,8 +38,8 @@ watch(
       <button type="button" tabindex="-1" :aria-current="each.case_id === current" @click="emit('choose', each.case_id)">
         <span class="text">{{ caseTitle(each.excerpt, each.category) }}</span>
         <span class="soft place">{{ placeOf(each) }}</span>
-        <span v-if="refusals.has(each.case_id)" class="mark late">{{ t.returned }}</span>
-        <span v-else-if="each.danger" class="mark danger">{{ t.danger }}</span>
+        <span v-if="each.danger" class="mark danger">{{ t.danger }}<template v-if="refusals.has(each.case_id)"> · {{ t.returned }}</template></span>
+        <span v-else-if="refusals.has(each.case_id)" class="mark late">{{ t.returned }}</span>
         <span v-else-if="each.confidential && !each.held_by && !isLate(each)" class="mark held">{{ ofConfidential.confidential }}</span>
         <span v-else-if="each.held_by" class="mark held">{{ t.heldBy(each.held_by) }}</span>
         <span v-else class="mark" :class="{ late: isLate(each) }">{{ dueOf(each) }}</span>

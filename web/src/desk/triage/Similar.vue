@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import type { SimilarCase } from '../../api/types'
+import { stateInList } from '../../case/state'
 import { moment } from '../../words/time'
 import { caseTitle } from '../../words/title'
 import { words } from '../../words/words'
@@ -30,7 +31,7 @@ const pictureOf = (found: CaseDetails | undefined): string | null | undefined =>
           <span class="soft">{{ each.number }}</span>
           <span class="soft">
             {{ each.distance_m === null ? '' : t.away(words.metres(each.distance_m)) }}
-            <template v-if="opened.get(each.case_id)">{{ moment(opened.get(each.case_id)!.view.reported_at) }} · {{ words.states[opened.get(each.case_id)!.view.state] }}</template>
+            <template v-if="opened.get(each.case_id)">{{ moment(opened.get(each.case_id)!.view.reported_at) }} · {{ stateInList(opened.get(each.case_id)!.view) }}</template>
           </span>
         </button>
         <button v-if="index === marked" type="button" class="button" @click="emit('merge')">{{ selected > 1 ? t.mergeAllInto(selected) : t.mergeInto }} <Cap v-if="selected < 2" of="m" /></button>

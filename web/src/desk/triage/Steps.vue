@@ -16,6 +16,7 @@ const emit = defineEmits<{
   classify: [category: string]
   choose: []
   merge: []
+  findMain: []
   ask: []
   split: []
   refuse: []
@@ -37,6 +38,7 @@ const isLikely = computed(() => (props.suggestions[0]?.share ?? 0) >= LIKELY_SHA
     </div>
     <div class="others">
       <button v-if="selected > 1" type="button" class="button plain" @click="emit('merge')">{{ t.mergeSelected }} <Cap of="m" /></button>
+      <button type="button" class="button plain" @click="emit('findMain')">{{ t.findMain }}</button>
       <button v-if="canSplit" type="button" class="button plain" @click="emit('split')">{{ t.split }} <Cap of="s" /></button>
       <button type="button" class="button plain" @click="emit('ask')">{{ t.ask }} <Cap of="a" /></button>
       <button type="button" class="button plain" @click="emit('refuse')">{{ t.refuse }} <Cap of="r" /></button>

@@ -1,9 +1,11 @@
 <script setup lang="ts">
-import { computed, onMounted, ref, shallowReactive, shallowRef, watch } from 'vue'
+import { computed, defineAsyncComponent, onMounted, ref, shallowReactive, shallowRef, watch } from 'vue'
 import { allows } from '../../api/actions'
 import { read, refreshAll } from '../../api/answers'
 import { explain } from '../../api/attempt'
-import type { TriageItem } from '../../api/types'
+import { api } from '../../api/client'
+import { url } from '../../api/routes'
+import type { CaseSummary, TriageItem } from '../../api/types'
 import { categories, isOffered } from '../../shell/session'
 import { go } from '../../shell/router'
 import Finder from '../../ui/Finder.vue'
@@ -15,8 +17,7 @@ import Waiting from '../confidential/Waiting.vue'
 import { t as ofConfidential } from '../confidential/words'
 import Dangers from '../danger/Dangers.vue'
 import { ActionForm } from '../forms/lazyForm'
-import { differences, similarToAll, type Compared, type Difference } from '../forms/merging'
-import { t as ofForms } from '../forms/words'
+import { dangersLeftOut, differences, similarToAll, type Compared, type Difference } from '../forms/merging'
 import Frame from '../Frame.vue'
 import { useKeys } from '../keys'
 import Colleague from '../queue/Colleague.vue'
@@ -26,25 +27,29 @@ import { decide, refusals, resume, stuck, undo, waiting, type Step, type StepBod
 import List from './List.vue'
 import { fetchAhead, opened } from './details'
 import { useQueue } from './queue'
+import MergeDoubts from './MergeDoubts.vue'
 import Refuse from './Refuse.vue'
 import Report from './Report.vue'
 import Similar from './Similar.vue'
 import Steps from './Steps.vue'
 import { t } from './words'
 
+const FindMain = defineAsyncComponent(() => import('./FindMain.vue'))
+
 const { reading, items, current, isGone, choose, move, after } = useQueue()
 const departments = read(() => '/reference/departments')
 onMounted(resume)
 
-type Dialog = 'category' | 'refusal' | 'question' | 'split'
+type Dialog = 'category' | 'refusal' | 'question' | 'split' | 'main'
 const dialog = ref<Dialog | null>(null)
 const isOpen = (what: Dialog) =>
   computed({ get: () => dialog.value === what, set: open => (dialog.value = open ? what : null) })
-const [choosing, refusing, questioning, splitting] = [
+const [choosing, refusing, questioning, splitting, finding] = [
   isOpen('category'),
   isOpen('refusal'),
   isOpen('question'),
   isOpen('split'),
+  isOpen('main'),
 ]
 
 const selected = shallowReactive(new Set<string>())
@@ -99,8 +104,10 @@ watch(
 )
 // What somebody else has decided meanwhile is gone from the list: one sentence says so.
 watch(reading.answer, page => {
-  const left = new Set(page?.items.map(each => each.case_id))
+  const left = new Map(page?.items.map(each => [each.case_id, each]))
   for (const [id, { decision, problem }] of refusals) {
+    // Once the danger is dismissed, the reason holds no more.
+    if (problem.code === 'danger_would_be_lost' && !left.get(id)?.danger) refusals.delete(id)
     if (left.has(id)) continue
     notice.value = t.wasFaster(decision.number, explain(problem))
     refusals.delete(id)
@@ -149,13 +156,20 @@ function classify(category: string) {
   confidentiality.value?.write(version => send([{ ...item, version }]))
 }
 
-/** A merge across communities or categories, which waits for the dispatcher's confirmation. */
-const doubted = shallowRef<{ why: Difference[]; merge: () => void }>()
+/** A merge across communities or categories, or one that leaves dangers out, waits for the dispatcher's confirmation. */
+const doubted = shallowRef<{ why: Difference[]; leftOut: TriageItem[]; merged: number; merge: () => void }>()
 
 /** The last merge: its notice leads to the main case. */
 const merged = shallowRef<{ into: string; notice: string }>()
 
-function mergeInto(main: Compared & { case_id: string; number: string }, reports: readonly TriageItem[]) {
+type Main = Compared & Pick<CaseSummary, 'case_id' | 'number'>
+
+/** `known` says whether the main case is a danger itself. */
+function mergeInto(main: Main, known: Pick<CaseSummary, 'danger' | 'step'> | undefined, chosen: readonly TriageItem[]) {
+  const others = chosen.filter(each => each.case_id !== main.case_id)
+  const leftOut = dangersLeftOut(known, others)
+  const reports = others.filter(each => !leftOut.includes(each))
+  dialog.value = null
   const send = () => {
     doubted.value = undefined
     const wasSelection = selected.size > 1
@@ -165,19 +179,24 @@ function mergeInto(main: Compared & { case_id: string; number: string }, reports
     if (wasSelection && items.value.some(each => each.case_id === main.case_id)) choose(main.case_id)
   }
   const why = differences(main, reports)
-  if (why.length) doubted.value = { why, merge: send }
+  if (why.length || leftOut.length) doubted.value = { why, leftOut, merged: reports.length, merge: send }
   else send()
 }
 
-function mergeIntoSimilar() {
-  const main = similar.value[marked.value]
-  if (main) mergeInto(main, targets.value)
+async function mergeIntoSimilar() {
+  const [main, reports] = [similar.value[marked.value], targets.value]
+  if (!main) return void (finding.value = reports.length > 0)
+  // Whether it is a danger may have changed since it was fetched.
+  const known = reports.some(each => each.danger)
+    ? await api.get(url('/cases/{case_id}', main)).catch(() => opened.get(main.case_id)?.view)
+    : undefined
+  mergeInto(main, known, reports)
 }
 
 function merge() {
-  if (selected.size < 2) return mergeIntoSimilar()
+  if (selected.size < 2) return void mergeIntoSimilar()
   const [main, ...others] = [...targets.value].sort((a, b) => a.reported_at.localeCompare(b.reported_at))
-  mergeInto(main!, others)
+  mergeInto(main!, main, others)
 }
 
 function finishSplit() {
@@ -263,6 +282,7 @@ useKeys([
           @classify="classify"
           @choose="choosing = true"
           @merge="merge"
+          @find-main="finding = true"
           @ask="questioning = true"
           @split="splitting = true"
           @refuse="refusing = true"
@@ -276,9 +296,9 @@ useKeys([
     <Sheet v-model="choosing" :title="t.choose"><Finder :items="offered" :label="t.category" @chosen="classify($event.key)" /></Sheet>
     <Sheet v-model="refusing" :title="t.refuse"><Refuse @refuse="take('refusal', $event, t.done.refusal())" /></Sheet>
     <Sheet v-model="questioning" :title="t.ask"><Ask :about="targets[0]?.case_id ?? ''" @ask="take('question', { question: $event }, t.done.question())" /></Sheet>
+    <Sheet v-model="finding" :title="t.findMain"><FindMain v-if="targets[0]" :except="targets[0].case_id" @merge="mergeInto($event, $event, targets)" /></Sheet>
     <Sheet :model-value="!!doubted" :title="t.merge" @update:model-value="doubted = undefined">
-      <p v-for="each in doubted?.why" :key="each" class="notice late" role="alert">{{ ofForms.differs[each] }}</p>
-      <button type="button" class="button main" @click="doubted?.merge()">{{ t.mergeAnyway }}</button>
+      <MergeDoubts v-if="doubted" :why="doubted.why" :left-out="doubted.leftOut" :merged="doubted.merged" @merge="doubted.merge()" />
     </Sheet>
     <Sheet v-model="splitting" :title="t.split">
       <blockquote>{{ current?.text }}</blockquote>

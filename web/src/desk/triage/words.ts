@@ -59,6 +59,10 @@ const zh = {
   mergeAllInto: (n: number): string => `已选的${n}件并入此案`,
   openMain: '打开主案',
   mergeAnyway: '是同一件事，并案',
+  findMain: '查找主案',
+  leftOut: (n: number): string =>
+    `有${n}件可能危及人身，不能并入没有危险的主案，仍留在列表中。请在页面上方逐件确认；点了“不是危险”的，可以再并案。`,
+  mergeOthers: (n: number): string => `并入其余${n}件`,
   nextSimilar: '选下一件相似案件',
 
   // Refusing
@@ -172,6 +176,10 @@ const en: typeof zh = {
   mergeAllInto: n => `Merge all ${n} into this one`,
   openMain: 'Open the main case',
   mergeAnyway: 'It is the same matter: merge',
+  findMain: 'Find a main case',
+  leftOut: n =>
+    `Left out as a possible danger to life, which the main case is not: ${n}. Confirm or dismiss each at the top of the page; a dismissed one can be merged.`,
+  mergeOthers: n => (n === 1 ? 'Merge the other one' : `Merge the other ${n}`),
   nextSimilar: 'Choose the next similar case',
 
   reason: 'Reason',

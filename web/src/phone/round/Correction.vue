@@ -2,6 +2,7 @@
 import { ref, watch } from 'vue'
 import { attempt } from '../../api/attempt'
 import { CorrectEntryLimits } from '../../api/lengths'
+import { isOffline } from '../../api/network'
 import { url } from '../../api/routes'
 import { localDay } from '../../api/time'
 import type { DiaryEntryView } from '../../api/types'
@@ -64,6 +65,7 @@ const save = () =>
   <details class="fold" :open="isOpen" @toggle="isOpen = ($event.target as HTMLDetailsElement).open">
     <summary>{{ t.correct }}</summary>
     <form v-if="isOpen" class="stack" @submit.prevent="save">
+      <p v-if="isOffline" role="status"><strong>{{ t.correctionNeedsNetwork }}</strong></p>
       <label v-if="entry.keeps" class="tick"><input v-model="fields.isKept" type="checkbox" @change="reword"><span>{{ t.isKept }}<small class="soft">{{ t.untickToReopen }}</small></span></label>
       <Household v-model="fields.household" :none="t.noHome" @update:model-value="fields.person_id = null" />
       <p v-if="entry.case_id && fields.household !== entry.household" class="soft">{{ t.caseStays }}</p>

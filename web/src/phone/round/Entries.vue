@@ -1,5 +1,7 @@
 <script setup lang="ts">
 import type { DiaryEntryView, EntryVersionView } from '../../api/types'
+import { goWith } from '../../shell/prefill'
+import { may } from '../../shell/session'
 import { dayOf, moment } from '../../words/time'
 import { inWords } from '../../words/words'
 import { nameOfDweller } from '../care/dwellers'
@@ -10,6 +12,12 @@ defineProps<{ items: DiaryEntryView[]; places?: boolean }>()
 const speakerOf = ({ speaker }: DiaryEntryView | EntryVersionView) => speaker && t.saidBy(nameOfDweller(speaker))
 const promiseOf = ({ promise, promise_by: day }: DiaryEntryView | EntryVersionView) =>
   `${t.promised}：${promise}（${t.untilDay(dayOf(day!))}）`
+/** The report form would keep a confidence on the phone, unfolded. */
+const mayReport = ({ correctable, confidential, keeps, heard }: DiaryEntryView) =>
+  may('grid_worker') && correctable && !!heard && !confidential && !keeps
+/** The form has a draft of its own there, and does not take the phone's position: the worker has walked on. */
+const report = ({ entry_id: id, heard, address }: DiaryEntryView) =>
+  goWith(`/reports/${id}`, { text: heard, address: address?.zh ?? '' })
 </script>
 
 <template>
@@ -25,6 +33,7 @@ const promiseOf = ({ promise, promise_by: day }: DiaryEntryView | EntryVersionVi
           <p v-if="each.promise" class="soft">{{ promiseOf(each) }}<strong v-if="each.promise_state"> · {{ t.promiseStates[each.promise_state] }}</strong></p>
           <p v-if="each.keeps" class="soft"><strong>{{ t.promiseStates.kept }}</strong><template v-if="each.kept_promise">：{{ each.kept_promise }}</template></p>
           <a v-if="each.case_id" :href="`/cases/${each.case_id}`">{{ t.itsCase }}</a>
+          <button v-else-if="mayReport(each)" type="button" class="button plain report" @click="report(each)">{{ t.reportIt }}</button>
           <details v-if="each.earlier?.length" class="fold">
             <summary>{{ t.versions(each.earlier.length) }}</summary>
             <div v-for="(version, at) in each.earlier" :key="at" class="version">
@@ -52,6 +61,10 @@ ul {
 .said {
   display: grid;
   gap: var(--gap-1);
+}
+.report {
+  justify-self: start;
+  padding-inline: 0;
 }
 .version {
   margin-bottom: var(--gap-2);

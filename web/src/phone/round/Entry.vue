@@ -134,14 +134,17 @@ usePageClass('has-sticky-buttons')
         <Choices v-model="fields.met" class="choice" :values="MET" :names="t.metHow" />
       </fieldset>
       <div class="field">
-        <label for="heard">{{ t.heard }}</label>
+        <div class="above">
+          <label for="heard" class="label">{{ t.heard }}</label>
+          <label class="tick">
+            <input type="checkbox" :checked="isConfidential" :disabled="promise?.confidential" aria-describedby="confidential-how" @change="fields.confidential = !fields.confidential">
+            <span>{{ t.confidential }}</span>
+          </label>
+        </div>
+        <p v-show="isConfidential" id="confidential-how" class="soft">{{ t.confidentialHow }}</p>
         <textarea id="heard" v-model="fields.heard" class="input" rows="3" v-bind="WriteEntryLimits.heard" :placeholder="t.heardHow" />
       </div>
       <Speaker v-if="fields.household" v-model="fields.person" :household="fields.household" :confidential="isConfidential" />
-      <label class="tick">
-        <input type="checkbox" :checked="isConfidential" :disabled="promise?.confidential" @change="fields.confidential = !fields.confidential">
-        <span>{{ t.confidential }}<small class="soft">{{ t.confidentialHow }}</small></span>
-      </label>
       <div class="field">
         <label class="tick"><input v-model="fields.promises" type="checkbox"><span>{{ t.promise }}</span></label>
         <div v-if="fields.promises" class="promise">
@@ -180,6 +183,13 @@ form {
 }
 section {
   margin-top: var(--gap-6);
+}
+.above {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  justify-content: space-between;
+  gap: 0 var(--gap-3);
 }
 .promise,
 .periods {

@@ -19,8 +19,8 @@ const zh = {
   diaryAtHand: '现在没有网络。手机里只存今天要去的住户最近的日志，其余的联网后再看。',
   write: '写日志',
   diary: '民情日志',
-  done: ({ entries, visits, kept, cases }: Written): string =>
-    [`已走访${visits}户`, `记了${entries}条`, kept && `办到${kept}件答应的事`, cases && `从日志上报${cases}件`]
+  done: ({ entries, households, kept, cases }: Written): string =>
+    [`已走访${households}户`, `记了${entries}条`, kept && `办到${kept}件答应的事`, cases && `从日志上报${cases}件`]
       .filter(Boolean)
       .join('，'),
 
@@ -118,6 +118,8 @@ const zh = {
   leaveAsItIs: '不改了',
   writtenAt: (address: string): string => `原来记在：${address}`,
   caseStays: '已上报的案件不会跟着改，请在案件里更正地点。',
+  correctionNeedsNetwork: '更正要联网。可以先写，内容会保留，有网络时再点“保存”。',
+  reportIt: '转为上报',
   earlierStays: '更正前的内容会保留，居民看不到。',
   versions: (count: number): string => `改过${count}次，查看原来的内容`,
   correctedBy: (who: string, when: string): string => `${when} 由${who}更正`,
@@ -131,7 +133,7 @@ const zh = {
   signature: '委托人签字：',
   signedOn: '日期：',
 }
-type Written = { entries: number; visits: number; kept: number; cases: number }
+type Written = { entries: number; households?: number; kept: number; cases: number }
 
 const en: typeof zh = {
   due: 'Visits and promises',
@@ -149,9 +151,9 @@ const en: typeof zh = {
   diaryAtHand: 'There is no network. This phone keeps only the last entries of the households on today’s list.',
   write: 'Write in the diary',
   diary: 'Diary',
-  done: ({ entries, visits, kept, cases }) =>
+  done: ({ entries, households, kept, cases }) =>
     [
-      `visits: ${visits}`,
+      `households visited: ${households}`,
       `entries: ${entries}`,
       kept && `promises kept: ${kept}`,
       cases && `reported from the diary: ${cases}`,
@@ -256,6 +258,8 @@ const en: typeof zh = {
   leaveAsItIs: 'Leave it as it is',
   writtenAt: address => `First written at ${address}`,
   caseStays: 'The case that was reported does not move. Correct its place on its own page.',
+  correctionNeedsNetwork: 'A correction needs a network. What you write is kept; save it once you are back online.',
+  reportIt: 'Report this',
   earlierStays: 'The earlier version is kept. Residents cannot read it.',
   versions: count => `Earlier versions (${count})`,
   correctedBy: (who, when) => `corrected by ${who}, ${when}`,
