@@ -192,7 +192,7 @@ class PhoneRevealed(msgspec.Struct, frozen=True, kw_only=True):
 
     phone: str
     stated_phone: str | None = None
-    name: str | None = None
+    name: str | msgspec.UnsetType = msgspec.UNSET
 
 
 class CallerFound(msgspec.Struct, frozen=True, kw_only=True):

@@ -104,7 +104,7 @@ class DayWritten(msgspec.Struct, frozen=True, kw_only=True):
     visits: int
     kept: int
     cases: int
-    households: int = 0
+    households: int | UnsetType = UNSET
 
 
 class Round(msgspec.Struct, frozen=True, kw_only=True):

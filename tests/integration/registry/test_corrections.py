@@ -3,6 +3,7 @@ from typing import Any
 from uuid import UUID, uuid4
 
 import pytest
+from msgspec import UNSET
 
 from chassis.context import Context
 from chassis.data.engine import Database
@@ -170,6 +171,6 @@ def test_ringing_about_a_confidential_danger_is_on_record_for_inspectors_alone(
     )
     asked = RevealPhone(person_id=flower, number="140303-1", danger=True, confidential=True)
     told = queries.reveal_phone(estate, Context(principal=dispatcher, correlation_id="t"), asked)
-    assert (told.phone, told.name) == ("19912345678", None)
+    assert (told.phone, told.name) == ("19912345678", UNSET)
     logs = (queries.reveals(estate, each, ListReveals(person_id=flower)).items for each in (inspector, CLERK))
     assert [[each.reason for each in log] for log in logs] == [["生命危险案件 140303-1"], []]

@@ -4,6 +4,8 @@ import re
 from typing import Any
 from uuid import UUID
 
+from msgspec import UNSET
+
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.principal import Principal
@@ -127,7 +129,7 @@ def reveal_phone(database: Database, context: Context, query: RevealPhone) -> Ph
         phone = (found.phone if found else None) or query.stated_phone
         if phone is None:
             raise NoPhone
-        name = (found.name or None) if found and row is None else None
+        name = found.name if found and row is None else None
         record["fields"] = [Revealable.NAME, Revealable.PHONE] if name else [Revealable.PHONE]
         if row is None:
             caller_repository.log_reveal(uow.connection, caller_id=query.person_id, **record)
@@ -137,7 +139,7 @@ def reveal_phone(database: Database, context: Context, query: RevealPhone) -> Ph
             )
     metrics.REVEALS.inc()
     stated_phone = None if query.stated_phone == phone else query.stated_phone
-    return PhoneRevealed(phone=phone, stated_phone=stated_phone, name=name)
+    return PhoneRevealed(phone=phone, stated_phone=stated_phone, name=name or UNSET)
 
 
 def _reason_to_ring(principal: Principal, query: RevealPhone) -> str:
