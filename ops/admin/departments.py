@@ -84,12 +84,12 @@ class DepartmentAdmin:
         """
         stage = self._display.stage
         with self._cell.locked("departments"):
-            servers = Servers(self._cell)
-            known = None if is_built_in(code) else _departments_of(servers).get(code)
+            known = None if is_built_in(code) else _departments_of(Servers(self._cell)).get(code)
             if known is None:
                 self._list.add(code, zh=zh, en=en)
             else:
                 self._list.add(code, zh=zh or known.name_zh, en=en or known.name_en)
+            servers = Servers(self._cell)
             with stage("Creating queue and broker user"):
                 BrokerAccess(self._cell, servers.broker).grant(code)
             with stage("Informing services"):
@@ -141,6 +141,8 @@ class DepartmentAdmin:
                 withdraw_department(code, uow)
             if code in self._list.codes():
                 self._list.remove(code)
+                # The broker's definitions are made from the list as it was when `Servers` read it.
+                servers = Servers(self._cell)
             with stage("Deleting broker user, closing connections"):
                 BrokerAccess(self._cell, servers.broker).revoke(code)
             with stage("Revoking tokens and sessions"):
