@@ -17,6 +17,7 @@ from chassis.principal import Principal
 from chassis.rpc_client import NoAnswer, RemoteRefusal, ServiceUnavailable
 from contracts.registry.events import Tier
 from contracts.registry.queries.accounts import GetAccount
+from contracts.registry.queries.district import GetDistrict
 from contracts.registry.queries.organisation import GetReorganised
 from contracts.registry.queries.reference import GetTime, ListCategories, ListDepartments, ListPlaces
 from contracts.registry.queries.sessions import GetAccountRevision, GetSessionStatus
@@ -68,6 +69,7 @@ _REFERENCE_TIMEOUT_S = 1.0
 _MOST_FORM_PARTS = 10
 # Pages ask for the overview 0.4 seconds after a change, which must be in it.
 _OVERVIEW_AGE_S = 0.25
+_DISTRICT_S = 5.0
 # The hundred commands of a bulk request take seven rounds; services still get them in batches.
 _POOL_THREADS = 16
 # The gateway's own statements take milliseconds, and the client also waits for a service.
@@ -160,6 +162,7 @@ def install_services(
             tickets=Tickets(key),
             places=places,
             names=names,
+            district=Cached(partial(_query_registry, rpc, GetDistrict()), refresh_s=_DISTRICT_S),
             clock=clock,
             overview=SharedResult(age_s=_OVERVIEW_AGE_S),
             pages=PageCache(),

@@ -11,6 +11,7 @@ from flask import Flask, current_app, g, request
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.principal import Principal
+from contracts.registry.views.district import DistrictView
 from contracts.rpc import Command, Query
 from contracts.vocabulary import Name
 from gateway.auth.sessions import Caller, Sessions
@@ -71,6 +72,7 @@ class AppServices(msgspec.Struct, frozen=True, kw_only=True):
     places: Places
     # Of communities, grids, categories and departments, by code.
     names: Cached[Mapping[str, Name]]
+    district: Cached[DistrictView]
     clock: SystemClock
     overview: SharedResult[PreparedResponse]
     pages: PageCache

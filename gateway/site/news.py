@@ -47,17 +47,17 @@ def feed() -> Response:
     """Return the newest topics, hearings, assemblies and votes."""
     base = f"{public_url().rstrip('/')}{pages.ADDRESS}"
     entries = _newest_feed_entries()
+    words = Words(chinese=True)
     root = Element("feed", xmlns=_ATOM)
     _add_text_elements(
         root,
         id=f"{base}/feed",
-        title="桥头",
+        title=pages.site_name(words),
         updated=_format_time(entries[0].at if entries else datetime.now(UTC)),
     )
     SubElement(root, "link", rel="self", href=f"{base}/feed")
     author = SubElement(root, "author")
-    _add_text_elements(author, name="桥头")
-    words = Words(chinese=True)
+    _add_text_elements(author, name=pages.site_name(words))
     for each in entries:
         entry = SubElement(root, "entry")
         _add_text_elements(

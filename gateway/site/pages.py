@@ -15,9 +15,11 @@ from chassis.local_time import SHANGHAI
 from chassis.refusal import NotFound
 from chassis.rpc_client import NoAnswer, RemoteRefusal, ServiceUnavailable
 from contracts.terms import TERMS
+from contracts.vocabulary import Name
 from gateway.app_services import app_services
 from gateway.caches.finished import AGE_S
 from gateway.http.errors import wants_chinese
+from gateway.http.responses import PREFIX
 from gateway.site.words import Words
 
 ADDRESS = "/public"
@@ -78,8 +80,22 @@ def _render_page(template: str, view: View, words: Words, parts: Given, given: G
     return render_template(template, **_template_globals(words), **view(words, **parts, **given))
 
 
+def site_name(words: Words) -> str:
+    """Return the name of the site, which begins with that of the district once it has one."""
+    district = app_services().district.get()
+    if district is None or district.code is None:
+        return words("site")
+    return f"{words.of(Name(zh=district.name_zh, en=district.name_en))} · {words('site')}"
+
+
 def _template_globals(words: Words) -> dict[str, Any]:
+    district = app_services().district.get()
     return {
+        "site": site_name(words),
+        "emblem": f"{PREFIX}/district/emblem?v={district.emblem}"
+        if district and district.emblem
+        else "/icon.svg",
+        "phones": district.phones if district else (),
         "t": words,
         "to": partial(_url, words),
         "name": partial(_code_name, words),

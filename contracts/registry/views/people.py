@@ -147,7 +147,7 @@ class CorrectionPage(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class PersonView(msgspec.Struct, frozen=True, kw_only=True):
-    """A person's masked data: `张*`, `140303********1234`, `138****0001`.
+    """A person's masked data: `张*`, `110101********1234`, `138****0001`.
 
     Household and relation are the current ones. `born_in` is 1 for an owner whose birthday is not known.
     """

@@ -62,7 +62,7 @@ routes.query(_ASSEMBLY, GetAssembly, PUBLIC, problems=("not_found",))
     headers=("Location",),
     example={
         "rule": "CN-2026.residents",
-        "title": "四矿小区居民会议",
+        "title": "阳光小区居民会议",
         "venue": "社区活动室",
         "held_at": "2026-04-20T09:00:00+08:00",
         "counts": {"n": 280},

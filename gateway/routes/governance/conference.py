@@ -38,7 +38,7 @@ routes.command(
     status=201,
     location="/cases/{case_id}",
     problems=(*WORDS, "not_found", "key_reused", "quorum_missed", "unknown_grid", "unknown_category"),
-    example={"grid": "c01-g01", "category": "0204", "text": "在四矿小区南门外增设一处公交候车亭。"},
+    example={"grid": "c01-g01", "category": "0204", "text": "在阳光小区南门外增设一处公交候车亭。"},
 )
 routes.command(
     f"{_ITEM}/adopt",

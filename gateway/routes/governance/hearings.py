@@ -52,7 +52,7 @@ routes.command(
     problems=(*STEP, *WORDS, "conflict"),
     example={
         "topic_id": "0b9f7f0e-6f0e-5b0c-8f3e-0d6a1f0f7c11",
-        "title": "四矿小区兴办幼儿园听证会",
+        "title": "阳光小区兴办幼儿园听证会",
         "seats": 40,
     },
 )
@@ -61,7 +61,7 @@ routes.command(
     hearings.EditHearing,
     COMMITTEE,
     problems=(*STEP, *WORDS),
-    example={"title": "四矿小区兴办幼儿园听证会", "seats": 30, "speech_minutes": 3},
+    example={"title": "阳光小区兴办幼儿园听证会", "seats": 30, "speech_minutes": 3},
 )
 routes.command(
     f"{HEARING}/notice",

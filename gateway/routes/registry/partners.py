@@ -29,7 +29,7 @@ routes.command(
     status=201,
     problems=(*_STEP, *WORDS),
     example={
-        "unit": "矿区第一小学",
+        "unit": "第一小学",
         "contact": "校办公室",
         "starts_on": "2027-01-01",
         "ends_on": "2027-12-31",

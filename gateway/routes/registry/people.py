@@ -151,7 +151,7 @@ def find_persons(body: dict[str, Any]) -> Response:
 def find_homes(body: dict[str, Any]) -> Response:
     """Find up to fifty homes of your community by address.
 
-    The address's words and whole numbers, in order, are enough: `四矿1-2-101`.
+    The address's words and whole numbers, in order, are enough: `阳光1-2-101`.
     """
     return answer(send_query(FindHomes(**body)))
 

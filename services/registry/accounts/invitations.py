@@ -34,6 +34,7 @@ from services.registry.messaging.delivery.contact_repository import Contact
 from services.registry.messaging.delivery.message import Channel, Delivery
 from services.registry.messaging.delivery.repository import Deliveries
 from services.registry.messaging.delivery.settings import configured
+from services.registry.places.district.repository import district_of
 
 LIFETIME = timedelta(days=7)
 
@@ -77,7 +78,9 @@ def replace_invitation(
     record(uow, account_id, AccountAction.INVITED)
     if email is None or delivery_id is None:
         return link, expires_at
-    content = letter(email, account.display_name, login, link, until=expires_at)
+    content = letter(
+        email, account.display_name, login, link, until=expires_at, district=district_of(uow.connection)
+    )
     uow.store(Deliveries).append(Delivery(delivery_id=delivery_id, content=content, lifetime=LIFETIME))
     contact_repository.save(uow.connection, Contact(account_id, Channel.EMAIL, email))
     return None, expires_at

@@ -23,9 +23,14 @@ def new_secret() -> str:
     return pyotp.random_base32()
 
 
-def provisioning_uri(secret: str, login: str) -> str:
-    """Return the `otpauth:` URI that an authenticator app reads from a QR code."""
-    return pyotp.TOTP(secret).provisioning_uri(name=login, issuer_name=ISSUER)
+def provisioning_uri(secret: str, login: str, *, district: str) -> str:
+    """Return the `otpauth:` URI that an authenticator app reads from a QR code.
+
+    Its entry begins with the name of the `district`, which may be empty.
+    """
+    # A colon would end the issuer.
+    issuer = f"{district.replace(':', ' ')} {ISSUER}".strip()
+    return pyotp.TOTP(secret).provisioning_uri(name=login, issuer_name=issuer)
 
 
 def step_of(secret: str, code: str, *, now: datetime, after: int) -> int | None:

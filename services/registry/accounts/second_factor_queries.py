@@ -18,6 +18,7 @@ from services.registry.accounts.errors import WrongCredentials, WrongSecondFacto
 from services.registry.accounts.history import record
 from services.registry.accounts.qr import picture_of
 from services.registry.accounts.sign_in import authenticate, verify_password
+from services.registry.places.district.repository import district_of
 
 
 def offer(database: Database, context: Context, query: OfferSecondFactor) -> SecondFactorOffered:
@@ -29,7 +30,8 @@ def offer(database: Database, context: Context, query: OfferSecondFactor) -> Sec
     secret = second_factor.new_secret()
     with database.writing(context) as uow:
         second_factor_repository.offer(uow.connection, holder.account.account_id, secret)
-    uri = second_factor.provisioning_uri(secret, holder.login)
+        district = district_of(uow.connection).name_zh
+    uri = second_factor.provisioning_uri(secret, holder.login, district=district)
     return SecondFactorOffered(secret=secret, uri=uri, qr=picture_of(uri))
 
 

@@ -25,6 +25,7 @@ from contracts.intake.views.figures import Figures, FigureView, GroupFigures
 from gateway.site.rates import FIGURES, format_figure
 from gateway.site.words import TEXTS
 from tests.component.gateway.cell import CASE_ID, THEN, Cell
+from tests.component.gateway.test_district_routes import NAMED
 
 TOPIC = TopicView(
     topic_id=UUID("33333333-3333-5333-8333-333333333333"),
@@ -226,3 +227,19 @@ def test_a_rate_is_rounded_down_and_never_divided_by_nothing() -> None:
 def test_every_figure_and_every_text_has_both_languages() -> None:
     names = [*TEXTS.values(), *(each.name for each in FIGURES.values())]
     assert all(each.zh and each.en for each in names)
+
+
+def test_the_site_bears_the_name_emblem_and_phones_of_the_district(public: Cell) -> None:
+    public.rpc.tell("registry", "district", msgspec.structs.replace(NAMED, name_en="<Xihu> {0}"))
+    page = opened(public, "/").text
+    assert "<title>西湖区 · 桥头</title>" in page
+    assert 'src="/api/v1/district/emblem?v=0123456789abcdef"' in page
+    assert "值班电话 0571-12345678" in page
+    assert "&lt;Xihu&gt; {0} · Qiaotou</title>" in opened(public, "/data", "en").text
+    assert "<title>西湖区 · 桥头</title>" in opened(public, "/feed").text
+
+
+def test_a_district_without_a_name_has_the_name_of_the_product(public: Cell) -> None:
+    page = opened(public, "/").text
+    assert "<title>桥头</title>" in page
+    assert '<img src="/icon.svg"' in page

@@ -2,7 +2,7 @@
 
 import json
 from collections.abc import Iterator
-from datetime import timedelta
+from datetime import date, timedelta
 from pathlib import Path
 from uuid import UUID
 
@@ -19,12 +19,14 @@ from chassis.refusal import Forbidden, NotFound
 from contracts.governance.commands import votes as asks
 from contracts.governance.queries import GetBundle, GetBundlePart
 from contracts.governance.views.votes import Audience, BallotMode, BundleView
+from contracts.registry.events import PlaceDefined, Tier
 from contracts.vocabulary import RollKind
+from services.governance.service import EVENTS
 from services.governance.vote.ballot import Ballot, receipt_of
 from services.governance.vote.bundle import content as bundling
 from services.governance.vote.bundle import queries, repository, timers
 from services.governance.vote.errors import UnknownVote
-from tests.support.messages import rows
+from tests.support.messages import an_event, rows
 from tests.support.voting import (
     ask,
     count,
@@ -74,6 +76,19 @@ def verified(content: bytes, folder: Path, asked: Asked | None = None) -> VoteRe
     path = folder / "bundle.json"
     path.write_bytes(content)
     return verify_vote(read(path), asked or Asked(key=KEY.public))
+
+
+def test_a_bundle_is_signed_with_the_code_of_the_district(database: Database, tmp_path: Path) -> None:
+    names = {"name_zh": "西湖区", "name_en": "Xihu", "fictional": False}
+    named = PlaceDefined(code="330106", tier=Tier.DISTRICT, parent=None, valid_from=date(1900, 1, 1), **names)
+    EVENTS.process(database, [an_event(named, subject="place:330106", sequence=1, source="registry")])
+    open_vote(database)
+    count(database)
+    step(database, asks.PublishResult)
+    timers.sign_all(database, SigningKey("ab" * 32, district=""))
+    _, content = the_bundle(database)
+    assert (b'"330106"' in content, b'"140303"' in content) == (True, False)
+    assert verified(content, tmp_path).ok
 
 
 def test_a_secret_votes_bundle_is_recounted_with_everybodys_receipt(

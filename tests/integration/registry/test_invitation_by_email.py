@@ -12,6 +12,8 @@ from services.registry.accounts.staff_queries import staff_account
 from services.registry.messaging import sender
 from services.registry.messaging.delivery.message import Channel
 from tests.integration.registry.staffing import BY_OPERATOR, OPERATOR, SITE, accept, invite, sign_in
+from tests.integration.registry.test_district import DUTY, name
+from tests.integration.registry.test_notices import EMAIL, a_notice, hear
 from tests.support.mailbox import Mailbox
 
 ADDRESS = "zhang.san@district.example"
@@ -31,6 +33,25 @@ def test_the_link_of_an_invitation_arrives_by_email_and_nowhere_else(staffed: Da
     assert (letter["To"], "张三" in text, "zhang.san" in text) == (ADDRESS, True, True)
     (token,) = re.findall(re.escape(f"{SITE}invitation#") + r"(\S+)", text)
     assert accept(staffed, token) == "zhang.san"
+
+
+def test_an_invitation_names_the_district_and_its_phones(staffed: Database, box: Mailbox) -> None:
+    name(staffed, phones=(DUTY,))
+    issue(staffed, invite(staffed))
+    sender.send_due(staffed, Channel.EMAIL)
+    (letter,) = box.letters
+    assert letter["Subject"].startswith("西湖区桥头系统")
+    assert letter.get_content().splitlines()[-2:] == ["西湖区", "值班电话 0571-12345678"]
+
+
+def test_a_message_by_email_ends_with_the_district(staffed: Database, box: Mailbox) -> None:
+    name(staffed, phones=(DUTY,))
+    account_id = invite(staffed)
+    issue(staffed, account_id)
+    hear(staffed, a_notice(person_id=account_id, channels=(EMAIL,)))
+    sender.send_due(staffed, Channel.EMAIL)
+    (text,) = (each.get_content() for each in box.letters if "责任部门" in each["Subject"])
+    assert text.splitlines()[-2:] == ["西湖区", "值班电话 0571-12345678"]
 
 
 def test_without_a_mail_server_the_link_is_returned(staffed: Database) -> None:

@@ -79,6 +79,7 @@ def test_an_app_counts_once_a_code_of_it_was_entered(staffed: Database) -> None:
     account_id = employ(staffed)
     offered = offer(staffed)
     assert f"secret={offered.secret}" in offered.uri
+    assert pyotp.parse_uri(offered.uri).issuer == "矿区 桥头 Qiaotou"
     assert offered.qr.startswith("data:image/svg+xml")
     assert sign_in(staffed) == "ok"
     assert confirm(staffed, "000000") == "wrong_second_factor"

@@ -24,6 +24,7 @@ ACCOUNTS, REFERENCE, DEPARTMENTS, RECOVERY = (
 # Each command, and a test that runs it.
 RUN_BY = {
     "init": FIRST_WEEK,
+    "district": "tests/integration/reorganisation/test_district_command.py",
     "up": FIRST_WEEK,
     "doctor": "tests/fresh/test_somebody_without_rights.py",
     "processes": "tests/unit/ops/test_process_counts.py",

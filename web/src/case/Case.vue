@@ -4,6 +4,7 @@ import { allows } from '../api/actions'
 import { refreshAll } from '../api/answers'
 import { now } from '../api/time'
 import type { CaseView, DepartmentOrder } from '../api/types'
+import { Letterhead } from '../district/lazyLetterhead'
 import { Origin } from '../phone/care/origin'
 import { isLiveDanger, lacksPlace } from '../phone/danger'
 import { hasDesk } from '../shell/router'
@@ -138,6 +139,7 @@ const print = () => window.print()
     <Heading v-if="isPhone" :view="view" :about="about" :state="state" />
     <template v-else>
       <header>
+        <Letterhead v-if="layout === 'desk'" on-paper />
         <p class="soft top">
           <strong>{{ state }}</strong>
           <template v-if="layout === 'desk'">

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import type { InvitationIssued, StaffAccount } from '../api/types'
+import { Letterhead } from '../district/lazyLetterhead'
 import { moment } from '../words/time'
 import { words } from '../words/words'
 import { t } from './words'
@@ -25,6 +26,7 @@ const print = () => window.print()
       <p role="status">{{ t.handOver }}</p>
       <section class="slip">
         <div>
+          <Letterhead on-paper />
           <p class="soft">{{ words.qiaotou }} · {{ t.slip }}</p>
           <h3>{{ account.display_name }}</h3>
           <p>{{ t.login }} <strong>{{ account.login }}</strong></p>

@@ -6,9 +6,15 @@ import type { DistrictView } from '../api/types'
 /** Who the district is, as last read; null before that. */
 export const district = shallowRef<DistrictView | null>(null)
 
-export async function readDistrict(): Promise<DistrictView> {
-  district.value = await api.get('/district')
-  return district.value
+let reading: Promise<DistrictView> | undefined
+
+/** Read the district; those who ask meanwhile share the request. */
+export function readDistrict(): Promise<DistrictView> {
+  reading ??= api
+    .get('/district')
+    .then(found => (district.value = found))
+    .finally(() => (reading = undefined))
+  return reading
 }
 
 /** Return the address of the district's emblem, which changes with it; empty if there is none. */

@@ -5,6 +5,7 @@ import { Problem } from '../api/call'
 import { api } from '../api/client'
 import { CodeSignInLimits, CredentialsLimits } from '../api/lengths'
 import type { DemoLogin, PhoneHolder } from '../api/types'
+import { Letterhead } from '../district/lazyLetterhead'
 import { isFinal } from '../outbox/delivery'
 import { words } from '../words/words'
 import { account, leaveForProvider, signIn, signInByCode, TRIED_AGAIN_AFTER_MS, type Farewell } from './session'
@@ -101,7 +102,7 @@ function run(enter: () => Promise<void>) {
   <main>
     <form @submit.prevent="submit">
       <header>
-        <img src="/icon.svg" alt="" width="56" height="56">
+        <div><Letterhead icon="/icon.svg" /></div>
         <h1>{{ words.qiaotou }}</h1>
         <p v-if="account" class="soft">{{ words.signedOut }}</p>
       </header>
@@ -196,6 +197,7 @@ form {
 }
 header {
   display: grid;
+  grid-template-rows: minmax(56px, auto);
   gap: var(--gap-2);
   margin-bottom: var(--gap-2);
 }

@@ -26,12 +26,14 @@ class ChannelConfig(NamedTuple):
 
     For each channel that requires approved templates, `approved` lists the texts that have a template, and
     `by_subject` those whose template names a case in words. `site` is the web client's URL, for links.
+    `signature` ends an e-mail; the vendors of the other channels name the sender themselves.
     """
 
     channels: Collection[Channel]
     approved: Mapping[Channel, Collection[str]]
     by_subject: Mapping[Channel, Collection[str]]
     site: str = ""
+    signature: str = ""
 
 
 class ComposedMessage(NamedTuple):
@@ -83,7 +85,9 @@ def _format_for_channel(
                 urgent=notice.urgent,
             )
         case Channel.EMAIL:
-            text = "\n\n".join(part for part in (notice.text_zh, notice.text_en, link) if part)
+            text = "\n\n".join(
+                part for part in (notice.text_zh, notice.text_en, link, config.signature) if part
+            )
             subject = fit_to_channel(notice.text_zh.partition("\n")[0], channel)
             return Email(address=contact, subject=subject, text=f"{text}\n")
 

@@ -22,6 +22,8 @@ from services.registry.messaging.delivery.repository import ChannelChoices, Deli
 from services.registry.messaging.delivery.settings import delivery_settings
 from services.registry.messaging.notices.composing import ChannelConfig, compose
 from services.registry.messaging.notices.contacts import contacts_of, record_reach_changes
+from services.registry.places.district.district import signature_of
+from services.registry.places.district.repository import district_of
 from services.registry.residents.people.settings import person_settings
 
 log = structlog.get_logger()
@@ -44,7 +46,7 @@ def send_by_fallback(failed: Sequence[Notice], uow: UnitOfWork) -> None:
 
 def _queue_deliveries(notices: Sequence[Notice], uow: UnitOfWork) -> None:
     contacts = contacts_of(uow.connection, {each.person_id for each in notices})
-    can, deliveries = _channel_config(), uow.store(Deliveries)
+    can, deliveries = _channel_config(uow), uow.store(Deliveries)
     for notice in _with_announcement_texts(notices, uow):
         found = compose(notice, contacts.get(notice.person_id, {}), can)
         if found is None:
@@ -112,9 +114,11 @@ def publish_reach_changes(database: Database) -> int:
             return total
 
 
-def _channel_config() -> ChannelConfig:
+def _channel_config(uow: UnitOfWork) -> ChannelConfig:
     settings = delivery_settings()
-    return ChannelConfig(_usable_channels(), settings.approved, settings.by_subject, settings.site)
+    channels = _usable_channels()
+    signature = signature_of(district_of(uow.connection)) if Channel.EMAIL in channels else ""
+    return ChannelConfig(channels, settings.approved, settings.by_subject, settings.site, signature)
 
 
 def _usable_channels() -> tuple[Channel, ...]:

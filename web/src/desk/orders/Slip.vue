@@ -3,6 +3,7 @@ import { computed } from 'vue'
 import { now } from '../../api/time'
 import type { DepartmentOrder } from '../../api/types'
 import { decisiveOf, type Line } from '../../case/story'
+import { Letterhead } from '../../district/lazyLetterhead'
 import { usePageClass } from '../../ui/pageClass'
 import QrCode from '../../ui/QrCode.vue'
 import { moment } from '../../words/time'
@@ -34,6 +35,7 @@ usePageClass('has-slip')
     <section class="paper">
       <header>
         <div>
+          <Letterhead />
           <p>{{ t.district }}</p>
           <h1>{{ t.slip }}</h1>
           <p class="number">{{ order.number }}</p>

@@ -6,7 +6,7 @@ const UNKNOWN_YEAR = 1
 const zh = {
   title: '居民',
   find: '住址、姓名、电话或身份证号',
-  findHow: '住址可以简写，例如“四矿1-2-101”。',
+  findHow: '住址可以简写，例如“阳光1-2-101”。',
   search: '查找',
   people: '居民',
   addresses: '住址',
@@ -159,7 +159,7 @@ const zh = {
 const en: typeof zh = {
   title: 'Residents',
   find: 'Address, name, phone or identity number',
-  findHow: 'A short address will do, such as “Sikuang 1-2-101”.',
+  findHow: 'A short address will do, such as “Yangguang 1-2-101”.',
   search: 'Find',
   people: 'Residents',
   addresses: 'Addresses',

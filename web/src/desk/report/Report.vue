@@ -4,6 +4,7 @@ import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import { now } from '../../api/time'
 import type { GroupWork, LateCase, OrderView, Workload } from '../../api/types'
+import { Letterhead } from '../../district/lazyLetterhead'
 import Listing from '../../ui/Listing.vue'
 import { usePageClass } from '../../ui/pageClass'
 import { moment } from '../../words/time'
@@ -88,6 +89,7 @@ usePageClass('has-report')
     <article class="report">
       <header>
         <div>
+          <Letterhead on-paper />
           <p class="soft">{{ t.title }}</p>
           <h2>{{ daysOf(monday, plus(monday, WEEK_DAYS - 1)) }}</h2>
         </div>

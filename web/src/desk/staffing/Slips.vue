@@ -1,15 +1,18 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { InvitationSlip } from '../../api/types'
+import { district, readDistrict } from '../../district/district'
 import { usePageClass } from '../../ui/pageClass'
 import { moment } from '../../words/time'
-import { words } from '../../words/words'
+import { nameOf, words } from '../../words/words'
 import { t as accounts } from '../words'
 import { postOf } from './slips'
 
 /** Invitation slips on paper, eight to a sheet, with those of one place together. */
 const { slips } = defineProps<{ slips: InvitationSlip[] }>()
 usePageClass('has-slips')
+// A slip serves without the district's name.
+readDistrict().catch(() => null)
 
 const TO_A_SHEET = 8
 const placeCode = ({ appointments: [first] }: InvitationSlip) =>
@@ -28,7 +31,7 @@ const sheets = computed(() => {
       <div v-for="(sheet, number) in sheets" :key="number" class="leaf">
         <section v-for="each in sheet" :key="each.account_id">
           <div>
-            <p>{{ words.qiaotou }} · {{ accounts.slip }}</p>
+            <p>{{ district ? nameOf(district) : '' }} {{ words.qiaotou }} · {{ accounts.slip }}</p>
             <h3>{{ each.display_name }}</h3>
             <p v-if="each.appointments[0]">{{ postOf(each.appointments[0]) }}</p>
             <p>{{ accounts.login }} <strong>{{ each.login }}</strong></p>

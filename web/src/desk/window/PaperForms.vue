@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { Letterhead } from '../../district/lazyLetterhead'
 import { t as care } from '../../phone/care/words'
 import { t as round } from '../../phone/round/words'
 import { t } from './words'
@@ -42,6 +43,7 @@ const forms = computed(() => [
 <template>
   <Teleport to="body">
     <section v-for="each in forms" :key="each.title" class="blank">
+      <Letterhead />
       <h1>{{ each.title }}</h1>
       <p>{{ each.note }}</p>
       <ul><li v-for="line in [...each.lines, t.signature]" :key="line">{{ line }}</li></ul>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { read } from '../../api/answers'
+import { Letterhead } from '../../district/lazyLetterhead'
 import Listing from '../../ui/Listing.vue'
 import QrCode from '../../ui/QrCode.vue'
 import { inWords } from '../../words/words'
@@ -24,6 +25,7 @@ const print = () => window.print()
           <a class="label" :href="`/card/${each.code}`">{{ inWords(each.doorway) }}</a>
           <QrCode :to="`/card/${each.code}`" />
           <p>{{ t.scan }}</p>
+          <Letterhead on-paper />
         </li>
       </ul>
     </Listing>

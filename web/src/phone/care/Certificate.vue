@@ -5,6 +5,7 @@ import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { Certificate } from '../../api/types'
 import { id } from '../../shell/router'
+import { Letterhead } from '../../district/lazyLetterhead'
 import { dayOf } from '../../words/time'
 import { inWords, words } from '../../words/words'
 import Frame from '../Frame.vue'
@@ -24,6 +25,7 @@ const print = () => window.print()
 <template>
   <Frame back="/volunteers">
     <article class="card">
+      <Letterhead on-paper />
       <h1>{{ t.certificate }}</h1>
       <p v-if="!found?.lines.length" role="status">{{ found ? t.noService : reading.fault || words.loading }}</p>
       <template v-else>

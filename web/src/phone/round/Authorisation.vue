@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { Letterhead } from '../../district/lazyLetterhead'
 import { dayOf } from '../../words/time'
 import { linesOf, type Terms } from './errand'
 import { t } from './words'
@@ -10,6 +11,7 @@ const BLANK = '＿＿＿＿'
 
 <template>
   <section class="paper">
+    <Letterhead />
     <h1>{{ t.authorisation }}</h1>
     <p>{{ t.authorise(agent || BLANK, terms.deputy || BLANK) }}</p>
     <p>{{ t.matter }}：{{ terms.about || BLANK }}</p>

@@ -1,0 +1,69 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { nameOf } from '../words/words'
+import { district, emblemOf, readDistrict } from './district'
+
+/** The district's emblem, name and phone numbers. With `onPaper` it is seen in print alone; `icon` stands in for an emblem. */
+const props = defineProps<{ onPaper?: boolean; icon?: string }>()
+
+const picture = computed(() => emblemOf(district.value) || props.icon)
+// The page serves without it, so a failure is not shown; the next page asks again.
+if (!district.value?.code) readDistrict().catch(() => null)
+</script>
+
+<template>
+  <div v-if="picture || district?.code" class="letterhead" :class="{ 'on-paper': onPaper }">
+    <img v-if="picture" :src="picture" alt="" width="56" height="56">
+    <div v-if="district?.code">
+      <strong>{{ nameOf(district) }}</strong>
+      <p>
+        <span v-for="(each, at) in district.phones" :key="at">{{ each.label }} <a :href="`tel:${each.number.replace(/[^\d+]/g, '')}`">{{ each.number }}</a></span>
+      </p>
+    </div>
+  </div>
+</template>
+
+<style scoped>
+.letterhead {
+  display: flex;
+  align-items: center;
+  gap: var(--gap-3);
+  text-align: start;
+}
+.on-paper {
+  display: none;
+}
+img {
+  flex: none;
+  object-fit: contain;
+}
+p {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 var(--gap-3);
+  font-size: var(--size-s);
+}
+a {
+  display: inline-block;
+  min-height: 1.5rem;
+}
+@media print {
+  .letterhead {
+    display: flex;
+    font-size: 10pt;
+    line-height: 1.3;
+  }
+  img {
+    width: 9mm;
+    height: 9mm;
+  }
+  p {
+    font-size: 8pt;
+  }
+  a {
+    min-height: 0;
+    color: inherit;
+    text-decoration: none;
+  }
+}
+</style>
