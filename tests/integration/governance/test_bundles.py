@@ -88,7 +88,7 @@ def test_a_bundle_is_signed_with_the_code_of_the_district(database: Database, tm
     timers.sign_all(database, SigningKey("ab" * 32, district=""))
     _, content = the_bundle(database)
     assert (b'"330106"' in content, b'"140303"' in content) == (True, False)
-    assert verified(content, tmp_path).ok
+    assert verified(content, tmp_path).holds
 
 
 def test_a_secret_votes_bundle_is_recounted_with_everybodys_receipt(
