@@ -15,6 +15,7 @@ FOR_PROGRAMS = {
     "plan_visits": "programs; on the phone, the diary entry that agrees regular visits carries them",
     "make_sandbox_order": "whoever tests a department's software",
     "import_rows": "scripts; the page imports through a job, which takes files of any length",
+    "load_reference": "scripts; the page loads through a job, which shows its progress",
     "add_piece": "a part of the tus protocol, which `outbox/resumable.ts` sends to the address it is given",
     "give_upload_up": "a part of the tus protocol; an upload that nobody finishes is deleted after a week",
     "rule_outcome": "changes nothing: it computes an outcome for counts that are made up",

@@ -13,6 +13,7 @@ const emit = defineEmits<{ removed: [] }>()
 
 const isAsked = ref(false)
 const sending = attempt()
+const name = computed(() => nameOfCode('place', props.code))
 const isUnused = computed(() => {
   const { cases, people } = touchedBy('place', props.code)
   return !cases && !people.length
@@ -29,7 +30,7 @@ const remove = () =>
   <section v-if="isUnused">
     <button v-if="!isAsked" type="button" class="button" @click="isAsked = true">{{ t.remove }}</button>
     <template v-else>
-      <p role="status">{{ t.removeHow(nameOfCode('place', code)) }}</p>
+      <p role="status">{{ t.removeHow(name) }}</p>
       <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
       <button type="button" class="button" :disabled="sending.busy" @click="remove">{{ t.removeNow }}</button>
       <button type="button" class="button plain" @click="isAsked = false">{{ t.keep }}</button>
