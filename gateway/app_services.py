@@ -36,6 +36,8 @@ from gateway.thread_pool import ThreadPool
 
 T = TypeVar("T")
 TIMEOUT_S = 5.0
+# Passwords are hashed two at a time, so in a rush each waits for its turn. The web client waits 30 s.
+PASSWORD_TIMEOUT_S = 25.0
 _NAME = "qiaotou"
 
 

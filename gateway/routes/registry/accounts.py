@@ -29,7 +29,15 @@ from contracts.registry.views.accounts import (
 )
 from contracts.vocabulary import Role
 from gateway.answers import AccountInvited
-from gateway.app_services import app_services, caller, principal, public_url, send_command, send_query
+from gateway.app_services import (
+    PASSWORD_TIMEOUT_S,
+    app_services,
+    caller,
+    principal,
+    public_url,
+    send_command,
+    send_query,
+)
 from gateway.auth import devices, limits
 from gateway.auth.access import OPERATOR, PUBLIC, SIGNED_IN, only
 from gateway.http.headers import command_id, derived_id
@@ -173,7 +181,7 @@ def close_account(body: dict[str, Any], account_id: UUID) -> Response:
 @limits.guarded
 def accept_invitation(body: dict[str, Any]) -> Response:
     """Set a password by the token of an invitation. Then sign in with the login that is returned."""
-    return answer(send_query(AcceptInvitation(**body)))
+    return answer(send_query(AcceptInvitation(**body), timeout_s=PASSWORD_TIMEOUT_S))
 
 
 @routes.view(
@@ -189,7 +197,7 @@ def accept_invitation(body: dict[str, Any]) -> Response:
 @limits.guarded
 def change_password(body: dict[str, Any]) -> Response:
     """Change your own password. Your other sessions end."""
-    send_query(ChangePassword(**body))
+    send_query(ChangePassword(**body), timeout_s=PASSWORD_TIMEOUT_S)
     devices.end_others(app_services().sessions, caller().session)
     return Response(status=204)
 
@@ -207,7 +215,7 @@ def change_password(body: dict[str, Any]) -> Response:
 @limits.guarded
 def offer_second_factor(body: dict[str, Any]) -> Response:
     """Return the secret for an authenticator app. It takes effect once one of its codes is accepted."""
-    return answer(send_query(OfferSecondFactor(**body)))
+    return answer(send_query(OfferSecondFactor(**body), timeout_s=PASSWORD_TIMEOUT_S))
 
 
 @routes.view(
@@ -223,7 +231,7 @@ def offer_second_factor(body: dict[str, Any]) -> Response:
 @limits.guarded
 def accept_second_factor(body: dict[str, Any]) -> Response:
     """Activate the new authenticator app, and return recovery codes in case it is lost."""
-    return answer(send_query(AcceptSecondFactor(**body)))
+    return answer(send_query(AcceptSecondFactor(**body), timeout_s=PASSWORD_TIMEOUT_S))
 
 
 def update_sessions(account: StaffAccount) -> None:

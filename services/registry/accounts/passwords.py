@@ -1,14 +1,21 @@
 """Password hashing with argon2id (RFC 9106), at a configurable cost."""
 
 import os
+from collections.abc import Callable
 from functools import lru_cache
 from secrets import token_urlsafe
+from typing import Any, TypeVar
 
 import msgspec
 from argon2 import PasswordHasher
 from argon2.exceptions import InvalidHashError, VerificationError
 
+from chassis.data.green_waiting import is_green
 from services.registry.accounts.account import LONGEST_PASSWORD
+
+T = TypeVar("T")
+# Each hash takes 64 MiB and several cores; more at a time would only finish later.
+_AT_ONCE = 2
 
 
 class Cost(msgspec.Struct, frozen=True, kw_only=True):
@@ -39,7 +46,7 @@ class Passwords:
 
     def hash(self, password: str) -> str:
         """Return the hash of a password."""
-        return self._hasher.hash(password)
+        return _beside_the_service(lambda: self._hasher.hash(password))
 
     def unknown(self) -> str:
         """Return the hash of a random password, so that every sign-in fails as with a wrong password."""
@@ -51,10 +58,32 @@ class Passwords:
         against = (
             stored_hash if stored_hash is not None and len(password) <= LONGEST_PASSWORD else self._nobodys
         )
+        return _beside_the_service(lambda: self._verify(against, password[:LONGEST_PASSWORD]))
+
+    def _verify(self, against: str, password: str) -> bool:
         try:
-            return self._hasher.verify(against, password[:LONGEST_PASSWORD])
+            return self._hasher.verify(against, password)
         except (VerificationError, InvalidHashError):
             return False
+
+
+def _beside_the_service(work: Callable[[], T]) -> T:
+    """Run a hash in a thread of the system, since in a green thread it would stop the whole service."""
+    if not is_green():
+        return work()
+    from eventlet import tpool  # noqa: PLC0415 - only services have loaded eventlet
+
+    with _turns():
+        done: T = tpool.execute(work)
+    return done
+
+
+@lru_cache(maxsize=1)
+def _turns() -> Any:
+    """Return the queue for hashes; eventlet's semaphore, unlike Python's, lets nobody overtake."""
+    from eventlet.semaphore import Semaphore  # noqa: PLC0415 - as above
+
+    return Semaphore(_AT_ONCE)
 
 
 @lru_cache(maxsize=1)
