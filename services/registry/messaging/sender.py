@@ -25,8 +25,8 @@ from contracts.envelope import uuid7
 from contracts.retention import period_of
 from services.quiet_hours import is_day
 from services.registry import metrics
-from services.registry.messaging.delivery import contact_repository, repository
-from services.registry.messaging.delivery.alibaba_cloud import OF_ONE_PHONE, AlibabaCloud
+from services.registry.messaging.delivery import alibaba_cloud, contact_repository, repository, tencent_cloud
+from services.registry.messaging.delivery.alibaba_cloud import AlibabaCloud
 from services.registry.messaging.delivery.mail import MailServer
 from services.registry.messaging.delivery.message import (
     Channel,
@@ -57,6 +57,7 @@ AT_ONCE = 50
 _LONGEST_TURN_S = 3.0
 FOLLOW_UP_S = 10.0
 _FALLBACKS_AT_ONCE = 500
+OF_ONE_PHONE = (*alibaba_cloud.OF_ONE_PHONE, *tencent_cloud.OF_ONE_PHONE)
 _NOT_CONFIGURED = Outcome(State.WAITING, reason="not_configured")
 
 
@@ -198,15 +199,19 @@ def _result_with_retry_delay(channel: Channel, delivery: ClaimedDelivery, outcom
         outcome,
         attempts=delivery.attempts,
         inquiries=delivery.inquiries,
-        confirmed=channel is Channel.SMS,
+        confirmed=_has_receipts(channel),
         urgent=delivery.is_urgent,
     )
     return Result(delivery, outcome, pause)
 
 
+def _has_receipts(channel: Channel) -> bool:
+    return channel is Channel.SMS and not isinstance(clients().get(TextMessage), tencent_cloud.TencentCloud)
+
+
 def _supersede(database: Database, channel: Channel, results: Iterable[Result]) -> None:
     """Cancel a delivered alarm on the other channels, where it would later look like a new alarm."""
-    arrived = State.DELIVERED if channel is Channel.SMS else State.ACCEPTED
+    arrived = State.DELIVERED if _has_receipts(channel) else State.ACCEPTED
     others = [
         each
         for taken, outcome, _ in results
@@ -251,7 +256,10 @@ def clients_of(settings: DeliverySettings) -> dict[type[Content], Client]:
     """Return the clients of the channels that are set up."""
     found: dict[type[Content], Client] = {}
     if settings.sms is not None:
-        found[TextMessage] = AlibabaCloud(settings.sms)
+        app = settings.sms.tencent
+        found[TextMessage] = (
+            AlibabaCloud(settings.sms) if app is None else tencent_cloud.TencentCloud(settings.sms, app)
+        )
     if settings.email is not None:
         found[Email] = MailServer(settings.email)
     if settings.wechat is not None:

@@ -20,6 +20,7 @@ from services.registry.messaging.delivery.tencent_settings import (
 
 _SMS = ("ACCESS_KEY_ID", "ACCESS_KEY_SECRET", "SIGN_NAME", "CODE_TEMPLATE")
 _ENDPOINT = "QIAOTOU_SMS_ENDPOINT"
+_PROVIDER, _APP_ID, _REGION = "QIAOTOU_SMS_PROVIDER", "QIAOTOU_SMS_APP_ID", "QIAOTOU_SMS_REGION"
 # Registry gets these variables: they contain secrets.
 _SUBJECT = ":subject"
 _TEMPLATES = "QIAOTOU_SMS_TEMPLATES"
@@ -41,6 +42,9 @@ VARIABLES = (
     _RATES,
     *(f"QIAOTOU_SMS_{name}" for name in _SMS),
     _ENDPOINT,
+    _PROVIDER,
+    _APP_ID,
+    _REGION,
     _TEMPLATES,
     SMTP_URL,
     SENDER,
@@ -53,8 +57,15 @@ class WrongDeliverySettingsError(ValueError):
     """A variable is missing or invalid; the message names it, without its value."""
 
 
+class TencentApp(NamedTuple):
+    """An application 短信应用 of Tencent Cloud SMS, by its SDK AppID."""
+
+    app_id: str
+    region: str
+
+
 class SmsSettings(NamedTuple):
-    """An account of Alibaba Cloud with an approved signature 签名 and approved templates 模板."""
+    """An account with an approved signature 签名 and templates 模板; of Alibaba Cloud unless `tencent`."""
 
     access_key_id: str
     access_key_secret: str
@@ -63,6 +74,7 @@ class SmsSettings(NamedTuple):
     endpoint: str = "https://dysmsapi.aliyuncs.com"
     # The texts whose template has the variable `subject` in place of `number`.
     by_subject: frozenset[str] = frozenset()
+    tencent: TencentApp | None = None
 
 
 class WebhookSettings(NamedTuple):
@@ -162,12 +174,27 @@ def _read_sms_settings(environ: Mapping[str, str]) -> SmsSettings | None:
         | {text: template.removesuffix(_SUBJECT) for text, template in templates.items()},
         by_subject=frozenset(text for text, template in templates.items() if template.endswith(_SUBJECT)),
     )
+    if (app := _read_tencent_app(environ, settings)) is not None:
+        settings = settings._replace(tencent=app, endpoint="https://sms.tencentcloudapi.com")
     endpoint = environ.get(_ENDPOINT, "").rstrip("/")
     if not endpoint:
         return settings
     if not _is_safe_endpoint(endpoint):
         raise WrongDeliverySettingsError(f"{_ENDPOINT} must be an https address without a path")
     return settings._replace(endpoint=endpoint)
+
+
+def _read_tencent_app(environ: Mapping[str, str], settings: SmsSettings) -> TencentApp | None:
+    provider, app_id = environ.get(_PROVIDER, "").strip() or "alibaba", environ.get(_APP_ID, "").strip()
+    if provider == "alibaba" and not app_id:
+        return None
+    if provider != "tencent":
+        raise WrongDeliverySettingsError(f"{_PROVIDER} is alibaba, or tencent with {_APP_ID}")
+    if not app_id.isdecimal():
+        raise WrongDeliverySettingsError(f"{_APP_ID} must be the SDK AppID, such as 1400000000")
+    if not all(each.isdecimal() for each in settings.templates.values()):
+        raise WrongDeliverySettingsError(f"QIAOTOU_SMS_CODE_TEMPLATE and {_TEMPLATES} need Tencent's numbers")
+    return TencentApp(app_id, environ.get(_REGION, "").strip() or "ap-guangzhou")
 
 
 def _read_webhook_settings(environ: Mapping[str, str]) -> WebhookSettings | None:

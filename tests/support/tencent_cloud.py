@@ -1,0 +1,89 @@
+"""A server of this machine that speaks Tencent Cloud's protocol for text messages, as its documents say."""
+
+import contextlib
+import hmac
+import json
+import re
+import threading
+import time
+from hashlib import sha256
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+
+KEY_ID, SECRET, APP_ID, SIGN_NAME, TEMPLATE = "AKIDtest", "a secret", "1400000000", "桥头社区", "1234"
+_AUTHORIZATION = re.compile(r"TC3-HMAC-SHA256 Credential=(\w+)/(\S+), SignedHeaders=(\S+), Signature=(\w+)")
+_FIELDS = {"PhoneNumberSet", "SmsSdkAppId", "SignName", "TemplateId", "TemplateParamSet", "SessionContext"}
+
+
+class TencentCloudSms(ThreadingHTTPServer):
+    """`sent` are the requests that it has accepted; `status` is the code that it gives the next ones."""
+
+    def __init__(self):
+        super().__init__(("127.0.0.1", 0), _Handler)
+        self.sent, self.status = [], "Ok"
+        self.variables = {
+            "QIAOTOU_SMS_PROVIDER": "tencent",
+            "QIAOTOU_SMS_APP_ID": APP_ID,
+            "QIAOTOU_SMS_ACCESS_KEY_ID": KEY_ID,
+            "QIAOTOU_SMS_ACCESS_KEY_SECRET": SECRET,
+            "QIAOTOU_SMS_SIGN_NAME": SIGN_NAME,
+            "QIAOTOU_SMS_CODE_TEMPLATE": TEMPLATE,
+            "QIAOTOU_SMS_ENDPOINT": f"http://127.0.0.1:{self.server_port}",
+        }
+
+    def answer(self, action, given):
+        """Carry out an action."""
+        if action == "DescribeSmsTemplateList":
+            found = [each for each in given["TemplateIdSet"] if each == int(TEMPLATE)]
+            return {"DescribeTemplateStatusSet": [{"TemplateId": each, "StatusCode": 0} for each in found]}
+        if action != "SendSms" or set(given) - _FIELDS:
+            return {"Error": {"Code": "UnknownParameter"}}
+        if (given["SmsSdkAppId"], given["SignName"], given["TemplateId"]) != (APP_ID, SIGN_NAME, TEMPLATE):
+            return {"Error": {"Code": "FailedOperation.TemplateIncorrectOrUnapproved"}}
+        (phone,), (code,) = given["PhoneNumberSet"], given["TemplateParamSet"]
+        if not re.fullmatch(r"\+861\d{10}", phone) or not re.fullmatch(r"\d{1,6}", code):
+            return {"Error": {"Code": "InvalidParameterValue"}}
+        if self.status == "Ok":
+            self.sent.append(given)
+        return {"SendStatusSet": [{"Code": self.status, "SerialNo": "5000:1", "PhoneNumber": phone}]}
+
+
+class _Handler(BaseHTTPRequestHandler):
+    def do_POST(self):
+        """Check version and signature, and answer."""
+        body = self.rfile.read(int(self.headers["Content-Length"]))
+        answer = {"Error": {"Code": "AuthFailure.SignatureFailure"}}
+        if (
+            self.headers["X-TC-Version"] == "2021-01-11"
+            and self.headers["X-TC-Region"]
+            and self._is_signed(body)
+        ):
+            answer = self.server.answer(self.headers["X-TC-Action"], json.loads(body))
+        self.send_response(200)
+        self.end_headers()
+        self.wfile.write(json.dumps({"Response": answer}).encode())
+
+    def _is_signed(self, body):
+        key_id, scope, names, signature = _AUTHORIZATION.fullmatch(self.headers["Authorization"]).groups()
+        at = self.headers["X-TC-Timestamp"]
+        day = time.strftime("%Y-%m-%d", time.gmtime(int(at)))
+        lines = [f"{name}:{self.headers[name].lower()}" for name in names.split(";")]
+        request = "\n".join(["POST", self.path, "", *lines, "", names, sha256(body).hexdigest()])
+        key = f"TC3{SECRET}".encode()
+        text = f"TC3-HMAC-SHA256\n{at}\n{scope}\n{sha256(request.encode()).hexdigest()}"
+        for part in (day, "sms", "tc3_request", text):
+            key = hmac.digest(key, part.encode(), "sha256")
+        return (key_id, signature) == (KEY_ID, key.hex()) and abs(time.time() - int(at)) < 300
+
+    def log_message(self, *_):
+        """Say nothing."""
+
+
+@contextlib.contextmanager
+def tencent_cloud_sms():
+    """Serve until the block ends."""
+    with TencentCloudSms() as server:
+        threading.Thread(target=server.serve_forever, args=(0.02,), daemon=True).start()
+        try:
+            yield server
+        finally:
+            server.shutdown()
