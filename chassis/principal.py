@@ -9,6 +9,9 @@ from chassis.refusal import Forbidden
 SYSTEM = "system"
 # In the scope of a resident who signed in by a phone that others share, without a further proof.
 SHARED_PHONE = {"phone": "shared"}
+# In the scope of a session that was opened with a window code, which the clerk knew too. Its value lists the
+# cases that this session has reported, separated by spaces.
+WINDOW = "window"
 
 # In the scope of a grid worker with several grids: the codes of the other grids, separated by spaces.
 FURTHER_GRIDS = "further_grids"
@@ -47,6 +50,11 @@ class Principal(msgspec.Struct, frozen=True, kw_only=True):
     def is_proven(self) -> bool:
         """Whether the identity is certain: False after a sign-in by a shared phone without further proof."""
         return not SHARED_PHONE.items() <= self.scope.items()
+
+    @property
+    def window_reports(self) -> tuple[UUID, ...] | None:
+        """With a window code, the only confidential cases that the caller may see; else None."""
+        return tuple(map(UUID, self.scope[WINDOW].split())) if WINDOW in self.scope else None
 
     @property
     def working_community(self) -> str | None:

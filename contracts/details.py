@@ -229,8 +229,11 @@ SENTENCES = {
     "an upload needs a Content-Length": "上传须带 Content-Length",
     "another request continues this upload": "这个文件正在别处上传",
     "close this place and add another instead": "请停用这个地点，再新增一个",
+    "a window code only lets you report and follow reports; sign in by phone, or ask at the window": (
+        "用窗口登录码登录，只能上报和查看办理进展；其他事项请用手机验证码登录，或到社区服务中心办理"
+    ),
     "codes cannot be sent here; please go to the community service centre": (
-        "暂时不能发送验证码，请到社区服务中心办理"
+        "暂时不能发送验证码，请到社区服务中心领取窗口登录码"
     ),
     "enter a phone number, digits only": "请填写手机号，只用数字",
     "finish or delete some uploads first": "请先完成或删除几个没传完的文件",

@@ -18,7 +18,8 @@ class Account(msgspec.Struct, frozen=True, kw_only=True):
     """The signed-in account, with its roles and its place.
 
     `shared_phone` means that the resident signed in by a phone that others share, and must prove their
-    identity before voting. `further_grids` are a grid worker's grids besides `grid`.
+    identity before voting. `further_grids` are a grid worker's grids besides `grid`. `by_window_code` means
+    that the session can only report and follow reports.
     """
 
     account_id: str
@@ -29,6 +30,7 @@ class Account(msgspec.Struct, frozen=True, kw_only=True):
     department: str | None
     shared_phone: bool = False
     further_grids: tuple[str, ...] = ()
+    by_window_code: bool | msgspec.UnsetType = msgspec.UNSET
 
 
 class SessionOpened(msgspec.Struct, frozen=True, kw_only=True):

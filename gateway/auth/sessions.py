@@ -15,7 +15,7 @@ from typing import Protocol
 import msgspec
 
 from chassis.local_time import local_day
-from chassis.principal import FURTHER_GRIDS, SHARED_PHONE, Principal
+from chassis.principal import FURTHER_GRIDS, SHARED_PHONE, WINDOW, Principal
 from contracts.appointments import Appointment, standing_on
 from contracts.registry.views.sessions import SessionEnd
 from contracts.retention import period_of
@@ -33,6 +33,8 @@ RESIDENT_LIFETIME = timedelta(days=180)
 ENDED_KEPT = period_of("gateway", "sessions")
 _CACHE_SIZE = 20_000
 _LONGEST_TOKEN = 100
+# Their ids travel with every request of a window code's session.
+_WINDOW_REPORTS = 20
 # The key of a program is accepted by Open311 alone.
 STAFF, DEPARTMENT, PROGRAM = "staff", "department", "program"
 
@@ -98,6 +100,7 @@ class Session(msgspec.Struct, frozen=True, kw_only=True):
             department=self.scope.get("department"),
             shared_phone=SHARED_PHONE.items() <= self.scope.items(),
             further_grids=tuple(self.scope.get(FURTHER_GRIDS, "").split()),
+            by_window_code=WINDOW in self.scope or msgspec.UNSET,
         )
 
 
@@ -216,7 +219,9 @@ class Sessions:
             kind=kind,
             account_id=account.account_id,
             roles=account.roles,
-            scope=_place_to_scope(account) | (SHARED_PHONE if account.shared_phone else {}),
+            scope=_place_to_scope(account)
+            | (SHARED_PHONE if account.shared_phone else {})
+            | ({WINDOW: ""} if account.by_window_code else {}),
             display_name=account.display_name,
             created_at=now,
             expires_at=now + (self._lifetime if device is None else ON_DEVICE),
@@ -244,6 +249,12 @@ class Sessions:
                 return None
         caller = cached.caller
         return caller if caller.session.expires_at > datetime.now(UTC) else None
+
+    def record_report(self, session: Session, case_id: str) -> None:
+        """Note that a window code's session has reported a case, which it may read even if confidential."""
+        reported = [*dict.fromkeys([*session.scope[WINDOW].split(), case_id])][-_WINDOW_REPORTS:]
+        scope = session.scope | {WINDOW: " ".join(reported)}
+        self._repository.record_place(msgspec.structs.replace(session, scope=scope))
 
     def ended(self, token: str) -> EndedSession | None:
         """Return why a token's session was revoked; None if it expired or no reason was recorded."""
@@ -281,6 +292,9 @@ class Sessions:
         return self._repository.forget_ended(after=ENDED_KEPT)
 
     def _is_stale(self, cached: _CachedCaller) -> bool:
+        if WINDOW in cached.caller.session.scope:
+            # Another process may just have recorded a report.
+            return True
         return cached.until < self._monotonic() or cached.revision < self._revision_for(cached.caller.session)
 
     def _revision_for(self, session: Session) -> int:
@@ -372,7 +386,9 @@ def _place_to_scope(at: _HasPlace) -> dict[str, str]:
 
 def _scope_after_move(session: Session, to: _HasPlace) -> dict[str, str]:
     """Return a session's scope with its place replaced by `to`."""
-    return _place_to_scope(to) | (SHARED_PHONE if session.account().shared_phone else {})
+    return _place_to_scope(to) | {
+        key: session.scope[key] for key in (*SHARED_PHONE, WINDOW) if key in session.scope
+    }
 
 
 def _has_token_format(token: str) -> bool:

@@ -51,6 +51,7 @@ household: { zh: "住址", en: "Home" }
 relation: { zh: "与户主关系", en: "Relation to the head" }
 valid_from: { zh: "入住日期", en: "Lives there since" }
 valid_to: { zh: "迁出日期", en: "Moved out on" }
+window_code: { zh: "窗口登录码", en: "Window code to sign in" }
 everything: { zh: "全部资料", en: "All data" }
 
 head: { zh: "户主", en: "Head" }

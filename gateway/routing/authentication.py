@@ -10,6 +10,7 @@ from gateway.auth.access import Access
 from gateway.auth.sessions import PROGRAM
 from gateway.http.headers import ACCOUNT
 from gateway.http.refusals import Unauthenticated
+from gateway.routing import window
 
 COOKIE = "qiaotou_session"
 _SCHEME = "bearer "
@@ -43,6 +44,8 @@ def authorize(access: Access, http_request: Request) -> None:
         and http_request.blueprint != _UPLOADS
     ):
         raise Unavailable
+    if found.principal.window_reports is not None:
+        window.limit(http_request)
 
 
 def _matches_account_header(http_request: Request, account_id: str) -> bool:

@@ -176,6 +176,12 @@ class CodeSignIn(OneTimeCode, _OnDevice):
     )
 
 
+class WindowCodeSignIn(_OnDevice):
+    """A window code: twelve digits."""
+
+    code = Text(required=True, load_only=True, validate=_length_validator(1, 32))
+
+
 class UploadForm(Strict):
     """The form of an upload. The declared kind is checked against the file."""
 

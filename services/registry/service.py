@@ -30,6 +30,7 @@ from services.registry.accounts import (
 from services.registry.accounts import handlers as accounts
 from services.registry.accounts import queries as accounts_queries
 from services.registry.accounts.codes import queries as codes
+from services.registry.accounts.codes import window as window_codes
 from services.registry.accounts.sessions import handlers as sessions
 from services.registry.accounts.sessions import queries as session_queries
 from services.registry.accounts.staffing import handlers as staffing
@@ -128,6 +129,7 @@ QUERIES = QueryProcessor(
         *second_factor_queries.QUERIES,
         *provider_queries.QUERIES,
         *codes.QUERIES,
+        *window_codes.QUERIES,
         *session_queries.QUERIES,
         *organisation.QUERIES,
         *district_queries.QUERIES,

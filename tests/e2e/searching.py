@@ -39,6 +39,7 @@ from tests.e2e.planting import (
 WRITING_POSTS = re.compile(
     rf"{API}/(sessions|second-factor|invitations|invitation-slips|staff-lists|me/password|me/contacts)(/.*)?"
     rf"|{API}/(accounts/[^/]+/invitations|messages/[^/]+/read|votes/[^/]+/ballots)"
+    rf"|{API}/people/[^/]+/window-codes"
     r"|/open311/v2/requests.*"
 )
 # These only narrow or continue a list.

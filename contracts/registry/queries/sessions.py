@@ -12,7 +12,7 @@ from contracts.registry.views.people import (
     CodeRequested,
     PhoneHolders,
 )
-from contracts.registry.views.sessions import SessionStatus, SignOuts
+from contracts.registry.views.sessions import CodeDelivery, SessionStatus, SignOuts, WindowCode
 
 
 class RequestCode(RegistryWritingQuery[CodeRequested]):
@@ -37,6 +37,26 @@ class ListPhoneHolders(RegistryWritingQuery[PhoneHolders]):
 
     method: ClassVar[str] = "phone_holders"
     request_id: UUID
+    code: str
+
+
+class GetCodeDelivery(RegistryQuery[CodeDelivery]):
+    """Whether one-time codes can be sent to phones."""
+
+    method: ClassVar[str] = "code_delivery"
+
+
+class HandOutWindowCode(RegistryWritingQuery[WindowCode]):
+    """Make a window code 窗口登录码 for a person of your community, and log that you did."""
+
+    method: ClassVar[str] = "hand_out_window_code"
+    person_id: UUID
+
+
+class SignInByWindowCode(RegistryWritingQuery[AccountView]):
+    """Sign a resident in with a window code, and return the account."""
+
+    method: ClassVar[str] = "sign_in_by_window_code"
     code: str
 
 

@@ -52,3 +52,16 @@ class SignedOut(msgspec.Struct, frozen=True, kw_only=True):
     """The person who was signed out."""
 
     person_id: UUID
+
+
+class WindowCode(msgspec.Struct, frozen=True, kw_only=True):
+    """A code of twelve digits with which a resident signs in once. Only this answer has it."""
+
+    code: str
+    valid_minutes: int
+
+
+class CodeDelivery(msgspec.Struct, frozen=True, kw_only=True):
+    """Whether codes can be sent to phones. If not, residents get one at the window."""
+
+    by_phone: bool

@@ -4,25 +4,36 @@ from typing import Any
 from uuid import UUID
 
 from flask import Response, request
+from msgspec import UNSET
 
 from contracts.registry.queries.accounts import CheckPassword, ListDemoLogins
-from contracts.registry.queries.sessions import ListPhoneHolders, RequestCode, SignInByCode
+from contracts.registry.queries.sessions import (
+    GetCodeDelivery,
+    HandOutWindowCode,
+    ListPhoneHolders,
+    RequestCode,
+    SignInByCode,
+    SignInByWindowCode,
+)
 from contracts.registry.views.accounts import AccountView
 from contracts.registry.views.people import CodeRequested, PhoneHolders
+from contracts.registry.views.sessions import WindowCode
+from contracts.vocabulary import Role
 from gateway.answers import Account, Me, SessionOpened
-from gateway.app_services import app_services, caller, send_query
+from gateway.app_services import PASSWORD_TIMEOUT_S, app_services, caller, send_query
 from gateway.auth import devices, limits
-from gateway.auth.access import PUBLIC, SIGNED_IN
+from gateway.auth.access import PUBLIC, SIGNED_IN, only
 from gateway.auth.devices import DeviceSessions
 from gateway.auth.sessions import STAFF, Session
 from gateway.http.responses import answer
 from gateway.routing.authentication import COOKIE
 from gateway.routing.routes import Routes
-from gateway.schemas.bodies import CodeRequest, CodeSignIn, Credentials, OneTimeCode
+from gateway.schemas.bodies import CodeRequest, CodeSignIn, Credentials, OneTimeCode, WindowCodeSignIn
 
 routes = Routes("sessions", "Signing in and out.")
 
 routes.query("/sessions/demo", ListDemoLogins, PUBLIC)
+routes.query("/sessions/code-delivery", GetCodeDelivery, PUBLIC)
 
 
 @routes.view(
@@ -51,7 +62,7 @@ def open_session(credentials: dict[str, Any]) -> Response:
     Only this answer has the token. Programs send it as `Authorization: Bearer`; browsers use the cookie.
     """
     device = credentials.pop("device")
-    return start_session(send_query(CheckPassword(**credentials)), device)
+    return start_session(send_query(CheckPassword(**credentials), timeout_s=PASSWORD_TIMEOUT_S), device)
 
 
 @routes.view(
@@ -112,6 +123,39 @@ def open_residents_session(body: dict[str, Any]) -> Response:
     return start_session(send_query(SignInByCode(**body)), device)
 
 
+@routes.view(
+    "POST",
+    "/people/<uuid:person_id>/window-codes",
+    only(Role.CLERK, Role.COMMITTEE),
+    answer=WindowCode,
+    status=201,
+    keyed=False,
+    problems=("not_found",),
+)
+def hand_out_window_code(person_id: UUID) -> Response:
+    """Make a code for a person who stands at the window. It ends their earlier one, and is logged."""
+    return answer(send_query(HandOutWindowCode(person_id=person_id)), status=201)
+
+
+@routes.view(
+    "POST",
+    "/sessions/window",
+    PUBLIC,
+    body=WindowCodeSignIn,
+    answer=SessionOpened,
+    status=201,
+    keyed=False,
+    problems=("wrong_code", "too_many_requests"),
+    headers=("Set-Cookie",),
+    example={"code": "042137965508"},
+)
+@limits.guarded
+def open_window_session(body: dict[str, Any]) -> Response:
+    """Sign a resident in by a window code. The session can only report and follow reports."""
+    found = send_query(SignInByWindowCode(code=body["code"]))
+    return start_session(found, body["device"], by_window_code=True)
+
+
 @routes.view("GET", "/me", SIGNED_IN, answer=Me)
 def who_am_i() -> Response:
     """Return the account that is signed in, with its roles and its place."""
@@ -152,7 +196,7 @@ def end_session() -> Response:
     return response
 
 
-def start_session(found: AccountView, device: str | None) -> Response:
+def start_session(found: AccountView, device: str | None, *, by_window_code: bool = False) -> Response:
     """Open a session for an account and return it as the response."""
     account = Account(
         account_id=str(found.account_id),
@@ -161,7 +205,9 @@ def start_session(found: AccountView, device: str | None) -> Response:
         community=found.community,
         grid=found.grid,
         department=found.department,
-        shared_phone=found.shared_phone,
+        # The services refuse an unproven resident's ballots and data too.
+        shared_phone=found.shared_phone or by_window_code,
+        by_window_code=by_window_code or UNSET,
     )
     token, session = app_services().sessions.open(
         account=account,

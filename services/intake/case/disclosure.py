@@ -40,6 +40,12 @@ class Disclosure(NamedTuple):
 OF_OTHER_RESIDENTS = Disclosure(access=Access.PROGRESS)
 
 
+def is_kept_from_window(principal: Principal, case: Case) -> bool:
+    """Return whether a case is hidden from its own reporter, because a clerk may hold this session."""
+    allowed = principal.window_reports
+    return allowed is not None and case.confidential and case.case_id not in allowed
+
+
 def may_read(principal: Principal, case: Case) -> bool:
     """Return whether a caller who can see the case may also read the original report."""
     if not case.confidential:
@@ -49,7 +55,7 @@ def may_read(principal: Principal, case: Case) -> bool:
 
 def disclosure_for(principal: Principal, case: Case) -> Disclosure | None:
     """Return how much of a case its reporter or the staff may see; None for any other caller."""
-    if not visibility_of(principal).sees(case.access_scope):
+    if not visibility_of(principal).sees(case.access_scope) or is_kept_from_window(principal, case):
         return None
     exactly = may_see_location(principal, case.access_scope)
     if not may_read(principal, case):

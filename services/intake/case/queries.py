@@ -50,6 +50,7 @@ from services.intake.case.disclosure import (
     Disclosure,
     department_disclosure,
     disclosure_for,
+    is_kept_from_window,
     merged_disclosure,
 )
 from services.intake.case.errors import ReporterUnknown
@@ -295,7 +296,7 @@ def _load_visible(
     A department role grants access only if `to_departments` is true. Raises: NotFound.
     """
     case = reads.case_of(connection, case_id)
-    if case is None:
+    if case is None or is_kept_from_window(principal, case):
         raise NotFound
     disclosure = _disclosure_by_role(principal, case) if to_departments else disclosure_for(principal, case)
     if disclosure is not None:

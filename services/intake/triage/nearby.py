@@ -12,7 +12,13 @@ from contracts.intake.views.cases import NearbyCase, NearbyCases
 from contracts.vocabulary import Point
 from services.intake.case import reads, validation
 from services.intake.case.case import Case
-from services.intake.case.disclosure import OF_OTHER_RESIDENTS, Disclosure, disclosure_for, visible_copy
+from services.intake.case.disclosure import (
+    OF_OTHER_RESIDENTS,
+    Disclosure,
+    disclosure_for,
+    is_kept_from_window,
+    visible_copy,
+)
 from services.intake.case.lifecycle import Step, roles_of
 from services.intake.case.masking import masked
 from services.intake.case.reads import Support
@@ -49,6 +55,7 @@ def nearby_cases(database: Database, principal: Principal, query: ListNearbyCase
             _as_visible(each, principal)
             for each in reads.open_near(connection, draft, since=now - LATELY)
             if not each.confidential or each.is_reported_by(principal.account)
+            if not is_kept_from_window(principal, each)
         )
         found = best_matches(cases, draft, now=now, most=MOST)
         support = reads.support_of_each(connection, [each.case.case_id for each in found], principal.account)

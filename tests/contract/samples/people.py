@@ -15,6 +15,7 @@ from contracts.registry.commands.people import (
 from contracts.registry.views import imports, people
 from contracts.registry.views.imports import ImportState
 from contracts.registry.views.people import CallerNoted
+from contracts.registry.views.sessions import CodeDelivery, WindowCode
 from tests.contract.samples.common import AT, COMMAND, DAY, LATER, PERSON, UNIT, WORKER
 
 COMMANDS = (
@@ -148,5 +149,7 @@ ANSWERS = (
     imports.ImportFile(content=b"encrypted"),
     imports.ImportSample(content=b"a workbook"),
     imports.ImportKey(public=b"a public key"),
+    CodeDelivery(by_phone=True),
+    WindowCode(code="042137965508", valid_minutes=30),
     people.CodeRequested(request_id=COMMAND, expires_at=LATER),
 )

@@ -1,5 +1,6 @@
 import base64
 import json
+import re
 import threading
 from http.server import BaseHTTPRequestHandler, HTTPServer
 
@@ -12,7 +13,7 @@ from services.registry.messaging import sender as delivery
 from services.registry.messaging.delivery import contact_repository
 from services.registry.messaging.delivery.settings import WrongDeliverySettingsError, read
 from tests.integration.registry.delivering import configure, forget_settings
-from tests.integration.registry.test_codes import PHONE
+from tests.integration.registry.test_codes import PHONE, ask, sign_in
 from tests.integration.registry.test_notices import PERSON, a_notice, district, hear, told
 from tests.support.messages import rows
 
@@ -95,3 +96,12 @@ def test_no_channel_reaches_somebody_who_has_died(district, receiver):
 def test_a_wrong_setting_is_named(url, secret, named):
     with pytest.raises(WrongDeliverySettingsError, match=f"QIAOTOU_FORWARD_{named}"):
         read({"QIAOTOU_FORWARD_URL": url, "QIAOTOU_FORWARD_SECRET": secret})
+
+
+def test_without_a_provider_a_resident_signs_in_by_the_code_that_was_forwarded(district, receiver):
+    asked = ask(district)
+    delivery.send_due(district, WEBHOOK)
+    ((_, _, body),) = receiver.received
+    data = json.loads(body)["data"]
+    assert (data["to"], data["template"]) == (f"tel:{PHONE}", "code")
+    assert sign_in(district, asked, re.search(r"\d{6}", data["text_zh"])[0]).account_id == PERSON

@@ -24,10 +24,11 @@ from contracts.registry.queries.people import (
     RevealPerson,
 )
 from contracts.registry.queries.privacy import HandOutRecord
-from contracts.registry.queries.sessions import ListSignOuts
+from contracts.registry.queries.sessions import HandOutWindowCode, ListSignOuts
 from contracts.registry.views.people import ImportKind, Revealable
 from contracts.vocabulary import Role
 from gateway.policy import POLICY
+from services.registry.accounts.codes import window
 from services.registry.accounts.sessions.queries import list_sign_outs
 from services.registry.privacy import own_data
 from services.registry.residents.imports import handlers as importing
@@ -98,6 +99,9 @@ ROUTES: dict[tuple[str, str], Ask] = {
     ),
     ("GET", "/people/<uuid:person_id>/sign-outs"): lambda database, by, person_id: list_sign_outs(
         database, by, ListSignOuts(person_id=person_id)
+    ),
+    ("POST", "/people/<uuid:person_id>/window-codes"): lambda database, by, person_id: window.hand_out(
+        database, Context(principal=by, correlation_id="t"), HandOutWindowCode(person_id=person_id)
     ),
     ("POST", "/people/<uuid:person_id>/reveal"): revealed,
     ("POST", "/people/<uuid:person_id>/data"): handed_out,

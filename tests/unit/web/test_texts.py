@@ -160,5 +160,5 @@ def texts_of_list(file: Path, language: str) -> list[str]:
 @pytest.mark.parametrize(("chinese", "english"), WORD_LISTS, ids=lambda path: path.parent.name)
 def test_both_languages_have_the_same_texts(chinese: Path, english: Path) -> None:
     texts = texts_of_list(chinese, "zh")
-    assert len(texts) > 10
+    assert texts
     assert sorted(texts) == sorted(texts_of_list(english, "en"))

@@ -37,6 +37,7 @@ function tabsOf(): (keyof typeof ICONS)[] {
   if (may('department')) return ['orders', 'messages', 'me']
   if (may('grid_worker')) return ['report', 'today', 'records', 'messages', 'me']
   if (may('clerk') || may('committee')) return ['cases', 'orders', 'messages', 'me']
+  if (account.value?.by_window_code) return ['report', 'records', 'me']
   return may('resident') ? ['report', 'decide', 'records', 'messages', 'me'] : ['cases', 'messages', 'me']
 }
 </script>

@@ -2,6 +2,7 @@
 import { ref } from 'vue'
 import { waiting } from '../outbox/outbox'
 import { account, may, signOut } from '../shell/session'
+import { t } from '../shell/window/words'
 import Switch from '../ui/Switch.vue'
 import { inChinese, speak, words } from '../words/words'
 import Frame from './Frame.vue'
@@ -10,6 +11,7 @@ import Sessions from './Sessions.vue'
 const elder = ref('elder' in document.documentElement.dataset)
 const safe = ref(false)
 const isStaff = !may('resident')
+const isLimited = !!account.value?.by_window_code
 const startsOffline = 'serviceWorker' in navigator
 void navigator.storage?.persisted?.().then(answer => (safe.value = answer))
 
@@ -29,6 +31,7 @@ function toggleElder() {
 <template>
   <Frame>
     <h1>{{ account?.display_name }}</h1>
+    <p v-if="isLimited" class="soft">{{ t.limits }}</p>
     <ul>
       <li>
         <div><p class="label">{{ words.elderMode }}</p><p class="soft">{{ words.elderModeHow }}</p></div>
@@ -41,15 +44,15 @@ function toggleElder() {
       <li>
         <div><p class="label">{{ words.storage }}</p><p class="soft">{{ safe ? words.storageSafe : words.storageAtRisk }}</p><p v-if="!startsOffline" class="soft">{{ words.noOfflineStart }}</p></div>
       </li>
-      <li><div><a href="/notifications">{{ words.notifications }}</a><p class="soft">{{ words.notificationsHow }}</p></div></li>
-      <li v-if="!isStaff"><div><a href="/data">{{ words.ownData }}</a><p class="soft">{{ words.ownDataHow }}</p></div></li>
+      <li v-if="!isLimited"><div><a href="/notifications">{{ words.notifications }}</a><p class="soft">{{ words.notificationsHow }}</p></div></li>
+      <li v-if="!isStaff && !isLimited"><div><a href="/data">{{ words.ownData }}</a><p class="soft">{{ words.ownDataHow }}</p></div></li>
       <li v-if="isStaff"><a href="/security">{{ words.security }}</a></li>
       <li v-if="may('operator')"><a href="/accounts">{{ words.staffAccounts }}</a></li>
       <li v-if="may('operator')"><a href="/reference">{{ words.referenceData }}</a></li>
       <li v-if="may('hotline') || may('clerk')"><a href="/desk/calls">{{ words.calls }}</a></li>
       <li v-if="may('clerk') || may('committee')"><a href="/people">{{ words.residents }}</a><a href="/people#file">{{ words.importFile }}</a></li>
     </ul>
-    <Sessions />
+    <Sessions v-if="!isLimited" />
     <p v-if="waiting.length" class="soft">{{ words.signOutWaits(waiting.length) }}</p>
     <button type="button" class="button" @click="end">{{ words.signOut }}</button>
   </Frame>

@@ -3,6 +3,8 @@ import { computed, defineAsyncComponent } from 'vue'
 import { readList } from '../api/answers'
 import { url } from '../api/routes'
 import { connection, entries } from '../outbox/outbox'
+import { account } from '../shell/session'
+import { t } from '../shell/window/words'
 import Emergency from '../ui/Emergency.vue'
 import Listing from '../ui/Listing.vue'
 import { words } from '../words/words'
@@ -53,5 +55,6 @@ const isTicked = computed(() => kept.value.some(({ state, body }) => state !== '
     <Listing :reading="cases" :empty="!cases.answer.value?.items.length && !kept.length" :nothing="words.nothingYet">
       <CaseRows :page="cases.answer.value" />
     </Listing>
+    <p v-if="account?.by_window_code" class="soft">{{ t.limits }}</p>
   </Frame>
 </template>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, onScopeDispose, ref, shallowRef } from 'vue'
+import { computed, defineAsyncComponent, onScopeDispose, ref, shallowRef } from 'vue'
 import { attempt } from '../api/attempt'
 import { Problem } from '../api/call'
 import { api } from '../api/client'
@@ -38,7 +38,18 @@ ask(
   () => api.get('/sessions/provider'),
   ({ name }) => (provider.value = name),
 )
-const action = computed(() => (asStaff.value || requested.value ? words.signIn : words.sendCode))
+const WindowSignIn = defineAsyncComponent(() => import('./window/WindowSignIn.vue'))
+const windowForm = ref<{ signIn(): Promise<void> }>()
+const atWindow = ref(false)
+const byPhone = ref(true)
+ask(
+  () => api.get('/sessions/code-delivery'),
+  answer => {
+    byPhone.value = answer.by_phone
+    atWindow.value ||= !answer.by_phone
+  },
+)
+const action = computed(() => (asStaff.value || atWindow.value || requested.value ? words.signIn : words.sendCode))
 
 /** Ask until the system answers. */
 function ask<Answer>(request: () => Promise<Answer>, use: (answer: Answer) => void) {
@@ -65,6 +76,7 @@ function startAgain() {
 const submit = () =>
   run(async () => {
     if (asStaff.value) await signIn(login.value.trim(), password.value, factor.value)
+    else if (atWindow.value) await windowForm.value?.signIn()
     else if (requested.value) await byCode()
     else
       requested.value = (
@@ -128,6 +140,7 @@ function run(enter: () => Promise<void>) {
           <input id="factor" v-model="factor" class="input" autocomplete="one-time-code" autocapitalize="characters" v-bind="CredentialsLimits.code" required>
         </div>
       </template>
+      <WindowSignIn v-else-if="atWindow" ref="windowForm" :by-phone="byPhone" @leave="atWindow = false" />
       <template v-else>
         <div class="field">
           <label for="phone">{{ words.phone }}</label>
@@ -153,6 +166,7 @@ function run(enter: () => Promise<void>) {
       <button v-if="asStaff && provider" type="button" class="button" :disabled="sending.busy" @click="run(leaveForProvider)">
         {{ words.signInWith(provider) }}
       </button>
+      <button v-if="!asStaff && !atWindow" type="button" class="button plain" @click="atWindow = true">{{ words.windowCode }}</button>
       <a v-if="!account" class="public" href="/public/">{{ words.publicSite }}</a>
       <section v-if="people.length && !account" class="demo">
         <h2>{{ words.demoPeople }}</h2>

@@ -132,7 +132,7 @@ watch(endReason, async reason => {
 /** They report and check where something is wrong, on whatever screen. */
 const WITHOUT_DESK = ['resident', 'grid_worker']
 
-async function enter(who: Account): Promise<void> {
+export async function enter(who: Account): Promise<void> {
   callAs(who.account_id)
   categories.value = (await fact('categories')) ?? []
   places.value = (await fact('places')) ?? []
@@ -148,7 +148,7 @@ async function enter(who: Account): Promise<void> {
   void refreshFacts()
   void afterTheUrgent().then(eraseExpiredCopies)
   setTimeout(keepDaysWork, DAYS_WORK_AFTER_MS)
-  follow(refreshAccount)
+  if (!who.by_window_code) follow(refreshAccount)
   // Asked once there is something to lose; Chrome decides by itself, Firefox asks the person.
   void navigator.storage?.persist?.()
 }

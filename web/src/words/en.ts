@@ -17,6 +17,7 @@ export const en: typeof zh = {
   asResident: 'Residents',
   asStaff: 'Staff',
   phone: 'Phone number',
+  windowCode: 'Use a window code',
   sendCode: 'Send me a code',
   whichOfYou: 'Several people have this phone. Who are you?',
   bornIn: (year: number): string => `born in ${year}`,

@@ -17,6 +17,7 @@ export const zh = {
   asResident: '居民',
   asStaff: '工作人员',
   phone: '手机号',
+  windowCode: '用窗口领取的码',
   sendCode: '获取验证码',
   whichOfYou: '这个手机号有几人共用，您是哪一位？',
   bornIn: (year: number): string => `${year}年生`,

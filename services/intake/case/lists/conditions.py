@@ -140,8 +140,7 @@ def filter_condition(listing: Listing, behind: Cursor | None) -> str:
         _OF_STREET: listing.filters.street,
     }
     terms += [term for term, value in by_value.items() if value is not None]
-    if listing.filters.confidential is not None:
-        terms.append(IS_CONFIDENTIAL if listing.filters.confidential else f"NOT {IS_CONFIDENTIAL}")
+    terms += _confidentiality_conditions(listing.filters)
     if listing.filters.to_redact:
         terms.append(_TO_REDACT)
     if listing.filters.callers:
@@ -149,6 +148,13 @@ def filter_condition(listing: Listing, behind: Cursor | None) -> str:
     if behind is not None:
         terms.append(after_cursor("c", listing))
     return " AND ".join(terms) or "true"
+
+
+def _confidentiality_conditions(filters: Filters) -> Iterator[str]:
+    if filters.confidential is not None:
+        yield IS_CONFIDENTIAL if filters.confidential else f"NOT {IS_CONFIDENTIAL}"
+    if filters.window_reports is not None:
+        yield f"(NOT {IS_CONFIDENTIAL} OR c.case_id = ANY(%(window_reports)s::uuid[]))"
 
 
 def after_cursor(table: str, listing: Listing) -> str:
@@ -264,6 +270,8 @@ def sql_parameters(listing: Listing) -> dict[str, Any]:
         parameters |= {"settled": sorted(guards.NOTHING_TO_ADD), "resting": guards.REOPENING_PERIOD}
     if filters.handed_to is not None:
         parameters |= {"handed_to": filters.handed_to}
+    if filters.window_reports is not None:
+        parameters |= {"window_reports": list(filters.window_reports)}
     if filters.callers:
         parameters |= {"callers": list(filters.callers)}
     if filters.ever_in is not None:

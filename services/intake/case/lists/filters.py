@@ -33,6 +33,7 @@ class Filters(msgspec.Struct, frozen=True, kw_only=True):
     cases that are, or once were, in that community or grid. `to_redact` selects confidential cases that are
     assigned to a department but not yet redacted. `callers` selects what the hotline took from these people.
     `street` selects the cases of the communities that belong to the street office of this name.
+    `window_reports`, unless None, leaves out all confidential cases but these.
     """
 
     state: State | None = None
@@ -52,6 +53,7 @@ class Filters(msgspec.Struct, frozen=True, kw_only=True):
     to_redact: bool = False
     callers: tuple[UUID, ...] = ()
     street: str | None = None
+    window_reports: tuple[UUID, ...] | None = None
 
 
 def parse_filters(principal: Principal, request: ListCases | ExportFilters, *, mine: bool = False) -> Filters:
@@ -81,6 +83,7 @@ def parse_filters(principal: Principal, request: ListCases | ExportFilters, *, m
         confidential=request.confidential if isinstance(request, ListCases) else None,
         to_redact=isinstance(request, ListCases) and request.to_redact,
         street=_parse_street(request.street) if isinstance(request, ListCases) else None,
+        window_reports=principal.window_reports,
     )
 
 

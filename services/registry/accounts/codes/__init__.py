@@ -1,1 +1,1 @@
-"""One-time codes for signing in: sent to a resident's phone, six digits, valid for ten minutes."""
+"""One-time codes for signing in: sent to a resident's phone, or handed out at the window."""

@@ -13,12 +13,13 @@ from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import local_day
 from chassis.principal import the_system
-from chassis.processing.queries import answer_in_context
+from chassis.processing.queries import answer_anyone, answer_in_context
 from chassis.refusal import Invalid, Refusal, Unavailable
 from contracts.envelope import uuid7
-from contracts.registry.queries.sessions import ListPhoneHolders, RequestCode, SignInByCode
+from contracts.registry.queries.sessions import GetCodeDelivery, ListPhoneHolders, RequestCode, SignInByCode
 from contracts.registry.views.accounts import AccountView
 from contracts.registry.views.people import CodeRequested, PhoneHolder, PhoneHolders
+from contracts.registry.views.sessions import CodeDelivery
 from contracts.retention import period_of
 from services.registry import metrics
 from services.registry.accounts.account import check
@@ -29,7 +30,14 @@ from services.registry.accounts.handlers import define_account, posting_of
 from services.registry.accounts.repository import AccountStore
 from services.registry.accounts.sessions import repository as sessions
 from services.registry.accounts.sessions.handlers import account_for
-from services.registry.messaging.delivery.message import Channel, Delivery, Template, TextMessage
+from services.registry.messaging.delivery.message import (
+    Channel,
+    Content,
+    Delivery,
+    Template,
+    TextMessage,
+    WebhookMessage,
+)
 from services.registry.messaging.delivery.repository import Deliveries
 from services.registry.messaging.delivery.settings import configured
 from services.registry.residents.people import masking
@@ -52,8 +60,8 @@ def request_code(database: Database, context: Context, query: RequestCode) -> Co
     """
     if not is_phone(query.phone, demo=True):
         raise Invalid("enter a phone number, digits only", field="phone")
-    by_sms, outlet = configured(Channel.SMS), sink()
-    if not by_sms and outlet is None:
+    channel, outlet = _channel(), sink()
+    if channel is None and outlet is None:
         raise Unavailable("codes cannot be sent here; please go to the community service centre")
     request_id, code = uuid4(), f"{secrets.randbelow(10**DIGITS):0{DIGITS}d}"
     phone_index = b"".join(person_settings().vault.person_indexes(query.phone, column="phone"))
@@ -71,11 +79,20 @@ def request_code(database: Database, context: Context, query: RequestCode) -> Co
             person_id=next(iter(holders)) if len(holders) == 1 else None,
             code_hash=_hash_code(request_id, code),
         )
-        if by_sms and holders:
-            uow.store(Deliveries).append(_code_delivery(request_id, phone=query.phone, code=code))
-    if not by_sms and outlet is not None and holders:
+        if channel is not None and holders:
+            uow.store(Deliveries).append(_code_delivery(request_id, channel, phone=query.phone, code=code))
+    if channel is not Channel.SMS and outlet is not None and holders:
         outlet.send(request_id, code)
     return CodeRequested(request_id=request_id, expires_at=made + LIFETIME)
+
+
+def code_delivery(_database: Database, _query: GetCodeDelivery) -> CodeDelivery:
+    """Return whether codes can be sent to phones."""
+    return CodeDelivery(by_phone=_channel() is not None or sink() is not None)
+
+
+def _channel() -> Channel | None:
+    return next(filter(configured, (Channel.SMS, Channel.WEBHOOK)), None)
 
 
 def sign_in(database: Database, context: Context, query: SignInByCode) -> AccountView:
@@ -107,10 +124,10 @@ def _sign_in(query: SignInByCode, uow: UnitOfWork) -> AccountView | Refusal:
         return ProofNeeded()
     repository.use(uow.connection, query.request_id)
     if len(holders) == 1:
-        return _refresh_account(person, uow)
+        return refresh_account(person, uow)
     if end and (len(end) != PROOF or not (person.id_number or "").endswith(end)):
         return WrongProof()
-    return msgspec.structs.replace(_refresh_account(person, uow), shared_phone=not end)
+    return msgspec.structs.replace(refresh_account(person, uow), shared_phone=not end)
 
 
 def _still_has_phone(person: Person, request_id: UUID, uow: UnitOfWork) -> bool:
@@ -151,13 +168,22 @@ def forget_old_codes(database: Database) -> None:
         repository.delete_old(uow.connection, window=period_of("registry", "login_code"))
 
 
-def _code_delivery(request_id: UUID, *, phone: str, code: str) -> Delivery:
-    """Build the delivery that sends a code by text message."""
-    content = TextMessage(phone=phone, template=Template.CODE, values={"code": code})
+def _code_delivery(request_id: UUID, channel: Channel, *, phone: str, code: str) -> Delivery:
+    """Build the delivery that sends a code by text message, or to the district's webhook."""
+    content: Content = TextMessage(phone=phone, template=Template.CODE, values={"code": code})
+    if channel is Channel.WEBHOOK:
+        content = WebhookMessage(
+            to=f"tel:{phone}",
+            template=Template.CODE,
+            text_zh=f"您的登录验证码为{code}，10分钟内有效。请勿告诉他人。",
+            text_en=f"Your code to sign in is {code}. It is valid for ten minutes; tell it to nobody.",
+            link="",
+            urgent=False,
+        )
     return Delivery(delivery_id=request_id, content=content, lifetime=LIFETIME)
 
 
-def _refresh_account(person: Person, uow: UnitOfWork) -> AccountView:
+def refresh_account(person: Person, uow: UnitOfWork) -> AccountView:
     """Create or update a resident's account, in the community where they live or own property."""
     revision = sessions.revision(uow.connection)
     known = uow.store(AccountStore).get(person.person_id)
@@ -175,6 +201,7 @@ def _hash_code(request_id: UUID, code: str) -> bytes:
 
 
 QUERIES = (
+    answer_anyone(GetCodeDelivery, code_delivery),
     answer_in_context(RequestCode, request_code),
     answer_in_context(SignInByCode, sign_in),
     answer_in_context(ListPhoneHolders, phone_holders),

@@ -12,7 +12,7 @@ metadata = sa.MetaData()
 _TIME = TIMESTAMP(timezone=True)
 
 # Only keyed hashes are stored; without the key, six digits cannot be guessed from them. `phone_index` has all
-# hashes under which the holders of the phone may be stored.
+# hashes under which the holders of the phone may be stored. For a window code it is a hash of the person.
 codes = sa.Table(
     "login_code",
     metadata,
@@ -40,6 +40,13 @@ _TRY = sa.text(
 )
 _PHONE = sa.text("SELECT phone_index FROM login_code WHERE request_id = :request_id")
 _USE = sa.text("UPDATE login_code SET used_at = clock_timestamp() WHERE request_id = :request_id")
+_END = sa.text(
+    "UPDATE login_code SET used_at = clock_timestamp() WHERE phone_index = :phone_index AND used_at IS NULL"
+)
+_TAKE = sa.text(
+    "UPDATE login_code SET used_at = clock_timestamp() WHERE request_id = :request_id AND used_at IS NULL "
+    "AND requested_at > clock_timestamp() - :lifetime RETURNING person_id, code_hash"
+)
 _FORGET = sa.text("DELETE FROM login_code WHERE requested_at <= clock_timestamp() - :window")
 
 
@@ -104,6 +111,17 @@ def phone_of(connection: Connection, request_id: UUID) -> bytes:
 def use(connection: Connection, request_id: UUID) -> None:
     """Mark a code as used; it is valid only once."""
     connection.execute(_USE, {"request_id": request_id})
+
+
+def end_all(connection: Connection, phone_index: bytes) -> None:
+    """Mark all codes that are stored under a hash as used."""
+    connection.execute(_END, {"phone_index": phone_index})
+
+
+def take(connection: Connection, request_id: UUID, *, lifetime: timedelta) -> tuple[UUID, bytes] | None:
+    """Use a window code up, and return its person and its hash; None if it is unknown, used or expired."""
+    row = connection.execute(_TAKE, {"request_id": request_id, "lifetime": lifetime}).one_or_none()
+    return None if row is None else (row[0], bytes(row[1]))
 
 
 def delete_old(connection: Connection, *, window: timedelta) -> None:

@@ -14,13 +14,14 @@ import HandOut from './HandOut.vue'
 import { isKeeper } from './found'
 import Move from './Move.vue'
 import SignOut from './SignOut.vue'
+import WindowCode from './WindowCode.vue'
 import { t } from './words'
 
 /** What is on record of somebody, what it was before, who has seen it without a mask; a correction, a move. */
 const props = defineProps<{ person: PersonView; requests: DataRequestItem[] }>()
 const emit = defineEmits<{ changed: []; deleted: []; choose: [key: string] }>()
 
-const STEPS = { correct: Correct, move: Move, handOut: HandOut, ask: Ask, signOut: SignOut }
+const STEPS = { correct: Correct, move: Move, handOut: HandOut, ask: Ask, signOut: SignOut, windowCode: WindowCode }
 const step = ref<keyof typeof STEPS>()
 const corrections = ref<CorrectionPage['items']>([])
 const reveals = ref<RevealPage['items']>([])
@@ -88,6 +89,7 @@ function finish(what: string, isDeleted = false) {
         <button v-if="!person.died_on" type="button" class="button" @click="step = 'move'">{{ t.moveOut }}</button>
         <button type="button" class="button" @click="step = 'handOut'">{{ t.handOut }}</button>
         <button type="button" class="button" @click="step = 'ask'">{{ t.noteRequest }}</button>
+        <button v-if="!person.died_on" type="button" class="button" @click="step = 'windowCode'">{{ t.windowCode }}</button>
         <button v-if="!person.died_on" type="button" class="button" @click="step = 'signOut'">{{ t.signOut }}</button>
       </template>
     </aside>

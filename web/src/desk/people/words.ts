@@ -62,6 +62,7 @@ const zh = {
     died_on: '死亡日期',
     valid_from: '入住日期',
     valid_to: '迁出日期',
+    window_code: '窗口登录码',
     everything: '全部资料',
     home_notes: '走访和关怀记录',
   } as Record<string, string>,
@@ -143,6 +144,14 @@ const zh = {
   isNoted: '申请已登记。',
 
   // Signing somebody out
+  windowCode: '发放窗口登录码',
+  windowCodeHow:
+    '供收不到短信验证码的居民登录。请先核对本人证件。用它登录只能上报和查看办理进展，不能投票，也看不到个人资料和以前的保密件。发放会留下记录，居民本人可以查到。',
+  makeWindowCode: '已核对本人，生成登录码',
+  windowCodeUse: (minutes: number): string =>
+    `请居民在登录页的“窗口登录码”处输入。${minutes}分钟内有效，只能用一次，关闭后不再显示。`,
+  windowCodeDone: '已交给本人',
+  windowCodeGiven: '已发放窗口登录码。',
   signOut: '退出所有设备',
   signOutHow: '此人在所有手机和电脑上的登录立即失效，微信绑定一并解除。本人可以用验证码重新登录。',
   signOutPhone: '手机丢失或号码已归别人的，请同时更正或删除电话，否则对方还能收到验证码。',
@@ -214,6 +223,7 @@ const en: typeof zh = {
     valid_from: 'Lives there since',
     valid_to: 'Moved out on',
     everything: 'All data',
+    window_code: 'Window code to sign in',
     home_notes: 'Notes of visits and care',
   },
   idKinds: {
@@ -289,6 +299,14 @@ const en: typeof zh = {
   note: 'Note the request',
   isNoted: 'The request is noted.',
 
+  windowCode: 'Hand out a window code',
+  windowCodeHow:
+    'For a resident who cannot get a code by phone. Check their identity document first. With it they can only report and follow reports: not vote, nor read their data or earlier confidential reports. It is recorded, and the resident can see that.',
+  makeWindowCode: 'I have checked; make the code',
+  windowCodeUse: minutes =>
+    `The resident enters it as the window code on the sign-in page. It works once, within ${minutes} minutes, and is not shown again.`,
+  windowCodeDone: 'Handed over',
+  windowCodeGiven: 'The window code is handed out.',
   signOut: 'Sign out everywhere',
   signOutHow:
     'This ends their sessions on every phone and computer, and their WeChat link. They can sign in again with a code.',

@@ -1,0 +1,73 @@
+"""Limits a session that was opened with a window code to reporting and following reports.
+
+The clerk who handed the code out could have used it. A route is closed to such a session until it is listed
+here.
+"""
+
+from http import HTTPStatus
+
+from flask import Request, Response, after_this_request
+
+from chassis.refusal import Forbidden
+from contracts.intake.queries import GetCase
+from gateway.app_services import app_services, caller, send_query
+
+_REPORT = "cases.report_case"
+ALLOWED = frozenset(
+    {
+        "sessions.who_am_i",
+        "sessions.end_session",
+        # Reporting
+        _REPORT,
+        "media.upload",
+        "uploads.begin_upload",
+        "uploads.upload_state",
+        "uploads.add_piece",
+        "uploads.give_upload_up",
+        "cases.nearby_cases",
+        "cases.find_nearby_cases",
+        "cases.support_case",
+        # Following
+        "cases.list_cases",
+        "cases.get_case",
+        "cases.case_timeline",
+        "cases.case_seal",
+        "cases.supporters",
+        "cases.orders",
+        "cases.deadlines",
+        "cases.case_media",
+        "files.case_evidence",
+        "confidentiality.mark_confidential",
+        "confidentiality.lift_confidentiality",
+        "corrections.add_text",
+        "corrections.remove_evidence",
+        "corrections.restore_case",
+        "follow-up.add_evidence",
+        "follow-up.record_satisfied",
+        "follow-up.record_dissatisfied",
+        "reporter.answer_question",
+        "reporter.reopen_case",
+        "reporter.withdraw_case",
+    }
+)
+
+
+def limit(http_request: Request) -> None:
+    """Check the request of a window code's session. Raises: Forbidden; NotFound for a case kept from it."""
+    if http_request.endpoint not in ALLOWED:
+        raise Forbidden(
+            "a window code only lets you report and follow reports; sign in by phone, or ask at the window"
+        )
+    if http_request.endpoint == _REPORT:
+        after_this_request(_record_report)
+    case_id = (http_request.view_args or {}).get("case_id")
+    # Intake hides confidential cases from these reads, but not from steps. Whoever supports a case cannot
+    # read it yet, and no confidential case can be supported.
+    if case_id is not None and http_request.endpoint not in {"cases.get_case", "cases.support_case"}:
+        send_query(GetCase(case_id=case_id))
+
+
+def _record_report(response: Response) -> Response:
+    if response.status_code == HTTPStatus.CREATED:
+        app_services().sessions.record_report(caller().session, response.get_json()["case_id"])
+    return response

@@ -1,0 +1,90 @@
+"""Window codes 窗口登录码: a clerk hands one to a resident who cannot get a code by phone.
+
+Nothing else is typed with it, so it is long enough not to be guessed. The clerk knows it too, which is why
+the gateway limits its session.
+"""
+
+import hmac
+import secrets
+from datetime import timedelta
+from uuid import UUID
+
+from chassis.context import Context
+from chassis.data.engine import Database
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.local_time import local_day
+from chassis.processing.queries import answer_in_context
+from contracts.registry.queries.sessions import HandOutWindowCode, SignInByWindowCode
+from contracts.registry.views.accounts import AccountView
+from contracts.registry.views.sessions import WindowCode
+from services.registry import metrics
+from services.registry.accounts.codes import repository
+from services.registry.accounts.codes.errors import WrongCode
+from services.registry.accounts.codes.queries import refresh_account
+from services.registry.accounts.sessions import repository as sessions
+from services.registry.residents.people import reads
+from services.registry.residents.people.authority import managed_community
+from services.registry.residents.people.errors import UnknownPerson
+from services.registry.residents.people.repository import PersonStore, log_reveal
+from services.registry.residents.people.settings import person_settings
+
+DIGITS, VALID_MINUTES = 12, 30
+# What the log of disclosures says, which the person reads in their own data.
+WINDOW_CODE, _REASON = "window_code", "在窗口发放 handed out at the window"
+
+
+def hand_out(database: Database, context: Context, query: HandOutWindowCode) -> WindowCode:
+    """Make a person's code, which ends their earlier one. Raises: Forbidden, UnknownPerson."""
+    principal, person_id = context.required(), query.person_id
+    community, code = managed_community(principal), f"{secrets.randbelow(10**DIGITS):0{DIGITS}d}"
+    index = _hash(str(person_id))
+    with database.writing(context) as uow:
+        if reads.community_of(uow.connection, person_id) != community or not _may_sign_in(person_id, uow):
+            raise UnknownPerson
+        repository.lock(uow.connection, index)
+        repository.end_all(uow.connection, index)
+        bound = _bound_to_sign_outs(code, person_id, uow)
+        repository.add(uow.connection, _id_of(code), phone_index=index, person_id=person_id, code_hash=bound)
+        log_reveal(
+            uow.connection,
+            person_id=person_id,
+            revealed_to=principal.subject,
+            fields=[WINDOW_CODE],
+            reason=_REASON,
+        )
+    return WindowCode(code=code, valid_minutes=VALID_MINUTES)
+
+
+def sign_in(database: Database, context: Context, query: SignInByWindowCode) -> AccountView:
+    """Use a code up and return its resident's account. Raises: WrongCode."""
+    with metrics.counting_sign_ins(), database.writing(context) as uow:
+        taken = repository.take(uow.connection, _id_of(query.code), lifetime=timedelta(minutes=VALID_MINUTES))
+        if taken is None:
+            raise WrongCode
+        person_id, bound = taken
+        person = uow.store(PersonStore).get(person_id)
+        is_valid = hmac.compare_digest(bound, _bound_to_sign_outs(query.code, person_id, uow))
+        if person is None or not is_valid or not _may_sign_in(person_id, uow):
+            raise WrongCode
+        return refresh_account(person, uow)
+
+
+def _may_sign_in(person_id: UUID, uow: UnitOfWork) -> bool:
+    found = sessions.eligibilities(uow.connection, [person_id], on=local_day(uow.now))
+    return any(each.may_sign_in for each in found)
+
+
+def _bound_to_sign_outs(code: str, person_id: UUID, uow: UnitOfWork) -> bytes:
+    """Return a hash of a code that no longer fits once its person is signed out everywhere."""
+    return _hash(f"{code} {sessions.last_sign_out(uow.connection, person_id)}")
+
+
+def _id_of(code: str) -> UUID:
+    return UUID(bytes=_hash(code)[:16])
+
+
+def _hash(text: str) -> bytes:
+    return person_settings().vault.index(text, column=WINDOW_CODE)
+
+
+QUERIES = (answer_in_context(HandOutWindowCode, hand_out), answer_in_context(SignInByWindowCode, sign_in))

@@ -1,0 +1,96 @@
+"""Signing in with a window code, and a whole staff at the start of the day."""
+
+import re
+from concurrent.futures import ThreadPoolExecutor
+from uuid import uuid4
+
+import psycopg
+import pytest
+import requests
+from playwright.sync_api import expect
+
+from services.registry.accounts.passwords import Cost, Passwords
+from tests.e2e import http_client
+from tests.e2e.desk import check
+from tests.e2e.district import Person, a_report, a_word
+from tests.e2e.neighbours import signed_in
+from tests.e2e.phone import has_no_barriers, report
+from tests.e2e.planting import new_phone
+
+HOME, GRID = "c02-g03-s21-d5-h501", "c02-g03"
+# A child: no roll that another test asks for counts her.
+CHILD = {"household": HOME, "birthday": "2016-04-02", "relation": "other", "since": "2016-04-02"}
+
+
+def registered(district, **more):
+    answer = district.person("clerk-c02").post("/people", CHILD | {"name": f"司马{uuid4().hex[:6]}"} | more)
+    return answer.json()["person_id"]
+
+
+def test_a_window_code_hides_every_confidential_report_but_those_of_its_own_session(district):
+    number = new_phone()
+    person_id = registered(district, phone=number)
+    code = district.person("clerk-c02").post(f"/people/{person_id}/window-codes").json()["code"]
+    opened = http_client.post(f"{district.base}/api/v1/sessions/window", json={"code": code}).json()
+    at_window, at_home = (
+        Person(district.base, opened["token"], district._document),
+        signed_in(district, number),
+    )
+    text = f"路灯不亮 {a_word()}"
+    plain, hidden, own = (
+        who.post("/cases", a_report(grid=GRID, text=text, confidential=confidential)).json()["case_id"]
+        for who, confidential in ((at_home, False), (at_home, True), (at_window, True))
+    )
+    assert hidden in at_home.post("/cases/nearby", {"grid": GRID, "text": text}).text
+    assert hidden not in at_window.post("/cases/nearby", {"grid": GRID, "text": text}).text
+    assert {each["case_id"] for each in at_window.get("/cases").json()["items"]} == {plain, own}
+    assert hidden not in at_window.get("/cases", q=text.split()[1]).text
+    assert [at_window.get(f"/cases/{each}").status_code for each in (plain, hidden, own)] == [200, 404, 200]
+    assert at_window.post(f"/cases/{hidden}/confidentiality/lifting", {}).status_code == 404
+    assert "window_code" in at_home.get("/me/data").text
+    for each in (plain, hidden, own):
+        at_home.post(f"/cases/{each}/withdrawal", {})
+
+
+@pytest.mark.slow
+def test_somebody_without_a_phone_gets_a_code_at_the_window_and_reports(district, phone, sit_down):
+    desk = sit_down("clerk-c02", f"/people#{registered(district)}")
+    desk.get_by_role("button", name="发放窗口登录码").click()
+    desk.get_by_role("button", name="生成登录码").click()
+    expect(desk.locator("output")).to_have_text(re.compile(r"\d{4} \d{4} \d{4}"))
+    check(desk)
+
+    phone.context.route("**/sessions/code-delivery", lambda route: route.fulfill(json={"by_phone": False}))
+    page = phone.open()
+    expect(page.get_by_text("本区还没有开通短信验证码")).to_be_visible()
+    has_no_barriers(page)
+    page.get_by_label("窗口登录码").fill(desk.locator("output").inner_text())
+    page.keyboard.press("Enter")
+    expect(page.get_by_role("navigation").get_by_role("link")).to_have_count(3)
+    text = f"路灯不亮 {a_word()}"
+    report(page, text)
+    expect(page.get_by_text("只能上报和查看办理进展")).to_be_visible()
+    page.locator('a[href^="/cases/"]').first.click()
+    expect(page.get_by_role("button", name="撤回")).to_be_visible()
+
+
+@pytest.mark.slow
+def test_150_sign_ins_at_the_full_cost_of_the_hash_are_all_answered(district):
+    login, password = f"clerk.{uuid4().hex[:8]}", "a long password of a test"
+    appointment = {"roles": ["archivist"]}
+    account = {"login": login, "display_name": "档案员", "appointments": [appointment]}
+    assert district.person("operator").post("/accounts", account).status_code == 201
+    # A test cell makes cheap hashes, but checks each at the cost that it was made with.
+    with psycopg.connect(district.database("registry")) as connection:
+        stored = Passwords(Cost()).hash(password)
+        connection.execute("UPDATE credential SET password_hash = %s WHERE login = %s", (stored, login))
+
+    def sign_in(_):
+        body = {"login": login, "password": password}
+        # The tests' own client would repeat a 503.
+        with requests.Session() as client:
+            client.trust_env = False
+            return client.post(f"{district.base}/api/v1/sessions", json=body, timeout=60).status_code
+
+    with ThreadPoolExecutor(25) as threads:
+        assert list(threads.map(sign_in, range(150))) == [201] * 150
