@@ -1,9 +1,7 @@
 """The first week of a real district, as its administrator lives it: from `init` to somebody who leaves."""
 
 import json
-import os
 import re
-import subprocess
 from collections.abc import Callable, Iterator
 from datetime import UTC, datetime
 from pathlib import Path
@@ -14,10 +12,10 @@ import pytest
 import requests
 
 from chassis.local_time import SHANGHAI
-from ops.cell import REPOSITORY, Cell
 from ops.ports import pick_free
 from ops.runtime.department_settings import api_url
 from tests.e2e.district import Document, Person, a_report, eventually
+from tests.support.cells import runner
 from tests.support.mailbox import Mailbox, mailbox
 from tests.support.nginx import nginx
 from tests.support.places import a_few_places
@@ -102,23 +100,6 @@ def week(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Iterator[Week]:
         finally:
             run("down")
             remove(folder)
-
-
-def runner(cell: Cell, given: dict[str, str]) -> Callable[..., str]:
-    def run(command: str, *arguments: str, typed: str = "") -> str:
-        done = subprocess.run(
-            [str(REPOSITORY / "qiaotou"), command, "--cell", str(cell.folder), *arguments],
-            env=os.environ | given,
-            input=typed,
-            capture_output=True,
-            text=True,
-            check=False,
-            timeout=600,
-        )
-        assert done.returncode == 0, done.stdout + done.stderr
-        return done.stdout
-
-    return run
 
 
 def administrator_of(week: Week) -> Person:

@@ -2,9 +2,10 @@
 
 import os
 import signal
+import subprocess
 import time
 import warnings
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import closing, contextmanager, suppress
 from pathlib import Path
 from random import Random
@@ -16,7 +17,7 @@ from psycopg import sql
 from fault.links import Links
 from fault.startup import target_of, wiring_through
 from fault.target import Target
-from ops.cell import Cell
+from ops.cell import REPOSITORY, Cell
 from ops.errors import OperatorError
 from ops.program import is_alive
 from ops.runtime.department_settings import api_url, settings
@@ -126,6 +127,25 @@ def start(cell: Cell, *, mode: str = "test", **variables: str) -> RunningCell:
     with _environment(variables):
         _start(cell, mode=mode, wiring=DIRECT)
     return RunningCell(cell)
+
+
+def runner(cell: Cell, given: dict[str, str]) -> Callable[..., str]:
+    """Return a function that runs `./qiaotou` on a cell, with these additional variables."""
+
+    def run(command: str, *arguments: str, typed: str = "") -> str:
+        done = subprocess.run(
+            [str(REPOSITORY / "qiaotou"), command, "--cell", str(cell.folder), *arguments],
+            env=os.environ | given,
+            input=typed,
+            capture_output=True,
+            text=True,
+            check=False,
+            timeout=600,
+        )
+        assert done.returncode == 0, done.stdout + done.stderr
+        return done.stdout
+
+    return run
 
 
 @contextmanager

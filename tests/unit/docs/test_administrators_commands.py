@@ -11,7 +11,15 @@ import pytest
 from ops.cli import main
 
 REPOSITORY = Path(__file__).parents[3]
-PAGES = ("deployment", "accounts", "delivery", "backup", "reference-data", "department-access")
+PAGES = (
+    "deployment",
+    "accounts",
+    "delivery",
+    "backup",
+    "reference-data",
+    "department-access",
+    "going-live.zh-CN",
+)
 FENCED = re.compile(r"^```\w*\n(.*?)^```", re.MULTILINE | re.DOTALL)
 NOT_TESTED, REQUEST = "# not tested", "POST "
 FIRST_WEEK = "tests/fresh/test_first_week.py"
@@ -29,6 +37,9 @@ RUN_BY = {
     "doctor": "tests/fresh/test_somebody_without_rights.py",
     "processes": "tests/unit/ops/test_process_counts.py",
     "backup": FIRST_WEEK,
+    "down": FIRST_WEEK,
+    "status": "tests/fresh/test_somebody_without_rights.py",
+    "upgrade": "tests/fault/test_upgrade_drill.py",
     "restore": RECOVERY,
     **{f"account {name}": ACCOUNTS for name in ("list", "invite", "reset-password", "close")},
     **{f"reference {name}": REFERENCE for name in ("export", "import", "hours", "changes")},

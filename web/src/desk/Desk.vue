@@ -2,9 +2,10 @@
 import { defineAsyncComponent } from 'vue'
 import { api } from '../api/client'
 import { go, path } from '../shell/router'
+import { may } from '../shell/session'
 import { desksOfMine, pageAt } from './desks'
 
-/** The page of the desk that the address names. Any other address is the first desk where something waits. */
+/** The page of the desk that the address names. Any other address is the first desk where something waits, or the checklist of a district that is not ready. */
 const address = path.value.replace(/\/$/, '')
 const load = pageAt(address)
 const page = load && defineAsyncComponent(load)
@@ -13,7 +14,11 @@ const mine = desksOfMine()
 const PATIENCE_S = 2
 
 async function goToWork() {
-  const counted = await api.get('/desks', { timeoutS: PATIENCE_S }).catch(() => null)
+  const [counted, setup] = await Promise.all([
+    api.get('/desks', { timeoutS: PATIENCE_S }).catch(() => null),
+    may('operator') ? api.get('/setup').catch(() => null) : null,
+  ])
+  if (setup && !setup.ready) return go('/desk/setup', 'replaceState')
   const busy = new Set<string>(counted?.items.filter(({ waiting }) => waiting).map(({ desk }) => desk))
   go((mine.find(({ name }) => busy.has(name)) ?? mine[0]!).to, 'replaceState')
 }

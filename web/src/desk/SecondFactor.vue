@@ -61,6 +61,7 @@ function finish() {
       <p>{{ t.keepCodesHow }}</p>
       <ol class="codes"><li v-for="each in recoveryCodes" :key="each">{{ each }}</li></ol>
       <button v-if="canCopy" type="button" class="button" @click="copy">{{ copied ? t.copied : t.copyCodes }}</button>
+      <p v-if="!account" class="soft">{{ t.signInAgain }}</p>
       <button type="button" class="button main" @click="finish">{{ t.keptThem }}</button>
     </template>
 

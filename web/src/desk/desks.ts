@@ -71,6 +71,7 @@ const DESKS: readonly Desk[] = [
     page: () => import('./operations/Operations.vue'),
   },
   { name: 'reference', to: '/reference', roles: ['operator'], page: () => import('./reference/Reference.vue') },
+  { name: 'setup', to: '/desk/setup', roles: ['operator'], page: () => import('./setup/Setup.vue') },
   {
     name: 'imports',
     to: '/desk/imports',

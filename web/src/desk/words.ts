@@ -132,6 +132,7 @@ const zh = {
   keepCodesHow: '手机丢失时，每个备用码可以登录一次。请打印或抄下，与手机分开存放。它们只显示这一次。',
   copyCodes: '复制备用码',
   keptThem: '已保存',
+  signInAgain: '接下来请重新登录。刚才的验证码已经用过，请等应用显示下一个。',
 }
 
 const en: typeof zh = {
@@ -265,6 +266,7 @@ const en: typeof zh = {
     'If you lose your phone, each of them lets you sign in once. Print them or write them down, and keep them apart from the phone. They are shown only now.',
   copyCodes: 'Copy codes',
   keptThem: 'I have kept them',
+  signInAgain: 'Next, sign in again. The code that you entered is used up, so wait for the app’s next one.',
 }
 
 /** The texts of these pages, which only those who open them load. */

@@ -139,7 +139,7 @@ export async function enter(who: Account): Promise<void> {
   account.value = who
   hasDesk.value = !who.roles.some(role => WITHOUT_DESK.includes(role))
   // Whoever only runs the system has nothing to report.
-  if (who.roles.join() === 'operator' && ['/', '/signed-in'].includes(path.value)) go('/accounts')
+  if (who.roles.join() === 'operator' && ['/', '/signed-in'].includes(path.value)) go('/desk')
   renewing.value = false
   sessionStorage.removeItem('farewell')
   refreshAll()

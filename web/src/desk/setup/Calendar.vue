@@ -1,0 +1,38 @@
+<script setup lang="ts">
+import { attempt } from '../../api/attempt'
+import { words } from '../../words/words'
+import { readReference, years } from '../reference/data'
+import Hours from '../reference/Hours.vue'
+import { t } from './words'
+
+/** The working hours, and whether the holidays of this year and the next are known. */
+const loading = attempt({ concurrent: true })
+const load = () => loading.run(() => readReference())
+void load()
+</script>
+
+<template>
+  <template v-if="years.length">
+    <Hours @saved="load" />
+    <ul>
+      <li v-for="{ year, provisional } in years.slice(0, 2)" :key="year">{{ t.year(year, provisional) }} <a :href="`/reference#time/${year}`">{{ t.look }}</a></li>
+    </ul>
+  </template>
+  <p v-else class="aside">{{ loading.fault || words.loading }}</p>
+</template>
+
+<style scoped>
+ul {
+  display: grid;
+  gap: var(--gap-2);
+  max-width: 62rem;
+  margin: 0 auto;
+  padding: 0 var(--gap-4) var(--gap-6);
+}
+@media (min-width: 60rem) {
+  ul {
+    padding-right: var(--gap-8);
+    padding-left: var(--gap-8);
+  }
+}
+</style>

@@ -1,0 +1,56 @@
+<script setup lang="ts">
+import { attempt } from '../../api/attempt'
+import { api } from '../../api/client'
+import { uuid } from '../../outbox/ids'
+import { isTickable, type Progress, type Step, type Tickable } from './steps'
+import { t } from './words'
+
+/** The foot of a step: its tick, if no figure shows that it is done, and the way to the next. */
+const props = defineProps<{ progress: Progress; next: Step | null; ticked: () => Promise<unknown> }>()
+const emit = defineEmits<{ open: [step: string] }>()
+const sending = attempt()
+
+const tick = (step: Tickable, ticked: boolean) =>
+  sending.run(async () => {
+    await api.post('/setup/ticks', { key: uuid(), body: { step, ticked } })
+    await props.ticked()
+    if (ticked) emit('open', props.next ?? '')
+  })
+</script>
+
+<template>
+  <footer>
+    <slot />
+    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <div class="buttons">
+      <button v-if="progress.isDone" type="button" class="button main" @click="emit('open', next ?? '')">{{ next ? t.next(t.names[next]) : t.overview }}</button>
+      <button v-if="isTickable(progress.step) && !progress.shown" type="button" class="button" :disabled="sending.busy" @click="tick(progress.step, !progress.isDone)">{{ progress.isDone ? t.untick : t.ticks[progress.step] }}</button>
+    </div>
+  </footer>
+</template>
+
+<style scoped>
+footer {
+  display: grid;
+  gap: var(--gap-4);
+  max-width: 62rem;
+  margin: 0 auto;
+  padding: 0 var(--gap-4) var(--gap-8);
+}
+.buttons {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--gap-3);
+}
+@media (min-width: 60rem) {
+  footer {
+    padding-right: var(--gap-8);
+    padding-left: var(--gap-8);
+  }
+}
+@media print {
+  footer {
+    display: none;
+  }
+}
+</style>

@@ -1,0 +1,45 @@
+import { expect, test } from 'vitest'
+import type { Setup } from '../src/api/types'
+import { nextAfter, progressOf } from '../src/desk/setup/steps'
+
+const EMPTY: Setup = {
+  ready: false,
+  communities: 0,
+  grids: 0,
+  outlined_grids: 0,
+  households: 0,
+  residents: 0,
+  staff: 1,
+  invited: 0,
+  vacancies: [],
+  channels: [],
+  ticked: [],
+}
+const progress = (setup: Partial<Setup>, district = '示例区') =>
+  progressOf({ setup: { ...EMPTY, ...setup }, district, backedUpAt: null })
+const done = (setup: Partial<Setup>) => progress(setup).flatMap(each => (each.isDone ? [each.step] : []))
+
+test('an empty installation has nothing done, and its files wait for the name and the places', () => {
+  expect(progress({}, '').some(each => each.isDone)).toBe(false)
+  expect(progress({}, '').find(each => each.step === 'staff')?.after).toBe('district')
+  expect(progress({}).flatMap(each => (each.after === 'places' ? [each.step] : []))).toEqual([
+    'residents',
+    'staff',
+    'outlines',
+  ])
+})
+
+test('outlines are done once every grid has one, or by a tick', () => {
+  expect(done({ grids: 2, outlined_grids: 1 })).not.toContain('outlines')
+  expect(done({ grids: 2, outlined_grids: 2 })).toContain('outlines')
+  expect(done({ grids: 2, ticked: ['outlines'] })).toContain('outlines')
+})
+
+test('e-mail alone does not reach residents, so the step of messages stays open', () => {
+  expect(done({ channels: ['email'] })).not.toContain('messages')
+  expect(done({ channels: ['webhook'] })).toContain('messages')
+})
+
+test('after the last step comes the first one that was passed over', () => {
+  expect(nextAfter('backup', progress({ grids: 2 }))).toBe('residents')
+})
