@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { whereabouts } from '../src/desk/outlines/whereabouts'
 
 test.each([
-  [113.57, 37.87, '太原以东约90公里'],
+  [113.3, 37.87, '太原以东约70公里'],
   [104.1, 30.6, '成都一带'],
   [115.98, 39.49, '北京西南约60公里'],
   [113.2, 23.7, '广州以北约60公里'],

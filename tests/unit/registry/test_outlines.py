@@ -2,6 +2,7 @@
 
 import json
 from datetime import date
+from random import Random
 
 import pytest
 
@@ -76,6 +77,11 @@ def kml(data, folder="图层", encoding="utf-8"):
     ).encode(encoding)
 
 
+def workbook():
+    """Return a zip that stays legible within another, as it cannot be compressed further."""
+    return zipped({"[Content_Types].xml": Random(1).randbytes(40_000), "xl/media/a.json": b""})
+
+
 def swapped(ring):
     return [(y, x) for x, y in ring]
 
@@ -111,6 +117,7 @@ VARIANTS = {
         {f"成果/{name.upper()}": each for name, each in shapes(epsg=ZONE_35).items()}
         | {"__MACOSX/成果/._A.SHP": b"\0\5\26\7", "成果/说明.doc": b"x"}
     ),
+    "with a workbook": lambda: zipped(shapes() | {"说明.xlsx": workbook()}),
     "3° without zone": lambda: zipped(shapes(epsg=UNZONED)),
     "6° with zone": lambda: zipped(shapes(epsg=ZONE_18)),
     "3° zone alone": lambda: zipped(shapes(projected(SQUARE, ZONE_35))),
@@ -137,7 +144,7 @@ def test_a_file_as_a_survey_bureau_saves_it_gives_the_same_outline(variant):
 
 
 def test_a_workbook_is_no_file_of_outlines():
-    assert not has_outlines(zipped({"[Content_Types].xml": b"", "xl/media/a.json": b""}))
+    assert not has_outlines(workbook())
     assert not has_outlines("编码,名称\nc01,a.kml\n".encode())
 
 
@@ -168,6 +175,13 @@ def test_a_workbook_is_no_file_of_outlines():
 def test_a_feature_finds_its_place_whatever_its_attributes_are_called(attributes, expected):
     (found,) = read(geojson((attributes, area(SQUARE)))).outlines
     assert (found.code or (found.unmatched, found.label)) == expected
+
+
+def test_a_placemark_that_is_named_after_another_attribute_is_no_grid():
+    data = {"JDMC": "人民路街道", "SQMC": "红星社区"}
+    given = "".join(f'<Data name="{name}"><value>{value}</value></Data>' for name, value in data.items())
+    (found,) = read(kml(f"<name>人民路街道</name><ExtendedData>{given}</ExtendedData>")).outlines
+    assert found.code == "c02"
 
 
 def test_a_layer_of_communities_and_one_of_grids_are_read_together():

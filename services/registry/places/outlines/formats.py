@@ -6,7 +6,8 @@ ZIP, SHAPEFILE = b"PK\x03\x04", b"\x00\x00\x27\x0a"
 # Byte order marks, the other half of a UTF-16 character, and white space.
 _BEFORE_TEXT = b"\xef\xbb\xbf\xff\xfe\0 \t\r\n"
 _HEAD_BYTES = 2048
-_OF_WORKBOOKS = (b"[Content_Types].xml", b"application/vnd.oasis.opendocument")
+_OF_WORKBOOKS = (b"[Content_Types].xml", b"META-INF/manifest.xml")
+_END_OF_ZIP = b"PK\x05\x06"
 _OF_MAPS = re.compile(rb"\.(shp|dbf|kml|geojson|json)", re.IGNORECASE)
 _KML = re.compile(rb"<(\w+:)?kml\b")
 
@@ -25,5 +26,14 @@ def is_kml(content: bytes) -> bool:
 def has_outlines(content: bytes) -> bool:
     """Return whether a file comes from a map program, and is no table."""
     if content.startswith(ZIP):
-        return not any(each in content for each in _OF_WORKBOOKS) and _OF_MAPS.search(content) is not None
+        names = _directory_of(content)
+        return not any(each in names for each in _OF_WORKBOOKS) and _OF_MAPS.search(names) is not None
     return content.startswith(SHAPEFILE) or is_geojson(content) or is_kml(content)
+
+
+def _directory_of(packed: bytes) -> bytes:
+    """Return the part of a zip that names its own files, and not those of a zip within it."""
+    end = packed.rfind(_END_OF_ZIP)
+    if end < 0:
+        return packed[:_HEAD_BYTES]
+    return packed[end - int.from_bytes(packed[end + 12 : end + 16], "little") : end]

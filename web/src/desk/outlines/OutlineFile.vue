@@ -135,7 +135,7 @@ function forget() {
     <template v-if="preview && outlines.length">
       <div role="status"><h3>{{ t.found(countOf('community'), countOf('grid')) }}</h3></div>
       <template v-if="location">
-        <p class="soft">{{ t.lies(whereabouts(...location)) }}</p>
+        <p class="soft">{{ preview.meridians.length ? '' : t.lies(whereabouts(...location)) }}{{ t.zoom }}</p>
         <OutlineMap :key="previews" :outlines="drawn" :label="t.map" />
       </template>
       <section v-if="preview.far">

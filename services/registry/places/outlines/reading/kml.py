@@ -31,7 +31,7 @@ def kml_layer(content: bytes) -> Layer:
         check_count(len(placemarks))
         return Layer(
             [
-                Feature(number, attributes_of(_data_of(each)), _polygons_of(each), folders)
+                Feature(number, _attributes_of(each), _polygons_of(each), folders)
                 for number, (each, folders) in enumerate(placemarks, start=1)
             ]
         )
@@ -61,12 +61,18 @@ def _placemarks_in(folder: Element, above: tuple[str, ...]) -> Iterator[tuple[El
             yield from _placemarks_in(each, folders)
 
 
+def _attributes_of(placemark: Element) -> dict[str, str]:
+    data = attributes_of(_data_of(placemark))
+    named = attributes_of([("placemark", placemark.findtext("name"))])
+    # Map programs name a placemark after any of its attributes, whose own name says more.
+    return data | {key: name for key, name in named.items() if name not in data.values()}
+
+
 def _data_of(placemark: Element) -> Iterator[tuple[str, str | None]]:
     for name, value in _ROW.findall(placemark.findtext("description", "")):
         yield html.unescape(name), html.unescape(value).replace("<Null>", "").replace("<空>", "")
     yield from ((each.get("name", ""), each.text) for each in placemark.iter("SimpleData"))
     yield from ((each.get("name", ""), each.findtext("value")) for each in placemark.iter("Data"))
-    yield "placemark", placemark.findtext("name")
 
 
 def _polygons_of(placemark: Element) -> list[GivenPolygon]:
