@@ -103,6 +103,12 @@ function open(step: string) {
 </template>
 
 <style scoped>
+/* The forms have margins for pages of their own. */
+.page .advice > :deep(*) {
+  width: 100%;
+  margin: 0;
+  padding: 0;
+}
 progress {
   width: 100%;
   height: 0.5rem;
