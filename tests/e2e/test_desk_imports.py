@@ -9,7 +9,7 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from tests.e2e.conftest import District
-from tests.e2e.desk import check, open_desk
+from tests.e2e.desk import check, open_desk, picture
 from tests.e2e.phone import show_as
 
 pytestmark = pytest.mark.slow
@@ -88,3 +88,19 @@ def test_whoever_leaves_finds_the_file_again(desk: Page) -> None:
     desk.get_by_role("link", name="导入").click()
     desk.get_by_role("heading", name=f"已核对，{LONG}行有错误").wait_for()
     check(desk)
+
+
+def test_an_operator_sees_which_buildings_a_roster_would_add(district: District, browser: Browser) -> None:
+    roster = (
+        "社区,网格,住址,姓名,出生日期,电话",
+        f"桥头,1,示例花园三栋2单元101,诸葛小寒,{BORN},12087650003",
+        f"桥头,1,示例花圆4-1-101,诸葛大寒,{BORN},12087650003",
+        f"段南沟,,四矿小区3号楼101,诸葛立春,{BORN},12087650003",
+    )
+    with open_desk(browser, district.base, "operator", "/desk/imports") as page:
+        check_file(page, roster)
+        page.get_by_role("heading", name="将新建2栋楼、2套住房").wait_for()
+        expect(page.get_by_role("row", name="示例花圆4号楼")).to_contain_text("与“示例花园”相似")
+        expect(page.get_by_role("row", name="4 住址")).to_contain_text("缺少单元")
+        check(page)
+        picture(page, "roster")

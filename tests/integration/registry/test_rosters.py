@@ -73,6 +73,15 @@ def test_a_row_that_is_left_out_adds_no_place(founded: Database) -> None:
     assert rows(founded, NEW) == [("building", 1), ("doorway", 1), ("household", 1)]
 
 
+def test_a_vacant_flat_is_added_without_a_resident_but_a_forgotten_name_is_a_fault(founded: Database) -> None:
+    heading = ("网格", "住址", "姓名", "身份证号")
+    flats = (1, "示例里1-101", "空户", ""), (1, "示例里1-102", "", ""), (1, "示例里1-201", "", WIFE)
+    found = imported(founded, a_csv(heading, *flats), CLERK, skip_faulty=True)
+    assert (found.new, found.known, found.passed_over) == (0, 0, (2, 3))
+    assert [(each.row, each.column, each.code) for each in found.faults] == [(4, "name", "required")]
+    assert rows(founded, NEW) == [("building", 1), ("doorway", 1), ("household", 2)]
+
+
 def test_a_code_counts_before_an_address_and_a_rosters_own_number_does_not(estate: Database) -> None:
     heading = ("户编号", "住址", "姓名", "身份证号")
     people = (HOME, "别处9-9-9", "王小花", WIFE), ("017", AT_HOME, "李建国", HUSBAND)

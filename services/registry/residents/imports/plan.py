@@ -121,7 +121,9 @@ def _compare_persons(
         newcomers, known, faults, community=terms.community, today=today, correct=terms.correct
     )
     report = _build_report(table, len(new), len(newcomers), faults, terms, corrected=len(changes))
-    return Plan(msgspec.structs.replace(report, other_phones=tuple(other_phones)), new, changes, [], placed)
+    passed_over = tuple(sorted((*report.passed_over, *placed.vacant)))
+    report = msgspec.structs.replace(report, other_phones=tuple(other_phones), passed_over=passed_over)
+    return Plan(report, new, changes, [], placed)
 
 
 def compare_valid_rows(

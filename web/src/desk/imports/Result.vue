@@ -20,11 +20,13 @@ const counts = computed(() =>
   (['rows', 'new', 'corrected', 'known', 'faulty'] as const).filter(each => each === 'rows' || props.job[each]),
 )
 const hasMore = computed(() => new Set(props.job.faults.map(({ row }) => row)).size < props.job.faulty)
-const isWorthIt = computed(() => props.job.new + props.job.corrected > 0)
+const isWorthIt = computed(() => props.job.new + props.job.corrected > 0 || !!props.job.new_places)
 const canTake = computed(() => props.job.dry_run && props.job.state === 'done' && isWorthIt.value)
 const MOST_LISTED = 50
 const listed = (rows: readonly number[]): string => rows.join(inChinese() ? '、' : ', ')
-const passedOver = computed(() => listed(props.job.passed_over))
+const passedOver = computed(
+  () => listed(props.job.passed_over.slice(0, MOST_LISTED)) + (props.job.passed_over.length > MOST_LISTED ? '…' : ''),
+)
 </script>
 
 <template>

@@ -59,7 +59,7 @@ const zh = {
   ignored: '未使用',
   otherPhones: (count: number, rows: string): string =>
     `有${count}人的电话与登记的不同，没有改动，请核对这些行：${rows}。要以文件为准，请由社区勾选“更正已登记的内容”后重新导入。`,
-  passedOver: (rows: string): string => `没有当作居民或房屋的行（如合计、备注）：${rows}`,
+  passedOver: (rows: string): string => `没有当作居民或房屋的行（如合计、备注、空户）：${rows}`,
   fields: {
     address: '户籍地址',
     area_m2: '建筑面积',
@@ -150,7 +150,7 @@ const en: typeof zh = {
   ignored: 'not used',
   otherPhones: (count, rows) =>
     `Phones that differ from the record and were not changed: ${count}. See rows ${rows}. To take them, the community imports the file again with corrections.`,
-  passedOver: rows => `Rows that are no person or flat, such as totals and notes: ${rows}`,
+  passedOver: rows => `Rows that are no person or flat, such as totals, notes and vacant homes: ${rows}`,
   fields: {
     address: 'registered address',
     area_m2: 'area',

@@ -23,17 +23,21 @@ from services.registry.tables.values import code_of
 _CODES = {ImportKind.PERSONS: ("household",), ImportKind.UNITS: ("place", "code")}
 _IS_ADDRESS = re.compile(r"[\u4e00-\u9fff#].*\d|\d.*[\u4e00-\u9fff#]|单元|^\d+-\d+-\d+$")
 _LOOKED_AT = 100
+_NOBODY = frozenset({None, "空", "空户", "空房", "空置", "空置房", "闲置", "无人", "无人居住", "未入住"})
+_OF_A_HOME = frozenset({*ADDRESS, "household", "name"})
 
 
 class Placed(NamedTuple):
     """The rows with the codes of their homes; `directory` is None if no row has an address.
 
-    `homes` has the codes by their lower case, in which cells are read.
+    `homes` has the codes by their lower case, in which cells are read. `vacant` are the rows of a roster that
+    name a home and nobody in it.
     """
 
     lines: Sequence[Line]
     directory: Directory | None = None
     homes: Mapping[str, str] = {}
+    vacant: tuple[int, ...] = ()
 
     def new_households(self) -> dict[str, Household]:
         """Return the homes that the rows add."""
@@ -65,10 +69,13 @@ def place_rows(
         return Placed(lines)
     directory = repository.directory_of(connection, today)
     homes = place(written, directory, faults, community=community)
+    vacant = set[int]()
     if kind is ImportKind.PERSONS:
+        vacant = {line.number for line in lines if line.number in homes and _is_vacant(line)}
         placed = YieldingList(
             _with(line, household=homes.get(line.number, "")) if line.number in written else line
             for line in lines
+            if line.number not in vacant
         )
     else:
         dwellings = repository.dwellings_in(connection, set(homes.values()))
@@ -77,7 +84,11 @@ def place_rows(
             for line in lines
             if line.number in homes or line.number not in written
         )
-    return Placed(placed, directory, {code.lower(): code for code in homes.values()})
+    return Placed(placed, directory, {code.lower(): code for code in homes.values()}, tuple(sorted(vacant)))
+
+
+def _is_vacant(line: Line) -> bool:
+    return line.text("name") in _NOBODY and not line.hidden and line.cells.keys() <= _OF_A_HOME
 
 
 def _code_cell(line: Line, columns: Sequence[str]) -> str:
