@@ -44,7 +44,7 @@ from services.registry.tables.reader import Table, read
 
 log = structlog.get_logger()
 T = TypeVar("T")
-_STEP = 1_000
+_STEP = 500
 
 
 def start(command: StartImport, uow: UnitOfWork) -> ImportReceipt:
