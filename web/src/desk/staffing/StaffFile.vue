@@ -25,7 +25,10 @@ const issuing = attempt()
 
 const count = (outcome: ListedPerson['outcome']) =>
   found.value?.people.filter(each => each.outcome === outcome).length ?? 0
-const changing = computed(() => (isLoaded.value ? 0 : count('new') + count('extended')))
+const fresh = computed(() => count('new'))
+const extended = computed(() => count('extended'))
+const known = computed(() => count('known'))
+const changing = computed(() => (isLoaded.value ? 0 : fresh.value + extended.value))
 const mailed = computed(() => found.value?.people.filter(each => each.mailed).length)
 const waiting = computed(() =>
   (staff.value ?? []).filter(
@@ -93,8 +96,8 @@ void issuing.run(async () => void (await Promise.all([readStaff(), readPlaces(tr
       </div>
       <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
       <template v-if="found">
-        <p v-if="isLoaded" role="status">{{ t.loaded(count('new'), count('extended')) }} {{ mailed ? t.mailed(mailed) : '' }}</p>
-        <p v-else role="status">{{ t.preview(count('new'), count('extended'), count('known')) }}</p>
+        <p v-if="isLoaded" role="status">{{ t.loaded(fresh, extended) }} {{ mailed ? t.mailed(mailed) : '' }}</p>
+        <p v-else role="status">{{ t.preview(fresh, extended, known) }}</p>
         <Listed :list="found" />
       </template>
       <button v-if="!found || changing" class="button main" :disabled="sending.busy">{{ changing ? t.load(changing) : t.check }}</button>
