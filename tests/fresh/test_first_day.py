@@ -12,7 +12,6 @@ import pyotp
 import pytest
 import requests
 from playwright.sync_api import Browser, Page, expect
-from tests.support.outlines import zipped_shapefile
 
 from bench.generated.roster import roster
 from chassis.local_time import SHANGHAI
@@ -22,6 +21,7 @@ from tests.e2e.desk import DESK, check, picture
 from tests.e2e.district import a_photo, eventually
 from tests.e2e.phone import handset
 from tests.support.cells import own_cell, runner
+from tests.support.outlines import zipped_shapefile
 
 pytestmark = pytest.mark.slow
 

@@ -12,6 +12,7 @@ from chassis.principal import Principal
 from contracts.dispatch import commands as asks
 from contracts.intake.events import CaseCategoryCorrected
 from contracts.vocabulary import SuspensionReason
+from services.dispatch.responsibility.repository import Departments
 from services.dispatch.work_order import handlers, offering, requests, routes
 from services.dispatch.work_order.corrections import handlers as corrections
 from services.dispatch.work_order.lifecycle import ORDER, TABLE, State, Step
@@ -96,7 +97,10 @@ def dispatch(order: WorkOrder | None) -> MemoryService:
         "dispatch",
         events=handlers.EVENTS,
         commands=routes.COMMANDS,
-        methods={WorkingYears: {"calendar": property(lambda _: MONDAY_TO_FRIDAY)}},
+        methods={
+            WorkingYears: {"calendar": property(lambda _: MONDAY_TO_FRIDAY)},
+            Departments: {"has_queue": lambda *_: True},
+        },
     )
     if order is not None:
         service.tables[Orders][order.id] = order

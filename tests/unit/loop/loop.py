@@ -260,7 +260,10 @@ def _category(code: str) -> Category:
 
 def _dispatch() -> MemoryService:
     service = MemoryService(
-        "dispatch", events=dispatch_handlers.EVENTS, commands=routes.COMMANDS, methods=_MONDAY_TO_FRIDAY
+        "dispatch",
+        events=dispatch_handlers.EVENTS,
+        commands=routes.COMMANDS,
+        methods={**_MONDAY_TO_FRIDAY, matrix.Departments: {"has_queue": lambda *_: True}},
     )
     for code, (department, urgency, limit) in CATEGORIES.items():
         held = Assignment(
