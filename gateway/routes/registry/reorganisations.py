@@ -26,7 +26,7 @@ _HEIRS = only(Role.DISPATCHER, Role.CLERK, Role.COMMITTEE)
 _STEP = ("not_found", "illegal_transition")
 _PLANNED = (*_STEP, "stale_version", "unfit_plan")
 _DRAFT = {
-    "title": "梅园社区并入竹园社区",
+    "title": "第二社区并入第一社区",
     "effective_on": "2027-06-01",
     "plan": {"ended": [{"place": "c38", "heir": "c37"}]},
 }

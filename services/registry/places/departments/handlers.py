@@ -58,7 +58,9 @@ def add(command: asks.AddDepartment, uow: UnitOfWork) -> DepartmentView:
             raise Invalid(field=field, reason="length")
     for each in known.values():
         if compact(each.name_zh) == compact(name):
-            raise _refusal(each, "department_was_removed" if each.removed else "department_named")
+            if each.removed:
+                raise UnfitReference.because(ReferenceDataError(each.name_zh, "department_was_removed"))
+            raise UnfitReference.because(ReferenceDataError(each.name_zh, "department_named"))
     new = Department(code=code_for(name, known), name_zh=name, name_en=names["name_en"], browser_only=True)
     Draft(uow, local_day(uow.now)).save_department(new)
     return _view_of(new)
@@ -96,11 +98,15 @@ def check_removable(code: str, uow: UnitOfWork, *, open_orders: int) -> None:
     """Check that nothing names a department any more. Raises: UnknownDepartment, UnfitReference."""
     known, present = _load(code, uow), uow.store(CategoryStore).all()
     if code in NEEDED:
-        raise _refusal(known, "department_needed")
+        raise UnfitReference.because(ReferenceDataError(known.name_zh, "department_needed"))
     if named := _categories_by_department(present, uow.store(Versions).all(), local_day(uow.now)).get(code):
-        raise _refusal(known, "department_has_categories", count=len(named))
+        raise UnfitReference.because(
+            ReferenceDataError(known.name_zh, "department_has_categories", count=len(named))
+        )
     if open_orders:
-        raise _refusal(known, "department_has_orders", count=open_orders)
+        raise UnfitReference.because(
+            ReferenceDataError(known.name_zh, "department_has_orders", count=open_orders)
+        )
 
 
 def set_standing(
@@ -169,10 +175,6 @@ def _load(code: str, uow: UnitOfWork) -> Department:
     if known is None:
         raise UnknownDepartment(department=code)
     return known
-
-
-def _refusal(department: Department, why: str, **words: int) -> UnfitReference:
-    return UnfitReference.because(ReferenceDataError(department.name_zh, why, **words))
 
 
 def _view_of(department: Department) -> DepartmentView:
