@@ -1,13 +1,8 @@
 import type { CaseSummary } from '../api/types'
 import { may } from '../shell/session'
-import { bilingual, words } from '../words/words'
+import { words } from '../words/words'
 
 type Standing = Pick<CaseSummary, 'state' | 'waits_for'>
-
-const t = bilingual(
-  { awaitsRedirect: '已退回或收回，等待改派' },
-  { awaitsRedirect: 'Returned or recalled; to be redirected' },
-)
 
 /** Return whether no department has a case, because its order was returned or recalled. Residents are spared this. */
 export const awaitsRedirect = ({ state, waits_for: role }: Standing): boolean =>
@@ -15,4 +10,4 @@ export const awaitsRedirect = ({ state, waits_for: role }: Standing): boolean =>
 
 /** Return where a case stands, for a list, which knows nothing of its orders. */
 export const stateInList = (each: Standing): string =>
-  awaitsRedirect(each) ? t.awaitsRedirect : (words.states[each.state] ?? each.state)
+  awaitsRedirect(each) ? words.awaitsRedirect : (words.states[each.state] ?? each.state)

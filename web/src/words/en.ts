@@ -198,6 +198,7 @@ export const en: typeof zh = {
   arrivedUnchangedHow: 'Add to or correct the one that arrived, then delete this. Sending it again makes a second one.',
   fileLost: 'This file is no longer on the phone. Please take it again.',
 
+  awaitsRedirect: 'Returned or recalled; to be redirected',
   states: {
     reported: 'Reported, waiting to be sorted',
     awaiting_reporter: 'Waiting for more details',

@@ -193,6 +193,7 @@ export const zh = {
   fileLost: '手机里已经没有这个文件，请重新拍摄。',
 
   // One case
+  awaitsRedirect: '已退回或收回，等待改派',
   states: {
     reported: '已上报，等待分类',
     awaiting_reporter: '等待补充情况',

@@ -56,3 +56,6 @@ const en: typeof zh = {
 
 /** The texts for work on a case that only some pages load: ringing the reporter, redirects, decided work, withdrawal. */
 export const t = bilingual(zh, en)
+
+/** The answer to where a danger is begins with one of these, by which a later visit knows that it was given. */
+export const PLACE_LABELS = ['具体位置：', 'Exact place: '] as const

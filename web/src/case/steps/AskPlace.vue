@@ -6,14 +6,12 @@ import { url } from '../../api/routes'
 import { draft } from '../../outbox/draft'
 import { entries, keep } from '../../outbox/outbox'
 import { inChinese, words } from '../../words/words'
-import { t } from '../handling/words'
+import { PLACE_LABELS, t } from '../handling/words'
 
 /** Asks where a danger is, once its report has arrived without an address. The answer is added to the report. */
 const props = defineProps<{ of: string }>()
 
-/** The addition begins with one of these, by which a later visit knows that it was made. */
-const LABELS = ['具体位置：', 'Exact place: '] as const
-const isPlace = (text: unknown): boolean => LABELS.some(label => String(text).startsWith(label))
+const isPlace = (text: unknown): boolean => PLACE_LABELS.some(label => String(text).startsWith(label))
 
 const form = draft(`place ${props.of}`, { place: '' }, [])
 const { fields } = form
@@ -29,7 +27,7 @@ async function submit() {
   const place = fields.value.place.trim()
   fault.value = place ? '' : words.needsWords
   if (!place) return
-  const text = LABELS[inChinese() ? 0 : 1] + place
+  const text = PLACE_LABELS[inChinese() ? 0 : 1] + place
   const path = url('/cases/{case_id}/additions', { case_id: props.of })
   await keep({ kind: 'answer', path, title: text, caseId: props.of, body: { text } })
   form.clear()

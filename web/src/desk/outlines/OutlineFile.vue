@@ -48,6 +48,7 @@ const canSave = computed(
 )
 
 const countOf = (tier: string) => outlines.value.filter(each => each.tier === tier).length
+const matched = computed(() => t.found(countOf('community'), countOf('grid')))
 const labelOf = (label: string) => label.replace(/^(.*)feature (\d+)$/, (_, layer, n) => t.feature(layer, n))
 const shownName = ({ code, label }: PreviewedOutline) => (code ? nameOf(places.value.get(code)) : labelOf(label))
 function fullName(code: string) {
@@ -133,7 +134,7 @@ function forget() {
       <p id="outline-source-how" class="soft">{{ t.sourceHow }}</p>
     </div>
     <template v-if="preview && outlines.length">
-      <div role="status"><h3>{{ t.found(countOf('community'), countOf('grid')) }}</h3></div>
+      <div role="status"><h3>{{ matched }}</h3></div>
       <template v-if="location">
         <p class="soft">{{ preview.meridians.length ? '' : t.lies(whereabouts(...location)) }}{{ t.zoom }}</p>
         <OutlineMap :key="previews" :outlines="drawn" :label="t.map" />

@@ -76,5 +76,7 @@ export const progressOf = (facts: Facts): Progress[] =>
 /** Return the next step that is not done, beginning after `step`. */
 export function nextAfter(step: Step | null, progress: Progress[]): Step | null {
   const at = step ? STEPS.indexOf(step) + 1 : 0
-  return [...progress.slice(at), ...progress.slice(0, at)].find(each => !each.isDone && each.step !== step)?.step ?? null
+  return (
+    [...progress.slice(at), ...progress.slice(0, at)].find(each => !each.isDone && each.step !== step)?.step ?? null
+  )
 }

@@ -91,7 +91,8 @@ const zh = {
   connect: '签好合同以后',
   connectHow: '密钥不经过浏览器：请按《运维手册》的“接通短信”一节写进服务器的设置，再重启系统。',
 
-  backupHow: '在服务器上、程序所在的文件夹里运行下面的命令，系统不用停。把两个路径换成自己的：前一个是存放备份的新文件夹，后一个是安装时保存的密钥文件。',
+  backupHow:
+    '在服务器上、程序所在的文件夹里运行下面的命令，系统不用停。把两个路径换成自己的：前一个是存放备份的新文件夹，后一个是安装时保存的密钥文件。',
   backupCommand: (day: string): string => `./qiaotou backup /backup/${day} --keys /media/usb/qiaotou-keys.json`,
   backupRules: [
     '备份和密钥文件要分开存放。没有密钥文件，备份无法恢复。',
@@ -132,7 +133,12 @@ const en: typeof zh = {
   welcomeHow:
     'Take the steps in order; you can stop at any time and go on later. Every file is checked before it is imported, and a check changes nothing.',
   prepare: 'Have these four files ready. Your own tables will do, and each step offers a template.',
-  files: ['Communities and grids', 'The roster of residents', 'The staff list', 'Outlines of the grids (they can wait)'],
+  files: [
+    'Communities and grids',
+    'The roster of residents',
+    'The staff list',
+    'Outlines of the grids (they can wait)',
+  ],
   ready: 'Ready for reports',
   readyHow: 'Hand out the invitation slips. Then report something yourself, and watch it go through all six steps.',
   allDone: 'From here on, change communities and categories under Reference data, and staff under Accounts.',
@@ -172,7 +178,9 @@ const en: typeof zh = {
   toCategories: 'Change the department and time limit of a category',
 
   year: (year, provisional) =>
-    provisional ? `The working days of ${year} are provisional; check them against the State Council’s notice` : `The holidays of ${year} are entered`,
+    provisional
+      ? `The working days of ${year} are provisional; check them against the State Council’s notice`
+      : `The holidays of ${year} are entered`,
   look: 'View and change',
 
   channels: { sms: 'Text messages', email: 'E-mail', wechat: 'WeChat', wecom: 'WeCom', webhook: 'Forwarding' },
@@ -192,7 +200,8 @@ const en: typeof zh = {
     'A resident who wants to report online gets a one-time code at the window. It allows reporting and following reports, but no voting.',
   ],
   connect: 'Once you have a contract',
-  connectHow: 'Keys do not pass through the browser: add them to the server’s settings as the operator’s manual says, and restart.',
+  connectHow:
+    'Keys do not pass through the browser: add them to the server’s settings as the operator’s manual says, and restart.',
 
   backupHow:
     'Run this on the server, in the program’s folder, while the system is running. Put in your own paths: a new folder for the backup, and the file of keys from the installation.',
