@@ -1,1 +1,0 @@
-import{Fn as e,Mn as t,Yn as n,kn as r,mr as i,n as a,qn as o,zn as s}from"./index-DURs9NsT.js";var c=a(s({__name:`Facts`,props:{items:{}},setup(a){return(s,c)=>(o(),e(`dl`,null,[(o(!0),e(r,null,n(a.items.filter(e=>e[1]),([n,r])=>(o(),e(`div`,{key:n},[t(`dt`,null,i(n),1),t(`dd`,null,i(r),1)]))),128))]))}}),[[`__scopeId`,`data-v-ef15c4ad`]]);export{c as t};

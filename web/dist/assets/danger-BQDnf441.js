@@ -1,1 +1,0 @@
-var e=({danger:e,step:t})=>!!e&&t>0&&t<=3;export{e as t};

@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/PlaceMap-C1SXZlbj.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index-DURs9NsT.js","assets/index-DPqYg-Bq.css","assets/shapes-BtrOoK28.js","assets/PlaceMap-CHn-vqbd.css"])))=>i.map(i=>d[i]);
-import{Rn as e,bn as t,yn as n}from"./index-DURs9NsT.js";var r=e({loader:()=>t(()=>import(`./PlaceMap-C1SXZlbj.js`),__vite__mapDeps([0,1,2,3,4,5])),errorComponent:()=>n.noMapNow});export{r as t};

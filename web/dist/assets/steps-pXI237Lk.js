@@ -1,1 +1,0 @@
-import{Pt as e,in as t,nt as n,on as r}from"./index-DURs9NsT.js";function i(i){let a=n({concurrent:!0});async function o(n,o){let s;return await a.run(()=>r(n,{body:o,key:e()}),e=>s=e instanceof t?e.code:`unreachable`),i(),s}return{act:o,sending:a}}export{i as t};
