@@ -19,6 +19,7 @@ from services.registry.accounts.account import SHORTEST_PASSWORD
 from services.registry.accounts.first_administrator import administrator
 
 STANDARD_INPUT = Path("-")
+_CODE, _NAME = "Code of the district 行政区划代码", "Name of the district 区名"
 
 
 @click.command("init")
@@ -57,15 +58,21 @@ def init(
     """Prepare a production cell: its district, its first administrator, its keys, and a copy of the keys."""
     interrupt_on_sigterm()
     cell, display = Cell(folder), Display()
-    keys_file = keys_file or Path(_prompt("File for the copy of the keys, in another place", "--keys FILE"))
+    keys_file = keys_file or Path(
+        _prompt("File for the copy of the keys, in another place 密钥副本的路径", "--keys FILE")
+    )
     with cell.locked("cell"):
         prepared = Initialisation(cell, display, replace_demo=replace)
         prepared.check(keys_file)
         if replace and _is_interactive():
-            click.confirm(f"All data in {cell.folder} will be deleted. Continue?", abort=True)
+            click.confirm(
+                f"All data in {cell.folder} will be deleted 全部数据将被删除. Continue?", abort=True
+            )
         district = _district_command(district_code, district_name)
         login = login or (
-            _prompt("Login of the administrator", "--login", usual="admin") if _is_interactive() else "admin"
+            _prompt("Login of the administrator 管理员的登录名", "--login", usual="admin")
+            if _is_interactive()
+            else "admin"
         )
         account = _administrator_command(login, name or login, _read_password(password_file))
         prepared.run(account, keys_file, district)
@@ -78,17 +85,21 @@ def init(
 
 def _district_command(code: str | None, name: str | None) -> NameDistrict | None:
     """Return what names the district, None if that is left to the browser. Raises: OperatorError."""
-    question, usual = "Code of the district 行政区划代码", os.environ.get("QIAOTOU_DISTRICT", "")
+    usual = os.environ.get("QIAOTOU_DISTRICT", "")
     if code is None and name is None:
-        code = (
-            _prompt(f"{question}, or nothing to name it in the browser", "", usual=usual)
-            if _is_interactive()
-            else ""
-        )
-        if not code:
-            return None
-    code = code or usual or _prompt(question, "--district-code")
-    return naming(code, name or _prompt("Name of the district 区名", "--district-name"))
+        return _ask_for_district(usual) if _is_interactive() else None
+    code = code or usual or _prompt(_CODE, "--district-code")
+    return naming(code, name or _prompt(_NAME, "--district-name"))
+
+
+def _ask_for_district(usual: str) -> NameDistrict | None:
+    """Prompt until code and name are fit; return None if the code is left empty."""
+    while code := _prompt(f"{_CODE}, or nothing to name it in the browser", "", usual=usual):
+        try:
+            return naming(code, _prompt(_NAME, ""))
+        except OperatorError as error:
+            click.echo(error)
+    return None
 
 
 def _is_interactive() -> bool:
@@ -105,7 +116,7 @@ def _prompt(question: str, option: str, *, usual: str | None = None) -> str:
 def _read_password(file: Path | None) -> str:
     """Read the password from a file or a prompt; other users could see a command-line argument."""
     if file is None and _is_interactive():
-        question = f"Password, at least {SHORTEST_PASSWORD} characters"
+        question = f"Password, at least {SHORTEST_PASSWORD} characters 密码"
         return str(click.prompt(question, hide_input=True, confirmation_prompt=True))
     if file is None or file == STANDARD_INPUT:
         return sys.stdin.readline().rstrip("\r\n")

@@ -39,6 +39,10 @@ def test_a_terminal_is_asked(init):
     assert init(typed="330106\n西湖区\n") == ("330106", "西湖区")
 
 
+def test_a_terminal_is_asked_again_if_name_and_code_were_mixed_up(init):
+    assert init(typed="西湖区\n330106\n330106\n西湖区\n") == ("330106", "西湖区")
+
+
 @pytest.mark.parametrize("typed", [None, "\n"])
 def test_without_an_answer_the_district_is_named_in_the_browser(init, typed):
     assert "give it one in the browser" in init(typed=typed)
