@@ -11,7 +11,7 @@ import requests
 from tests.component.gateway.pictures import a_photo_that_knows_where
 from tests.e2e import http_client
 from tests.e2e.district import CLERK, WORKER, Person, a_report, eventually
-from tests.support.places import says_degrees
+from tests.support.degrees import says_degrees
 from tests.support.videos import a_video_with_location
 
 PLACE = {"longitude_deg": 112.550278, "latitude_deg": 37.870139}

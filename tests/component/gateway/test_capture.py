@@ -19,7 +19,7 @@ from gateway.media.capture import Capture, of_photo, of_video
 from tests.component.gateway.cell import CASE_ID, Cell, code_of
 from tests.component.gateway.pictures import MP4, a_photo, a_photo_that_knows_where
 from tests.component.gateway.test_media_routes import an_order
-from tests.support.places import says_degrees
+from tests.support.degrees import says_degrees
 
 THEN = datetime(2026, 3, 2, 11, 30, tzinfo=UTC)
 APPLE = "com.apple.quicktime.location.ISO6709"

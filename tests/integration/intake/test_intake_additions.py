@@ -37,7 +37,7 @@ from tests.integration.intake.district import (
     somebody,
 )
 from tests.integration.intake.running import Intake
-from tests.support.places import says_degrees
+from tests.support.degrees import says_degrees
 
 
 def test_files_that_follow_belong_to_the_case_and_stand_on_its_timeline(intake: Intake) -> None:

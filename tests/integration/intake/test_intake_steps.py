@@ -39,7 +39,7 @@ from tests.integration.intake.district import (
     reported,
 )
 from tests.integration.intake.running import Intake
-from tests.support.places import says_degrees
+from tests.support.degrees import says_degrees
 
 
 def test_a_case_goes_all_the_way_round_and_its_seal_can_be_recomputed(intake: Intake) -> None:

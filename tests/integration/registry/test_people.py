@@ -245,7 +245,8 @@ def test_every_encrypted_column_is_sealed_again_since_its_key_is_destroyed(estat
     hashes = {(table, column) for table, column in found if re.search("hash|index$", column)}
     # Encrypted for registry as a recipient, and deleted after a day.
     files = {("import_job", "content"), ("import_job", "result"), ("reference_job", "content")}
-    assert found - hashes - files == resealed | persons
+    public = {("district_profile", "emblem")}
+    assert found - hashes - files - public == resealed | persons
 
 
 def test_a_report_without_a_grid_is_from_the_building_the_position_or_the_home(estate: Database) -> None:
