@@ -35,6 +35,7 @@ def test_a_department_added_in_the_browser_works_without_a_queue(
         page.get_by_role("button", name="导入1人").click()
         page.get_by_role("button", name="打印1张邀请单").wait_for()
         page.reload()
+        page.on("dialog", lambda question: question.accept())
         page.get_by_role("button", name="重新生成邀请单").click()
         page.emulate_media(media="print")
         slip = page.locator(".invitation-slips section").filter(has_text=LOGIN)

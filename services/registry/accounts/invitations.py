@@ -69,6 +69,7 @@ def replace_invitation(
     account: Account, uow: UnitOfWork, *, login: str, site: str, email: str | None = None
 ) -> tuple[str | None, datetime]:
     """Give a stored account a new invitation; return its link, unless it is e-mailed, and its end."""
+    # The client knows a link that was cut off by the length of its token, 43 characters.
     token, account_id = token_urlsafe(32), account.account_id
     link = f"{site.rstrip('/')}/invitation#{token}"
     delivery_id = uuid4() if email is not None and configured(Channel.EMAIL) else None

@@ -4,12 +4,15 @@ import type { InvitationIssued, StaffAccount } from '../api/types'
 import { Letterhead } from '../district/lazyLetterhead'
 import { moment } from '../words/time'
 import { words } from '../words/words'
+import { isLocal, slips } from './staff'
 import { t } from './words'
 
 /** An invitation that was sent, or a slip to print and hand over. */
 const props = defineProps<{ account: StaffAccount; invitation: InvitationIssued; email: string }>()
 const emit = defineEmits<{ done: [] }>()
 const copied = ref(false)
+// This invitation has voided the earlier one.
+slips.value = slips.value.filter(each => each.account_id !== props.account.account_id)
 
 async function copy() {
   await navigator.clipboard?.writeText(props.invitation.link!)
@@ -24,6 +27,7 @@ const print = () => window.print()
     <p v-if="!invitation.link" role="status">{{ t.sent(email, moment(invitation.expires_at)) }}</p>
     <template v-else>
       <p role="status">{{ t.handOver }}</p>
+      <p v-if="isLocal(invitation.link)" class="fault">{{ t.localLink }}</p>
       <section class="slip">
         <div>
           <Letterhead on-paper />

@@ -1,7 +1,7 @@
 import { computed, shallowRef } from 'vue'
 import { api } from '../api/client'
 import { url } from '../api/routes'
-import type { AppointmentGiven, DepartmentView, PlaceView, StaffAccount, StaffPage } from '../api/types'
+import type { AppointmentGiven, DepartmentView, InvitationSlip, PlaceView, StaffAccount, StaffPage } from '../api/types'
 import { dayOf } from '../words/time'
 import { inChinese, nameOf } from '../words/words'
 import { t } from './words'
@@ -12,6 +12,12 @@ export const staff = shallowRef<StaffAccount[] | null>(null)
 export const communities = shallowRef<PlaceView[]>([])
 export const grids = shallowRef<PlaceView[]>([])
 export const departments = shallowRef<DepartmentView[]>([])
+/** The slips that wait to be printed. Each sets a password, so they are in memory only. */
+export const slips = shallowRef<InvitationSlip[]>([])
+
+/** Return whether a link leads every device to itself. */
+export const isLocal = (link: string): boolean =>
+  /^https?:\/\/(localhost|127(\.\d+){3}|0\.0\.0\.0|\[::1\])[:/]/i.test(link)
 
 /** Read every account of staff: a district has some hundred. */
 export async function readStaff(): Promise<void> {

@@ -78,6 +78,8 @@ const zh = {
   handOver: '请把这张单子交给本人。链接只显示这一次。',
   fromFile: '导入名单',
   slip: '设置密码',
+  localLink:
+    '链接用的是本机地址，手机和别的电脑都打不开。请用大家访问的地址打开本系统，再重新生成；仍是本机地址的，请安装人员设置 QIAOTOU_PUBLIC_URL。',
   slipHow: '用手机扫描二维码，或在浏览器中打开链接。只能使用一次。',
   validUntil: (when: string): string => `有效期至${when}`,
   print: '打印',
@@ -212,6 +214,8 @@ const en: typeof zh = {
   handOver: 'Give this slip to the person. The link is shown only once.',
   fromFile: 'Import a list',
   slip: 'Set your password',
+  localLink:
+    'The link has this computer’s own address, which no phone or other computer can open. Open the system at the address that everybody uses and make it again. If that does not help, ask whoever installed it to set QIAOTOU_PUBLIC_URL.',
   slipHow: 'Scan the code with a phone, or open the link in a browser. It works once.',
   validUntil: when => `Valid until ${when}`,
   print: 'Print',

@@ -33,7 +33,7 @@ const sheets = computed(() => {
           <div>
             <p>{{ district ? nameOf(district) : '' }} {{ words.qiaotou }} · {{ accounts.slip }}</p>
             <h3>{{ each.display_name }}</h3>
-            <p v-if="each.appointments[0]">{{ postOf(each.appointments[0]) }}</p>
+            <p>{{ each.appointments.map(postOf).join(' / ') }}</p>
             <p>{{ accounts.login }} <strong>{{ each.login }}</strong></p>
           </div>
           <img :src="each.qr" alt="" width="120" height="120">

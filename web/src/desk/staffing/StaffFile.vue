@@ -1,27 +1,27 @@
 <script setup lang="ts">
-import { computed, ref, shallowRef } from 'vue'
+import { computed, ref, shallowRef, watch } from 'vue'
 import { attempt } from '../../api/attempt'
 import { api } from '../../api/client'
 import { href } from '../../api/routes'
-import type { InvitationSlip, ListedPerson, ListedStaff } from '../../api/types'
-import { readPlaces, readStaff, staff } from '../staff'
+import type { ListedPerson, ListedStaff } from '../../api/types'
+import { isLocal, readPlaces, readStaff, slips, staff } from '../staff'
+import { t as accounts } from '../words'
+import { dropSlips, issue, issuing, progress, TIMEOUT_S } from './issuing'
 import Listed from './Listed.vue'
 import Slips from './Slips.vue'
-import { inRequests, waitsForPassword, wasMailed } from './slips'
+import { waitsForPassword, wasMailed } from './slips'
 import { t } from './words'
 
 /** Accounts from a list of staff: it is checked, then loaded, and then the invitation slips are printed. */
 const emit = defineEmits<{ saved: [] }>()
 
-const TIMEOUT_S = 40
 const file = shallowRef<File>()
 const found = shallowRef<ListedStaff>()
 const isLoaded = ref(false)
-const slips = shallowRef<InvitationSlip[]>([])
-const progress = ref('')
+const wasPrinted = ref(false)
 const withMailed = ref(false)
 const sending = attempt()
-const issuing = attempt()
+const reading = attempt()
 
 const count = (outcome: ListedPerson['outcome']) =>
   found.value?.people.filter(each => each.outcome === outcome).length ?? 0
@@ -49,6 +49,7 @@ async function choose(event: Event) {
 function forget(event: Event) {
   ;(event.target as HTMLInputElement).value = ''
   file.value = undefined
+  found.value = undefined
 }
 
 async function send(isOnlyChecked: boolean) {
@@ -65,58 +66,58 @@ async function send(isOnlyChecked: boolean) {
   })
 }
 
-async function issue(ids: string[]) {
-  await issuing.run(async () => {
-    let made = 0
-    for (const some of inRequests(ids)) {
-      progress.value = t.making(made, ids.length)
-      const { items } = await api.post('/invitation-slips', { body: { account_ids: some }, timeoutS: TIMEOUT_S })
-      slips.value = [...slips.value, ...items]
-      made += some.length
-    }
-  })
-  progress.value = ''
-  // Whoever has no slip after a failure is offered one again.
-  await readStaff().catch(() => null)
+async function issueAgain() {
+  if (confirm(t.reallyAgain(toInvite.value.length))) await issue(toInvite.value.map(each => each.account_id))
 }
 
-const print = () => window.print()
-void issuing.run(async () => void (await Promise.all([readStaff(), readPlaces(true)])))
+function print() {
+  window.print()
+  wasPrinted.value = true
+}
+
+// Slips that are added have not been printed.
+watch(slips, () => (wasPrinted.value = false))
+void reading.run(() => Promise.all([readStaff(), readPlaces(true)]))
 </script>
 
 <template>
   <article class="staff-file">
     <h2>{{ t.title }}</h2>
-    <form @submit.prevent="send(!changing)">
+    <div class="list">
       <p>{{ t.how }} <a :href="href('/staff-lists/sample')" download>{{ t.template }}</a></p>
+      <p class="soft">{{ t.postsHow }}</p>
+      <p class="soft">{{ t.phoneHow }}</p>
       <div class="field">
         <label for="staff-file">{{ t.file }}</label>
-        <input id="staff-file" class="input" type="file" required aria-describedby="staff-file-how" :disabled="sending.busy" @click="forget" @change="choose">
+        <input id="staff-file" class="input" type="file" aria-describedby="staff-file-how" :disabled="sending.busy || issuing.busy" @click="forget" @change="choose">
         <p id="staff-file-how" class="soft">{{ t.fileHow }}</p>
       </div>
       <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <p v-if="sending.busy && !found" role="status">{{ t.checking }}</p>
       <template v-if="found">
         <p v-if="isLoaded" role="status">{{ t.loaded(fresh, extended) }} {{ mailed ? t.mailed(mailed) : '' }}</p>
         <p v-else role="status">{{ t.preview(fresh, extended, known) }}</p>
         <Listed :list="found" />
+        <button v-if="changing" type="button" class="button main" :disabled="sending.busy || issuing.busy" @click="send(false)">{{ t.load(changing) }}</button>
       </template>
-      <button v-if="!found || changing" class="button main" :disabled="sending.busy">{{ changing ? t.load(changing) : t.check }}</button>
-    </form>
+    </div>
 
-    <section v-if="slips.length || waiting.length || progress || issuing.fault">
+    <section v-if="slips.length || waiting.length || progress || issuing.fault || reading.fault">
       <h3>{{ t.slips }}</h3>
-      <p v-if="issuing.fault" class="fault" role="alert">{{ issuing.fault }}</p>
+      <p v-if="issuing.fault || reading.fault" class="fault" role="alert">{{ issuing.fault || reading.fault }}</p>
       <p v-if="progress" role="status">{{ progress }}</p>
       <template v-else>
         <template v-if="slips.length">
           <p>{{ t.slipsHow }}</p>
+          <p v-if="slips.some(each => isLocal(each.link))" class="fault">{{ accounts.localLink }}</p>
           <button type="button" class="button main" @click="print">{{ t.print(slips.length) }}</button>
+          <button v-if="wasPrinted" type="button" class="button" @click="dropSlips">{{ t.printed }}</button>
           <Slips :slips="slips" />
         </template>
         <template v-if="waiting.length">
           <p>{{ t.waiting(waiting.length) }} <span class="soft">{{ t.againHow }}</span></p>
           <label v-if="waitingMailed"><input v-model="withMailed" type="checkbox"> {{ t.withMailed(waitingMailed) }}</label>
-          <button v-if="toInvite.length" type="button" class="button" :disabled="issuing.busy" @click="issue(toInvite.map(each => each.account_id))">{{ t.again(toInvite.length) }}</button>
+          <button v-if="toInvite.length" type="button" class="button" :disabled="issuing.busy" @click="issueAgain">{{ t.again(toInvite.length) }}</button>
         </template>
       </template>
     </section>
@@ -125,7 +126,7 @@ void issuing.run(async () => void (await Promise.all([readStaff(), readPlaces(tr
 
 <style scoped>
 .staff-file,
-form,
+.list,
 section {
   display: grid;
   gap: var(--gap-4);

@@ -1,0 +1,139 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { type App, type Component, createApp, nextTick } from 'vue'
+import { callAs, signedOut } from '../src/api/call'
+import Invitation from '../src/desk/Invitation.vue'
+import Issued from '../src/desk/Issued.vue'
+import StaffFile from '../src/desk/staffing/StaffFile.vue'
+import { t } from '../src/desk/staffing/words'
+import { t as accounts } from '../src/desk/words'
+import { fakeServer, json, refusal } from './server'
+
+const TOKEN = 'a'.repeat(43)
+const appointments = [{ roles: ['dispatcher'] }, { roles: ['archivist'] }]
+const person = { account_id: 'one', login: 'zhangsan', display_name: '张三', appointments }
+const slip = { ...person, qr: 'data:,', expires_at: '2030-01-01T00:00:00Z' }
+let app: App | undefined
+let site: string
+let answered: Promise<void>
+let server: ReturnType<typeof fakeServer>
+
+function show(component: Component, props = {}) {
+  app?.unmount()
+  app = createApp(component, props)
+  app.mount(document.body.appendChild(document.createElement('div')))
+}
+const text = () => document.body.textContent
+const button = (name: string) => [...document.querySelectorAll('button')].find(each => each.textContent === name)
+const found = (name: string) => vi.waitUntil(() => !button(name)?.disabled && button(name), { timeout: 4000 })
+const requests = (path: string) => server.received.filter(each => each.path === path)
+const warns = () => !dispatchEvent(new Event('beforeunload', { cancelable: true }))
+
+async function makeSlip(agrees = true) {
+  vi.stubGlobal('confirm', () => agrees)
+  show(StaffFile)
+  ;(await found(t.again(1))).click()
+}
+
+beforeEach(() => {
+  callAs('operator')
+  site = 'https://qiaotou.district.example'
+  answered = Promise.resolve()
+  server = fakeServer(async ({ path }) => {
+    if (path.startsWith('/accounts')) return json({ items: [{ ...person, state: 'invited' }], next_cursor: null })
+    if (path.startsWith('/reference')) return json({ items: [] })
+    await answered
+    if (path === '/staff-lists') return json({ faults: [], people: [{ ...person, rows: [2], outcome: 'new' }] })
+    if (path === '/invitation-slips') return json({ items: [{ ...slip, link: `${site}/invitation#${TOKEN}` }] })
+    return path === '/me' ? json({}) : refusal(404, 'not_found')
+  })
+})
+
+afterEach(async () => {
+  signedOut.value = true
+  await nextTick()
+})
+
+test('slips that are made while another page is open wait to be printed, with every post', async () => {
+  let answer = () => {}
+  answered = new Promise(resolve => (answer = resolve))
+  await makeSlip()
+  show(Invitation)
+  expect(warns()).toBe(true)
+  answer()
+  show(StaffFile)
+  await found(t.print(1))
+  expect(document.querySelector('.invitation-slips')?.textContent).toContain(accounts.roles.archivist)
+  expect(text()).not.toContain(accounts.localLink)
+})
+
+test('leaving is warned of until somebody says that the slips are printed', async () => {
+  vi.stubGlobal('print', () => {})
+  await makeSlip()
+  ;(await found(t.print(1))).click()
+  expect(warns()).toBe(true)
+  ;(await found(t.printed)).click()
+  await found(t.again(1))
+  expect(warns()).toBe(false)
+})
+
+test('whoever signs out and stays on the page has no slips', async () => {
+  await makeSlip()
+  await found(t.print(1))
+  server.handler = () => refusal(401, 'unauthenticated')
+  warns()
+  await found(t.again(1))
+  expect(text()).not.toContain(TOKEN)
+})
+
+test('a slip is not kept once its owner has a newer invitation', async () => {
+  await makeSlip()
+  await found(t.print(1))
+  show(Issued, { account: person, invitation: { link: null, expires_at: slip.expires_at }, email: 'a@example.cn' })
+  expect(warns()).toBe(false)
+})
+
+test('no slip is voided without consent', async () => {
+  await makeSlip(false)
+  await nextTick()
+  expect(button(t.again(1))).toBeDefined()
+  expect(requests('/invitation-slips')).toEqual([])
+})
+
+test.each(['http://127.0.0.1:8480', 'http://localhost', 'http://[::1]:8480'])('%s is warned of', async address => {
+  site = address
+  await makeSlip()
+  await found(t.print(1))
+  expect(text()).toContain(accounts.localLink)
+  show(Issued, { account: person, invitation: { ...slip, link: `${site}/invitation#${TOKEN}` }, email: '' })
+  expect(text()).toContain(accounts.localLink)
+})
+
+test('there is no button to press before the preview of a file', async () => {
+  show(StaffFile)
+  expect(document.querySelector('.staff-file > :not(section) button')).toBeNull()
+  const input = document.querySelector('input')!
+  Object.defineProperty(input, 'files', { value: [new File([''], 'staff.csv')] })
+  input.dispatchEvent(new Event('change'))
+  await nextTick()
+  expect(document.querySelector('.staff-file > :not(section) button')).toBeNull()
+  await found(t.load(1))
+  expect(requests('/staff-lists').map(({ body }) => (body as FormData).get('dry_run'))).toEqual(['true'])
+})
+
+test.each([
+  [TOKEN, true],
+  [TOKEN.slice(1), false],
+  ['', false],
+])('a link that ends in #%s is whole: %s', (token, isWhole) => {
+  location.hash = token
+  show(Invitation)
+  expect(text()?.includes(accounts.noInvitation)).toBe(!isWhole)
+})
+
+test('the form opens when the link is completed in the address bar', async () => {
+  location.hash = TOKEN.slice(1)
+  show(Invitation)
+  location.hash = TOKEN
+  dispatchEvent(new Event('hashchange'))
+  await found(accounts.setAndSignIn)
+})
