@@ -3,6 +3,7 @@
 import io
 import re
 from datetime import UTC, date, datetime
+from pathlib import Path
 from uuid import uuid4
 
 import pytest
@@ -18,7 +19,7 @@ from services.registry.accounts.staffing.directory import Directory
 from services.registry.accounts.staffing.faults import REASONS
 from services.registry.accounts.staffing.logins import login_for
 from services.registry.accounts.staffing.plan import plan_of
-from services.registry.accounts.staffing.posts import roles_of
+from services.registry.accounts.staffing.posts import RECOMMENDED, roles_of
 from services.registry.accounts.staffing.rows import LAYOUT
 from services.registry.accounts.staffing.sample import staff_sample
 from services.registry.places.organisation.department import Department
@@ -139,6 +140,8 @@ FAULTS = {
     "no_places": "张三,网格员,新建社区,第一网格",
     "department_missing": "张三,部门经办人",
     "unknown_department": "张三,部门经办人,,,林业局",
+    "unknown_unit": "张三,科长,,,,,,,,区环卫所",
+    "title_at_centre": "张三,主任,,,,,,,,区指导中心",
     "unfit_login": "张三,调度员,,,,,张三",
     "login_taken": "张三,调度员,,,,,wangwu",
     "unfit_email": "张三,调度员,,,,,,zhangsan",
@@ -156,7 +159,7 @@ def test_every_fault_names_its_row_and_says_in_chinese_what_would_be_right(code)
         member("zhaoliu", "赵六", DISPATCHER, closed=True),
         member("sunqi", "孙七", *[DISPATCHER] * 20),
     )
-    text = f"{HEADING.strip()},名字\n{FAULTS[code]}\n周八,档案员\n"
+    text = f"{HEADING.strip()},名字,单位\n{FAULTS[code]}\n周八,档案员\n"
     plan = planned(workbook(text, hidden=True) if code == "hidden_row" else text, *members)
     [fault] = plan.faults
     assert (fault.row, fault.code) == (2, code)
@@ -168,6 +171,37 @@ def test_every_fault_names_its_row_and_says_in_chinese_what_would_be_right(code)
 def test_a_misspelt_place_is_answered_with_the_nearest_name():
     [fault] = planned(f"{HEADING}张三,居委会,红期社区\n").faults
     assert "“红旗社区”" in fault.zh
+
+
+@pytest.mark.parametrize("title", ["科长", "科员", "副主任", "所长"])
+def test_a_title_at_an_unknown_unit_may_lack_a_department_or_a_community(title):
+    [fault] = planned(f"姓名,单位,岗位\n张三,区环卫所,{title}\n").faults
+    assert "添加这个部门" in fault.zh
+    assert "添加这个社区" in fault.zh
+
+
+@pytest.mark.parametrize(("unit", "meant"), [("红期社区", "红旗社区"), ("城市管里局", "城市管理局")])
+def test_a_misspelt_unit_is_answered_with_the_nearest_name_of_either_kind(unit, meant):
+    [fault] = planned(f"姓名,单位,岗位\n张三,{unit},主任\n").faults
+    assert f"“{meant}”" in fault.zh
+
+
+@pytest.mark.parametrize("column", ["单位", "部门"])
+def test_the_head_of_the_centre_is_told_its_posts_and_gets_only_the_one_that_is_added(column):
+    plan = planned(f"姓名,{column},岗位\n张三,区指导中心,主任\n李四,区指挥中心,副主任兼调度员\n")
+    [fault] = plan.faults
+    assert "调度员、热线、档案员、督查员、运维" in fault.zh
+    assert [each.appointments for each in plan.people] == [(DISPATCHER,)]
+
+
+def test_a_file_without_logins_is_told_to_add_the_column():
+    [fault] = planned("姓名,岗位\n王五,运维\n", member("wangwu", "王五", DISPATCHER)).faults
+    assert "加一列" in fault.zh
+
+
+def test_the_page_lists_the_posts_in_both_languages():
+    words = Path(__file__).parents[3] / "web/src/desk/staffing/words.ts"
+    assert words.read_text().count(RECOMMENDED) == 2
 
 
 def test_namesakes_get_an_account_each_and_keep_it_when_the_rows_are_sorted_otherwise():

@@ -13,6 +13,7 @@ from services.registry.tables.cells import compact
 
 _OF_THE_SERVICE_CENTRE = re.compile(r"(党群|便民)?服务(中心|站)$")
 _OF_THE_DISTRICT = re.compile(r"^.{0,6}?[区县]")
+_CENTRE = re.compile(r"(指导|指挥|调度|^区)中心$")
 _SHORT_NAMES = {
     "城管局": "城市管理局",
     "住建局": "住房和城乡建设局",
@@ -52,6 +53,15 @@ class Directory:
             return found
         raise RowError("unknown_department", given=text, like=_nearest(text, self._departments))
 
+    def is_centre(self, text: str) -> bool:
+        """Return whether a name is that of the district's centre, and of no department."""
+        return bool(_CENTRE.search(compact(text))) and not self.find_department(text)
+
+    def unknown_unit(self, text: str) -> RowError:
+        """Return the fault of a name that may mean a department or a community, and is neither."""
+        communities = [each for each in self._places if each.tier is Tier.COMMUNITY]
+        return RowError("unknown_unit", given=text, like=_nearest(text, [*self._departments, *communities]))
+
     def find_department(self, text: str) -> Department | None:
         """Return the department of this name, if there is one."""
         plain = compact(text)
@@ -72,6 +82,6 @@ def _only(found: Sequence[Place], text: str, known: Sequence[Place], *, unknown:
     raise RowError(unknown, given=text, like=_nearest(text, known))
 
 
-def _nearest(text: str, known: Sequence[Place] | Sequence[Department]) -> str:
+def _nearest(text: str, known: Sequence[Place | Department]) -> str:
     names = [each.name_zh for each in known]
     return f"“{next(iter(get_close_matches(text, names, n=1) or names), '')}”"

@@ -56,6 +56,18 @@ REASONS = {
         "There is no department “{given}”; write its name as on record, such as {like}, or add it first.",
         "没有“{given}”这个部门；请按登记的名称填写，如{like}，或先添加这个部门。",
     ),
+    "unknown_unit": Text(
+        "There is no department or community “{given}”; write its name as on record, such as {like}, "
+        "or first add it as a department or as a community.",
+        "没有“{given}”这个部门或社区；请按登记的名称填写，如{like}。"
+        "如果还没有登记：是部门，请先添加这个部门；是社区，请先添加这个社区。",
+    ),
+    "title_at_centre": Text(
+        "At the district's centre, “{given}” does not say what somebody may do; add one or more of {posts}, "
+        "as in {given}兼督查员. If this unit carries out orders, add it as a department first.",
+        "在区中心，只写“{given}”看不出要用哪些功能；请在岗位里加上{posts}中的一个或几个，如“{given}兼督查员”。"
+        "如果这个单位是承办部门，请先添加这个部门。",
+    ),
     "unfit_login": Text(
         "A login has 3 to 64 letters, digits, dots, dashes or underscores; leave it empty to have one made.",
         "登录名须是3至64位字母、数字、点、横线或下划线；不填则按姓名的拼音生成。",
@@ -69,17 +81,20 @@ REASONS = {
         "邮箱写得不对；请写成 zhangsan@example.cn 这样，或者不填。",
     ),
     "which_namesake": Text(
-        "The file has several people of this name; give this row the phone or the login of one of them.",
-        "文件里有几个人都叫这个名字；请在这一行填上手机号或登录名，分清是哪一位。",
+        "The file has several people of this name; give this row the phone or the login of one of them. "
+        "Add a column 手机号 or 登录名 if there is none.",
+        "文件里有几个人都叫这个名字；请在这一行填上手机号或登录名（没有这一列就加一列），分清是哪一位。",
     ),
     "namesake": Text(
         "The account {login} has this name and another post. For the same person, give {login} as the login; "
-        "for somebody else, a new one.",
-        "已有同名账号 {login}，岗位不同。是同一个人，请在登录名一列填 {login}；不是，请填一个新的登录名。",
+        "for somebody else, a new one. Add a column 登录名 if there is none.",
+        "已有同名账号 {login}，岗位不同。是同一个人，登录名请填 {login}；不是，请填一个新的登录名。"
+        "文件里没有“登录名”一列的，请加一列。",
     ),
     "account_closed": Text(
-        "The account {login} is closed. Remove the row, or give a new login to open another.",
-        "账号 {login} 已停用。请删去这一行；要重新开通，请填一个新的登录名。",
+        "The account {login} is closed. Remove the row, or give a new login to open another. "
+        "Add a column 登录名 if there is none.",
+        "账号 {login} 已停用。请删去这一行；要重新开通，请填一个新的登录名（没有这一列就加一列）。",
     ),
     "too_many_posts": Text(
         "One person has at most {most} appointments; remove some.", "一个人最多有{most}项任职，请删去多余的。"

@@ -35,11 +35,12 @@ WORDS: dict[Role, tuple[str, ...]] = {
     Role.OPERATOR: ("运维", "运维人员", "运维管理员", "系统管理员"),
 }
 RECOMMENDED = "、".join(words[0] for words in WORDS.values())
+_AT_THE_CENTRE = (Role.DISPATCHER, Role.HOTLINE, Role.ARCHIVIST, Role.INSPECTOR, Role.OPERATOR)
 _ROLES = {word: role for role, words in WORDS.items() for word in (*words, role.replace("_", ""))}
 # Titles that say what somebody does only together with where they work.
 _LEADERS = frozenset({"主任", "书记", "党委书记", "党支部书记", "党总支书记", "委员", "负责人"})
 _STAFF = frozenset(
-    {"工作人员", "经办人", "经办", "联络员", "办事员", "干事", "科员", "科长", "股长", "局长", "队长"}
+    {"工作人员", "经办人", "经办", "联络员", "办事员", "干事", "科员", "科长", "股长", "局长", "所长", "队长"}
 )
 _BETWEEN = re.compile(r"[、,;/+]|兼(?!职)任?")
 _BESIDE = re.compile(r"\([^)]*\)|[专兼]职|副|12345|_")
@@ -48,10 +49,28 @@ _OF_THE_CENTRE = re.compile(r"^区?(指挥中心|指导中心|中心)|^区|^社�
 
 def roles_of(text: str, *, in_department: bool) -> tuple[Role, ...]:
     """Return the roles in a cell such as `社区副主任兼网格长`. Raises: RowError."""
+    return tuple(dict.fromkeys(_role_of(post, in_department=in_department) for post in _posts(text)))
+
+
+def roles_at_centre(text: str) -> tuple[Role, ...]:
+    """Return the roles of somebody at the district's centre, where a title gives none. Raises: RowError."""
+    posts = _posts(text)
+    if plain := [post for post in posts if post not in _LEADERS | _STAFF]:
+        return tuple(dict.fromkeys(_role_of(post, in_department=False) for post in plain))
+    offered = "、".join(WORDS[role][0] for role in _AT_THE_CENTRE)
+    raise RowError("title_at_centre", given=posts[0], posts=offered)
+
+
+def has_title(text: str) -> bool:
+    """Return whether a cell has a post whose role depends on the unit, such as `科长`. Raises: RowError."""
+    return not (_LEADERS | _STAFF).isdisjoint(_posts(text))
+
+
+def _posts(text: str) -> list[str]:
     posts = [post for each in _BETWEEN.split(_BESIDE.sub("", half_width(text))) if (post := compact(each))]
     if not posts:
         raise RowError("post_missing", posts=RECOMMENDED)
-    return tuple(dict.fromkeys(_role_of(post, in_department=in_department) for post in posts))
+    return posts
 
 
 def _role_of(post: str, *, in_department: bool) -> Role:

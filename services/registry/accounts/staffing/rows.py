@@ -11,7 +11,7 @@ from contracts.vocabulary import Role
 from services.registry.accounts.account import LONGEST_NAME, is_login
 from services.registry.accounts.staffing.directory import Directory
 from services.registry.accounts.staffing.faults import RowError
-from services.registry.accounts.staffing.posts import roles_of
+from services.registry.accounts.staffing.posts import has_title, roles_at_centre, roles_of
 from services.registry.tables.cells import compact, half_width
 from services.registry.tables.heading import Layout
 from services.registry.tables.reader import Line
@@ -111,8 +111,8 @@ def _appointments(line: Line, directory: Directory) -> Iterator[Appointment]:
     community, grid, department, unit = (
         _cell(line, column) for column in ("community", "grid", "department", "unit")
     )
-    is_of_department = not community and bool(department or (unit and directory.find_department(unit)))
-    for role in roles_of(_cell(line, "post"), in_department=is_of_department):
+    post = _cell(line, "post")
+    for role in _roles(post, directory, community=community, department=department, unit=unit):
         if role is Role.GRID_WORKER:
             yield from _in_grids(grid, community, unit, directory)
         elif role in (Role.CLERK, Role.COMMITTEE):
@@ -124,6 +124,32 @@ def _appointments(line: Line, directory: Directory) -> Iterator[Appointment]:
             yield Appointment(roles=(role,), department=directory.department(department or unit).code)
         else:
             yield Appointment(roles=(role,))
+
+
+def _roles(
+    post: str, directory: Directory, *, community: str, department: str, unit: str
+) -> tuple[Role, ...]:
+    """Return the roles of a post; those of a title depend on where it is held. Raises: RowError."""
+    if community:
+        return roles_of(post, in_department=False)
+    if directory.is_centre(department or unit):
+        return roles_at_centre(post)
+    in_department = bool(department or (unit and directory.find_department(unit)))
+    roles = roles_of(post, in_department=in_department)
+    if unit and not in_department and has_title(post):
+        for each in _names(unit, missing="community_missing"):
+            _require_known(each, directory)
+    return roles
+
+
+def _require_known(unit: str, directory: Directory) -> None:
+    """Refuse a unit that is no community, without guessing that it should be one. Raises: RowError."""
+    try:
+        _community_of(unit, directory)
+    except RowError as error:
+        if error.code in {"unknown_community", "no_places"}:
+            raise directory.unknown_unit(unit) from error
+        raise
 
 
 def _in_grids(grids: str, community: str, unit: str, directory: Directory) -> Iterator[Appointment]:
