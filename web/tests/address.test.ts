@@ -12,3 +12,32 @@ test('the last number may be unfinished, and signs alone find nothing', () => {
   expect(HOMES.filter(name => isAddress(name, '2-3-30'))).toEqual([HOMES[0], HOMES[3]])
   expect(HOMES.filter(name => isAddress(name, '(.*'))).toEqual([])
 })
+
+const PLACES = [
+  '翠湖小区3号楼',
+  '翠湖小区13号楼',
+  '翠湖小区3期20号楼',
+  '翠湖社区第一网格',
+  '翠湖社区第十一网格',
+  '朝阳社区第2网格',
+]
+
+test.each([
+  ['翠湖小区3栋', '翠湖小区3号楼'],
+  ['3幢', '翠湖小区3号楼'],
+  ['3#', '翠湖小区3号楼'],
+  ['翠湖3#楼', '翠湖小区3号楼'],
+  ['翠湖小区三栋', '翠湖小区3号楼'],
+  ['十三号楼', '翠湖小区13号楼'],
+  ['二十栋', '翠湖小区3期20号楼'],
+  ['翠湖社区第1网格', '翠湖社区第一网格'],
+  ['翠湖 第一网格', '翠湖社区第一网格'],
+  ['翠湖01网格', '翠湖社区第一网格'],
+  ['翠湖11号网格', '翠湖社区第十一网格'],
+  ['朝阳第二网格', '朝阳社区第2网格'],
+])('%s finds only %s', (typed, place) => expect(PLACES.filter(name => isAddress(name, typed))).toEqual([place]))
+
+test('a numeral in the name of an estate is no number of a building', () => {
+  expect(isAddress('四矿一区2号楼3单元301', '4-301')).toBe(false)
+  expect(isAddress('四矿一区2号楼3单元301', '1-301')).toBe(false)
+})

@@ -1,11 +1,10 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref } from 'vue'
 import { ReportCaseLimits } from '../api/lengths'
-import type { Point } from '../api/types'
 import Finder from '../ui/Finder.vue'
 import Sheet from '../ui/Sheet.vue'
 import { nameOf, words } from '../words/words'
-import { fits, gridIn, offeredPlaces, placeOf, pointOf, type Home, type Place } from './place'
+import { fits, offeredPlaces, placeOf, type Home, type Place } from './place'
 
 /**
  * Where something is: a building or a grid, a household, a pin on the map, and words. `hint` says what counts if nothing
@@ -15,6 +14,13 @@ defineProps<{ hint?: string; simple?: boolean }>()
 const place = defineModel<Place>({ required: true })
 const MarkPlace = defineAsyncComponent(() => import('./MarkPlace.vue'))
 const Households = defineAsyncComponent(() => import('./Households.vue'))
+
+// Other spellings are understood once their rules have arrived, which the first load does not wait for.
+const way = ref<{ finds: (name: string, typed: string) => boolean }>()
+void import('./address').then(
+  rules => (way.value = rules.byAddress),
+  () => {},
+)
 
 const choosing = ref<'building' | 'household' | 'point' | null>(null)
 const titles = computed(() => ({
@@ -40,13 +46,6 @@ function choose({ key }: { key: string }) {
   change({ grid: key, ...(key !== place.value.grid && { home: null }), ...(isElsewhere && { point: null }) })
 }
 
-/** A pin names its grid, unless it is beside the chosen building. */
-function mark(point: Point, grid: string | null) {
-  const isBeside = chosen.value?.tier === 'building' && fits(point, chosen.value)
-  const marked = offeredPlaces().find(({ code }) => code === grid)?.code ?? null
-  change({ point, locatedAt: null, ...(!isBeside && { grid: marked, home: null }) })
-}
-
 const clear = () => change({ grid: null, home: null, ...(isMarked.value && { point: null }) })
 const chooseHome = (home: Home | null) => change({ home })
 </script>
@@ -67,9 +66,9 @@ const chooseHome = (home: Home | null) => change({ home })
       <input id="address" v-model="address" class="input" v-bind="ReportCaseLimits.address" :placeholder="words.whereHow" autocomplete="off">
     </template>
     <Sheet :model-value="!!choosing" :title="titles[choosing ?? 'building']" @update:model-value="choosing = null">
-      <MarkPlace v-if="choosing === 'point'" :point="pointOf(place)" :grid="gridIn(place)" @marked="mark" />
+      <MarkPlace v-if="choosing === 'point'" :place="place" @marked="change" />
       <Households v-else-if="choosing === 'household'" :building="chosen!.code" @chosen="chooseHome" />
-      <Finder v-else :items="items" :label="words.search" @chosen="choose" />
+      <Finder v-else :items="items" :label="words.search" :way="way" @chosen="choose" />
     </Sheet>
   </div>
 </template>

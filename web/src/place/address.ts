@@ -1,25 +1,43 @@
-/** The words for a building are all alike, and that for a flat may be left out. */
+import DIGITS from './digits.json'
+
+/** Only a numeral that counts buildings, doorways or grids: that of 四矿 or 一区 is part of a name. */
+const NUMERAL = /(?:([一二三四五六七八九]?)(十))?([一二三四五六七八九]?)(?=[号栋幢#]|单元|网格)/g
+
+function inDigits(numeral: string, tens = '', ten = '', ones = ''): string {
+  const valueOf = (digit: string) => (digit ? DIGITS.indexOf(digit) + 1 : 0)
+  return numeral && String((ten ? valueOf(tens) || 1 : 0) * 10 + valueOf(ones))
+}
+
+/** Numbers are in digits, the words for a building are all `#`, and 第 and 室 may be left out. */
 const plain = (address: string): string =>
   address
     .normalize('NFKC')
     .toLowerCase()
+    .replace(NUMERAL, inDigits)
+    .replace(/第(\d)/g, '$1')
+    .replace(/0*(\d+)号?(?=网格)/g, '$1')
     .replace(/(\d)室/g, '$1')
-    .replace(/(\d)(号楼|栋|幢)/g, '$1b')
+    .replace(/(\d)[号栋幢#]楼?/g, '$1#')
 
 /**
  * Return whether an address is what somebody has typed in short: `2-3-301`, `2 3 301` and `2号楼301` all find
  * 四矿小区2号楼3单元301. Numbers count whole and in their order; the last one may be unfinished.
+ * Buildings and grids are found however their numbers are spelt: 三栋 and 3# find 3号楼, 第1网格 finds 第一网格.
  */
 export function isAddress(name: string, typed: string): boolean {
-  const parts = plain(typed).match(/\d+|\p{L}+/gu) ?? []
+  const parts = plain(typed).match(/\d+#?|\p{L}+/gu) ?? []
   let rest = plain(name)
   return (
     parts.length > 0 &&
     parts.every((part, at) => {
-      const number = `(^|\\D)${part}${at < parts.length - 1 ? '(?!\\d)' : ''}`
+      const isWhole = at < parts.length - 1 && !part.endsWith('#')
+      const number = `(^|\\D)${part}${isWhole ? '(?!\\d)' : ''}`
       const found = new RegExp(/\d/.test(part) ? number : part).exec(rest)
       if (found) rest = rest.slice(found.index + found[0].length)
       return !!found
     })
   )
 }
+
+/** The way for a `Finder` of places. */
+export const byAddress = { finds: isAddress }
