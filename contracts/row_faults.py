@@ -92,12 +92,14 @@ REASONS = {
         "不认识这种证件，请填写身份证、护照、港澳居民来往内地通行证或台湾居民来往大陆通行证",
     ),
     "not_a_hong_kong_macao_permit": Text(
-        "of a Hong Kong or Macao permit is H or M and eight digits",
+        "must be H or M and eight digits for a Hong Kong or Macao permit",
         "港澳居民来往内地通行证的号码应为H或M加8位数字",
     ),
-    "not_a_passport": Text("of a passport has 5 to 14 letters and digits", "护照号码应为5至14位字母和数字"),
+    "not_a_passport": Text(
+        "must have 5 to 14 letters and digits for a passport", "护照号码应为5至14位字母和数字"
+    ),
     "not_a_taiwan_permit": Text(
-        "of a Taiwan permit has eight digits", "台湾居民来往大陆通行证的号码应为8位数字"
+        "must have eight digits for a Taiwan permit", "台湾居民来往大陆通行证的号码应为8位数字"
     ),
     "not_a_phone": Text(
         "is not a phone number; a landline needs its area code", "不是电话号码；固定电话请加区号"
@@ -117,7 +119,7 @@ REASONS = {
         "已填写，去世的人不再登记，请删去这一行",
     ),
     "number_or_phone": Text(
-        "is missing, and so is the phone; give at least one", "和电话都没有填写，请至少填一项"
+        "is missing, and so is the phone; give at least one", "没有填写，电话也没有填写；请至少填一项"
     ),
     "not_yes_or_no": Text("is neither yes nor no", "请填“是”或“否”"),
     "numeric_cell": Text(
@@ -134,7 +136,7 @@ REASONS = {
     "on_record_otherwise": Text("differs from what is on record", "与已登记的内容不同"),
     "out_of_range": Text("is out of range", "超出可能的范围"),
     "person_or_organisation": Text(
-        "stands beside a person; a row has one owner", "和产权人同时填写了，一行只能写一个产权人"
+        "stands beside a person; a row has one owner", "已填写，产权人也已填写；一行只能写一个产权人"
     ),
     "required": Text("is missing", "没有填写"),
     "rest_of_unit": Text(
@@ -213,13 +215,20 @@ REASONS = {
         "这栋楼登记了几个同名的单元或门牌，请管理员先改正名称",
     ),
 }
+# Where a column has more to say than the general reason.
+_OF_COLUMN = {
+    ("birthday", "required"): Text(
+        "is missing; without an identity number it is needed for the rolls of adults",
+        "没有填写；没有身份证号的须填写，选举和表决的名册只列年满18周岁的居民",
+    ),
+}
 _WRONG = Text("is not right", "有误")
 
 
 def row_fault(column: str, code: str, *, chinese: bool) -> str:
     """Return the message for a faulty cell: `身份证号：有一位输错了，请对照证件核对`."""
     name = COLUMNS.get(column, Text(column, column))[chinese]
-    reason = REASONS.get(code, _WRONG)[chinese]
+    reason = _OF_COLUMN.get((column, code), REASONS.get(code, _WRONG))[chinese]
     return f"{name}：{reason}" if chinese else f"{name}: {reason}"
 
 

@@ -208,3 +208,12 @@ def test_every_fault_has_words_that_say_what_to_do() -> None:
     assert row_faults({"3.name": "required", "4.area_m2": "?"}, chinese=False) == (
         "row 3, name: is missing; row 4, area: is not right"
     )
+
+
+def test_a_reason_does_not_continue_the_name_of_its_column_across_the_colon() -> None:
+    assert [code for code, text in REASONS.items() if text.zh[0] in "和的" or text.en.startswith("of ")] == []
+
+
+def test_a_missing_birthday_says_why_it_is_needed() -> None:
+    assert "年满18周岁" in row_fault("birthday", "required", chinese=True)
+    assert row_fault("name", "required", chinese=True) == "姓名：没有填写"
