@@ -4,7 +4,7 @@ import { attempt } from '../../api/attempt'
 import { href, url } from '../../api/routes'
 import { may, relearn } from '../../shell/session'
 import { words } from '../../words/words'
-import { begin, checked, doing, follow, isLost, job, leave, recall, type ImportFile } from './job'
+import { begin, checked, doing, follow, isLost, isUnanswered, job, leave, recall, type ImportFile } from './job'
 import Result from './Result.vue'
 import { t } from './words'
 
@@ -77,7 +77,7 @@ function another() {
       <p v-if="isLost" class="fault">{{ t.lost }}</p>
       <p class="soft">{{ t.leave }}</p>
     </section>
-    <Result v-else-if="job" :job="job" :file="checked?.file.name" :busy="sending.busy" :fault="sending.fault" @take="take" @another="another" />
+    <Result v-else-if="job" :job="job" :file="checked?.file.name" :busy="sending.busy" :is-unanswered="isUnanswered" :fault="sending.fault" @take="take" @another="another" />
     <form v-else @submit.prevent="check">
       <fieldset>
         <legend class="label">{{ t.kind }}</legend>

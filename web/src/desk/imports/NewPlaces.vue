@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import type { ImportView } from '../../api/types'
+import { gridWithCommunity } from './preview'
 import { t } from './words'
 
 /** The buildings and homes that the addresses of a file add, with the names that may be misspelt first. */
@@ -21,7 +22,7 @@ const unlisted = computed(() => props.places.items.reduce((left, { homes }) => l
       <tbody>
         <tr v-for="(each, index) in shown" :key="index">
           <td>{{ each.name }} <span v-if="!each.is_new" class="soft">{{ t.knownBuilding }}</span><p v-if="each.resembles" class="fault">{{ t.resembles(each.resembles) }}</p></td>
-          <td>{{ each.community }} {{ each.grid }}</td>
+          <td>{{ gridWithCommunity(each) }}</td>
           <td>{{ each.homes }}</td>
         </tr>
       </tbody>

@@ -4,21 +4,31 @@ import { href, url } from '../../api/routes'
 import type { ImportView } from '../../api/types'
 import { inChinese } from '../../words/words'
 import NewPlaces from './NewPlaces.vue'
+import { missingColumns, otherFaults } from './preview'
 import { t } from './words'
 
 /** What has become of a file: what is wrong row by row, how its columns were read, and what can be done now. */
-const props = defineProps<{ job: ImportView; file: string | undefined; busy: boolean; fault: string }>()
+const props = defineProps<{
+  job: ImportView
+  file: string | undefined
+  busy: boolean
+  isUnanswered: boolean
+  fault: string
+}>()
 const emit = defineEmits<{ take: []; another: [] }>()
 
 const heading = computed(() => {
   const { state, dry_run: isOnlyChecked, faulty } = props.job
   if (state === 'failed') return t.failed
+  if (props.isUnanswered) return props.busy ? t.sending : t.unanswered
   if (isOnlyChecked) return t.checked(faulty)
   return state === 'refused' ? t.refused(faulty) : t.imported(faulty)
 })
 const counts = computed(() =>
   (['rows', 'new', 'corrected', 'known', 'faulty'] as const).filter(each => each === 'rows' || props.job[each]),
 )
+const missing = computed(() => missingColumns(props.job))
+const faults = computed(() => otherFaults(props.job))
 const hasMore = computed(() => new Set(props.job.faults.map(({ row }) => row)).size < props.job.faulty)
 const isWorthIt = computed(() => props.job.new + props.job.corrected > 0 || !!props.job.new_places)
 const canTake = computed(() => props.job.dry_run && props.job.state === 'done' && isWorthIt.value)
@@ -34,7 +44,9 @@ const passedOver = computed(
     <div role="status">
       <h3 class="heading">{{ heading }}</h3>
       <p v-if="file" class="soft name">{{ file }}</p>
-      <p v-if="job.dry_run && job.state === 'done'">{{ isWorthIt ? t.nothingSaved : t.nothingNew }} {{ canTake && !file ? t.chooseAgain : '' }}</p>
+      <p v-if="isUnanswered">{{ busy ? t.stay : t.unansweredHow }}</p>
+      <p v-else-if="job.dry_run && job.state === 'done'">{{ isWorthIt ? t.nothingSaved : t.nothingNew }} {{ canTake && !file ? t.chooseAgain : '' }}</p>
+      <p v-for="each in missing" :key="each" class="fault">{{ t.missing[each] }}</p>
     </div>
     <p v-if="job.state === 'failed'">{{ t.failedHow }}</p>
     <dl v-else class="counts">
@@ -47,7 +59,7 @@ const passedOver = computed(
       <button type="button" class="button" :disabled="busy" @click="emit('another')">{{ t.another }}</button>
     </div>
 
-    <template v-if="job.faulty">
+    <template v-if="faults.length">
       <div class="save">
         <a class="button" :href="href(url('/people/import-jobs/{import_id}/file', job))" download>{{ t.download }}</a>
         <p class="soft">{{ t.downloadHow }}</p>
@@ -55,7 +67,7 @@ const passedOver = computed(
       <table>
         <caption>{{ t.faults }}</caption>
         <thead><tr><th scope="col">{{ t.row }}</th><th scope="col">{{ t.wrong }}</th></tr></thead>
-        <tbody><tr v-for="each in job.faults" :key="`${each.row}.${each.column}.${each.code}`"><td>{{ each.row }}</td><td>{{ each.text }}</td></tr></tbody>
+        <tbody><tr v-for="each in faults" :key="`${each.row}.${each.column}.${each.code}`"><td>{{ each.row }}</td><td>{{ each.text }}</td></tr></tbody>
       </table>
       <p v-if="hasMore">{{ t.more }}</p>
     </template>

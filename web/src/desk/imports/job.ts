@@ -32,6 +32,16 @@ export const isLost = shallowRef(false)
 /** What was checked, as long as the page is not loaded anew. */
 export const checked = shallowRef<ImportFile>()
 
+/** The check whose file was sent to be imported, without an answer so far. */
+const taken = shallowRef<string>()
+/** The file may have been imported, although the last that is known of it is its check. */
+export const isUnanswered = computed(() => taken.value === importId.value)
+
+const noteTaken = (id: string | undefined): Promise<void> => {
+  taken.value = id
+  return learn(`import taken ${callerId()}`, id)
+}
+
 let unanswered = { fingerprint: '', key: '' }
 
 const remember = (id: string): Promise<void> => {
@@ -43,6 +53,7 @@ const remember = (id: string): Promise<void> => {
 /** Return to the import that this account has begun last. */
 export async function recall(): Promise<void> {
   const id = (await fact<string>(`import ${callerId()}`)) ?? ''
+  taken.value = await fact<string>(`import taken ${callerId()}`)
   // Another tab, or whoever used this one before, may have begun a different one.
   if (id !== importId.value) checked.value = job.value = undefined
   importId.value = id
@@ -59,12 +70,17 @@ export async function begin(chosen: ImportFile, how: { dry_run: boolean; skip_fa
   const fingerprint = JSON.stringify([fields, chosen.file.name, chosen.file.size, chosen.file.lastModified])
   const key = unanswered.fingerprint === fingerprint ? unanswered.key : uuid()
   unanswered = { fingerprint, key }
+  const takenBefore = taken.value
+  // The system goes on with a file that it has received, even if this page is closed before the answer.
+  if (!how.dry_run) await noteTaken(importId.value)
   try {
     const receipt = await api.post('/people/import-jobs', { key, body, timeoutS: UPLOAD_S })
     checked.value = how.dry_run ? chosen : undefined
     await remember(receipt.import_id)
+    await noteTaken(undefined)
   } catch (error) {
     if (!(error instanceof Unreachable)) unanswered = { fingerprint: '', key: '' }
+    if (error instanceof Problem && error.status < 500) await noteTaken(takenBefore)
     throw error
   }
   unanswered = { fingerprint: '', key: '' }

@@ -35,6 +35,15 @@ const zh = {
   nothingSaved: '还没有导入。',
   nothingNew: '没有要导入的内容。',
   chooseAgain: '要导入，请再选择一次文件。',
+  stay: '请不要刷新或关闭本页。',
+  unanswered: '已提交导入，但没有收到结果',
+  unansweredHow:
+    '文件可能已经导入，下面是导入前核对的结果。请重新选择同一份文件核对：已导入的行会算作“原已登记”，不会重复登记。',
+  missing: {
+    birthday:
+      '文件缺少“身份证号”或“出生日期”列，请补上其中一列。选举和表决的名册只列年满18周岁的居民，所以需要每个人的出生日期。',
+    phone: '文件缺少“身份证号”或“电话”列，请补上其中一列，用来确认居民的身份。',
+  },
   counts: { rows: '文件行数', new: '新登记', corrected: '更正', known: '原已登记', faulty: '有错误' },
   take: '导入',
   takeRight: (n: number): string => `只导入正确的${n}行`,
@@ -125,6 +134,16 @@ const en: typeof zh = {
   nothingSaved: 'Nothing has been imported yet.',
   nothingNew: 'There is nothing to import.',
   chooseAgain: 'To import it, choose the file again.',
+  stay: 'Do not reload or close this page.',
+  unanswered: 'Sent for import, but no answer has arrived',
+  unansweredHow:
+    'The file may have been imported; below is the check from before. Choose the same file and check it again: imported rows count as “On record before”, and nobody is registered twice.',
+  missing: {
+    birthday:
+      'The file has no column for the identity number or the date of birth: add one of them. The rolls for elections and votes list only adults, so everybody needs a date of birth.',
+    phone:
+      'The file has no column for the identity number or the phone: add one of them, so that residents can be identified.',
+  },
   counts: { rows: 'Rows', new: 'New', corrected: 'Corrected', known: 'On record before', faulty: 'With errors' },
   take: 'Import',
   takeRight: n => (n === 1 ? 'Import only the right row' : `Import only the ${n} right rows`),

@@ -8,6 +8,7 @@ import Additions from './Additions.vue'
 import Changes from './Changes.vue'
 import { today, touchedBy } from './data'
 import { runJob } from './job'
+import { isMapFile } from './mapFile'
 import { t } from './words'
 
 /** Many changes at once: a file is checked first, and then counts as a whole. With `only`, a list of places by name. */
@@ -52,6 +53,7 @@ const counts = computed(() => found.value && countsOf(found.value))
 
 async function send(isOnlyChecked: boolean) {
   done.value = ''
+  if (props.only && isMapFile(file.value!.name)) return void (sending.fault = t.mapFile)
   if (isOnlyChecked) {
     const bytes = await file.value!.arrayBuffer().catch(() => null)
     if (!bytes) return void (sending.fault = t.changedFile)

@@ -119,6 +119,7 @@ const zh = {
   placesFile: '社区和网格名单',
   placesHow:
     '表格（.xlsx、.xls、.et）或.csv文件，每个网格一行，有“社区”“网格”两列即可，“街道”一列可有可无。标题、序号和合并单元格不用改。',
+  mapFile: '这像是边界文件，请在“网格边界”一步导入。这一步请选择社区和网格的名单（表格）；名单在压缩包里的，请先解压。',
   template: '下载模板（含已有的社区和网格）',
   changedFile: '文件在选择后改动过，请重新选择。',
   checking: '正在检查文件…',
@@ -270,6 +271,8 @@ const en: typeof zh = {
   placesFile: 'List of communities and grids',
   placesHow:
     'A workbook (.xlsx, .xls, .et) or .csv file with a row for each grid and the columns 社区 and 网格; 街道 is optional. Titles, row numbers and merged cells may stay.',
+  mapFile:
+    'This looks like a file of outlines, which belongs in the step “Outlines”. Here, choose the table of communities and grids; if it is in a zip, unpack it first.',
   template: 'Download the template, with the places on record',
   changedFile: 'The file has changed since you chose it. Choose it again.',
   checking: 'Checking the file…',
