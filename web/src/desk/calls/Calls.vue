@@ -9,7 +9,7 @@ import { isFinal } from '../../outbox/delivery'
 import { draft } from '../../outbox/draft'
 import { uuid } from '../../outbox/ids'
 import Nearby from '../../phone/Nearby.vue'
-import { fieldsOf, gridIn, nowhere, pointOf } from '../../place/place'
+import { fieldsOf, gridIn, nowhere, placeOf, pointOf } from '../../place/place'
 import PlaceField from '../../place/PlaceField.vue'
 import { categories, isOffered, may } from '../../shell/session'
 import { nameOf, words } from '../../words/words'
@@ -52,7 +52,9 @@ let pending: PendingRequest | null = null
 
 const resident = computed(() => (holder.value && holder.value !== 'several' ? holder.value : null))
 const isResident = computed(() => !!resident.value && !caller.value.isOther && !fields.value.anonymous)
-const grid = computed(() => gridIn(fields.value.place) ?? (isResident.value ? resident.value!.grid : null))
+/** The grid of the caller's home, while it stands in for a place that is not chosen. */
+const home = computed(() => (isResident.value && !gridIn(fields.value.place) ? resident.value!.grid : null))
+const grid = computed(() => gridIn(fields.value.place) ?? home.value)
 const kinds = computed(() =>
   categories.value
     .filter(each => each.parent && isOffered(each))
@@ -168,7 +170,9 @@ async function report(grid: string) {
           <label v-if="!fields.anonymous" class="tick"><input v-model="fields.confidential" type="checkbox"><span>{{ t.confidential }}<small class="soft">{{ t.confidentialHow }}</small></span></label>
         </div>
         <div class="pair">
-          <PlaceField v-model="fields.place" :hint="isResident && resident!.grid ? t.atHome : ''" />
+          <PlaceField v-model="fields.place">
+            <p v-if="home" class="home" aria-live="polite"><strong>{{ t.homeUsed(nameOf(placeOf(home))) }}</strong> {{ t.homeUsedHow }}</p>
+          </PlaceField>
           <div class="field">
             <label for="category">{{ t.category }} <small class="soft">{{ ofForms.optional }}</small></label>
             <PickField id="category" v-model="fields.category" :label="t.category" :items="kinds" />
@@ -217,6 +221,7 @@ async function report(grid: string) {
     grid-template-columns: 1fr 1fr;
   }
 }
+.home,
 .done {
   padding: var(--gap-3);
   border-radius: var(--round);
