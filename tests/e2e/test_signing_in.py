@@ -63,6 +63,7 @@ def test_somebody_without_a_phone_gets_a_code_at_the_window_and_reports(district
     phone.context.route("**/sessions/code-delivery", lambda route: route.fulfill(json={"by_phone": False}))
     page = phone.open()
     expect(page.get_by_text("本区还没有开通短信验证码")).to_be_visible()
+    expect(page.get_by_text("这些事项请到窗口办理")).to_be_visible()
     has_no_barriers(page)
     page.get_by_label("窗口登录码").fill(desk.locator("output").inner_text())
     page.keyboard.press("Enter")

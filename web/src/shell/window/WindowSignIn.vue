@@ -24,7 +24,7 @@ defineExpose({ signIn })
     <p>{{ t.how }}</p>
     <label for="window-code">{{ t.code }}</label>
     <input id="window-code" v-model="code" class="input" inputmode="numeric" autocomplete="off" v-bind="WindowCodeSignInLimits.code" required>
-    <p class="soft">{{ t.limits }}</p>
+    <p class="soft">{{ byPhone ? t.limits : t.limitsWithoutCodes }}</p>
     <button v-if="byPhone" type="button" class="button plain" @click="emit('leave')">{{ t.byPhone }}</button>
   </div>
 </template>
