@@ -91,7 +91,7 @@ def test_a_visit_is_written_once_and_comes_back_when_it_is_due(estate: Database)
     assert the_round(estate).items[0].due_on == today(estate) + timedelta(days=1)
     wrote(estate, household=HOME, met=Met.SPOKE, heard=HEARD)
     assert the_round(estate).items == ()
-    assert msgspec.structs.astuple(the_round(estate).written) == (2, 2, 0, 0)
+    assert msgspec.structs.astuple(the_round(estate).written) == (2, 2, 0, 0, 1)
 
 
 def test_a_promise_comes_back_on_its_day_and_is_kept(estate: Database) -> None:
