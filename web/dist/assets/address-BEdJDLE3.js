@@ -1,1 +1,0 @@
-var e=e=>e.normalize(`NFKC`).toLowerCase().replace(/(\d)室/g,`$1`).replace(/(\d)(号楼|栋|幢)/g,`$1b`);function t(t,n){let r=e(n).match(/\d+|\p{L}+/gu)??[],i=e(t);return r.length>0&&r.every((e,t)=>{let n=`(^|\\D)${e}${t<r.length-1?`(?!\\d)`:``}`,a=new RegExp(/\d/.test(e)?n:e).exec(i);return a&&(i=i.slice(a.index+a[0].length)),!!a})}export{t};
