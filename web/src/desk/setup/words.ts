@@ -32,7 +32,8 @@ const zh = {
   prepare: '请先准备好这四份文件。现有的表格可以直接用，每一步也有模板可以下载。',
   files: ['社区和网格名单', '居民花名册', '工作人员名单', '网格边界（可以以后再补）'],
   ready: '可以请同事登录了',
-  readyHow: '把邀请单发给工作人员。等他们设好密码，请一位热线或服务中心的同事在“来电登记”里登记第一件事，看它走完上报、分类、处置、反馈、结案、归档六步。运维账号本身不能上报。',
+  readyHow:
+    '把邀请单发给工作人员。等他们设好密码，请一位热线或服务中心的同事在“来电登记”里登记第一件事，看它走完上报、分类、处置、反馈、结案、归档六步。运维账号本身不能上报。',
   allDone: '以后增减社区和分类请到“基础数据”，人员变动请到“账号”。',
   next: (name: string): string => `下一步：${name}`,
   overview: '回到总览',
@@ -140,7 +141,8 @@ const en: typeof zh = {
     'Outlines of the grids (they can wait)',
   ],
   ready: 'Ready for your colleagues',
-  readyHow: 'Hand out the invitation slips. Once people have chosen their passwords, ask somebody at the hotline or a service centre to enter a first report under Calls, and watch it go through all six steps. An operator’s account cannot report.',
+  readyHow:
+    'Hand out the invitation slips. Once people have chosen their passwords, ask somebody at the hotline or a service centre to enter a first report under Calls, and watch it go through all six steps. An operator’s account cannot report.',
   allDone: 'From here on, change communities and categories under Reference data, and staff under Accounts.',
   next: name => `Next: ${name}`,
   overview: 'Back to the overview',
