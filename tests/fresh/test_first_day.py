@@ -147,6 +147,10 @@ def go_live(new: NewDistrict, page: Page) -> dict[str, str]:
     press(page, "保存边界")
 
     press(page, "下一步：工作日历")
+    page.get_by_label("工作时间", exact=True).fill("9：00-12：00，13：30-17：00")
+    page.get_by_text("改动还没有保存").wait_for()
+    press(page, "保存")
+    page.get_by_text("09:00-12:00,13:30-17:00").wait_for()
     press(page, "工作时间和节假日已核对")
     page.get_by_role("heading", name="没有短信时").wait_for()
     check(page)

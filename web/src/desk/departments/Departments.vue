@@ -134,13 +134,13 @@ h3 {
   margin: 0 0 var(--gap-2);
   font-size: var(--size-m);
 }
-form,
+.departments > form,
 li {
   display: flex;
   align-items: center;
   gap: var(--gap-2);
 }
-form {
+.departments > form {
   align-items: flex-end;
 }
 .field,

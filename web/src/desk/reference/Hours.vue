@@ -6,11 +6,12 @@ import { uuid } from '../../outbox/ids'
 import { dayOf } from '../staff'
 import Changes from './Changes.vue'
 import { changes, today, years } from './data'
+import { plainHours } from './days'
 import Touched from './Touched.vue'
 import { t } from './words'
 
 /** The hours of every working day, from a day on. */
-const emit = defineEmits<{ saved: [] }>()
+const emit = defineEmits<{ saved: []; edited: [] }>()
 
 const hours = ref(years.value[0]?.working_hours ?? '')
 const on = ref(today())
@@ -20,10 +21,12 @@ const own = computed(() => changes.value.filter(each => each.kind === 'working_h
 
 async function save() {
   done.value = ''
+  const plain = plainHours(hours.value)
+  if (!plain) return void (sending.fault = t.notHours)
   await sending.run(async () => {
     await api.post('/reference/working-hours', {
       key: uuid(),
-      body: { on: on.value, hours: hours.value.trim().replaceAll('，', ',') },
+      body: { on: on.value, hours: plain },
     })
     done.value = t.saved(dayOf(on.value))
     emit('saved')
@@ -38,7 +41,7 @@ async function save() {
     <form @submit.prevent="save">
       <div class="field">
         <label for="hours">{{ t.hours }}</label>
-        <input id="hours" v-model="hours" class="input" aria-describedby="hours-how" required>
+        <input id="hours" v-model="hours" class="input" aria-describedby="hours-how" required @input="emit('edited')">
         <p id="hours-how" class="soft">{{ t.hoursHow }}</p>
       </div>
       <div class="field">

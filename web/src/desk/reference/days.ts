@@ -16,3 +16,13 @@ export const monthsOf = (year: number): Month[] =>
     const days = Array.from({ length }, (_, day) => new Date(Date.UTC(year, month, day + 1)).toISOString().slice(0, 10))
     return { number: month + 1, days, firstColumn: weekday(days[0]!) || 7 }
   })
+
+/** Return working hours as the system writes them, from what any keyboard gives; empty if they are no spans of time. */
+export function plainHours(typed: string): string {
+  const times = [...typed.normalize('NFKC').matchAll(/(\d{1,2})\s*:\s*(\d\d)/g)].map(
+    ([, hour, minute]) => `${hour!.padStart(2, '0')}:${minute}`,
+  )
+  const isInOrder = times.every((time, at) => !at || time >= times[at - 1]!)
+  if (times.length % 2 || !isInOrder) return ''
+  return times.flatMap((time, at) => (at % 2 ? [] : `${time}-${times[at + 1]}`)).join(',')
+}

@@ -92,6 +92,7 @@ const zh = {
 
   // Working time
   hours: '工作时间',
+  notHours: '工作时间请按24小时制写明起止，如08:30-12:00,14:30-18:00。',
   hoursHow: '每个工作日都一样，如08:30-12:00,14:30-18:00',
   days: (year: number): string => `${year}年工作日`,
   provisional: '暂定：已含法定节假日，请对照国务院办公厅的通知核对后公布',
@@ -239,6 +240,7 @@ const en: typeof zh = {
   to: 'now',
 
   hours: 'Working hours',
+  notHours: 'Write where each span begins and ends, on the 24-hour clock: 08:30-12:00,14:30-18:00.',
   hoursHow: 'The same on every working day, such as 08:30-12:00,14:30-18:00',
   days: year => `Working days of ${year}`,
   provisional:

@@ -6,14 +6,20 @@ import Hours from '../reference/Hours.vue'
 import { t } from './words'
 
 /** The working hours, and whether the holidays of this year and the next are known. */
+const isUnsaved = defineModel<boolean>('unsaved', { required: true })
 const loading = attempt({ concurrent: true })
 const load = () => loading.run(() => readReference())
 void load()
+
+function saved() {
+  isUnsaved.value = false
+  void load()
+}
 </script>
 
 <template>
   <template v-if="years.length">
-    <Hours @saved="load" />
+    <Hours @saved="saved" @edited="isUnsaved = true" />
     <ul>
       <li v-for="{ year, provisional } in years.slice(0, 2)" :key="year">{{ t.year(year, provisional) }} <a :href="`/reference#time/${year}`">{{ t.look }}</a></li>
     </ul>

@@ -6,7 +6,7 @@ import { isTickable, type Progress, type Step, type Tickable } from './steps'
 import { t } from './words'
 
 /** The foot of a step: its tick, if no figure shows that it is done, and the way to the next. */
-const props = defineProps<{ progress: Progress; next: Step | null; ticked: () => Promise<unknown> }>()
+const props = defineProps<{ progress: Progress; next: Step | null; unsaved: boolean; ticked: () => Promise<unknown> }>()
 const emit = defineEmits<{ open: [step: string] }>()
 const sending = attempt()
 
@@ -22,7 +22,8 @@ const tick = (step: Tickable, ticked: boolean) =>
   <footer>
     <slot />
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
-    <div class="buttons">
+    <p v-if="unsaved" role="status">{{ t.unsaved }}</p>
+    <div v-else class="buttons">
       <button v-if="progress.isDone" type="button" class="button main" @click="emit('open', next ?? '')">{{ next ? t.next(t.names[next]) : t.overview }}</button>
       <button v-if="isTickable(progress.step) && !progress.shown" type="button" class="button" :disabled="sending.busy" @click="tick(progress.step, !progress.isDone)">{{ progress.isDone ? t.untick : t.ticks[progress.step] }}</button>
     </div>

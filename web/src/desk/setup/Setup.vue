@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, defineAsyncComponent, type Component } from 'vue'
+import { computed, defineAsyncComponent, ref, watch, type Component } from 'vue'
 import { read } from '../../api/answers'
 import Listing from '../../ui/Listing.vue'
 import { nameOf } from '../../words/words'
@@ -36,6 +36,8 @@ const { chosen, choose } = useChoice()
 const setup = read(() => '/setup', { isPrivate: true })
 const district = read(() => '/district')
 const operations = readOperations()
+const isUnsaved = ref(false)
+watch(chosen, () => (isUnsaved.value = false))
 const refresh = () => Promise.all([setup.refresh(), district.refresh()])
 
 const facts = computed(
@@ -85,7 +87,7 @@ function open(step: string) {
         <button type="button" class="button main" @click="open(current.after)">{{ t.goTo(t.names[current.after]) }}</button>
       </div>
       <template v-else>
-        <Calendar v-if="current.step === 'calendar'" />
+        <Calendar v-if="current.step === 'calendar'" v-model:unsaved="isUnsaved" />
         <Messages v-else-if="current.step === 'messages'" :channels="facts.setup.channels" />
         <Backup v-else-if="current.step === 'backup'" :summary="current.summary" />
         <Import v-else-if="current.step === 'residents'" @saved="refresh" />
@@ -93,7 +95,7 @@ function open(step: string) {
           <header v-if="current.step !== 'departments' && current.step !== 'staff'"><h2>{{ t.names[current.step] }}</h2></header>
           <div class="advice"><component :is="FORMS[current.step]" v-bind="current.step === 'places' ? { only: 'places' } : {}" @saved="refresh" /></div>
         </div>
-        <Onward :key="`after ${current.step}`" :progress="current" :next="next" :ticked="refresh" @open="open">
+        <Onward :key="`after ${current.step}`" :progress="current" :next="next" :unsaved="isUnsaved" :ticked="refresh" @open="open">
           <Vacancies v-if="current.step === 'staff' && facts.setup.staff > 1" :setup="facts.setup" />
           <p v-if="link"><a :href="link[0]">{{ link[1]() }}</a></p>
         </Onward>
