@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/PlaceMap-BP-NUCgP.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index-D0iunzQp.js","assets/index-B-Uddt3n.css","assets/source-CLpaTL6v.js","assets/source-ltrEmLwk.css","assets/shapes-J2UzirAO.js","assets/PlaceMap-D5HHPIeG.css"])))=>i.map(i=>d[i]);
-import{Dn as e,En as t,Gn as n}from"./index-D0iunzQp.js";var r=n({loader:()=>e(()=>import(`./PlaceMap-BP-NUCgP.js`),__vite__mapDeps([0,1,2,3,4,5,6,7])),errorComponent:()=>t.noMapNow});export{r as t};
