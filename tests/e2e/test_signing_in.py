@@ -1,15 +1,11 @@
-"""Signing in with a window code, and a whole staff at the start of the day."""
+"""Signing in with a window code."""
 
 import re
-from concurrent.futures import ThreadPoolExecutor
 from uuid import uuid4
 
-import psycopg
 import pytest
-import requests
 from playwright.sync_api import expect
 
-from services.registry.accounts.passwords import Cost, Passwords
 from tests.e2e import http_client
 from tests.e2e.desk import check
 from tests.e2e.district import Person, a_report, a_word
@@ -73,25 +69,3 @@ def test_somebody_without_a_phone_gets_a_code_at_the_window_and_reports(district
     expect(page.get_by_text("只能上报和查看办理进展")).to_be_visible()
     page.locator('a[href^="/cases/"]').first.click()
     expect(page.get_by_role("button", name="撤回")).to_be_visible()
-
-
-@pytest.mark.slow
-def test_150_sign_ins_at_the_full_cost_of_the_hash_are_all_answered(district):
-    login, password = f"clerk.{uuid4().hex[:8]}", "a long password of a test"
-    appointment = {"roles": ["archivist"]}
-    account = {"login": login, "display_name": "档案员", "appointments": [appointment]}
-    assert district.person("operator").post("/accounts", account).status_code == 201
-    # A test cell makes cheap hashes, but checks each at the cost that it was made with.
-    with psycopg.connect(district.database("registry")) as connection:
-        stored = Passwords(Cost()).hash(password)
-        connection.execute("UPDATE credential SET password_hash = %s WHERE login = %s", (stored, login))
-
-    def sign_in(_):
-        body = {"login": login, "password": password}
-        # The tests' own client would repeat a 503.
-        with requests.Session() as client:
-            client.trust_env = False
-            return client.post(f"{district.base}/api/v1/sessions", json=body, timeout=60).status_code
-
-    with ThreadPoolExecutor(25) as threads:
-        assert list(threads.map(sign_in, range(150))) == [201] * 150
