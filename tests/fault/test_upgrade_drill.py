@@ -187,6 +187,9 @@ def test_a_column_is_added_under_load_while_a_backup_reads_the_table(
         _until(tally, 5)
         with _reading(database, READING_S):
             migrate(database, later.package)
+        # The second report from here began after the migration, so it has the column's default.
+        enough = len(reports.took) + 2
+        eventually(lambda: len(reports.took) >= enough)
     assert reports.failed == []
     assert max(reports.took) < LOCK_WAIT_S + SLOWNESS_S
     print(f"longest wait for a report {max(reports.took):.2f} s of {len(reports.took)}")
