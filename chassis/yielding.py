@@ -5,21 +5,23 @@ from collections.abc import Iterable, Iterator
 from typing import TypeVar
 
 T = TypeVar("T")
-# A request takes dozens of turns, and waits for one step before each.
-_STEP = 25
+# A request takes dozens of turns, and waits for one slice before each.
+_SLICE_S = 0.001
 
 
 class YieldingList(list[T]):
     """A list that periodically yields to other green threads while it is iterated."""
 
     def __iter__(self) -> Iterator[T]:
-        """Iterate in order, letting other green threads run every 25 items."""
+        """Iterate in order, letting other green threads run every millisecond."""
         return iter_yielding(super().__iter__())
 
 
 def iter_yielding(items: Iterable[T]) -> Iterator[T]:
-    """Iterate in order, letting other green threads run every 25 items."""
-    for number, item in enumerate(items):
-        if number % _STEP == 0:
+    """Iterate in order, letting other green threads run every millisecond."""
+    until = 0.0
+    for item in items:
+        if time.monotonic() >= until:
             time.sleep(0)
+            until = time.monotonic() + _SLICE_S
         yield item

@@ -1,12 +1,16 @@
+from types import SimpleNamespace
+
 import pytest
 
 from chassis import yielding
 from chassis.yielding import YieldingList
 
 
-def test_a_long_loop_lets_others_go_on_every_few_steps(monkeypatch: pytest.MonkeyPatch) -> None:
-    pauses: list[float] = []
-    monkeypatch.setattr(yielding.time, "sleep", pauses.append)
-    everything = YieldingList(range(1_000))
-    assert list(everything) == [each for each in everything] == [*range(1_000)]  # noqa: C416 - the loop is meant
-    assert pauses == [0] * 80
+@pytest.mark.parametrize(("step_s", "expected"), [(0.002, 100), (0.0003, 25), (0.0, 1)])
+def test_a_long_loop_lets_others_go_on_every_millisecond(monkeypatch, step_s, expected):
+    pauses, seen = [], []
+    clock = SimpleNamespace(sleep=pauses.append, monotonic=lambda: len(seen) * step_s)
+    monkeypatch.setattr(yielding, "time", clock)
+    for each in YieldingList(range(100)):
+        seen.append(each)  # noqa: PERF402 - each step moves the clock
+    assert (seen, pauses) == ([*range(100)], [0] * expected)

@@ -44,7 +44,7 @@ from services.registry.tables.reader import Table, read
 
 log = structlog.get_logger()
 T = TypeVar("T")
-_STEP = 500
+_STEP = 200
 
 
 def start(command: StartImport, uow: UnitOfWork) -> ImportReceipt:
