@@ -12,6 +12,7 @@ from services.registry.accounts.staff_queries import staff_account
 from services.registry.messaging import sender
 from services.registry.messaging.delivery.message import Channel
 from tests.integration.registry.staffing import BY_OPERATOR, OPERATOR, SITE, accept, invite, sign_in
+from tests.integration.registry.test_deliveries import set_the_clock
 from tests.integration.registry.test_district import DUTY, name
 from tests.integration.registry.test_notices import EMAIL, a_notice, hear
 from tests.support.mailbox import Mailbox
@@ -45,6 +46,7 @@ def test_an_invitation_names_the_district_and_its_phones(staffed: Database, box:
 
 
 def test_a_message_by_email_ends_with_the_district(staffed: Database, box: Mailbox) -> None:
+    set_the_clock(staffed, 12)  # at night a notice waits for the morning
     name(staffed, phones=(DUTY,))
     account_id = invite(staffed)
     issue(staffed, account_id)
