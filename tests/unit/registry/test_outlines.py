@@ -1,6 +1,7 @@
 """Outlines are read from the files of map programs, in any of their usual forms."""
 
 import json
+import time
 from datetime import date
 from random import Random
 
@@ -253,6 +254,15 @@ def test_what_no_map_could_draw_is_refused_with_its_cause(case):
     assert refused.value.faults["why"] == case.split()[0]
     fields = {"item": refused.value.code, **refused.value.faults}
     assert "请" in detail_of("unfit_reference", "", fields, chinese=True)
+
+
+@pytest.mark.parametrize("case", [each for each in REFUSED if each.startswith("too_")])
+def test_a_file_past_a_limit_costs_less_than_a_second(case):
+    content = REFUSED[case]()
+    began = time.thread_time()
+    with pytest.raises(ReferenceDataError):
+        read(content)
+    assert time.thread_time() - began < 1
 
 
 @pytest.mark.parametrize(
