@@ -29,7 +29,7 @@ _Place = Annotated[Code, described("A community, a grid, or anything below it.")
 
 
 class ListPlaces(RegistryQuery[tuple[PlaceView, ...]]):
-    """The places that exist on a day, today by default."""
+    """The places that exist on a day, today by default; more than 25,000 are refused."""
 
     method: ClassVar[str] = "places"
     on: date | None = None

@@ -64,6 +64,18 @@ def names(database):
     return {each.code: each.name_zh for each in found if each.tier != Tier.DISTRICT}
 
 
+def test_more_places_than_fit_an_answer_are_asked_for_by_tier(empty, monkeypatch):
+    run(empty, LIST)
+    monkeypatch.setattr(organisation, "MOST_PLACES", len(organisation.places(empty, ListPlaces())) - 1)
+    with pytest.raises(Refusal) as refusal:
+        organisation.places(empty, ListPlaces())
+    assert (refusal.value.code, refusal.value.fields) == (
+        "invalid",
+        {"field": "parent", "reason": "required"},
+    )
+    assert organisation.places(empty, ListPlaces(tier=Tier.GRID))
+
+
 def test_a_list_is_checked_then_loaded_and_changes_nothing_a_second_time(empty):
     checked = run(empty, LIST, dry_run=True)
     assert checked.outcome.communities == (

@@ -31,6 +31,8 @@ from services.registry.places.organisation.version import earlier_names
 from services.registry.places.organisation.version_repository import all_versions
 
 V = TypeVar("V", PlaceView, CategoryView, DepartmentView)
+# About as many as one message holds. Only flats and doorways are ever more.
+MOST_PLACES = 25_000
 
 
 def places(database: Database, query: ListPlaces) -> tuple[PlaceView, ...]:
@@ -39,8 +41,15 @@ def places(database: Database, query: ListPlaces) -> tuple[PlaceView, ...]:
         raise Invalid("not a valid code", field="parent")
     with database.reading() as connection:
         found = repository.places_on(
-            connection, query.on, parent=query.parent, tier=query.tier, ended=query.ended
+            connection,
+            query.on,
+            parent=query.parent,
+            tier=query.tier,
+            ended=query.ended,
+            most=MOST_PLACES + 1,
         )
+        if len(found) > MOST_PLACES:
+            raise Invalid("too many places; ask for those of one parent", field="parent", reason="required")
         versions = all_versions(connection)
     if query.on is not None:
         found = _as_of_day(found, History(versions, lambda _: None), query, query.on)

@@ -37,7 +37,7 @@ _PLACES_ON = f"""
 JOIN (SELECT coalesce(%(day)s::date, {_DAY}) AS day) AS asked
 ON valid_from <= day AND (valid_to IS NULL OR day < valid_to OR %(ended)s)
 WHERE (%(parent)s::text IS NULL OR parent = %(parent)s) AND (%(tier)s::text IS NULL OR tier = %(tier)s)
-ORDER BY code
+ORDER BY code LIMIT %(most)s
 """
 _PLACES_NEAR = f"""
 WHERE latitude_deg BETWEEN %(south)s AND %(north)s AND longitude_deg BETWEEN %(west)s AND %(east)s
@@ -120,14 +120,20 @@ def lock_definitions(connection: Connection) -> None:
 
 
 def places_on(
-    connection: Connection, day: date | None, *, parent: str | None, tier: Tier | None, ended: bool
+    connection: Connection,
+    day: date | None,
+    *,
+    parent: str | None,
+    tier: Tier | None,
+    ended: bool,
+    most: int | None = None,
 ) -> list[Place]:
     """Return the places that exist on `day` (default: today on the cell clock), ordered by code.
 
     With `ended`, places that have ended by then are included.
     """
     given = {"day": day, "parent": parent, "tier": None if tier is None else tier.value, "ended": ended}
-    return [known.value for known in PlaceStore.read(connection, _PLACES_ON, given)]
+    return [known.value for known in PlaceStore.read(connection, _PLACES_ON, given | {"most": most})]
 
 
 def places_near(connection: Connection, point: Point, metres: float) -> list[Place]:
