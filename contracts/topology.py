@@ -31,9 +31,8 @@ UNLIMITED_DELIVERIES = 1_000_000_000
 DEPARTMENT_CONNECTIONS, DEPARTMENT_CHANNELS = 16, 64
 # The messages of a department that dispatch has not consumed yet; the broker refuses more.
 REPLIES_HELD, REPLIES_HELD_BYTES = 20_000, 64 * 2**20
-# Limits for every user. The largest message on the bus is an import file of 5 MiB in base64.
+# A limit for every user.
 CHANNELS_PER_CONNECTION = 64
-LARGEST_MESSAGE_BYTES = 8 * 2**20
 
 # What open pages are told of. Nobody waits long for a change: what is older is read from the API.
 LIVE_STREAMS = (

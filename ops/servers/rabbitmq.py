@@ -8,7 +8,7 @@ from collections.abc import Callable
 from hashlib import sha256
 from pathlib import Path
 
-from contracts import topology
+from contracts import naming, topology
 from ops import definitions
 from ops.cell import Cell
 from ops.errors import OperatorError
@@ -213,7 +213,7 @@ class RabbitNode:
             disk=200 * _MIB,
             wal=64 * _MIB,
             channels=topology.CHANNELS_PER_CONNECTION,
-            largest=topology.LARGEST_MESSAGE_BYTES,
+            largest=naming.LARGEST_MESSAGE_BYTES,
             # Only the management plugin reads what it collects, at a third of an idle broker's CPU.
             without_collector=json.dumps("rabbitmq_management" not in self._plugins),
         )

@@ -13,6 +13,7 @@ from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import QueryProcessor, answer, answer_anyone, answer_in_context
 from chassis.refusal import NotFound
+from contracts.naming import LARGEST_MESSAGE_BYTES
 from contracts.rpc import Query
 from tests.support.messages import answer_of
 
@@ -38,6 +39,12 @@ class Fail(Query[int]):
     how: str
 
 
+class Spell(Query[str]):
+    service: ClassVar[str] = "sums"
+    method: ClassVar[str] = "spell"
+    letters: int
+
+
 def double(_database: Database, query: Double) -> int:
     return 2 * query.number + query.plus
 
@@ -54,6 +61,7 @@ SUMS = QueryProcessor(
         answer_anyone(Double, double),
         answer(WhoAsks, lambda _database, principal, _query: principal.subject),
         answer_in_context(Fail, fail),
+        answer_anyone(Spell, lambda _database, query: "a" * query.letters),
     ],
 )
 
@@ -93,6 +101,11 @@ def test_what_goes_wrong_has_a_public_code_and_tells_no_secret(how: str, code: s
     problem = ask("fail", how=how)
     assert problem["code"] == code
     assert "secret" not in str(problem)
+
+
+def test_an_answer_that_would_make_the_broker_close_the_channel_is_not_sent() -> None:
+    assert len(ask("spell", letters=LARGEST_MESSAGE_BYTES - 100)) == LARGEST_MESSAGE_BYTES - 100
+    assert ask("spell", letters=LARGEST_MESSAGE_BYTES - 2) == ask("fail", how="fault")
 
 
 def test_requests_are_counted_by_method_and_outcome_and_what_cannot_be_read_as_unknown() -> None:
