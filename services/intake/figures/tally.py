@@ -39,6 +39,7 @@ class Tally(msgspec.Struct, frozen=True, kw_only=True):
     """The state of one case for the figures; `position` is the last timeline entry counted.
 
     `missed_by` lists the departments that were overdue when they returned the case or it was recalled.
+    `contact_kept` is true if `contacted_in_time` rests on an earlier answer than the last.
     """
 
     case_id: UUID
@@ -58,6 +59,7 @@ class Tally(msgspec.Struct, frozen=True, kw_only=True):
     answered: bool = False
     answered_in_time: bool = False
     contacted_in_time: bool = False
+    contact_kept: bool = False
     reworked: bool = False
     unreachable: bool = False
     visits: int = 0
@@ -101,7 +103,7 @@ class Tally(msgspec.Struct, frozen=True, kw_only=True):
         elif entry.step is Step.ORDER_OFFERED:
             changes |= {"lead": entry.detail["department"], "offered": True}
         elif entry.step is Step.ORDER_COMPLETED:
-            changes |= _answer_changes(entry, due_at)
+            changes |= self._answer_changes(entry, due_at)
         elif entry.step in _VISITS:
             changes |= self._visit_changes(entry)
         elif entry.step in _ENDINGS and self._was_overdue(entry.detail.get("ended_at"), due_at):
@@ -112,6 +114,18 @@ class Tally(msgspec.Struct, frozen=True, kw_only=True):
         """Return whether the lead had missed its limit when its order ended; older entries do not say."""
         is_running = self.lead is not None and self.state is not State.SUSPENDED
         return is_running and ended_at is not None and not _in_time(ended_at, due_at)
+
+    def _answer_changes(self, entry: Entry, due_at: datetime | None) -> dict[str, object]:
+        """Return the changes that a department's result makes to the tally's fields."""
+        contacted_at = entry.detail.get("contacted_at")
+        is_contacted = contacted_at is not None and _in_time(contacted_at, due_at)
+        is_kept = not is_contacted and self.contacted_in_time and "rework" in entry.detail
+        return {
+            "answered": True,
+            "answered_in_time": _in_time(entry.detail["answered_at"], due_at),
+            "contacted_in_time": is_contacted or is_kept,
+            "contact_kept": is_kept,
+        }
 
     def _visit_changes(self, entry: Entry) -> dict[str, object]:
         """Return the changes that a return visit makes to the tally's fields."""
@@ -160,16 +174,6 @@ class Tally(msgspec.Struct, frozen=True, kw_only=True):
 
 
 _TELL_DUE = frozenset({Step.ORDER_OFFERED, Step.ORDER_EXTENDED, Step.ORDER_CORRECTED, Step.ORDER_RESUMED})
-
-
-def _answer_changes(entry: Entry, due_at: datetime | None) -> dict[str, object]:
-    """Return the changes that a department's result makes to the tally's fields."""
-    contacted = entry.detail.get("contacted_at")
-    return {
-        "answered": True,
-        "answered_in_time": _in_time(entry.detail["answered_at"], due_at),
-        "contacted_in_time": contacted is not None and _in_time(contacted, due_at),
-    }
 
 
 def _in_time(at: str, due_at: datetime | None) -> bool:

@@ -39,6 +39,14 @@ def _ending_fields(detail: Mapping[str, str], _: Origin) -> Line:
     return {"ended_at": _format_optional_time(detail["ended_at"])} if "ended_at" in detail else {}
 
 
+def _answer_fields(detail: Mapping[str, str], _: Origin) -> Line:
+    times: Line = {
+        "answered_at": _format_optional_time(detail["answered_at"]),
+        "contacted_at": _format_optional_time(detail.get("contacted_at")),
+    }
+    return {**times, "rework": True} if "rework" in detail else times
+
+
 # The steps whose detail says something that a figure rests on; nothing else of a detail is told.
 _FACTS: dict[Step, Facts] = {
     Step.REPORT: _report_fields,
@@ -60,10 +68,7 @@ _FACTS: dict[Step, Facts] = {
     # A restored case has no order, and so no department's due time.
     Step.UNMERGE: _deadline_fields,
     Step.RESTORE: _deadline_fields,
-    Step.ORDER_COMPLETED: lambda detail, _: {
-        "answered_at": _format_optional_time(detail["answered_at"]),
-        "contacted_at": _format_optional_time(detail.get("contacted_at")),
-    },
+    Step.ORDER_COMPLETED: _answer_fields,
     Step.RECORD_SATISFIED: lambda detail, _: {
         "resolved": detail["resolved"] == "true",
         "score": int(detail["score"]),

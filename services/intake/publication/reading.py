@@ -29,8 +29,9 @@ _SEALS = sa.text(
     f"JOIN case_seal s ON s.case_id = c.case_id WHERE {_REPORTED} AND s.log_index IS NOT NULL "
     "ORDER BY s.log_index"
 )
-_MISSED = sa.text(
-    "SELECT EXISTS (SELECT FROM figure_case WHERE day >= :since AND day < :until AND missed_by <> '[]')"
+_SECOND_FORMAT = sa.text(
+    "SELECT EXISTS (SELECT FROM figure_case WHERE day >= :since AND day < :until "
+    "AND (missed_by <> '[]' OR tally ->> 'contact_kept' = 'true'))"
 )
 _LOG = sa.text("SELECT log_index, case_id, seal FROM case_seal WHERE log_index < :size ORDER BY log_index")
 _CATEGORIES = sa.text("SELECT code, kind FROM categories ORDER BY code")
@@ -48,9 +49,9 @@ def count_unprojected(connection: Connection, period: Period) -> int:
     return int(connection.scalar(_BEHIND, _period_bounds(period)) or 0)
 
 
-def has_missed_limits(connection: Connection, period: Period) -> bool:
-    """Return whether a case of the period has left a department that had missed its limit."""
-    return bool(connection.scalar(_MISSED, period._asdict()))
+def needs_second_format(connection: Connection, period: Period) -> bool:
+    """Return whether a case of the period has a missed limit, or a contact kept from an earlier cycle."""
+    return bool(connection.scalar(_SECOND_FORMAT, period._asdict()))
 
 
 def events(connection: Connection, period: Period, communities: Mapping[str, str]) -> Iterator[Line]:

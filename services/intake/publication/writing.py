@@ -23,8 +23,8 @@ from services.intake.publication import lines, reading
 from services.intake.publication.lines import Line
 from services.intake.reference.repository import district_code
 
-# A verifier that knows only the first format would count missed limits differently, and report wrong figures.
-FORMAT, FORMAT_WITH_MISSED_LIMITS = "qiaotou-publication/1", "qiaotou-publication/2"
+# A verifier that knows only the first format would count missed limits and kept contacts differently.
+FORMAT, SECOND_FORMAT = "qiaotou-publication/1", "qiaotou-publication/2"
 MARK = b"\x02"
 SOURCE = "intake"
 # A year of a large district is read in one statement.
@@ -107,7 +107,7 @@ def _write_publication(
         ),
     }
     manifest: Line = {
-        "format": FORMAT_WITH_MISSED_LIMITS if reading.has_missed_limits(connection, period) else FORMAT,
+        "format": SECOND_FORMAT if reading.needs_second_format(connection, period) else FORMAT,
         "district": key.signed_code(district_code(connection)),
         "from": period.since.isoformat(),
         "to": period.until.isoformat(),

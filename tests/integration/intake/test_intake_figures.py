@@ -16,7 +16,7 @@ from chassis.crypto.signing import SigningKey
 from chassis.local_time import local_day
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, Invalid, MalformedCursor, NotFound
-from contracts.dispatch.events import WorkOrderOffered, WorkOrderRecalled
+from contracts.dispatch.events import WorkOrderOffered, WorkOrderRecalled, WorkOrderSigned
 from contracts.intake.commands.cases import ArchiveCase
 from contracts.intake.queries import GetFigures, ListFigureCases, ListLogLeaves, RankCommunities
 from contracts.intake.views.figures import Figures
@@ -35,6 +35,7 @@ from tests.integration.intake.district import (
     WORKER,
     a_bad_answer,
     a_check,
+    a_completion,
     a_correction,
     a_good_answer,
     a_report,
@@ -144,15 +145,41 @@ def test_a_department_that_a_case_has_left_is_no_group_any_more(intake: Intake) 
     assert groups == {"ZJJ"}
 
 
+def verified_format(intake: Intake, folder: Path) -> str:
+    """Publish the period, verify the publication, and return its format."""
+    append_all_seals(intake.database, KEY)
+    publish(intake.database, KEY, PERIOD, folder, minimum_volume=1)
+    assert verify(folder, key=KEY.public).findings == []
+    return json.loads((folder / "manifest.json").read_text())["format"]
+
+
+def test_an_unanswered_call_in_a_rework_does_not_lower_the_response_rate(
+    intake: Intake, tmp_path: Path
+) -> None:
+    def handle(cycle: int, contacted_at: datetime | None) -> None:
+        order = uuid4()
+        intake.tell(
+            "dispatch",
+            an_order(WorkOrderOffered, case, order, cycle=cycle),
+            an_order(WorkOrderSigned, case, order, cycle=cycle),
+            a_completion(case, order, cycle=cycle, contacted_at=contacted_at),
+        )
+
+    archived(intake)
+    case = reported(intake, by=WORKER)
+    handle(1, datetime.now(UTC))
+    assert found(intake)["*", "response"] == (1, 2)
+    assert verified_format(intake, tmp_path / "before") == "qiaotou-publication/1"
+
+    intake.ask((a_check(case), WORKER), (a_bad_answer(case), CLERK))
+    handle(2, None)
+    assert found(intake)["*", "response"] == (1, 2)
+    assert verified_format(intake, tmp_path / "after") == "qiaotou-publication/2"
+
+
 def test_a_limit_that_was_missed_before_a_recall_is_counted_listed_and_published(
     intake: Intake, tmp_path: Path
 ) -> None:
-    def published(name: str) -> str:
-        append_all_seals(intake.database, KEY)
-        publish(intake.database, KEY, PERIOD, tmp_path / name, minimum_volume=1)
-        assert verify(tmp_path / name, key=KEY.public).findings == []
-        return json.loads((tmp_path / name / "manifest.json").read_text())["format"]
-
     def behind(scope: str, group: str) -> list[tuple[int, int]]:
         query = ListFigureCases(scope=scope, group=group, figure="on_time", **PERIOD._asdict())
         items = queries.figure_cases(intake.database, DISPATCHER, query).items
@@ -162,7 +189,7 @@ def test_a_limit_that_was_missed_before_a_recall_is_counted_listed_and_published
     case, order, past = reported(intake, by=WORKER), uuid4(), datetime.now(UTC) - timedelta(hours=1)
     intake.tell("dispatch", an_order(WorkOrderOffered, case, order, due_at=past))
     assert found(intake, "department")["CGJ", "on_time"] == (1, 2)
-    assert published("before") == "qiaotou-publication/1"
+    assert verified_format(intake, tmp_path / "before") == "qiaotou-publication/1"
 
     intake.tell(
         "dispatch",
@@ -173,7 +200,7 @@ def test_a_limit_that_was_missed_before_a_recall_is_counted_listed_and_published
     assert (departments["CGJ", "on_time"], behind("department", "CGJ")) == ((1, 2), [(0, 1), (1, 1)])
     assert (departments["ZJJ", "on_time"], behind("department", "ZJJ")) == ((0, 1), [(0, 1)])
     assert (found(intake)["*", "on_time"], behind("district", "*")) == ((1, 2), [(0, 1), (1, 1)])
-    assert published("after") == "qiaotou-publication/2"
+    assert verified_format(intake, tmp_path / "after") == "qiaotou-publication/2"
 
 
 def test_whole_months_count_what_their_days_do(intake: Intake) -> None:

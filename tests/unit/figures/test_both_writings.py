@@ -45,7 +45,9 @@ _details = {
     Step.CORRECT_CATEGORY: st.fixed_dictionaries({"category": st.sampled_from(CATEGORIES)}),
     Step.ORDER_CORRECTED: st.fixed_dictionaries({"due_h": _hours}),
     Step.ORDER_RESUMED: st.fixed_dictionaries({"due_h": _hours}),
-    Step.ORDER_COMPLETED: st.fixed_dictionaries({"answered_h": _hours}, optional={"contacted_h": _hours}),
+    Step.ORDER_COMPLETED: st.fixed_dictionaries(
+        {"answered_h": _hours}, optional={"contacted_h": _hours, "rework": st.just("true")}
+    ),
     Step.RECORD_SATISFIED: st.fixed_dictionaries(
         {"resolved": st.sampled_from(("true", "false")), "score": st.sampled_from("12345")}
     ),
@@ -197,7 +199,32 @@ ANSWERED = (Step.ORDER_COMPLETED, {"answered_at": 25})
     ],
 )
 def test_a_missed_limit_stays_with_the_department_that_missed_it(steps, state, on_time):
-    case_id = CaseId(uuid5(NAMES, "missed"))
+    assert on_time == {
+        group: tuple(rate)
+        for (scope, group, name), rate in figures_after(steps, state).items()
+        if name == "on_time" and scope in ("district", "department")
+    }
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "contacted"),
+    [
+        ({"contacted_at": 5}, {"rework": "true"}, 1),
+        ({"contacted_at": 5}, {"rework": "true", "contacted_at": 20}, 1),
+        ({}, {"rework": "true", "contacted_at": 8}, 1),
+        ({"contacted_at": 20}, {"rework": "true"}, 0),
+        ({"contacted_at": 5}, {}, 0),
+    ],
+    ids=["no answer", "a late call", "reached at last", "never in time", "recorded by an earlier release"],
+)
+def test_a_contact_in_time_still_counts_after_a_rework(first, second, contacted):
+    answers = [(Step.ORDER_COMPLETED, {"answered_at": 25} | each) for each in (first, second)]
+    assert tuple(figures_after(answers, "closed")["district", "*", "response"]) == (contacted, 1)
+
+
+def figures_after(steps, state):
+    """Return the figures of one case that was offered, took these steps and is now in `state`."""
+    case_id = CaseId(uuid5(NAMES, "one"))
     life = [_entry(case_id, 1, BEGIN, step=Step.REPORT, state=State.REPORTED, detail={"category": "0202"})]
     for position, (step, said) in enumerate([FIRST, *steps], 2):
         detail = {
@@ -207,12 +234,7 @@ def test_a_missed_limit_stays_with_the_department_that_missed_it(steps, state, o
         now = State(state) if position == len(steps) + 2 else State.CLASSIFIED
         life.append(_entry(case_id, position, BEGIN, step=step, state=now, detail=detail))
     origin = Origin(number="140303-20120602-000001", community="c01", grid="c01-g01", anonymous=False)
-    found = agreed_figures([(life, origin)], list(range(len(life))))
-    assert on_time == {
-        group: tuple(rate)
-        for (scope, group, name), rate in found.items()
-        if name == "on_time" and scope in ("district", "department")
-    }
+    return agreed_figures([(life, origin)], list(range(len(life))))
 
 
 def agreed_figures(made, cuts):

@@ -101,7 +101,7 @@ class Case:
         self.reworked |= step in REWORKS
         self.unreachable |= step == "record_unreachable"
         if step == "work_order.completed":
-            self._record_answer(moment(facts["answered_at"]), moment_or_none(facts["contacted_at"]))
+            self._record_answer(facts)
         if step in VISITS:
             self._record_return_visit(step, facts)
 
@@ -109,10 +109,11 @@ class Case:
         if self.lead is not None and not self._is_in_time(at):
             self.missed_by.add(self.lead)
 
-    def _record_answer(self, at: datetime, contacted_at: datetime | None) -> None:
+    def _record_answer(self, facts: Object) -> None:
         self.answered = True
-        self.answered_in_time = self._is_in_time(at)
-        self.contacted_in_time = self._is_in_time(contacted_at)
+        self.answered_in_time = self._is_in_time(moment(facts["answered_at"]))
+        is_kept = self.contacted_in_time and facts.get("rework") is True
+        self.contacted_in_time = self._is_in_time(moment_or_none(facts["contacted_at"])) or is_kept
 
     def _is_in_time(self, at: datetime | None) -> bool:
         return at is not None and (self.due_at is None or at <= self.due_at)

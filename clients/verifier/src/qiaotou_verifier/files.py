@@ -13,7 +13,7 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PublicKey
 Object = dict[str, Any]
 
 FORMAT = "qiaotou-publication/1"
-# The second one has the same files, and cases that left a department after its due time.
+# The second one has the same files, and cases with a missed limit or a kept contact.
 FORMATS = (FORMAT, "qiaotou-publication/2")
 LISTS = (
     "places.jsonl",

@@ -180,4 +180,7 @@ def _completion_effect(
     }
     if fact.contacted_at is not None:
         result["contacted_at"] = fact.contacted_at.isoformat()
+    if case.cycle > 1:
+        # The figures count an answer without this mark by the rule under which it was published.
+        result["rework"] = "true"
     return Effect(changes, detail | result, event_fields)
