@@ -16,6 +16,8 @@ from services.dispatch.work_order.work_order import WorkOrder, department_in
 
 SEES_DISTRICT = (Role.DISPATCHER, Role.ARCHIVIST, Role.INSPECTOR, Role.OPERATOR)
 _SEES_COMMUNITY = (Role.CLERK, Role.COMMITTEE)
+_CONTACT_NOTE = ("contact_note",)
+_CONTACT = ("contact_channel", "contact_at", *_CONTACT_NOTE)
 
 
 def may_see(principal: Principal, found: OrderDetails) -> bool:
@@ -65,15 +67,17 @@ def history_for(
 ) -> tuple[OrderEntry, ...]:
     """Return the entries of an order's history that the caller may read.
 
-    Results are for everybody who sees the part, and how the reporter was contacted for its department and
-    the staff. Requests and decisions are for the department concerned, the lead and district staff.
+    Results are for everybody who sees the part. The contact with the reporter is for its department and the
+    staff, and without the department's note for the reporter. Requests and decisions are for the department
+    concerned, the lead and district staff.
     """
     own = department_in(principal, order)
     if own == order.lead or principal.has(*SEES_DISTRICT):
         return tuple(entries)
     is_staff = principal.has(*_SEES_COMMUNITY, Role.GRID_WORKER)
+    hidden = _CONTACT_NOTE if own is None else _CONTACT
     return tuple(
-        each if is_staff or each.department == own else _without_contact(each)
+        each if is_staff or each.department == own else _without(each, hidden)
         for each in entries
         if each.department == own
         or each.step == Step.COMPLETE
@@ -81,8 +85,8 @@ def history_for(
     )
 
 
-def _without_contact(entry: OrderEntry) -> OrderEntry:
-    detail = {name: value for name, value in entry.detail.items() if not name.startswith("contact_")}
+def _without(entry: OrderEntry, hidden: tuple[str, ...]) -> OrderEntry:
+    detail = {name: value for name, value in entry.detail.items() if name not in hidden}
     return msgspec.structs.replace(entry, detail=detail)
 
 

@@ -83,9 +83,20 @@ def test_a_co_handler_reads_its_own_part_and_the_result(database: Database) -> N
     assert read_by(database, officer(CO_HANDLER)) == [("complete_part", CO_HANDLER, TEXT, "已告知"), result]
 
 
-def test_the_reporter_reads_the_results_and_local_staff_also_the_contact(database: Database) -> None:
+def test_the_reporter_reads_the_results_and_local_staff_also_the_note(database: Database) -> None:
     def results(note: str | None) -> list[tuple[str, str, str | None, str | None]]:
         return [("complete_part", CO_HANDLER, TEXT, note), ("complete", LEAD, TEXT, note)]
 
     assert read_by(database, somebody("resident", "resident")) == results(None)
     assert read_by(database, somebody("clerk", "clerk", community="c01")) == results("已告知")
+
+
+def test_the_reporter_reads_when_and_how_she_was_called_and_another_department_does_not(
+    database: Database,
+) -> None:
+    def contact_for(reader: Principal) -> set[str]:
+        [order] = queries.orders_of_case(database, reader, ListOrdersOfCase(case_id=an_id("case"))).items
+        return {name for name in order.history[-1].detail if name.startswith("contact_")}
+
+    assert contact_for(somebody("resident", "resident")) == {"contact_channel", "contact_at"}
+    assert contact_for(officer(CO_HANDLER)) == set()
