@@ -189,9 +189,9 @@ RELAYS: dict[str, tuple[Step, ...]] = {
     "an order that goes back and forth": (
         reported(),
         Move(LEAD, "return_order", {"text": word(), "legal_basis": word(), "suggested": pick(POWER_NAME)},
-             DISPATCHER, "退回", line="部门退回"),
+             DISPATCHER, "退回工单", line="部门退回"),
         Move(DISPATCHER, "redirect_order", {"department": pick(POWER_NAME), "reason": word()}, POWER, "改派",
-             line="派给部门"),
+             line="改派"),
         Move(DISPATCHER, "recall_order", {"reason": word()}, POWER, "收回", line="收回"),
     ),
     "more time": (

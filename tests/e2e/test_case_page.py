@@ -1,6 +1,7 @@
 """Staff see everything about a case on one page at the desk, and do there what they may do."""
 
 import io
+import re
 from collections.abc import Callable
 from pathlib import Path
 
@@ -159,6 +160,9 @@ def test_a_reporter_rates_with_the_words_that_she_has_added(district: District, 
     page.get_by_text("没有解决", exact=True).click()
     page.get_by_role("button", name=said).click()
     expect(page.locator("#said")).to_have_value(said)
+    page.get_by_text(re.compile("已联系（.+）")).first.wait_for()
+    page.get_by_role("button", name="发送").click()
+    page.get_by_text("已收到您的意见。部门会重新办理").wait_for()
 
 
 def test_photos_and_documents_are_added_on_the_page(district: District, opened: Opened) -> None:

@@ -14,6 +14,8 @@ from tests.e2e.walking import Trail
 pytestmark = pytest.mark.slow
 
 SAYS_SO = "正在办理这一件"
+# Longer than a page waits before it says that its reader is at work.
+HOLD_MS = 1500
 
 
 @pytest.fixture
@@ -61,3 +63,12 @@ def test_two_officers_of_a_department_see_each_other_at_an_order(
     other = a_colleague(district, "department", department="CGJ")
     desks = [sit_down(login, f"/desk/orders#{order_id}") for login in ("officer-cgj", other)]
     open_both(*desks, text)
+
+    returned = {"text": "是线路的问题", "legal_basis": "职责清单第三条"}
+    trail.by_hand(order_id, "signed command return returned", "return", returned)
+    for desk in desks:
+        desk.reload()
+        desk.locator("article .top", has_text="已退回").wait_for()
+    desks[1].wait_for_timeout(HOLD_MS)
+    for desk in desks:
+        expect(desk.get_by_text(SAYS_SO)).to_have_count(0)

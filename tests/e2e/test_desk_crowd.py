@@ -99,6 +99,8 @@ def test_the_dispatcher_reads_both_returns_before_designating_a_lead(trail: Trai
     assert trail.person(DISPATCHER).post(f"/orders/{second}/redirection", {"department": "CGJ"}).ok
     desk.reload()
     expect(desk.get_by_text("指定主办，不能退回。")).to_be_visible(timeout=WAIT_MS)
+    expect(desk.get_by_text("第1轮 · 第2次改派")).to_be_visible(timeout=WAIT_MS)
+    expect(desk.get_by_role("cell", name="首次")).to_have_count(1, timeout=WAIT_MS)
 
 
 def test_a_danger_shows_on_any_desk_page_and_its_reporter_can_be_rung(

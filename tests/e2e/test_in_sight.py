@@ -147,5 +147,5 @@ def test_an_objection_reaches_the_checker_and_the_rework_reaches_the_crew(
     desk.get_by_role("searchbox").fill(word)
     expect(desk.locator(".queue li")).to_have_count(2)
     desk.locator(".queue li", has_text="返工，第2轮").get_by_role("button").click()
-    for said in ("西边那盏不亮", "三单元的还黑着"):
+    for said in ("核查意见：西边那盏不亮", "三单元的还黑着"):
         expect(desk.locator("section.paper")).to_contain_text(said)

@@ -92,6 +92,8 @@ def test_a_case_goes_round_on_three_phones(district: District, phones: dict[str,
     officer.fill("#result", "换了新的灯泡，路灯已经亮了。")
     officer.get_by_text("电话", exact=True).click()
     officer.get_by_role("button", name="办结").click()
+    officer.get_by_role("link", name="办理结果已送达").click()
+    officer.get_by_text("需要返工的，工单会带着原因回来").wait_for()
 
     district.person(WORKER).case_when(case_id, "answered")
     worker = phones["worker"].sign_in(WORKER, f"/cases/{case_id}")

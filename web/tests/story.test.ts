@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest'
-import type { EvidenceFile, OrderView, TimelineEntry } from '../src/api/types'
+import type { CaseView, EvidenceFile, OrderView, TimelineEntry } from '../src/api/types'
+import { nextStepOf } from '../src/case/nextStep'
 import { groupsOf } from '../src/case/pictures'
-import { addedOf, addedSinceResult, decisiveOf, storyOf, whoOf, type Line } from '../src/case/story'
+import { addedOf, addedSinceResult, decisiveOf, redirectsIn, storyOf, whoOf, type Line } from '../src/case/story'
 import { t } from '../src/case/words'
-import { addedOnSlip } from '../src/desk/orders/slipNotes'
+import { addedOnSlip, sentBackOnSlip } from '../src/desk/orders/slipNotes'
 
 const NAMES = {
   department: (code: string) => ({ CGJ: '城管局', GDS: '供电所' })[code] ?? code,
@@ -52,7 +53,7 @@ test("a department's requests stand between the case's steps, and its result at 
   expect(storyOf(entries, [order({ history })], NAMES).map(told)).toEqual([
     '部门签收|城管局',
     '申请延期|城管局|2天|配件未到',
-    '免去协办|承办单位：供电所|已断电',
+    '免去协办|区指导中心|承办单位：供电所|已断电',
     '部门处理完毕|城管局|已换灯泡',
   ])
 })
@@ -167,4 +168,63 @@ test('a rework that is shown with the photo of the first result says so', () => 
     ({ stage: 'result', kind: 'photo', url: '/', cycle, sha256 }) as EvidenceFile
   const groups = groupsOf([photo(1, 'a'), photo(2, 'a'), photo(3, 'b')])
   expect(groups.map(({ label }) => label.includes(t.sameAsBefore))).toEqual([false, true, false])
+})
+
+test('redirects are told as the guidance centre’s and counted by cycle; an offer after a rework or a restoration is none', () => {
+  const offer = (minute: number, id: string) => entry(minute, 'work_order.offered', { order_id: id, department: 'GDS' })
+  const entries = [
+    offer(1, 'a'),
+    entry(2, 'work_order.returned'),
+    offer(3, 'b'),
+    entry(4, 'work_order.recalled'),
+    offer(5, 'c'),
+    ...[
+      offer(6, 'd'),
+      entry(7, 'work_order.returned'),
+      offer(8, 'e'),
+      entry(9, 'work_order.recalled'),
+      entry(10, 'unmerge'),
+      offer(11, 'f'),
+    ].map(each => ({ ...each, cycle: 2 })),
+  ]
+  expect(Object.fromEntries(redirectsIn(entries))).toEqual({ b: 1, c: 2, e: 1 })
+  const [first, , second] = storyOf(entries, [], NAMES).map(told)
+  expect([first, second]).toEqual(['派给部门|承办单位：供电所', '改派|区指导中心|承办单位：供电所'])
+})
+
+test('a slip says whose words sent the work back', () => {
+  const onSlip = (step: string, detail: Record<string, string>) =>
+    sentBackOnSlip(storyOf([entry(1, step, detail)], [], NAMES)).map(({ text }) => text)
+  expect(onSlip('fail_check', { reason: '还不亮', afar_reason: '在对面看的' })).toEqual([
+    '核查意见：还不亮',
+    '核查地点的说明：在对面看的',
+  ])
+  expect(onSlip('reopen', { reason: '又坏了' })).toEqual(['上报人意见：又坏了'])
+  expect(onSlip('resolution.adopted', { text: '整体更换' })).toEqual(['联席会议决议：整体更换'])
+})
+
+test('a department is told that its result has arrived until the case is closed or sent back', () => {
+  const next = (state: string, cycle: number, fields: Partial<OrderView>) =>
+    nextStepOf({ state, cycle } as CaseView, order({ cycle: 1, ...fields }), [])
+  const completed = { state: 'completed' }
+  expect(['in_progress', 'answered', 'checked', 'closed'].map(state => next(state, 1, completed))).toEqual([
+    t.next.check,
+    t.next.check,
+    t.next.visit,
+    '',
+  ])
+  expect(next('classified', 2, completed)).toBe('')
+  const part = (state: string) => ({ state: 'signed', parts: [{ part: 'co_handler', state }] }) as Partial<OrderView>
+  expect(['open', 'done'].map(state => next('in_progress', 1, part(state)))).toEqual(['', t.next.lead])
+})
+
+test('a reporter is told that her complaint has arrived until there is a new result', () => {
+  const next = (state: string, step = 'record_dissatisfied', mine = true) =>
+    nextStepOf({ state, mine } as CaseView, undefined, storyOf([entry(1, step)], [], NAMES))
+  expect(['classified', 'awaiting_conference', 'answered'].map(state => next(state))).toEqual([
+    t.next.rework,
+    t.next.conference,
+    '',
+  ])
+  expect([next('classified', 'fail_check'), next('classified', 'reopen', false)]).toEqual(['', ''])
 })

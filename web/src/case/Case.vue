@@ -19,6 +19,7 @@ import Due from './Due.vue'
 import Facts from './Facts.vue'
 import Heading from './Heading.vue'
 import { useNames } from './names'
+import { nextStepOf } from './nextStep'
 import { stateOnDevice } from './order'
 import Parts from './Parts.vue'
 import Pictures from './Pictures.vue'
@@ -27,7 +28,7 @@ import { markSeen } from './seen'
 import Standing from './Standing.vue'
 import { awaitsRedirect } from './state'
 import Story from './Story.vue'
-import { addedOf, addedSinceResult, decisiveOf, storyOf, whoOf, type Line } from './story'
+import { addedOf, addedSinceResult, decisiveOf, redirectsIn, storyOf, whoOf, type Line } from './story'
 import { t } from './words'
 
 /**
@@ -75,12 +76,15 @@ const state = computed(() => {
   return [words.orderStates[stateOnDevice(order)], ...marks].filter(Boolean).join(' · ')
 })
 const lines = computed(() => storyOf(entries.value, orders.value, names).filter(line => !(isPhone && line.isUnused)))
+const nextStep = computed(() => (props.view ? nextStepOf(props.view, props.order, lines.value) : ''))
 const spoken = computed(() => {
   const { view } = props
   const said = decisiveOf(lines.value, view?.state ?? '')?.quotes ?? []
   const help = isDanger.value && view?.mine ? [words.gas, words.dangerSpoken] : []
   const question = view?.mine && allows(view, 'answer_question') ? [words.question, view.question] : []
-  return [...help, text.value, state.value, ...question, ...said.map(quote => quote.text)].join('。')
+  return [...help, text.value, state.value, nextStep.value, ...question, ...said.map(quote => quote.text)]
+    .filter(Boolean)
+    .join('。')
 })
 const span = computed(() =>
   props.order ? spanOfOrder(props.order, ledger.value) : spanOf(props.view!, entries.value, ledger.value),
@@ -171,6 +175,7 @@ const print = () => window.print()
       <Origin v-if="!order || order.urgency === 'U'" :case-id="caseId" :urgent="!!order || !!view?.danger" />
       <p v-if="laterOrder"><a class="button" :href="`/orders/${laterOrder.order_id}`">{{ t.laterOrder(laterOrder.cycle) }}</a></p>
       <Redirected v-if="order?.history?.length" :order="order" :orders="orders" :names="names" />
+      <p v-if="nextStep" class="unprinted" role="status"><strong>{{ nextStep }}</strong></p>
       <Standing v-if="view" :view="view" :lines="lines" @done="recorded" />
       <p v-else class="soft">{{ t.handedOn }}</p>
       <template v-if="isPhone">
@@ -195,7 +200,7 @@ const print = () => window.print()
         <PhoneSteps v-model="step" :view="withSteps" :order="order" :title="text" @done="recorded" />
       </template>
       <slot :lines="lines" />
-      <Orders v-if="otherOrders.length" :orders="otherOrders" :at-hand="atHand" :ledger="ledger" :names="names" :class="{ card: isPhone }" @done="recorded" />
+      <Orders v-if="otherOrders.length" :orders="otherOrders" :at-hand="atHand" :redirects="redirectsIn(entries)" :ledger="ledger" :names="names" :class="{ card: isPhone }" @done="recorded" />
       <Story v-if="lines.length" :lines="lines" :class="{ card: isPhone }" />
       <Merged v-if="view?.merged_count" :view="view" :names="names" :class="{ card: isPhone }" />
       <Notes v-if="hasNotes" :of="caseId" :class="{ card: isPhone }" />

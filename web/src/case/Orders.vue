@@ -15,6 +15,8 @@ const props = defineProps<{
   orders: OrderView[]
   /** Its parts and steps are shown beside the case. */
   atHand: OrderView | undefined
+  /** The number of the redirect that an order came of, by its id. */
+  redirects: Map<string, number>
   ledger: DeadlineView[]
   names: Names
 }>()
@@ -25,6 +27,12 @@ const deadlines = computed(
   () => new Map(props.orders.map(({ order_id: id }) => [id, props.ledger.filter(each => each.order_id === id)])),
 )
 const hasParts = ({ parts = [] }: OrderView): boolean => parts.length > 1
+function roundOf({ order_id: id, cycle }: OrderView): string {
+  const redirect = props.redirects.get(id)
+  return redirect ? `${t.cycle(cycle)} · ${t.nthRedirect(redirect)}` : t.cycle(cycle)
+}
+const reasonOf = ({ order_id: id, reason }: DeadlineView) =>
+  reason === 'initial' && props.redirects.has(id) ? t.redirect : t.reasons[reason]
 const isOwn = (order: OrderView): boolean => ['sign', 'complete', 'complete_part'].some(step => allows(order, step))
 </script>
 
@@ -35,7 +43,7 @@ const isOwn = (order: OrderView): boolean => ['sign', 'complete', 'complete_part
       <header>
         <h3>{{ names.department(order.department, order.offered_at) }}</h3>
         <span class="state" :class="order.state">{{ words.orderStates[order.state] }}</span>
-        <span class="soft">{{ t.cycle(order.cycle) }} · {{ date(order.offered_at) }} {{ clock(order.offered_at) }}</span>
+        <span class="soft">{{ roundOf(order) }} · {{ date(order.offered_at) }} {{ clock(order.offered_at) }}</span>
       </header>
       <Parts v-if="order !== atHand" :order="order" :names="names" />
       <CallReporter :order="order" />
@@ -44,7 +52,7 @@ const isOwn = (order: OrderView): boolean => ['sign', 'complete', 'complete_part
         <tbody>
           <tr v-for="(each, index) in deadlines.get(order.order_id)" :key="index">
             <th scope="row">{{ date(each.due_at) }} {{ clock(each.due_at) }}</th>
-            <td>{{ t.reasons[each.reason] }}<template v-if="hasParts(order)"> · {{ names.department(each.party, each.recorded_at) }}</template></td>
+            <td>{{ reasonOf(each) }}<template v-if="hasParts(order)"> · {{ names.department(each.party, each.recorded_at) }}</template></td>
             <td class="soft">{{ each.provisional ? t.provisional : t.granted(date(each.recorded_at)) }}</td>
           </tr>
         </tbody>

@@ -60,10 +60,12 @@ export const scoreOf = (score: number): string => t.facts.score(score, words.sco
 
 /** The steps of an order that the guidance centre takes; the department is the one that they concern. */
 const OF_THE_CENTRE = /offered|recalled|extended|suspended|resumed|corrected|deny_|excuse_/
+/** Those of them that a dispatcher always decides; the others can also follow from a rule. */
+const DECIDED = /extended|suspended|deny_|excuse_/
 
 function ofOrder(step: string, department: string, at: string, names: Names): { who: string; detail: Detail } {
   return OF_THE_CENTRE.test(step)
-    ? { who: '', detail: { to: department } }
+    ? { who: DECIDED.test(step) ? t.roles.dispatcher! : '', detail: { to: department } }
     : { who: names.department(department, at), detail: {} }
 }
 
@@ -80,6 +82,25 @@ function fromTimeline(entry: TimelineEntry, names: Names): Source {
   const detail = step === 'refuse' ? { ...others, refusal: reason, lawful_channel: channel } : entry.detail
   const by = others.department ? ofOrder(step, others.department, at, names) : { who: whoOf(entry, names), detail: {} }
   return { key: `${position}`, at, step, isUnused: late, who: by.who, detail: { ...detail, ...by.detail } }
+}
+
+/** An offer that follows one of these directly is a redirect. */
+const ENDINGS = ['work_order.returned', 'work_order.recalled']
+const ASSIGNMENTS = ['classify', 'work_order.offered', 'unmerge', 'restore', ...ENDINGS]
+
+/** Return the ids of the orders that came of a redirect, each with the number of that redirect in its cycle. */
+export function redirectsIn(entries: TimelineEntry[]): Map<string, number> {
+  const steps = entries.filter(({ step, late }) => !late && ASSIGNMENTS.includes(step))
+  const offers = steps.filter(({ step, cycle }, index) => {
+    const before = steps[index - 1]
+    return step === 'work_order.offered' && before?.cycle === cycle && ENDINGS.includes(before.step)
+  })
+  return new Map(
+    offers.map(offer => [
+      offer.detail.order_id!,
+      offers.filter(({ cycle }) => cycle === offer.cycle).indexOf(offer) + 1,
+    ]),
+  )
 }
 
 const IN_TIMELINE: Record<string, string> = { complete: 'work_order.completed', redirect: 'work_order.offered' }
@@ -124,6 +145,9 @@ function lineOf(source: Source, names: Names): Line {
   }
 }
 
+const hasRedirectReason = ({ history = [] }: OrderView): boolean =>
+  history.some(({ step, detail }) => step === 'redirect' && !detail.to)
+
 /** Return a case's story, oldest first: its timeline, with what was said about its orders. */
 export function storyOf(entries: TimelineEntry[], orders: OrderView[], names: Names): Line[] {
   const sources = entries.map(entry => fromTimeline(entry, names))
@@ -135,7 +159,16 @@ export function storyOf(entries: TimelineEntry[], orders: OrderView[], names: Na
       sources.splice(next < 0 ? sources.length : next, 0, said)
     }
   }
-  return sources.map(source => lineOf(source, names))
+  const redirected = new Set([
+    ...redirectsIn(entries).keys(),
+    // A department that has lost the case has no timeline.
+    ...orders.filter(hasRedirectReason).map(order => order.order_id),
+  ])
+  return sources.map(source => {
+    const line = lineOf(source, names)
+    const isRedirect = source.step === 'work_order.offered' && redirected.has(source.detail.order_id!)
+    return isRedirect ? { ...line, title: t.redirect, who: t.roles.dispatcher! } : line
+  })
 }
 
 const SENT_BACK = ['fail_check', 'record_dissatisfied', 'reopen', 'resolution.adopted']

@@ -165,6 +165,15 @@ const zh = {
   reasonWithheld: '保密件不显示原因。请联系区指导中心，由调度员写入转办稿。',
   handedOn: '本部门现在看不到这件案件的内容：工单已退回、收回或改派。',
 
+  // What has arrived, and what follows
+  next: {
+    check: '办理结果已送达。接下来由网格员到现场核查；需要返工的，工单会带着原因回来。',
+    visit: '办理结果已通过核查。接下来回访上报人。',
+    lead: '协办结果已送达。接下来由主办部门办结。',
+    rework: '已收到您的意见。部门会重新办理，办完并经过核查后，再请您评价。',
+    conference: '已收到您的意见。接下来由联席会议研究，结果会显示在这里。',
+  },
+
   // What was seen
   stages: { report: '上报时', result: '处置后', check: '核查时' } as Record<string, string>,
   remove: '删除',
@@ -191,6 +200,8 @@ const zh = {
   // Orders
   orders: '工单和时限',
   cycle: (n: number): string => `第${n}轮`,
+  redirect: '改派',
+  nthRedirect: (n: number): string => `第${n}次改派`,
   lead: '主办',
   coHandler: '协办',
   parts: { open: '待办', done: '已办', excused: '免办' } as Record<string, string>,
@@ -409,6 +420,14 @@ const en: typeof zh = {
   reasonWithheld: 'A confidential case does not show the reason. Ask the guidance centre to add it to its version.',
   handedOn: 'Your department cannot read this case now: the order was returned, recalled or redirected.',
 
+  next: {
+    check: 'Your result has arrived. A grid worker checks it next; if it fails, the order comes back with the reason.',
+    visit: 'Your result has passed the check. The reporter is asked next.',
+    lead: 'The result of your part has arrived. The lead completes the order next.',
+    rework: 'Your complaint has arrived. The department does the work again, and after a check you are asked again.',
+    conference: 'Your complaint has arrived. The joint conference decides next, and you will see the result here.',
+  },
+
   stages: { report: 'When reported', result: 'After the work', check: 'At the check' },
   remove: 'Remove',
   removeFile: n => `Remove picture ${n} of the report`,
@@ -433,6 +452,8 @@ const en: typeof zh = {
 
   orders: 'Orders and deadlines',
   cycle: n => `Cycle ${n}`,
+  redirect: 'Redirected',
+  nthRedirect: n => `redirect ${n}`,
   lead: 'Lead',
   coHandler: 'Co-handler',
   parts: { open: 'open', done: 'done', excused: 'excused' },

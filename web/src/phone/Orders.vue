@@ -13,6 +13,7 @@ import { named, words } from '../words/words'
 import Frame from './Frame.vue'
 import { keepOrders } from './day'
 import Kept from './Kept.vue'
+import LastCompletion from './LastCompletion.vue'
 import Row from './Row.vue'
 
 /** The orders of a department that somebody has to do something about; words find those of the past too. */
@@ -51,6 +52,7 @@ const stateOf = (order: Order) =>
   <Frame>
     <h1>{{ words.orders }}</h1>
     <Kept :entries="entries.filter(({ state }) => state !== 'arrived')" />
+    <LastCompletion />
     <SearchField v-model="search" :label="words.casesFind" />
     <Listing :reading="first" :empty="!orders.length" :nothing="search ? words.nothingFound : words.nothingToDo">
       <ul>

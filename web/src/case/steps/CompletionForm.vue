@@ -7,6 +7,7 @@ import { draft } from '../../outbox/draft'
 import { keep } from '../../outbox/outbox'
 import { unready } from '../../outbox/photo'
 import { go } from '../../shell/router'
+import { may } from '../../shell/session'
 import Photos from '../../ui/Photos.vue'
 import { words } from '../../words/words'
 import { t } from '../words'
@@ -40,7 +41,7 @@ async function complete() {
     shots: shots.value,
     draft: form,
   })
-  go('/')
+  go(may('department') ? '/' : '/orders')
 }
 </script>
 

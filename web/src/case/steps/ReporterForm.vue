@@ -44,6 +44,7 @@ const take = (text: string) => (fields.value.text = `${fields.value.text}\n${tex
 const button = ref<HTMLElement>()
 const showRest = () => nextTick(() => button.value?.scrollIntoView({ block: 'center' }))
 
+/** Keep a step to be sent, and go to the top of the page, which says what becomes of it. */
 const send = <T extends Target<'post'>>(path: T, submission: Pick<Submission<NoInfer<T>>, 'kind' | 'body'>) =>
   keep<T>({
     ...submission,
@@ -53,7 +54,7 @@ const send = <T extends Target<'post'>>(path: T, submission: Pick<Submission<NoI
     ...(submission.kind === 'answer' && { shots: shots.value }),
     ...(submission.kind.endsWith('satisfied') && { times: { done_at: Date.now() } }),
     draft: form,
-  })
+  }).then(() => scrollTo(0, 0))
 
 function submit() {
   const { text, solved, score } = fields.value

@@ -153,7 +153,7 @@ const showFaults = () => void nextTick(() => focusFirst('.faulty'))
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
     <div class="ends">
       <button class="button main" :disabled="sending.busy || unready > 0">{{ sending.busy ? t.sending : t.steps[step] }}</button>
-      <button v-if="!isFixed" type="button" class="button plain" @click="emit('cancel')">{{ t.back }}</button>
+      <button v-if="!isFixed" type="button" class="button plain" @click="emit('cancel')">{{ t.close }}</button>
     </div>
   </form>
 </template>

@@ -28,6 +28,8 @@ const place = computed(() =>
     .filter(Boolean)
     .join(' '),
 )
+/** Whoever reads an order that has ended is not at work on its case, and does not need to know who is. */
+const isOpen = computed(() => ['offered', 'signed', 'suspended'].includes(order.value?.state ?? ''))
 const print = () => window.print()
 
 async function finish(receipt: unknown) {
@@ -40,7 +42,7 @@ async function finish(receipt: unknown) {
   <Listing :reading="found" :empty="false" nothing="">
     <Case v-if="order" :view="order.case" :order="order" layout="pane">
       <template #now>
-        <Colleague :id="order.case_id" />
+        <Colleague v-if="isOpen" :id="order.case_id" />
         <button v-if="!step && allows(order, 'sign')" type="button" class="button main" @click="emit('sign')">{{ t.sign }} <Cap of="s" /></button>
         <Actions v-model="step" :view="order" :without="['sign']" :keys="{ complete: 'e' }" @done="finish" />
         <Actions v-if="order.case && !order.sandbox" v-model="step" :view="order.case" @done="refreshAll" />

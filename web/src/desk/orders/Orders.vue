@@ -85,7 +85,11 @@ async function sign() {
   await orders.refresh()
 }
 
+/** The desk goes on to the next order at once, so the list says what has become of the last. */
+const lastCompleted = ref('')
+
 function done(what: string) {
+  if (what === t.completed) lastCompleted.value = chosen.value
   notice.value = what
   step.value = ''
   queue.advance()
@@ -98,6 +102,7 @@ function done(what: string) {
     <template #tools>
       <SearchField ref="field" v-model="search" :label="t.find" />
       <Filters v-if="!search" v-model="filter" list="department_orders" :views="views" by="community" />
+      <p v-if="lastCompleted" class="soft">{{ t.lastCompleted }} <a :href="`/orders/${lastCompleted}`">{{ t.openIt }}</a></p>
     </template>
     <template #bulk><button type="button" class="button main" :disabled="!toSign.length" @click="sign">{{ t.signAll(toSign.length) }} <Cap of="s" /></button></template>
     <OrderWork v-if="chosen" :id="chosen" :key="chosen" v-model:step="step" @sign="sign" @done="done" />

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { now } from '../../api/time'
 import type { DepartmentOrder } from '../../api/types'
-import { decisiveOf, type Line } from '../../case/story'
+import type { Line } from '../../case/story'
 import { Letterhead } from '../../district/lazyLetterhead'
 import { usePageClass } from '../../ui/pageClass'
 import QrCode from '../../ui/QrCode.vue'
@@ -10,7 +10,7 @@ import { moment } from '../../words/time'
 import { words } from '../../words/words'
 import { nameOfCode } from '../queue/names'
 import { t as shared } from '../queue/words'
-import { addedOnSlip, cut } from './slipNotes'
+import { addedOnSlip, cut, sentBackOnSlip } from './slipNotes'
 import { t } from './words'
 
 /** 派遣单: an order on one sheet of paper, for those who go there without a phone, and for the file. Seen in print alone. */
@@ -21,7 +21,7 @@ const LONGEST = 700
 const LONGEST_NOTE = 150
 const noteOf = (said: { text: string }[]): string => cut(said.map(each => each.text).join(' / '), LONGEST_NOTE)
 const added = computed(() => noteOf(addedOnSlip(props.lines)))
-const sentBack = computed(() => noteOf(decisiveOf(props.lines, 'in_progress')?.quotes ?? []))
+const sentBack = computed(() => noteOf(sentBackOnSlip(props.lines)))
 const text = computed(() =>
   cut(props.order.case?.text || nameOfCode(props.order.category), LONGEST - 2 * (added.value + sentBack.value).length),
 )
