@@ -95,7 +95,8 @@ class EvidenceFile(msgspec.Struct, frozen=True, kw_only=True):
     """A piece of evidence with links that open it without a session until `expires_at`.
 
     `stage` is `report`, `result` or `check`; only a video has a `poster_url`. A file that was lost stays in
-    the list with its hash; its other fields are null.
+    the list with its hash; its other fields are null. `original_sha256` is the hash of a result's file as it
+    was uploaded, by which a client notices that it is about to hand in the same one again.
     """
 
     media_id: UUID
@@ -111,6 +112,7 @@ class EvidenceFile(msgspec.Struct, frozen=True, kw_only=True):
     url: str | None = None
     poster_url: str | None = None
     expires_at: datetime | None = None
+    original_sha256: str | None = None
 
 
 class EvidenceFiles(msgspec.Struct, frozen=True, kw_only=True):

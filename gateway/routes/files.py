@@ -109,4 +109,5 @@ def _to_evidence_file(reference: HeldEvidence, expires_at: datetime) -> Evidence
         url=link(Variant.SHOWN),
         poster_url=None if found.poster_path is None else link(Variant.POSTER),
         expires_at=expires_at,
+        original_sha256=found.original_sha256 if reference.stage == "result" else None,
     )

@@ -1,11 +1,14 @@
 """What somebody must know next stands where they look, and is read aloud and printed too."""
 
+from pathlib import Path
+
 import pytest
+from PIL import Image
 from playwright.sync_api import Browser, expect
 
 from tests.e2e.conftest import District, SitDown
-from tests.e2e.district import WORKER, a_word, eventually
-from tests.e2e.phone import WAIT_MS, Handset, choose, handset, report, write
+from tests.e2e.district import WORKER, a_photo, a_word, eventually
+from tests.e2e.phone import WAIT_MS, Handset, add_photos, choose, handset, report, write
 from tests.e2e.walking import RESIDENT, Trail
 
 pytestmark = pytest.mark.slow
@@ -107,6 +110,38 @@ def test_a_grid_worker_is_asked_for_the_photo_before_the_report_is_kept(phone: H
     expect(page.get_by_role("alert")).to_contain_text("请拍一张现场照片")
     page.get_by_label("有人有生命危险").check()
     expect(page.get_by_role("alert")).to_have_count(0)
+
+
+def test_a_crew_is_warned_of_the_photo_that_it_handed_in_before_the_rework(
+    trail: Trail, phone: Handset, sit_down: SitDown, tmp_path: Path
+) -> None:
+    old, new = tmp_path / "old.jpg", tmp_path / "new.jpg"
+    old.write_bytes(a_photo())
+    Image.new("RGB", (640, 480), "green").save(new)
+    case_id = trail.report()
+    page = phone.sign_in(OFFICER, f"/orders/{trail.signed(case_id)}")
+    add_photos(page, old)
+    page.fill("#result", "已更换灯泡")
+    page.locator("form.card .choice label").first.click()
+    page.locator("form.card button.main").click()
+    trail.case_when(case_id, "answered")
+    check = {"evidence": [trail.person(WORKER).photo()], "reason": "还是不亮", "afar_reason": "在对面看的"}
+    trail.take(WORKER, case_id, "checks/failed", check)
+    trail.case_when(case_id, "classified", cycle=2)
+    rework = f"/orders/{trail.signed(case_id, 'case.check_failed')}"
+
+    page = phone.open(rework)
+    page.locator(".pictures").wait_for()
+    page.locator("#result").wait_for()
+    with phone.offline():
+        add_photos(page, new, old)
+        expect(page.locator("form.card").get_by_role("alert")).to_contain_text("第2张照片在第1轮已经交过")
+        page.locator(".shot button").last.click()
+        expect(page.get_by_text("已经交过")).to_have_count(0)
+    desk = sit_down(OFFICER, rework)
+    desk.get_by_role("button", name="办结").click()
+    desk.locator("form.asked input[type=file]").set_input_files(old)
+    expect(desk.get_by_text("第1张照片在第1轮已经交过")).to_be_visible(timeout=WAIT_MS)
 
 
 def test_an_objection_reaches_the_checker_and_the_rework_reaches_the_crew(

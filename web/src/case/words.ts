@@ -218,6 +218,8 @@ const zh = {
   completePart: '协办办结',
   needsResultPhoto: '请拍一张处理后的照片，或拍下书面材料。',
   needsContact: '请选择怎样联系了上报人。',
+  repeatedPhoto: (place: number, cycle: number): string =>
+    `第${place}张照片在第${cycle}轮已经交过。请删掉它，重新拍一张返工后的照片；照旧提交的，案件上会注明照片重复。`,
   tooFar: '您离标注的位置较远。请到现场再发送，或在上面写明原因。',
   noPosition: '没有取得您的位置。请打开定位再发送，或在上面写明原因。',
   deadlines: '时限',
@@ -470,6 +472,8 @@ const en: typeof zh = {
   completePart: 'Complete our part',
   needsResultPhoto: 'Take a photo of the finished work, or of the written answer.',
   needsContact: 'Choose how you contacted the reporter.',
+  repeatedPhoto: (place, cycle) =>
+    `Photo ${place} was already handed in for cycle ${cycle}. Remove it and take one of the rework. If you send it anyway, the case marks it as repeated.`,
   tooFar: 'You are far from the marked place. Send it from there, or give a reason above.',
   noPosition: 'Your position is not known. Turn on location and send it again, or give a reason above.',
   deadlines: 'Deadlines',

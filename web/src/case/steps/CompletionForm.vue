@@ -11,6 +11,7 @@ import { may } from '../../shell/session'
 import Photos from '../../ui/Photos.vue'
 import { words } from '../../words/words'
 import { t } from '../words'
+import RepeatedPhotos from './RepeatedPhotos.vue'
 
 /** 办结: say and show what was done, also without a network. `isPart`: a co-handler completes its own part. */
 const props = defineProps<{ order: OrderView; title: string; isPart: boolean }>()
@@ -49,6 +50,7 @@ async function complete() {
   <form class="card" novalidate @submit.prevent="complete">
     <h2>{{ words.completeAsk }}</h2>
     <Photos v-model="shots.evidence!" />
+    <RepeatedPhotos :shots="shots.evidence!" />
     <div class="field">
       <label for="result">{{ words.completeHow }}</label>
       <textarea id="result" v-model="fields.text" class="input" rows="3" v-bind="CompletionLimits.text" />

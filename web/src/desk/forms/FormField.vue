@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, defineAsyncComponent } from 'vue'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { Point, WorkItem } from '../../api/types'
@@ -27,6 +27,9 @@ const props = defineProps<{
 /** A field for files has those, any other an answer. */
 const answer = defineModel<Answer>({ default: null })
 const files = defineModel<Shot[]>('files', { default: () => [] })
+
+const RepeatedPhotos = defineAsyncComponent(() => import('../../case/steps/RepeatedPhotos.vue'))
+const isResult = ['complete', 'complete_part'].includes(props.step)
 
 const FEW = 10
 /** The department on which other software is tested; no real case goes there. */
@@ -117,7 +120,10 @@ const isGroup = computed(() => isChoice.value || props.field.kind === 'work')
       <textarea :id="id" v-model="texts" class="input" :maxlength="field.most" :aria-describedby="described" :aria-invalid="!!fault" />
       <Replies v-if="!may('resident')" v-model="texts" />
     </template>
-    <Files v-else-if="field.kind === 'files'" :id="id" v-model="files" />
+    <template v-else-if="field.kind === 'files'">
+      <Files :id="id" v-model="files" />
+      <RepeatedPhotos v-if="isResult" :shots="files" />
+    </template>
     <WorkField v-else-if="field.kind === 'work'" :id="id" v-model="work" />
     <select v-else-if="field.kind === 'subject'" :id="id" v-model="texts" class="input">
       <option value="">{{ t.byItsWords }}</option>

@@ -1,0 +1,35 @@
+<script setup lang="ts">
+import { sha256 } from '@noble/hashes/sha2.js'
+import { bytesToHex } from '@noble/hashes/utils.js'
+import { inject, shallowRef, watchEffect } from 'vue'
+import type { Shot } from '../../outbox/photo'
+import { bytesOf } from '../../outbox/store'
+import { EARLIER_RESULTS } from '../earlierResults'
+import { t } from '../words'
+
+/** Warns of photos that an earlier cycle has handed in. Their hashes come with the order, so it needs no network. */
+const props = defineProps<{ shots: Shot[] }>()
+const earlier = inject(EARLIER_RESULTS, () => [])
+const warnings = shallowRef<string[]>([])
+
+async function hashOf({ key, type, bytes }: Shot): Promise<string> {
+  const content = type.startsWith('image/') && (bytes ?? (await bytesOf(key))?.bytes)
+  return content ? bytesToHex(sha256(new Uint8Array(content))) : ''
+}
+
+watchEffect(async onCleanup => {
+  let isOutdated = false
+  onCleanup(() => (isOutdated = true))
+  const files = earlier()
+  const hashes = files.length ? await Promise.all(props.shots.map(hashOf)) : []
+  if (isOutdated) return
+  warnings.value = hashes.flatMap((hash, index) => {
+    const same = files.find(file => file.original_sha256 === hash)
+    return same ? [t.repeatedPhoto(index + 1, same.cycle)] : []
+  })
+})
+</script>
+
+<template>
+  <p v-for="each in warnings" :key="each" class="fault" role="alert">{{ each }}</p>
+</template>
