@@ -218,6 +218,11 @@ CODES: dict[str, Problem] = {
         "Write what you heard, or say what came of the visit",
         "请写下听到的情况，或选择走访结果",
     ),
+    "entry_withdrawn": Problem(
+        409,
+        "This entry has been withdrawn; write a new one if something is to be noted",
+        "这条日志已撤回；如需记录，请重新写一条",
+    ),
     "visited_already": Problem(
         409,
         "This household is visited regularly already; end those visits to plan others",

@@ -152,6 +152,7 @@ def test_a_grid_workers_day(district, phone, neighbour):
     phone.open("/today").get_by_text("已走访2户，记了3条，办到1件答应的事，从日志上报1件").wait_for()
     assert urgent_cases(district) == []
     a_promise_is_opened_again(phone)
+    an_entry_is_withdrawn(district, phone)
 
 
 def urgent_cases(district, **filters):
@@ -258,26 +259,52 @@ def a_promise_is_opened_again(phone):
     expect(phone.open("/today").get_by_role("link", name="带灯泡上门")).to_contain_text("后天")
 
 
+def an_entry_is_withdrawn(district, phone):
+    worker, mistaken = district.person(WORKER), "答应帮忙换纱窗。"
+    promise = {"promise": "上门换纱窗", "promise_by": str(local_day(clock.now(district)))}
+    assert worker.post("/diary", {"household": HOME, "met": "spoke", "heard": mistaken, **promise}).ok
+    page = phone.open("/diary")
+    card = page.get_by_role("listitem").filter(has_text=mistaken)
+    card.get_by_role("button", name="撤回这条日志").click()
+    card.get_by_role("button", name="确认撤回").click()
+    expect(card.get_by_role("alert")).to_have_text("请写明为什么撤回。")
+    card.get_by_label("为什么撤回").fill("是别的网格的事")
+    has_no_barriers(page)
+    card.get_by_role("button", name="确认撤回").click()
+    expect(card).to_contain_text(re.compile(f"已撤回.*{mistaken}.*不用再办了.*撤回：是别的网格的事"))
+    expect(card.get_by_role("button")).to_have_count(0)
+    exported = worker.get("/diary/file").text
+    assert (HEARD in exported, mistaken in exported) == (True, False)
+
+
 def papers_go_out_and_come_back(district: District, phone: Handset) -> None:
     page = phone.open("/errands/new")
     page.get_by_role("button", name="选择住户").click()
     page.get_by_role("combobox").fill("1-3-301")
     page.get_by_role("option", name="四矿小区1号楼3单元301").click()
     page.get_by_label("可以代做什么").fill("代为提交申请")
+    until = page.get_by_label("委托到").input_value()
+    page.get_by_label("委托到").fill("2020-01-01")
+    page.get_by_label("收到的原件").fill("证" * 51)
     page.get_by_role("button", name="保存").click()
-    expect(page.get_by_role("alert")).to_have_text("还没有填好：“办什么事”“您不能去时，由谁代办”。")
+    expect(page.get_by_role("alert").locator("p")).to_contain_text(
+        ["还没有填好：“办什么事”“您不能去时，由谁代办”。", "一年以内", "不超过50个字", "请先让委托人签字"]
+    )
     for label, words in (
         ("办什么事", "补办残疾人证"),
         ("您不能去时", "李晓明"),
+        ("委托到", until),
         ("收到的原件", "身份证\n户口簿"),
     ):
         page.get_by_label(label).fill(words)
-    page.get_by_role("button", name="保存").click()
-    page.get_by_text("请先让委托人签字").wait_for()
     page.get_by_text("委托人已在授权书上签字").click()
     has_no_barriers(page)
-    page.get_by_role("button", name="保存").click()
+    with phone.offline():
+        page.get_by_role("button", name="保存").click()
+        errands = page.locator("section", has=page.get_by_role("heading", name="代办", exact=True))
+        expect(errands).to_contain_text(re.compile("补办残疾人证.*3单元301 · 联网后发出"))
     page.get_by_role("link", name="补办残疾人证").click()
+    expect(page.get_by_text("联网后发出")).to_have_count(0)
     page.get_by_label("交给了哪个单位").fill("区残联窗口")
     page.get_by_role("button", name="已递交").click()
     page.get_by_role("link", name="材料在区残联窗口").click()

@@ -171,3 +171,17 @@ class CorrectEntry(RegistryCommand[DiaryReceipt]):
         ]
         | UnsetType
     ) = UNSET
+
+
+class WithdrawEntry(RegistryCommand[DiaryReceipt]):
+    """撤回日志: withdraw an entry that you wrote, in a grid that you still look after.
+
+    It stays in the diary with the reason, and no longer counts. Its open promise ends, a promise that only it
+    kept is due again, and the next visit is scheduled anew. The regular visits that it began end, unless
+    another visit has followed. A case that was made of it stays.
+    """
+
+    method: ClassVar[str] = "withdraw_entry"
+    command_id: UUID
+    entry_id: UUID
+    reason: Annotated[str, words(2, 200), described("For those who read the entry.")]

@@ -167,6 +167,7 @@ class DiaryEntryView(msgspec.Struct, frozen=True, kw_only=True):
 
     `promise_state` is what became of its own promise. `keeps` is a promise that it notes as kept, and
     `kept_promise` has the words of that one, unless they are more confidential than the entry.
+    An entry with `withdrawn_at` was withdrawn by its author, and counts for nothing.
     """
 
     entry_id: UUID
@@ -188,6 +189,9 @@ class DiaryEntryView(msgspec.Struct, frozen=True, kw_only=True):
     promise_state: CommitmentState | UnsetType = UNSET
     keeps: UUID | UnsetType = UNSET
     kept_promise: str | UnsetType = UNSET
+    withdrawable: bool | UnsetType = UNSET
+    withdrawn_at: datetime | UnsetType = UNSET
+    withdrawal_reason: str | UnsetType = UNSET
 
 
 class DiaryPage(msgspec.Struct, frozen=True, kw_only=True):

@@ -81,8 +81,15 @@ routes.command(
     "/diary/<uuid:entry_id>/corrections",
     rounds.CorrectEntry,
     _CARERS,
-    problems=("not_found", *_ENTRY),
+    problems=("not_found", "entry_withdrawn", *_ENTRY),
     example={"heard": "膝盖不好，下楼买菜不方便。"},
+)
+routes.command(
+    "/diary/<uuid:entry_id>/withdrawal",
+    rounds.WithdrawEntry,
+    _CARERS,
+    problems=("not_found", "entry_withdrawn", *WORDS),
+    example={"reason": "同一次走访记了两遍"},
 )
 routes.command(
     "/round/visits",
@@ -149,14 +156,17 @@ routes.command(
     binary=("text/csv",),
 )
 def diary_file(query: dict[str, Any]) -> Response:
-    """Export the diary as CSV, without confidential entries. Above 10,000 entries, set a later `since`."""
+    """Export the diary as CSV, without confidential and withdrawn entries.
+
+    Above 10,000 entries, set a later `since`.
+    """
     cell = partial(spreadsheet.cell, plain_codes=query.pop("plain_codes"))
     file, cursor = io.StringIO(), None
     table = csv.writer(file)
     table.writerow(_HEADING)
     for _ in range(_MOST_PAGES):
         page = send_query(ListEntries(**query, cursor=cursor, limit=_PAGE))
-        for each in (entry for entry in page.items if not entry.confidential):
+        for each in (entry for entry in page.items if not entry.confidential and not entry.withdrawn_at):
             place = (each.household, each.address and each.address.zh)
             said = (_MET[each.met], each.heard, each.promise, each.promise_by, each.case_id)
             table.writerow(map(cell, (each.at, each.by, *place, *said)))

@@ -48,7 +48,7 @@ _TABLES = (
     _EncryptedTable("person_correction", "correction_id", ("earlier",)),
     _EncryptedTable("noted_caller", "caller_id", ("phone", "name")),
     _EncryptedTable("commitment", "commitment_id", ("about", "reason", "errand", "watch")),
-    _EncryptedTable("diary_entry", "entry_id", ("heard", "promise")),
+    _EncryptedTable("diary_entry", "entry_id", ("heard", "promise", "withdrawal_reason")),
     _EncryptedTable("diary_version", "version_id", ("heard", "promise")),
     _EncryptedTable("agreement", "agreement_id", ("contact",)),
     _EncryptedTable("party_offer", "offer_id", ("terms", "services")),

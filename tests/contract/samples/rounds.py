@@ -8,6 +8,7 @@ from contracts.registry.commands.rounds import (
     HandInErrand,
     PlanVisits,
     TakeErrand,
+    WithdrawEntry,
     WriteEntry,
     WriteEntryOfCase,
 )
@@ -108,6 +109,7 @@ COMMANDS = (
     ),
     WriteEntryOfCase(command_id=COMMAND, entry_id=MASTER, heard=_HEARD, household=_HOME, case_id=CASE),
     CorrectEntry(command_id=COMMAND, entry_id=MASTER, heard=_HEARD),
+    WithdrawEntry(command_id=COMMAND, entry_id=MASTER, reason="同一次走访记了两遍"),
 )
 QUERIES = (
     GetRound(),

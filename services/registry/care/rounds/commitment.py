@@ -305,8 +305,13 @@ def move_visits(
     """
     if home.household is not None and theirs is None:
         return (msgspec.structs.replace(visits, **msgspec.structs.asdict(home)),)
-    ended = msgspec.structs.replace(visits, state=row_for(visits, Step.END, by).target, ended_at=at)
+    ended = drop(visits, by=by, at=at)
     return (ended,) if theirs is None else (ended, amend_visits(theirs, visits))
+
+
+def drop(commitment: Commitment, *, by: Role, at: datetime) -> Commitment:
+    """End what a diary entry began, for the reason that the diary gives. Raises: IllegalTransition."""
+    return msgspec.structs.replace(commitment, state=row_for(commitment, Step.END, by).target, ended_at=at)
 
 
 def fulfil(commitment: Commitment, *, by: Role, at: datetime) -> Commitment:

@@ -9,11 +9,12 @@ from msgspec import UNSET
 from chassis.refusal import Invalid
 from contracts.registry.commands.rounds import CorrectEntry
 from contracts.registry.views.rounds import CommitmentKind, Met
-from services.registry.care.rounds.errors import NothingWritten
+from services.registry.care.rounds.errors import EntryWithdrawn, NothingWritten
 from services.wording import fit_text
 
 SHORTEST_TEXT, LONGEST_TEXT = 1, 5_000
 SHORTEST_PROMISE, LONGEST_PROMISE = 2, 200
+SHORTEST_REASON, LONGEST_REASON = 2, 200
 
 
 class Entry(msgspec.Struct, frozen=True, kw_only=True):
@@ -34,6 +35,8 @@ class Entry(msgspec.Struct, frozen=True, kw_only=True):
     corrected_at: datetime | None = None
     person_id: UUID | None = None
     confidential: bool = False
+    withdrawn_at: datetime | None = None
+    withdrawal_reason: str | None = None
 
     @property
     def promise_id(self) -> UUID:
@@ -79,8 +82,10 @@ def check(
 def correct(entry: Entry, command: CorrectEntry, *, by: UUID, now: datetime) -> tuple[Entry, Version | None]:
     """更正: return the corrected entry and its earlier version, which is None if nothing changed.
 
-    Raises: NothingWritten, Invalid, TextTooShort, TextTooLong.
+    Raises: EntryWithdrawn, NothingWritten, Invalid, TextTooShort, TextTooLong.
     """
+    if entry.withdrawn_at is not None:
+        raise EntryWithdrawn
     heard = command.heard
     household = entry.household if command.household is UNSET else command.household
     is_moved = household != entry.household
@@ -122,6 +127,14 @@ def correct(entry: Entry, command: CorrectEntry, *, by: UUID, now: datetime) -> 
         keeps=entry.keeps if command.reopens else None,
     )
     return msgspec.structs.replace(corrected, corrected_at=now), earlier
+
+
+def withdraw(entry: Entry, *, reason: str, now: datetime) -> Entry:
+    """撤回: return the entry as withdrawn. Raises: EntryWithdrawn, TextTooShort, TextTooLong."""
+    if entry.withdrawn_at is not None:
+        raise EntryWithdrawn
+    why = fit_text(reason, "reason", SHORTEST_REASON, LONGEST_REASON)
+    return msgspec.structs.replace(entry, withdrawn_at=now, withdrawal_reason=why)
 
 
 def _corrected_promise(entry: Entry, command: CorrectEntry) -> tuple[str | None, date | None]:

@@ -21,3 +21,9 @@ class VisitedAlready(Refusal):
     """Regular visits to this household are already scheduled."""
 
     code = "visited_already"
+
+
+class EntryWithdrawn(Refusal):
+    """A withdrawn entry cannot be changed."""
+
+    code = "entry_withdrawn"

@@ -1,5 +1,7 @@
 """Command handlers for visits, errands and the diary."""
 
+from collections.abc import Iterable
+from datetime import date
 from uuid import UUID, uuid5
 
 import structlog
@@ -19,11 +21,12 @@ from contracts.registry.commands.rounds import (
     HandInErrand,
     PlanVisits,
     TakeErrand,
+    WithdrawEntry,
     WriteEntry,
     WriteEntryOfCase,
 )
 from contracts.registry.views.rounds import CommitmentKind as Kind
-from contracts.registry.views.rounds import CommitmentReceipt, CommitmentState, DiaryReceipt
+from contracts.registry.views.rounds import CommitmentReceipt, CommitmentState, DiaryReceipt, Met
 from contracts.registry.views.watches import WatchEnding
 from services.offline import LONGEST_AGO, counted_at
 from services.registry.care.rounds import commitment as decisions
@@ -201,7 +204,8 @@ def forget_left_homes(database: Database) -> None:
 def correct_entry(command: CorrectEntry, uow: UnitOfWork) -> DiaryReceipt:
     """更正日志: correct a diary entry and store its earlier version.
 
-    Raises: UnknownEntry, UnknownCommitment, UnknownHousehold, NothingWritten, Invalid, a text's length.
+    Raises: UnknownEntry, EntryWithdrawn, UnknownCommitment, UnknownHousehold, NothingWritten, Invalid, a
+    text's length.
     """
     found, principal = uow.store(Entries).get(command.entry_id), uow.principal
     if found is None or principal.account is None:
@@ -229,13 +233,60 @@ def correct_entry(command: CorrectEntry, uow: UnitOfWork) -> DiaryReceipt:
     return DiaryReceipt(entry_id=corrected.entry_id)
 
 
+def withdraw_entry(command: WithdrawEntry, uow: UnitOfWork) -> DiaryReceipt:
+    """撤回日志: withdraw a diary entry, and undo what it did to visits and promises.
+
+    Raises: UnknownEntry, EntryWithdrawn, UnknownCommitment, TextTooShort, TextTooLong.
+    """
+    found = uow.store(Entries).get(command.entry_id)
+    by = None if found is None else carer(uow.principal, community=found.community, grid=found.grid)
+    if found is None or by is None or by.account_id != found.written_by:
+        raise UnknownEntry
+    withdrawn = diary.withdraw(found, reason=command.reason, now=uow.now)
+    for visits in uow.store(Commitments).visits_of(found.household) if found.household else ():
+        save(_visits_without(found, visits, by, uow), uow)
+    promised = uow.store(Commitments).get(found.promise_id)
+    if promised is not None and promised.state is CommitmentState.OPEN:
+        save(decisions.drop(promised, by=by.role, at=uow.now), uow)
+    if found.keeps is not None:
+        _reopen_promise(found.keeps, found, uow)
+    uow.store(Entries).put(withdrawn.entry_id, withdrawn)
+    return DiaryReceipt(entry_id=withdrawn.entry_id)
+
+
+def _visits_without(entry: Entry, visits: Commitment, by: Carer, uow: UnitOfWork) -> Commitment:
+    """Return a household's regular visits as they are without an entry."""
+    others = [each for each in uow.store(Entries).visited(visits) if each.entry_id != entry.entry_id]
+    if visits.entry_id == entry.entry_id and not others:
+        return decisions.drop(visits, by=by.role, at=uow.now)
+    if entry.met is None:
+        return visits
+    day = local_day(entry.at)
+    # An entry from before they were agreed has counted only if it arrived late; the schedule then shows it.
+    if entry.at < visits.made_at and decisions.visit(visits, entry.met, by=by.role, on=day) != visits:
+        return visits
+    return decisions.recount(visits, _results(others), by=by.role, corrected_on=day)
+
+
+def _results(entries: Iterable[Entry]) -> list[tuple[Met, date]]:
+    """Return the results of the visits among entries with their days, oldest first."""
+    return [(each.met, local_day(each.at)) for each in sorted(entries, key=lambda each: each.at) if each.met]
+
+
 def _reopen_promise(promise_id: UUID, mistaken: Entry, uow: UnitOfWork) -> None:
-    """Open a promise again, unless it is deleted or another entry keeps it. Raises: UnknownCommitment."""
+    """Open a promise again, unless it is deleted or another entry keeps it; that of a withdrawn entry ends.
+
+    Raises: UnknownCommitment.
+    """
     if uow.store(Commitments).get(promise_id) is None:
         return
     promised, by = load_commitment_for_carer(promise_id, uow)
-    if not repository.is_kept_by_another(uow.connection, promised, mistaken):
-        save(decisions.reopen(promised, by=by.role), uow)
+    if repository.is_kept_by_another(uow.connection, promised, mistaken):
+        return
+    reopened = decisions.reopen(promised, by=by.role)
+    origin = None if promised.entry_id is None else uow.store(Entries).get(promised.entry_id)
+    is_void = origin is not None and origin.withdrawn_at is not None
+    save(decisions.drop(reopened, by=by.role, at=uow.now) if is_void else reopened, uow)
 
 
 def _move_visit(found: Entry, corrected: Entry, uow: UnitOfWork) -> Entry:
@@ -264,11 +315,7 @@ def _move_visit(found: Entry, corrected: Entry, uow: UnitOfWork) -> Entry:
     for household, visits in plans.items():
         if household in visited:
             others = (each for each in uow.store(Entries).visited(visits) if each.entry_id != found.entry_id)
-            made = [
-                (each.met, local_day(each.at))
-                for each in sorted((*others, corrected), key=lambda each: each.at)
-                if each.met and each.household == household
-            ]
+            made = _results(each for each in (*others, corrected) if each.household == household)
             anew = decisions.recount(visits, made, by=by.role, corrected_on=local_day(found.at))
             store.put(anew.commitment_id, anew)
     return replace(corrected, community=home.community, grid=home.grid)
@@ -395,4 +442,5 @@ COMMANDS: tuple[CommandRoute, ...] = (
     command(WriteEntry, write_entry),
     command(WriteEntryOfCase, write_entry),
     command(CorrectEntry, correct_entry),
+    command(WithdrawEntry, withdraw_entry),
 )

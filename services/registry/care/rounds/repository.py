@@ -68,6 +68,8 @@ entries = sa.Table(
     sa.Column("corrected_at", _TIME),
     sa.Column("person_id", sa.UUID),
     sa.Column("confidential", sa.Boolean, nullable=False),
+    sa.Column("withdrawn_at", _TIME),
+    sa.Column("withdrawal_reason", BYTEA),
 )
 
 versions = sa.Table(
@@ -137,18 +139,23 @@ WHERE below.tier = 'household' AND below.valid_to IS NULL ORDER BY below.code
 _BY_ID = "WHERE commitment_id = ANY(%(ids)s::uuid[])"
 _OF_PERSON = """
 WHERE person_id = %(person_id)s AND NOT confidential AND (%(grids)s::text[] IS NULL OR grid = ANY(%(grids)s))
+AND NOT EXISTS (SELECT FROM diary_entry e WHERE e.entry_id = {table}.entry_id AND e.withdrawn_at IS NOT NULL)
 """
 _VISITED = """
-WHERE grid = %(grid)s AND household = %(household)s AND met IS NOT NULL AND at >= %(since)s FOR UPDATE
+WHERE grid = %(grid)s AND household = %(household)s AND met IS NOT NULL AND at >= %(since)s
+AND withdrawn_at IS NULL FOR UPDATE
 """
 _KEPT_BY_ANOTHER = sa.text("""
-SELECT EXISTS (SELECT FROM diary_entry WHERE grid = ANY(:grids) AND keeps = :promise AND entry_id <> :entry)
+SELECT EXISTS (
+    SELECT FROM diary_entry
+    WHERE grid = ANY(:grids) AND keeps = :promise AND entry_id <> :entry AND withdrawn_at IS NULL
+)
 """)
 _VERSIONS = "WHERE entry_id = ANY(%(ids)s) ORDER BY corrected_at DESC"
 _WRITTEN = sa.text("""
 SELECT count(*) AS entries, count(met) AS visits, count(keeps) AS kept, count(case_id) AS cases,
     count(DISTINCT household) AS households
-FROM diary_entry WHERE written_by = :by AND at >= :since
+FROM diary_entry WHERE written_by = :by AND at >= :since AND withdrawn_at IS NULL
 """)
 _PAGE = f"""
 WHERE {_READABLE.format(author="written_by")} AND (%(household)s::text IS NULL OR household = %(household)s)
@@ -182,7 +189,7 @@ class Commitments(SealedStore[UUID, Commitment], table=commitments, lock="UPDATE
 class Entries(SealedStore[UUID, Entry], table=entries, lock="UPDATE", upsert=True):
     """Entries of the diary by id, locked."""
 
-    sealed = ("heard", "promise")
+    sealed = ("heard", "promise", "withdrawal_reason")
 
     def visited(self, visits: Commitment) -> list[Entry]:
         """Return the stored entries of visits to a household since its regular visits were agreed, locked."""
@@ -272,11 +279,14 @@ def lapsed_errands(connection: Connection, found: Sequence[Commitment]) -> set[U
 
 
 def notes_of(connection: Connection, person_id: UUID, *, grids: list[str] | None) -> tuple[HomeNote, ...]:
-    """Return the non-confidential notes about a person, newest first; `grids=None` means all grids."""
+    """Return the notes about a person that are neither confidential nor withdrawn, newest first.
+
+    `grids=None` means all grids.
+    """
     given = {"person_id": person_id, "grids": grids}
     diary, agreed = (
-        Entries.read(connection, _OF_PERSON, given),
-        Commitments.read(connection, _OF_PERSON, given),
+        Entries.read(connection, _OF_PERSON.format(table=entries.name), given),
+        Commitments.read(connection, _OF_PERSON.format(table=commitments.name), given),
     )
     notes = [
         *(HomeNote(at=each.at, text=each.heard) for each in diary if each.heard),

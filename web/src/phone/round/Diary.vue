@@ -14,6 +14,7 @@ import Kept from '../Kept.vue'
 import Correction from './Correction.vue'
 import Entries from './Entries.vue'
 import { storedDiary, storedEntries } from './stored'
+import Withdrawal from './Withdrawal.vue'
 import { t } from './words'
 
 const diary = readList('/diary', undefined, { stored: storedDiary })
@@ -41,6 +42,7 @@ watch(diary.problem, async () => {
     <Listing v-else :reading="diary" :empty="!diary.answer.value?.items.length" :nothing="t.nothingWritten">
       <Entries v-slot="{ entry }" :items="diary.answer.value?.items ?? []" places>
         <Correction v-if="entry.correctable" :key="entry.corrected_at ?? ''" :entry="entry" @corrected="diary.refresh" />
+        <Withdrawal v-if="entry.withdrawable" :entry="entry" @withdrawn="diary.refresh" />
       </Entries>
     </Listing>
   </Frame>

@@ -23,15 +23,16 @@ const report = ({ entry_id: id, heard, address }: DiaryEntryView) =>
 <template>
   <ul>
     <li v-for="each in items" :key="each.entry_id" class="card">
-      <p class="soft">{{ moment(each.at) }} · {{ each.by }}</p>
+      <p class="soft">{{ moment(each.at) }} · {{ each.by }}<strong v-if="each.withdrawn_at"> · {{ t.withdrawn }}</strong></p>
       <component :is="each.confidential ? 'details' : 'div'" class="fold">
         <summary v-if="each.confidential">{{ t.confidentialEntry }}</summary>
         <div class="said">
           <p v-if="places && each.address" class="label">{{ inWords(each.address) }}</p>
-          <p>{{ [each.met && t.metHow[each.met], each.heard].filter(Boolean).join('：') }}</p>
+          <p :class="{ withdrawn: each.withdrawn_at }">{{ [each.met && t.metHow[each.met], each.heard].filter(Boolean).join('：') }}</p>
           <p v-if="each.speaker" class="soft">{{ speakerOf(each) }}</p>
           <p v-if="each.promise" class="soft">{{ promiseOf(each) }}<strong v-if="each.promise_state"> · {{ t.promiseStates[each.promise_state] }}</strong></p>
-          <p v-if="each.keeps" class="soft"><strong>{{ t.promiseStates.kept }}</strong><template v-if="each.kept_promise">：{{ each.kept_promise }}</template></p>
+          <p v-if="each.keeps" class="soft" :class="{ withdrawn: each.withdrawn_at }"><strong>{{ t.promiseStates.kept }}</strong><template v-if="each.kept_promise">：{{ each.kept_promise }}</template></p>
+          <p v-if="each.withdrawn_at">{{ t.withdrawnAt(moment(each.withdrawn_at), each.withdrawal_reason!) }}</p>
           <a v-if="each.case_id" :href="`/cases/${each.case_id}`">{{ t.itsCase }}</a>
           <button v-else-if="mayReport(each)" type="button" class="button plain report" @click="report(each)">{{ t.reportIt }}</button>
           <details v-if="each.earlier?.length" class="fold">
@@ -61,6 +62,9 @@ ul {
 .said {
   display: grid;
   gap: var(--gap-1);
+}
+.withdrawn {
+  text-decoration: line-through;
 }
 .report {
   justify-self: start;

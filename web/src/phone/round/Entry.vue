@@ -21,6 +21,7 @@ import Entries from './Entries.vue'
 import Household from './Household.vue'
 import Speaker from './Speaker.vue'
 import { lastEntries, readHomes, storedDiary } from './stored'
+import Withdrawal from './Withdrawal.vue'
 import { MET, t } from './words'
 
 /** One entry of the diary: a visit to a household, or what somebody has heard on the way. */
@@ -171,6 +172,7 @@ usePageClass('has-sticky-buttons')
       <h2>{{ t.earlier }}</h2>
       <Entries v-slot="{ entry }" :items="earlier.answer.value.items">
         <Correction v-if="entry.correctable" :key="entry.corrected_at ?? ''" :entry="entry" @corrected="readAgain" />
+        <Withdrawal v-if="entry.withdrawable" :entry="entry" @withdrawn="readAgain" />
       </Entries>
     </section>
   </Frame>

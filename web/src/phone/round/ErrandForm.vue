@@ -14,7 +14,7 @@ import { account } from '../../shell/session'
 import { inWords, nameOf } from '../../words/words'
 import Person from '../care/Person.vue'
 import Authorisation from './Authorisation.vue'
-import { bodyOf, missingIn, termsOf, type Terms } from './errand'
+import { bodyOf, faultsIn, termsOf, type Terms } from './errand'
 import { readHomes } from './stored'
 import { t } from './words'
 
@@ -36,7 +36,7 @@ const form = draft(
 )
 const { fields } = form
 Object.assign(fields.value, begun)
-const fault = ref('')
+const faults = ref<string[]>([])
 const sending = attempt()
 
 const homes = readHomes()
@@ -47,12 +47,12 @@ const address = computed(
 /** Naming who has signed changes nothing on the paper. */
 const needsSignature = computed(() => !taken || JSON.stringify(bodyOf(fields.value)) !== JSON.stringify(bodyOf(before)))
 
-function faultOf(): string {
-  if (!fields.value.household && homes.answer.value?.items.length === 0) return t.errandNeedsHome
-  const missing = missingIn(fields.value)
-  if (missing.length) return t.missing(missing)
-  return needsSignature.value && !fields.value.signed ? t.needsSignature : ''
-}
+const faultsOf = (): string[] =>
+  [
+    !fields.value.household && homes.answer.value?.items.length === 0 && t.errandNeedsHome,
+    ...faultsIn(fields.value, taken?.due_on),
+    needsSignature.value && !fields.value.signed && t.needsSignature,
+  ].flatMap(fault => fault || [])
 
 function close() {
   form.clear()
@@ -60,8 +60,8 @@ function close() {
 }
 
 async function save() {
-  fault.value = faultOf()
-  if (fault.value) return
+  faults.value = faultsOf()
+  if (faults.value.length) return
   const body = { ...bodyOf(fields.value), person_id: fields.value.person, signed: fields.value.signed }
   if (taken) return sending.run(() => take(url('/round/errands/{commitment_id}/corrections', taken), body).then(close))
   const title = [address.value, body.about].join(' · ')
@@ -104,7 +104,8 @@ const print = () => window.print()
     <button type="button" class="button" @click="print">{{ t.printIt }}</button>
     <label v-if="needsSignature" class="tick"><input v-model="fields.signed" type="checkbox"><span>{{ taken ? t.isSignedAgain : t.isSigned }}</span></label>
     <p v-if="taken" class="soft">{{ t.earlierStays }}</p>
-    <p v-if="fault || sending.fault" class="fault" role="alert">{{ fault || sending.fault }}</p>
+    <div v-if="faults.length" class="fault" role="alert"><p v-for="each in faults" :key="each">{{ each }}</p></div>
+    <p v-else-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
     <button class="button main" :disabled="sending.busy">{{ t.save }}</button>
     <button v-if="taken" type="button" class="button plain" @click="close">{{ t.leaveAsItIs }}</button>
   </form>

@@ -53,14 +53,26 @@ const due = computed(() => items.value.filter(({ kind }) => kind !== 'errand'))
 const errands = computed(() => items.value.flatMap(each => (each.errand ? [{ ...each, errand: each.errand }] : [])))
 const homes = shallowRef<Doorsteps['items']>([])
 void copyOf<Doorsteps>('/round/homes').then(copy => (homes.value = copy?.answer.items ?? []))
+const nameOfHome = (household: unknown) => nameOf(homes.value.find(({ code }) => code === household))
 /** The promises of entries that the system does not have yet. */
 const promised = computed(() =>
   written.value.flatMap(({ key, body: { promise, promise_by: by, confidential, household } }) => {
     if (!promise) return []
-    const address = !confidential && nameOf(homes.value.find(({ code }) => code === household))
+    const address = !confidential && nameOfHome(household)
     const note = [address, t.promiseWaits].filter(Boolean).join(' · ')
     return [{ key, about: confidential ? t.confidentialPromise : String(promise), note, by: String(by) }]
   }),
+)
+/** The errands that the system does not have yet. */
+const taken = computed(() =>
+  written.value
+    .filter(({ path, state }) => path === '/round/errands' && state === 'waiting')
+    .map(({ key, body: { about, household, until } }) => ({
+      key,
+      about: String(about),
+      note: [nameOfHome(household), t.errandWaits].filter(Boolean).join(' · '),
+      until: t.untilDay(dayOf(String(until))),
+    })),
 )
 
 const DAYS = [t.today, t.tomorrow, t.dayAfter]
@@ -117,9 +129,10 @@ const addressOf = ({ kind, commitment_id: id, household }: CommitmentView) =>
         </ul>
       </Listing>
     </section>
-    <section v-if="errands.length">
+    <section v-if="errands.length || taken.length">
       <h2>{{ t.errands }}</h2>
       <ul>
+        <Row v-for="each in taken" :key="each.key" :title="each.about" :note="each.note" :state="each.until" tone="waits" />
         <Item
           v-for="each in errands"
           :key="each.commitment_id"

@@ -1,5 +1,6 @@
 import { isTooShort } from '../../api/limits'
 import { TakeErrandLimits } from '../../api/lengths'
+import { localDay } from '../../api/time'
 import type { ErrandView } from '../../api/types'
 import { dayOf, moment } from '../../words/time'
 import { t } from './words'
@@ -50,7 +51,7 @@ export const bodyOf = ({ household, about, scope, deputy, until, originals, copi
 })
 
 /** Return the labels of the fields that are still to be filled in. */
-export const missingIn = ({ household, about, scope, deputy, until }: Terms): string[] =>
+const missingIn = ({ household, about, scope, deputy, until }: Terms): string[] =>
   [
     !household && t.home,
     isTooShort(about, TakeErrandLimits.about) && t.matter,
@@ -58,6 +59,25 @@ export const missingIn = ({ household, about, scope, deputy, until }: Terms): st
     isTooShort(deputy, TakeErrandLimits.deputy) && t.deputy,
     !until && t.until,
   ].flatMap(label => label || [])
+
+const MOST_DAYS = 366
+const MOST_PAPERS = 20
+const LONGEST_PAPER = 50
+
+const areTooLong = (papers: string[]): boolean =>
+  papers.length > MOST_PAPERS || papers.some(paper => [...paper].length > LONGEST_PAPER)
+
+/** Return all that the system would refuse in the terms. The day that an errand has already, `agreed`, may have passed. */
+export function faultsIn(terms: Terms, agreed?: string): string[] {
+  const { until, originals, copies } = terms
+  const missing = missingIn(terms)
+  return [
+    missing.length > 0 && t.missing(missing),
+    !!until && until !== agreed && (until < localDay(0) || until > localDay(MOST_DAYS)) && t.untilWhen,
+    areTooLong(linesOf(originals)) && t.papersHow(t.originals, MOST_PAPERS, LONGEST_PAPER),
+    areTooLong(linesOf(copies)) && t.papersHow(t.copies, MOST_PAPERS, LONGEST_PAPER),
+  ].flatMap(fault => fault || [])
+}
 
 /** Say where an errand stands. */
 export function stateOf({ state, ended_at: ended, lapsed, errand, due_on: until }: Known): string {
