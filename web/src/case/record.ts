@@ -1,8 +1,7 @@
-import { computed, provide, type ComputedRef } from 'vue'
+import { computed, type ComputedRef } from 'vue'
 import { read } from '../api/answers'
 import { url } from '../api/routes'
 import type { DeadlineView, EvidenceFile, OrderView, TimelineEntry } from '../api/types'
-import { EARLIER_RESULTS, resultsBefore } from './earlierResults'
 
 /** What is on record about a case, as far as its reader may see it. */
 export interface CaseRecord {
@@ -23,7 +22,6 @@ export function useRecord(caseId: string, own: () => OrderView | undefined, with
   const files = order
     ? read(() => url('/department/orders/{order_id}/evidence', { order_id: order.order_id })).answer
     : read(() => url('/cases/{case_id}/evidence', of)).answer
-  if (order) provide(EARLIER_RESULTS, () => resultsBefore(order.cycle, files.value?.items ?? []))
   return {
     entries: computed(() => {
       const { entries = [], resolutions = {} } = timeline?.value ?? {}

@@ -50,7 +50,7 @@ async function complete() {
   <form class="card" novalidate @submit.prevent="complete">
     <h2>{{ words.completeAsk }}</h2>
     <Photos v-model="shots.evidence!" />
-    <RepeatedPhotos :shots="shots.evidence!" />
+    <RepeatedPhotos v-if="order.cycle > 1" :shots="shots.evidence!" :order-id="order.order_id" :cycle="order.cycle" />
     <div class="field">
       <label for="result">{{ words.completeHow }}</label>
       <textarea id="result" v-model="fields.text" class="input" rows="3" v-bind="CompletionLimits.text" />

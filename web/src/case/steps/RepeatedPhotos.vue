@@ -1,15 +1,16 @@
 <script setup lang="ts">
 import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex } from '@noble/hashes/utils.js'
-import { inject, shallowRef, watchEffect } from 'vue'
+import { shallowRef, watchEffect } from 'vue'
+import { read } from '../../api/answers'
+import { url } from '../../api/routes'
 import type { Shot } from '../../outbox/photo'
 import { bytesOf } from '../../outbox/store'
-import { EARLIER_RESULTS } from '../earlierResults'
 import { t } from '../words'
 
-/** Warns of photos that an earlier cycle has handed in. Their hashes come with the order, so it needs no network. */
-const props = defineProps<{ shots: Shot[] }>()
-const earlier = inject(EARLIER_RESULTS, () => [])
+/** Warns of photos that an earlier cycle has handed in. The order's list of files is stored, so it needs no network. */
+const props = defineProps<{ shots: Shot[]; orderId: string; cycle: number }>()
+const evidence = read(() => url('/department/orders/{order_id}/evidence', { order_id: props.orderId })).answer
 const warnings = shallowRef<string[]>([])
 
 async function hashOf({ key, type, bytes }: Shot): Promise<string> {
@@ -20,7 +21,7 @@ async function hashOf({ key, type, bytes }: Shot): Promise<string> {
 watchEffect(async onCleanup => {
   let isOutdated = false
   onCleanup(() => (isOutdated = true))
-  const files = earlier()
+  const files = evidence.value?.items.filter(({ stage, cycle }) => stage === 'result' && cycle < props.cycle) ?? []
   const hashes = files.length ? await Promise.all(props.shots.map(hashOf)) : []
   if (isOutdated) return
   warnings.value = hashes.flatMap((hash, index) => {

@@ -30,6 +30,7 @@ const files = defineModel<Shot[]>('files', { default: () => [] })
 
 const RepeatedPhotos = defineAsyncComponent(() => import('../../case/steps/RepeatedPhotos.vue'))
 const isResult = ['complete', 'complete_part'].includes(props.step)
+const cycle = computed(() => props.view.cycle ?? 1)
 
 const FEW = 10
 /** The department on which other software is tested; no real case goes there. */
@@ -122,7 +123,7 @@ const isGroup = computed(() => isChoice.value || props.field.kind === 'work')
     </template>
     <template v-else-if="field.kind === 'files'">
       <Files :id="id" v-model="files" />
-      <RepeatedPhotos v-if="isResult" :shots="files" />
+      <RepeatedPhotos v-if="isResult && cycle > 1" :shots="files" :order-id="view.order_id!" :cycle="cycle" />
     </template>
     <WorkField v-else-if="field.kind === 'work'" :id="id" v-model="work" />
     <select v-else-if="field.kind === 'subject'" :id="id" v-model="texts" class="input">

@@ -34,7 +34,7 @@ const report = ({ entry_id: id, heard, address }: DiaryEntryView) =>
           <p v-if="each.keeps" class="soft" :class="{ withdrawn: each.withdrawn_at }"><strong>{{ t.promiseStates.kept }}</strong><template v-if="each.kept_promise">：{{ each.kept_promise }}</template></p>
           <p v-if="each.withdrawn_at">{{ t.withdrawnAt(moment(each.withdrawn_at), each.withdrawal_reason!) }}</p>
           <a v-if="each.case_id" :href="`/cases/${each.case_id}`">{{ t.itsCase }}</a>
-          <button v-else-if="mayReport(each)" type="button" class="button plain report" @click="report(each)">{{ t.reportIt }}</button>
+          <button v-else-if="mayReport(each)" type="button" class="button plain" @click="report(each)">{{ t.reportIt }}</button>
           <details v-if="each.earlier?.length" class="fold">
             <summary>{{ t.versions(each.earlier.length) }}</summary>
             <div v-for="(version, at) in each.earlier" :key="at" class="version">
@@ -66,7 +66,7 @@ ul {
 .withdrawn {
   text-decoration: line-through;
 }
-.report {
+.said > :deep(.plain) {
   justify-self: start;
   padding-inline: 0;
 }

@@ -31,7 +31,7 @@ async function withdraw() {
 </script>
 
 <template>
-  <button v-if="fields.reason === null" type="button" class="button plain start" @click="fields.reason = ''">{{ t.withdraw }}</button>
+  <button v-if="fields.reason === null" type="button" class="button plain" @click="fields.reason = ''">{{ t.withdraw }}</button>
   <form v-else class="stack" novalidate @submit.prevent="withdraw">
     <p v-if="isOffline" role="status"><strong>{{ t.withdrawalNeedsNetwork }}</strong></p>
     <div class="field">
@@ -50,10 +50,3 @@ async function withdraw() {
     </div>
   </form>
 </template>
-
-<style scoped>
-.start {
-  justify-self: start;
-  padding-inline: 0;
-}
-</style>
