@@ -92,6 +92,14 @@ REASONS = {
         "还没有这个部门；请核对编码，或先在“部门管理”里添加",
     ),
     "department_named": Text("is the name of a department already", "已经有这个部门，请换一个名称"),
+    "like_department": Text(
+        "may be another name for {like}; use or rename that one, or confirm that this one is different",
+        "可能就是已有的“{like}”；是同一个部门，请直接使用或给它改名，不是，请确认后添加",
+    ),
+    "like_removed_department": Text(
+        "may be another name for the removed {like}; bring that back, or confirm that this one is different",
+        "可能就是已撤销的“{like}”；是同一个部门，请恢复它，不是，请确认后添加",
+    ),
     "department_was_removed": Text(
         "is the name of a removed department; bring that back", "这个部门已撤销，请在已撤销的部门里恢复它"
     ),

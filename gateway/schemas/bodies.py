@@ -101,6 +101,12 @@ class InvitationAddress(Strict):
     remove_second_factor = Flag()
 
 
+class InvitationToken(Strict):
+    """The token of an invitation."""
+
+    token = Text(required=True, load_only=True, validate=_length_validator(1, 128))
+
+
 class NewPassword(Strict):
     """The token of an invitation, and a password of 12 to 128 characters."""
 
@@ -224,9 +230,10 @@ class ReferenceJobForm(ReferenceForm):
 
 
 class StaffForm(Strict):
-    """Whether a list of staff is only checked."""
+    """Whether a list of staff is only checked, and the keys of unlisted posts to end, with commas between."""
 
     dry_run = QueryFlag(load_default=False)
+    ending = Text(validate=_length_validator(1, 100_000))
 
 
 class YearForm(Strict):

@@ -3,7 +3,7 @@
 import re
 
 import pytest
-from playwright.sync_api import Browser, expect
+from playwright.sync_api import Browser, Page, expect
 
 from tests.e2e import http_client
 from tests.e2e.conftest import District
@@ -14,7 +14,20 @@ from tests.support import clock
 pytestmark = pytest.mark.slow
 
 NAME, CODE, LOGIN = "湿地保护站", "SDBHZ", "ouyangqingbo"
-STAFF = f"姓名,岗位,部门\n欧阳清波,经办人,{NAME}\n司马湿地,保安,{NAME}\n"
+STAFF = f"姓名,岗位,部门\n欧阳清波,维修工,{NAME}\n司马湿地,保安,{NAME}\n欧阳清波,热线,\n"
+CORRECTED = f"姓名,岗位,部门\n欧阳清波,维修工,{NAME}\n"
+
+
+def add_department(page: Page) -> None:
+    """Try a second spelling of an existing department, then add the new one."""
+    page.get_by_label("新部门的名称").fill("区城管局")
+    page.get_by_role("button", name="添加部门").click()
+    page.get_by_text("可能就是已有的“城市管理局”").wait_for()
+    page.get_by_role("button", name="仍然添加").wait_for()
+    page.get_by_label("新部门的名称").fill(NAME)
+    page.get_by_role("button", name="添加部门").click()
+    page.get_by_role("button", name=f"撤销{NAME}").wait_for()
+    check(page)
 
 
 def test_a_department_added_in_the_browser_works_without_a_queue(
@@ -22,10 +35,7 @@ def test_a_department_added_in_the_browser_works_without_a_queue(
 ) -> None:
     operator, dispatcher, worker = map(district.person, ("operator", "dispatcher", WORKER))
     with open_desk(browser, district.base, "operator", "/reference#departments") as page:
-        page.get_by_label("新部门的名称").fill(NAME)
-        page.get_by_role("button", name="添加部门").click()
-        page.get_by_role("button", name=f"撤销{NAME}").wait_for()
-        check(page)
+        add_department(page)
 
         page.goto(f"{district.base}/accounts#file")
         file = {"name": "名单.csv", "mimeType": "text/csv", "buffer": STAFF.encode("gbk")}
@@ -34,6 +44,11 @@ def test_a_department_added_in_the_browser_works_without_a_queue(
         check(page)
         page.get_by_role("button", name="导入1人").click()
         page.get_by_role("button", name="打印1张邀请单").wait_for()
+        page.get_by_label("工作人员名单").set_input_files(file | {"buffer": CORRECTED.encode()})
+        page.get_by_role("checkbox", name=LOGIN).check()
+        check(page)
+        page.get_by_role("button", name="结束1项任职").click()
+        page.get_by_text("已结束1项任职").wait_for()
         page.reload()
         page.on("dialog", lambda question: question.accept())
         page.get_by_role("button", name="重新生成邀请单").click()

@@ -62,6 +62,7 @@ def test_somebody_joins_by_a_printed_link_and_leaves(district: District, desk: P
     list_those(desk, "notSignedIn", login).locator("li").get_by_text("待设置密码").wait_for()
     check(desk)
     page = phone.open(link.removeprefix(district.base))
+    page.get_by_text(f"这是张秀英的账号，登录名 {login}").wait_for()
     page.get_by_label("新密码").fill(NEW_PASSWORD)
     check(page)
     page.get_by_role("button", name="设置并登录").click()

@@ -1,6 +1,8 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { type App, type Component, createApp, nextTick } from 'vue'
 import { callAs, signedOut } from '../src/api/call'
+import Departments from '../src/desk/departments/Departments.vue'
+import { t as departments } from '../src/desk/departments/words'
 import Invitation from '../src/desk/Invitation.vue'
 import Issued from '../src/desk/Issued.vue'
 import StaffFile from '../src/desk/staffing/StaffFile.vue'
@@ -34,6 +36,21 @@ async function makeSlip(agrees = true) {
   ;(await found(t.again(1))).click()
 }
 
+function chooseFile() {
+  const input = document.querySelector('input')!
+  Object.defineProperty(input, 'files', { value: [new File([''], 'staff.csv')], configurable: true })
+  input.dispatchEvent(new Event('change'))
+}
+
+function preview(list: object) {
+  const { handler } = server
+  server.handler = request => (request.path === '/staff-lists' ? json(list) : handler(request))
+  show(StaffFile)
+  chooseFile()
+}
+
+const shown = (words: string) => vi.waitUntil(() => text()?.includes(words), { timeout: 4000 })
+
 beforeEach(() => {
   callAs('operator')
   site = 'https://qiaotou.district.example'
@@ -41,6 +58,7 @@ beforeEach(() => {
   server = fakeServer(async ({ path }) => {
     if (path.startsWith('/accounts')) return json({ items: [{ ...person, state: 'invited' }], next_cursor: null })
     if (path.startsWith('/reference')) return json({ items: [] })
+    if (path === '/invitations/preview') return json(person)
     await answered
     if (path === '/staff-lists') return json({ faults: [], people: [{ ...person, rows: [2], outcome: 'new' }] })
     if (path === '/invitation-slips') return json({ items: [{ ...slip, link: `${site}/invitation#${TOKEN}` }] })
@@ -111,9 +129,7 @@ test.each(['http://127.0.0.1:8480', 'http://localhost', 'http://[::1]:8480'])('%
 test('there is no button to press before the preview of a file', async () => {
   show(StaffFile)
   expect(document.querySelector('.staff-file > :not(section) button')).toBeNull()
-  const input = document.querySelector('input')!
-  Object.defineProperty(input, 'files', { value: [new File([''], 'staff.csv')] })
-  input.dispatchEvent(new Event('change'))
+  chooseFile()
   await nextTick()
   expect(document.querySelector('.staff-file > :not(section) button')).toBeNull()
   await found(t.load(1))
@@ -136,4 +152,55 @@ test('the form opens when the link is completed in the address bar', async () =>
   location.hash = TOKEN
   dispatchEvent(new Event('hashchange'))
   await found(accounts.setAndSignIn)
+})
+
+test('an invitation says whose it is, and a wrong one what to do', async () => {
+  location.hash = TOKEN
+  show(Invitation)
+  await shown(accounts.invitee('张三', 'zhangsan'))
+  server.handler = () => refusal(404, 'not_found')
+  show(Invitation)
+  await shown(accounts.wrongInvitationHow)
+  expect(button(accounts.setAndSignIn)).toBeUndefined()
+})
+
+test('only the unlisted posts that are ticked for this file are ended', async () => {
+  const unlisted = ['one', 'two', null].map((key, n) => ({
+    key,
+    appointment: { roles: ['clerk'], community: `c${n}` },
+  }))
+  preview({ faults: [], people: [{ ...person, rows: [2], outcome: 'known', unlisted }] })
+  ;(await found(t.chooseAll)).click()
+  await found(t.loadAndEnd(0, 2))
+  chooseFile()
+  await found(t.chooseAll)
+  expect(document.querySelector('.list .main')).toBeNull()
+  document.querySelector<HTMLInputElement>('[value=two]')!.click()
+  ;(await found(t.loadAndEnd(0, 1))).click()
+  await shown(t.kept)
+  expect(requests('/staff-lists').map(({ body }) => (body as FormData).get('ending'))).toEqual([null, null, 'two'])
+})
+
+test('equal faults are said once, with their rows', async () => {
+  const faults = ['same', 'other', 'same'].map((zh, n) => ({ row: n + 2, display_name: '', zh, en: zh }))
+  preview({ faults, people: [] })
+  await shown(t.faults(3))
+  const listed = [...document.querySelectorAll('.faults li')].map(each => each.textContent?.match(/same|other|\d/g))
+  expect(listed.map(String)).toEqual(['same,2,4', 'other,3'])
+})
+
+test('a department with a doubted name is added once it is called a different one', async () => {
+  const doubt = { code: 'unfit_reference', fields: { like: '城市管理局' } }
+  server.handler = ({ method }) => (method === 'GET' ? json({ items: [], next_cursor: null }) : json(doubt, 422))
+  show(Departments)
+  const input = document.querySelector('input')!
+  input.value = '区城管局'
+  input.dispatchEvent(new Event('input'))
+  document.querySelector('form')!.dispatchEvent(new Event('submit'))
+  ;(await found(departments.addDistinct)).click()
+  await found(departments.addDistinct)
+  expect(requests('/departments').flatMap(({ body }) => body ?? [])).toEqual([
+    { name_zh: '区城管局', distinct: false },
+    { name_zh: '区城管局', distinct: true },
+  ])
 })

@@ -20,6 +20,7 @@ class AddDepartment(RegistryCommand[DepartmentView]):
     command_id: UUID
     name_zh: _Name
     name_en: _Name | None = None
+    distinct: Annotated[bool, described("Add it although its name may be a spelling of another's.")] = False
 
 
 class RemoveDepartment(RegistryCommand[DepartmentView]):

@@ -18,6 +18,7 @@ from contracts.registry.views.accounts import (
     Grids,
     InvitationAccepted,
     InvitationIssued,
+    Invitee,
     LinkBegun,
     OwnContacts,
     RecoveryCodes,
@@ -109,6 +110,13 @@ class IssueInvitation(RegistryWritingQuery[InvitationIssued]):
     site: str
     email: str | None = None
     remove_second_factor: bool = False
+
+
+class GetInvitee(RegistryQuery[Invitee]):
+    """Whose account the token of an open invitation is for."""
+
+    method: ClassVar[str] = "invitee"
+    token: str
 
 
 class AcceptInvitation(RegistryWritingQuery[InvitationAccepted]):

@@ -20,13 +20,14 @@ class GetStaffSample(RegistryQuery[ImportSample]):
 class LoadStaff(RegistryWritingQuery[ListedStaff]):
     """Open the accounts that a table lists; with `dry_run`, only say what that would do.
 
-    E-mailed invitations lead to the web client at `site`.
+    E-mailed invitations lead to the web client at `site`. `ending` has the keys of the unlisted posts to end.
     """
 
     method: ClassVar[str] = "load_staff"
     content: bytes
     site: str
     dry_run: bool = False
+    ending: tuple[str, ...] = ()
 
 
 class IssueSlips(RegistryWritingQuery[InvitationSlips]):

@@ -120,6 +120,13 @@ class InvitationIssued(msgspec.Struct, frozen=True, kw_only=True):
     expires_at: datetime
 
 
+class Invitee(msgspec.Struct, frozen=True, kw_only=True):
+    """Whose account an invitation is for."""
+
+    login: str
+    display_name: str
+
+
 class InvitationAccepted(msgspec.Struct, frozen=True, kw_only=True):
     """The login with which the invited person can now sign in."""
 

@@ -17,11 +17,22 @@ class StaffOutcome(StrEnum):
     KNOWN = "known"  # 已有账号
 
 
+class UnlistedPost(msgspec.Struct, frozen=True, kw_only=True):
+    """One role at one place that somebody has, or will have, and that the file does not name.
+
+    Sending `key` in `ending` ends it. It is null for the posts of operators, which no file ends.
+    """
+
+    appointment: Appointment
+    key: str | None
+    ended: bool = False
+
+
 class ListedPerson(msgspec.Struct, frozen=True, kw_only=True):
     """A person of the file, with the numbers of their rows and the appointments that these name.
 
     `account_id` is null for an account that is not opened yet. `mailed` says that the invitation goes by
-    e-mail.
+    e-mail. `unlisted` is empty for somebody with a faulty row, which may mean any of their posts.
     """
 
     rows: tuple[int, ...]
@@ -31,6 +42,7 @@ class ListedPerson(msgspec.Struct, frozen=True, kw_only=True):
     outcome: StaffOutcome
     account_id: UUID | None = None
     mailed: bool = False
+    unlisted: tuple[UnlistedPost, ...] = ()
 
 
 class FaultyStaffRow(msgspec.Struct, frozen=True, kw_only=True):

@@ -14,6 +14,7 @@ from contracts.registry.queries.accounts import (
     AcceptSecondFactor,
     ChangePassword,
     GetAccountHistory,
+    GetInvitee,
     GetStaffAccount,
     IssueInvitation,
     ListAccounts,
@@ -23,6 +24,7 @@ from contracts.registry.queries.accounts import (
 from contracts.registry.views.accounts import (
     InvitationAccepted,
     InvitationIssued,
+    Invitee,
     RecoveryCodes,
     SecondFactorOffered,
     StaffAccount,
@@ -45,6 +47,7 @@ from gateway.http.responses import answer
 from gateway.routing.routes import Routes
 from gateway.schemas.bodies import (
     InvitationAddress,
+    InvitationToken,
     NewAccount,
     NewPassword,
     OwnCredentials,
@@ -166,6 +169,25 @@ def close_account(body: dict[str, Any], account_id: UUID) -> Response:
     if command.successor is not None:
         update_sessions(send_query(GetStaffAccount(account_id=command.successor)))
     return answer(closed)
+
+
+@routes.view(
+    "POST",
+    "/invitations/preview",
+    PUBLIC,
+    body=InvitationToken,
+    answer=Invitee,
+    keyed=False,
+    problems=("not_found", "too_many_requests"),
+    example={"token": "what follows # in the link"},
+)
+@limits.guarded
+def preview_invitation(body: dict[str, Any]) -> Response:
+    """Return whose account an invitation is for, without using it up.
+
+    One that is mistyped, used, replaced or expired is not found.
+    """
+    return answer(send_query(GetInvitee(**body)))
 
 
 @routes.view(

@@ -50,14 +50,18 @@ def load_staff(form: dict[str, Any]) -> Response:
 
     Faulty rows change nothing and are returned with their reasons; the other rows count. Whoever has an
     account gets no second one, so the request can be repeated. With `dry_run` nothing is changed.
+    Posts that the file does not name are returned as `unlisted`, and stay unless their keys are in `ending`.
     docs/operator/accounts.md describes the columns.
     """
     content = only_file(request).stream.read(LARGEST_STAFF_FILE_BYTES + 1)
     if len(content) > LARGEST_STAFF_FILE_BYTES:
         raise PayloadTooLarge(limit_bytes=LARGEST_STAFF_FILE_BYTES)
-    found = send_query(LoadStaff(content=content, site=public_url(), **form), timeout_s=_TIMEOUT_S)
+    ending = tuple(form.pop("ending").split(",")) if "ending" in form else ()
+    query = LoadStaff(content=content, site=public_url(), ending=ending, **form)
+    found = send_query(query, timeout_s=_TIMEOUT_S)
     for each in found.people:
-        if each.outcome is StaffOutcome.EXTENDED and each.account_id is not None and not form["dry_run"]:
+        is_changed = each.outcome is StaffOutcome.EXTENDED or any(post.ended for post in each.unlisted)
+        if is_changed and each.account_id is not None and not form["dry_run"]:
             update_sessions(send_query(GetStaffAccount(account_id=each.account_id)))
     return answer(found)
 

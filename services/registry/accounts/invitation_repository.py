@@ -84,9 +84,10 @@ def issue(
     return expires_at
 
 
-def is_valid(connection: Connection, token_hash: bytes) -> bool:
-    """Return whether an invitation can be accepted."""
-    return connection.execute(_INVITED, {"token_hash": token_hash}).one_or_none() is not None
+def invited_account(connection: Connection, token_hash: bytes) -> UUID | None:
+    """Return the account id of an invitation; None unless it can be accepted."""
+    found: UUID | None = connection.execute(_INVITED, {"token_hash": token_hash}).scalar_one_or_none()
+    return found
 
 
 def consume(connection: Connection, token_hash: bytes) -> UUID | None:

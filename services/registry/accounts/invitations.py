@@ -11,8 +11,14 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.mail import is_address
 from chassis.processing.queries import answer_in_context
 from chassis.refusal import Invalid, NotFound
-from contracts.registry.queries.accounts import AcceptInvitation, ChangePassword, IssueInvitation
-from contracts.registry.views.accounts import AccountAction, AccountView, InvitationAccepted, InvitationIssued
+from contracts.registry.queries.accounts import AcceptInvitation, ChangePassword, GetInvitee, IssueInvitation
+from contracts.registry.views.accounts import (
+    AccountAction,
+    AccountView,
+    InvitationAccepted,
+    InvitationIssued,
+    Invitee,
+)
 from services.registry.accounts import (
     attempts,
     identity_repository,
@@ -87,11 +93,21 @@ def replace_invitation(
     return None, expires_at
 
 
+def invitee(database: Database, _context: Context, query: GetInvitee) -> Invitee:
+    """Return whose account an open invitation is for. Raises: NotFound."""
+    with database.reading() as connection:
+        account_id = invitation_repository.invited_account(connection, _hash_token(query.token))
+        found = None if account_id is None else staff_reads.member(connection, account_id)
+    if found is None:
+        raise NotFound
+    return Invitee(login=found.login, display_name=found.account.display_name)
+
+
 def accept(database: Database, context: Context, query: AcceptInvitation) -> InvitationAccepted:
     """Set the password of the invited person. Raises: WrongInvitation, Invalid."""
     token_hash = _hash_token(query.token)
     with database.reading() as connection:
-        if not invitation_repository.is_valid(connection, token_hash):
+        if invitation_repository.invited_account(connection, token_hash) is None:
             raise WrongInvitation
     _check_password(query.password, field="password")
     # No connection is held meanwhile: this is the slow part.
@@ -144,6 +160,7 @@ def _hash_token(token: str) -> bytes:
 
 QUERIES = (
     answer_in_context(IssueInvitation, issue),
+    answer_in_context(GetInvitee, invitee),
     answer_in_context(AcceptInvitation, accept),
     answer_in_context(ChangePassword, change_password),
 )

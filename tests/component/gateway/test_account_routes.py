@@ -1,3 +1,4 @@
+import io
 from datetime import UTC, date, datetime, timedelta
 from typing import Any
 from uuid import UUID, uuid4
@@ -7,13 +8,16 @@ import pytest
 
 from chassis.rpc_client import NoAnswer, RemoteRefusal
 from contracts.appointments import Appointment
+from contracts.registry.queries.accounts import GetStaffAccount
 from contracts.registry.views.accounts import (
     AccountState,
     AccountView,
     InvitationAccepted,
     InvitationIssued,
+    Invitee,
     StaffAccount,
 )
+from contracts.registry.views.staffing import ListedPerson, ListedStaff, StaffOutcome, UnlistedPost
 from contracts.vocabulary import Role
 from gateway.auth.sessions import Sessions
 from tests.component.gateway.cell import THEN, Cell, code_of
@@ -119,6 +123,24 @@ def test_a_change_applies_to_open_sessions(cell: Cell, operator: str) -> None:
     assert account["display_name"] == "张三丰"
 
 
+def test_a_post_that_a_list_ends_leaves_open_sessions(cell: Cell, operator: str) -> None:
+    token, kept = sign_in(cell), (Appointment(roles=(Role.ARCHIVIST,)),)
+    person = ListedPerson(
+        rows=(2,),
+        display_name="张三",
+        login="zhang.san",
+        appointments=kept,
+        outcome=StaffOutcome.KNOWN,
+        account_id=ACCOUNT,
+        unlisted=(UnlistedPost(appointment=APPOINTMENT, key="one", ended=True),),
+    )
+    cell.rpc.tell("registry", "load_staff", ListedStaff(people=(person,), faults=()))
+    cell.rpc.tell("registry", GetStaffAccount.method, staff(appointments=kept))
+    form = {"file": (io.BytesIO(b"list"), "staff.csv"), "ending": "one"}
+    assert cell.ask("POST", "/staff-lists", token=operator, data=form).status_code == 200
+    assert cell.get("/me", token=token).get_json()["account"]["roles"] == ["archivist"]
+
+
 def test_what_a_successor_takes_over_applies_to_open_sessions(cell: Cell, operator: str) -> None:
     token = sign_in(cell)
     cell.rpc.tell("registry", "close_account", staff(account_id=uuid4(), state=AccountState.CLOSED))
@@ -151,6 +173,11 @@ def test_a_new_password_ends_the_other_sessions(cell: Cell) -> None:
     assert cell.post("/me/password", PASSWORDS, token=here, key=None).status_code == 204
     assert cell.get("/me", token=here).status_code == 200
     assert code_of(cell.get("/me", token=elsewhere)) == "unauthenticated"
+
+
+def test_whoever_has_an_invitation_is_told_whose_it_is(cell: Cell) -> None:
+    cell.rpc.tell("registry", "invitee", Invitee(login="zhang.san", display_name="张三"))
+    assert cell.post("/invitations/preview", {"token": "once"}, key=None).get_json()["display_name"] == "张三"
 
 
 def test_an_invitation_is_accepted_by_anybody_who_has_it(cell: Cell) -> None:

@@ -67,6 +67,7 @@ def test_whatever_changes_something_names_its_key(document: dict[str, Any]) -> N
         ("POST", "/api/v1/sessions/residents/persons"),
         ("POST", "/api/v1/accounts/{account_id}/invitations"),
         ("POST", "/api/v1/invitations/accept"),
+        ("POST", "/api/v1/invitations/preview"),
         ("POST", "/api/v1/invitation-slips"),
         ("POST", "/api/v1/staff-lists"),
         ("POST", "/api/v1/me/password"),

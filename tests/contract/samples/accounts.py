@@ -29,6 +29,7 @@ QUERIES = (
         email="worker@district.example",
         remove_second_factor=True,
     ),
+    queries.GetInvitee(token="a token of a test"),
     queries.AcceptInvitation(token="a token of a test", password="a-password-of-a-test"),
     queries.OfferSecondFactor(login="worker-c01-g03", password="a-password-of-a-test", code="042137"),
     queries.AcceptSecondFactor(login="worker-c01-g03", password="a-password-of-a-test", code="042137"),

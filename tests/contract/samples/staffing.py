@@ -29,14 +29,25 @@ COMMANDS = (
 )
 QUERIES = (
     asked.GetStaffSample(),
-    asked.LoadStaff(content="姓名,岗位\n张三,调度员\n".encode(), site=_SITE, dry_run=True),
+    asked.LoadStaff(
+        content="姓名,岗位\n张三,调度员\n".encode(), site=_SITE, dry_run=True, ending=("0f" * 8,)
+    ),
     asked.IssueSlips(account_ids=(WORKER,), site=_SITE),
     ListDepartmentUses(),
     CountDepartmentOrders(),
 )
 ANSWERS = (
     staffing.ListedStaff(
-        people=(staffing.ListedPerson(**_WHO, rows=(2,), outcome=staffing.StaffOutcome.NEW),),
+        people=(
+            staffing.ListedPerson(
+                **_WHO,
+                rows=(2,),
+                outcome=staffing.StaffOutcome.KNOWN,
+                unlisted=(
+                    staffing.UnlistedPost(appointment=Appointment(roles=(Role.HOTLINE,)), key="0f" * 8),
+                ),
+            ),
+        ),
         faults=(
             staffing.FaultyStaffRow(row=3, display_name="", code="name_missing", zh="没有姓名", en="No name"),
         ),

@@ -55,6 +55,15 @@ def test_a_department_is_added_by_its_name_and_has_no_queue_whatever_changes(sta
     ]
 
 
+def test_a_second_spelling_is_added_only_as_a_different_department(staffed):
+    refused = ask(staffed, AddDepartment, name_zh="区城管局")
+    assert (why(refused), refused["fields"]["like"]) == ("like_department", "城市管理局")
+    assert ask(staffed, AddDepartment, name_zh="开发区城管局", distinct=True)["name_zh"] == "开发区城管局"
+    assert why(ask(staffed, AddDepartment, name_zh="城市管理局", distinct=True)) == "department_named"
+    ask(staffed, RemoveDepartment, code=ask(staffed, AddDepartment, name_zh="林业局")["code"], open_orders=0)
+    assert why(ask(staffed, AddDepartment, name_zh="区林业局")) == "like_removed_department"
+
+
 def test_a_department_is_removed_only_when_nothing_names_it_today_or_later(staffed):
     day = today(staffed)
     ask(staffed, DefineCategory, code="0202", on=day + timedelta(days=9), department="TYJ")

@@ -7,13 +7,16 @@ import pytest
 
 from chassis.context import Context
 from chassis.principal import Principal
-from chassis.refusal import Forbidden
+from chassis.refusal import Forbidden, NotFound
+from contracts.registry.queries.accounts import GetInvitee
 from contracts.registry.queries.staffing import IssueSlips, LoadStaff
+from contracts.registry.views.accounts import Invitee
 from contracts.vocabulary import Role
+from services.registry.accounts.invitations import invitee
 from services.registry.accounts.staffing.handlers import issue_slips, load_staff
 from services.registry.messaging import sender
 from services.registry.messaging.delivery.message import Channel
-from tests.integration.registry.staffing import BY_OPERATOR, SITE, accept, history, sign_in
+from tests.integration.registry.staffing import BY_OPERATOR, NOBODY, SITE, accept, history, sign_in
 from tests.support.messages import rows
 
 pytestmark = pytest.mark.filterwarnings("ignore:Requiring AUTH while not requiring TLS")
@@ -62,6 +65,32 @@ def test_a_further_row_adds_an_appointment_to_the_account(staffed):
     signed_in = sign_in(staffed, "zhangsan")
     assert (signed_in.roles, signed_in.grid) == (("grid_worker", "committee"), "c01-g01")
     assert history(staffed, first.account_id) == ["changed", "password_set", "invited", "opened"]
+
+
+def test_a_corrected_list_ends_the_wrong_grid_only_if_that_is_chosen(staffed):
+    accept(staffed, tokens_for(staffed, load(staffed).people)["zhangsan"])
+    corrected = "姓名,岗位,社区,网格,登录名\n张三,网格员,桥头社区,第二网格,zhangsan\n"
+    [wrong] = load(staffed, corrected).people[0].unlisted
+    assert (wrong.appointment.grid, wrong.ended) == ("c01-g01", False)
+    assert not load(staffed, corrected, ending=(wrong.key,), dry_run=True).people[0].unlisted[0].ended
+    misspelt = corrected + "张三,网格员,桥头社区,第壹个网格,zhangsan\n"
+    assert load(staffed, misspelt, ending=(wrong.key,)).people[0].unlisted == ()
+    assert [each.grid for each in sign_in(staffed, "zhangsan").appointments] == ["c01-g01", "c01-g02"]
+    assert load(staffed, corrected, ending=(wrong.key,)).people[0].unlisted[0].ended
+    signed_in = sign_in(staffed, "zhangsan")
+    assert (signed_in.grid, len(signed_in.appointments)) == ("c01-g02", 1)
+    restoring = corrected.replace("第二", "第一")
+    assert load(staffed, restoring).people[0].outcome == "extended"
+
+
+def test_an_invitation_says_whose_it_is_until_it_is_used(staffed):
+    token = tokens_for(staffed, load(staffed).people)["lisi"]
+    assert invitee(staffed, NOBODY, GetInvitee(token=token)) == Invitee(login="lisi", display_name="李四")
+    with pytest.raises(NotFound):
+        invitee(staffed, NOBODY, GetInvitee(token=token[::-1]))
+    assert accept(staffed, token) == "lisi"
+    with pytest.raises(NotFound):
+        invitee(staffed, NOBODY, GetInvitee(token=token))
 
 
 def test_new_slips_replace_lost_ones_and_leave_alone_whoever_has_a_password(staffed):

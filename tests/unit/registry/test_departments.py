@@ -1,5 +1,6 @@
 import pytest
 
+from services.registry.places.departments.names import department_like
 from services.registry.places.organisation.department import Department, check_departments
 from services.registry.places.organisation.errors import UnfitDepartmentError
 
@@ -34,3 +35,18 @@ def test_a_code_is_taken_once() -> None:
         check_departments([a_department(), a_department(name_en="Forests")])
     with pytest.raises(UnfitDepartmentError, match="already"):
         check_departments([a_department()], known={"LYJ"})
+
+
+@pytest.mark.parametrize(
+    ("one", "other", "is_alike"),
+    [
+        ("区城管局", "城市管理局", True),
+        ("东城区住建局", "区住房和城乡建设局", True),
+        ("区公安局", "公安分局", True),
+        ("水务局", "税务局", False),
+        ("开发区", "社区", False),
+    ],
+)
+def test_a_second_spelling_is_recognised_whichever_came_first(one, other, is_alike):
+    for new, known in ((one, other), (other, one)):
+        assert bool(department_like(new, [Department(code="ABC", name_zh=known, name_en=known)])) is is_alike

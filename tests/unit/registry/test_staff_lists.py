@@ -3,10 +3,10 @@
 import io
 import re
 from datetime import UTC, date, datetime
-from pathlib import Path
 from uuid import uuid4
 
 import pytest
+from msgspec.structs import replace
 from openpyxl import Workbook, load_workbook
 
 from contracts.appointments import Appointment
@@ -19,9 +19,10 @@ from services.registry.accounts.staffing.directory import Directory
 from services.registry.accounts.staffing.faults import REASONS
 from services.registry.accounts.staffing.logins import login_for
 from services.registry.accounts.staffing.plan import plan_of
-from services.registry.accounts.staffing.posts import RECOMMENDED, roles_of
+from services.registry.accounts.staffing.posts import roles_of
 from services.registry.accounts.staffing.rows import LAYOUT
 from services.registry.accounts.staffing.sample import staff_sample
+from services.registry.accounts.staffing.unlisted import unlisted_posts, without
 from services.registry.places.organisation.department import Department
 from services.registry.places.organisation.place import Place
 from services.registry.tables.reader import read
@@ -199,9 +200,40 @@ def test_a_file_without_logins_is_told_to_add_the_column():
     assert "加一列" in fault.zh
 
 
-def test_the_page_lists_the_posts_in_both_languages():
-    words = Path(__file__).parents[3] / "web/src/desk/staffing/words.ts"
-    assert words.read_text().count(RECOMMENDED) == 2
+@pytest.mark.parametrize("column", ["单位", "部门"])
+@pytest.mark.parametrize("trade", ["维修工", "抄表员", "高级工程师", "副站长", "办公室主任", "民警", "司机"])
+def test_a_trade_makes_an_officer_of_a_department_and_nothing_elsewhere(column, trade):
+    rows = f"张三,城管局,{trade}\n李四,环卫所,{trade}\n王五,区指导中心,{trade}\n赵六,,{trade}\n"
+    plan = planned(f"姓名,{column},岗位\n{rows}")
+    assert [each.appointments for each in plan.people] == [EXPECTED[1][2]]
+    assert "添加这个部门" in plan.faults[0].zh
+
+
+def unlisted(account, *named, ending=()):
+    return list(unlisted_posts(account, named, ending=ending, today=date(2026, 1, 1)))
+
+
+def test_one_role_of_an_appointment_is_ended_with_its_place_and_the_past_stays():
+    committee = Appointment(roles=(Role.COMMITTEE,), community="c1")
+    past = replace(SECOND, last_day=date(2021, 1, 1))
+    account = member("wangwu", "王五", past, replace(FIRST, roles=(Role.GRID_WORKER, Role.COMMITTEE))).account
+    assert [each.appointment for each in unlisted(account, committee)] == [FIRST]
+    assert list(without(account.appointments, {FIRST})) == [past, committee]
+
+
+def test_a_key_ends_one_post_of_one_person():
+    one, other = (member(login, "王五", FIRST, SECOND).account for login in ("wangwu", "wangwu2"))
+    ending = {unlisted(one, DISPATCHER)[0].key}
+    ended = [each.ended for account in (one, other) for each in unlisted(account, DISPATCHER, ending=ending)]
+    assert ended == [True, False, False, False]
+
+
+def test_no_file_ends_a_post_of_an_operator():
+    account = member("wangwu", "王五", FIRST, Appointment(roles=(Role.OPERATOR,))).account
+    keys = [each.key for each in unlisted(replace(account, appointments=(FIRST,)), DISPATCHER)]
+    assert [(each.key, each.ended) for each in unlisted(account, DISPATCHER, ending=keys)] == [
+        (None, False)
+    ] * 2
 
 
 def test_namesakes_get_an_account_each_and_keep_it_when_the_rows_are_sorted_otherwise():

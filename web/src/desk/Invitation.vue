@@ -1,8 +1,9 @@
 <script setup lang="ts">
-import { onUnmounted, ref } from 'vue'
+import { onUnmounted, ref, watch } from 'vue'
 import { attempt } from '../api/attempt'
+import { Problem } from '../api/call'
 import { api } from '../api/client'
-import type { InvitationAccepted } from '../api/types'
+import type { InvitationAccepted, Invitee } from '../api/types'
 import { go } from '../shell/router'
 import { account, signIn } from '../shell/session'
 import Alone from './Alone.vue'
@@ -19,7 +20,26 @@ onUnmounted(() => removeEventListener('hashchange', reread))
 
 const password = ref('')
 const accepted = ref<InvitationAccepted>()
+const invitee = ref<Invitee>()
+const isWrong = ref(false)
 const sending = attempt()
+
+const refuses = (error: unknown) => error instanceof Problem && ['not_found', 'wrong_invitation'].includes(error.code)
+
+async function preview(given: string) {
+  invitee.value = undefined
+  isWrong.value = false
+  sending.fault = ''
+  if (given.length < TOKEN_LENGTH) return
+  try {
+    const found = await api.post('/invitations/preview', { body: { token: given } })
+    if (given === token.value) invitee.value = found
+  } catch (error) {
+    // After any other failure the form serves without the name.
+    if (given === token.value && !accepted.value) isWrong.value = refuses(error)
+  }
+}
+watch(token, preview, { immediate: true })
 
 async function accept() {
   await sending.run(
@@ -32,9 +52,10 @@ async function accept() {
       await signIn(accepted.value.login, password.value)
       if (account.value) go('/')
     },
-    () => {
+    error => {
       // The password counts: whatever else is needed, signing in says.
       if (accepted.value) go('/')
+      else isWrong.value = refuses(error)
     },
   )
 }
@@ -43,7 +64,16 @@ async function accept() {
 <template>
   <Alone :title="t.setPassword">
     <p v-if="token.length < TOKEN_LENGTH" class="fault" role="alert">{{ t.noInvitation }}</p>
+    <template v-else-if="isWrong">
+      <p class="fault" role="alert">{{ t.wrongInvitation }}</p>
+      <p>{{ t.wrongInvitationHow }}</p>
+      <button type="button" class="button" @click="go('/')">{{ t.havePassword }}</button>
+    </template>
     <form v-else @submit.prevent="accept">
+      <div v-if="invitee" role="status">
+        <p><strong>{{ t.invitee(invitee.display_name, invitee.login) }}</strong></p>
+        <p class="soft">{{ t.notInvitee }}</p>
+      </div>
       <PasswordField v-model="password" :label="t.newPassword" is-new />
       <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
       <button class="button main" :disabled="sending.busy">{{ t.setAndSignIn }}</button>

@@ -113,6 +113,12 @@ const zh = {
   changePassword: '修改密码',
   passwordChanged: '密码已修改，其他设备上的登录已退出。',
   noInvitation: '链接不完整，请打开邀请中的完整链接。',
+  wrongInvitation: '这个链接无效：可能输错了，也可能已经用过、过期或换了新的。',
+  wrongInvitationHow:
+    '手工输入的，请核对每个字符和大小写，或者改扫邀请单上的二维码。仍然不行，请找给您邀请的人或本区运维人员重新发一份。',
+  havePassword: '已设置过密码，去登录',
+  invitee: (name: string, login: string) => `这是${name}的账号，登录名 ${login}`,
+  notInvitee: '不是您本人？请不要设置密码，向给您邀请的人要您自己的那一份。',
   setAndSignIn: '设置并登录',
   secondFactor: '动态验证码',
   secondFactorHow: '登录时除密码外，还要输入手机应用显示的验证码。别人即使知道密码，也无法登录。',
@@ -247,6 +253,12 @@ const en: typeof zh = {
   changePassword: 'Change password',
   passwordChanged: 'Your password was changed, and your other devices were signed out.',
   noInvitation: 'This link is incomplete. Open the whole link of your invitation.',
+  wrongInvitation: 'This link does not work. It may be mistyped, used, expired or replaced.',
+  wrongInvitationHow:
+    'If you typed it, check every character and capital, or scan the QR code on the slip. Otherwise ask whoever invited you, or the district’s administrator, for a new one.',
+  havePassword: 'I have a password: sign in',
+  invitee: (name, login) => `This is the account of ${name}, with the login ${login}`,
+  notInvitee: 'Not you? Do not set a password; ask whoever invited you for your own invitation.',
   setAndSignIn: 'Set password and sign in',
   secondFactor: 'Second factor',
   secondFactorHow:

@@ -6,26 +6,14 @@ from difflib import get_close_matches
 
 from contracts.registry.events import Tier
 from services.registry.accounts.staffing.faults import RowError
+from services.registry.places.departments.names import department_called
 from services.registry.places.organisation.department import Department
 from services.registry.places.organisation.names import PlaceNames
 from services.registry.places.organisation.place import Place
 from services.registry.tables.cells import compact
 
 _OF_THE_SERVICE_CENTRE = re.compile(r"(党群|便民)?服务(中心|站)$")
-_OF_THE_DISTRICT = re.compile(r"^.{0,6}?[区县]")
 _CENTRE = re.compile(r"(指导|指挥|调度|^区)中心$")
-_SHORT_NAMES = {
-    "城管局": "城市管理局",
-    "住建局": "住房和城乡建设局",
-    "人社局": "人力资源和社会保障局",
-    "卫健局": "卫生健康局",
-    "应急局": "应急管理局",
-    "市场监管局": "市场监督管理局",
-    "市监局": "市场监督管理局",
-    "医保局": "医疗保障局",
-    "交通局": "交通运输局",
-    "残联": "残疾人联合会",
-}
 
 
 class Directory:
@@ -64,12 +52,7 @@ class Directory:
 
     def find_department(self, text: str) -> Department | None:
         """Return the department of this name, if there is one."""
-        plain = compact(text)
-        short = _OF_THE_DISTRICT.sub("", plain)
-        names = {compact(each.name_zh).removeprefix("区"): each for each in self._departments}
-        names |= {key: each for each in self._departments for key in (compact(each.name_zh), each.code)}
-        tried = (plain, plain.upper(), short, _SHORT_NAMES.get(short, short))
-        return next((names[each] for each in tried if each in names), None)
+        return department_called(text, self._departments)
 
 
 def _only(found: Sequence[Place], text: str, known: Sequence[Place], *, unknown: str) -> Place:

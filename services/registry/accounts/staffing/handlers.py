@@ -1,6 +1,7 @@
 """Handlers that open accounts from a list of staff, and make invitation slips."""
 
 import time
+from datetime import date
 from uuid import UUID, uuid4
 
 import msgspec
@@ -18,7 +19,13 @@ from contracts.registry.queries.staffing import (
     LoadStaff,
 )
 from contracts.registry.views.accounts import AccountAction, AccountState
-from contracts.registry.views.staffing import InvitationSlip, InvitationSlips, ListedPerson, ListedStaff
+from contracts.registry.views.staffing import (
+    InvitationSlip,
+    InvitationSlips,
+    ListedPerson,
+    ListedStaff,
+    UnlistedPost,
+)
 from services.registry.accounts import invitation_repository, staff_reads
 from services.registry.accounts.account import Account
 from services.registry.accounts.handlers import define_account
@@ -30,9 +37,10 @@ from services.registry.accounts.repository import AccountStore, CredentialStore
 from services.registry.accounts.staff import appointments_of, require_operator
 from services.registry.accounts.staff_handlers import open_invited
 from services.registry.accounts.staffing.directory import Directory
-from services.registry.accounts.staffing.plan import Person, plan_of
+from services.registry.accounts.staffing.plan import Person, Plan, plan_of
 from services.registry.accounts.staffing.rows import LAYOUT
 from services.registry.accounts.staffing.sample import staff_sample
+from services.registry.accounts.staffing.unlisted import unlisted_posts, without
 from services.registry.messaging.delivery import contact_repository
 from services.registry.messaging.delivery.contact_repository import Contact
 from services.registry.messaging.delivery.message import Channel
@@ -44,7 +52,10 @@ MOST_ROWS = 1000
 
 
 def load_staff(database: Database, context: Context, query: LoadStaff) -> ListedStaff:
-    """Open the accounts and add the appointments that a file lists. Raises: Forbidden, UnfitFile."""
+    """Open the accounts and add the appointments that a file lists, and end the chosen ones that it does not.
+
+    Raises: Forbidden, UnfitFile.
+    """
     require_operator(context.required())
     table = read(query.content, LAYOUT, most_rows=MOST_ROWS, largest_bytes=LARGEST_STAFF_FILE_BYTES)
     # One for all: nobody knows its password, and a hash for each would take seconds.
@@ -55,16 +66,17 @@ def load_staff(database: Database, context: Context, query: LoadStaff) -> Listed
             # The same file may be sent twice at once.
             lock_definitions(uow.connection)
         plan = plan_of(table.lines, _directory(uow), staff_reads.members(uow.connection))
+        unlisted = _unlisted(plan, query, today=local_day(uow.now))
         if not query.dry_run:
             opened = _open(
                 [each for each in plan.people if each.member is None], uow, unknown_hash=unknown_hash
             )
             for each in plan.people:
-                _extend(each, uow)
+                _change(each, unlisted.get(each.login, ()), uow)
     _send_invitations(
         [each for each in plan.people if each.login in opened], opened, database, context, query
     )
-    people = (_view_of(each, opened.get(each.login)) for each in plan.people)
+    people = (_view_of(each, opened.get(each.login), unlisted.get(each.login, ())) for each in plan.people)
     return ListedStaff(people=tuple(people), faults=tuple(plan.faults))
 
 
@@ -75,6 +87,17 @@ def _directory(uow: UnitOfWork) -> Directory:
         for place in places_on(uow.connection, None, parent=None, tier=tier, ended=False)
     ]
     return Directory(places, (each for each in all_departments(uow.connection) if not each.removed))
+
+
+def _unlisted(plan: Plan, query: LoadStaff, *, today: date) -> dict[str, tuple[UnlistedPost, ...]]:
+    """Return by login the posts that the file does not name, for those whose rows could all be read."""
+    faulty = {each.display_name for each in plan.faults}
+    ending = frozenset(() if query.dry_run else query.ending)
+    return {
+        each.login: tuple(unlisted_posts(each.member.account, each.appointments, ending=ending, today=today))
+        for each in plan.people
+        if each.member is not None and each.name not in faulty
+    }
 
 
 def _open(people: list[Person], uow: UnitOfWork, *, unknown_hash: str) -> dict[str, Account]:
@@ -92,13 +115,14 @@ def _open(people: list[Person], uow: UnitOfWork, *, unknown_hash: str) -> dict[s
     return accounts
 
 
-def _extend(person: Person, uow: UnitOfWork) -> None:
-    """Add to an existing account the appointments that it lacks."""
-    if person.member is None or not person.added:
+def _change(person: Person, unlisted: tuple[UnlistedPost, ...], uow: UnitOfWork) -> None:
+    """Add to an existing account the appointments that it lacks, and take away the posts that are ended."""
+    ended = {each.appointment for each in unlisted if each.ended}
+    if person.member is None or not (person.added or ended):
         return
     known = uow.store(AccountStore).get(person.member.account.account_id)
     assert known is not None, "accounts are never deleted"
-    appointments = (*appointments_of(known.value), *person.added)
+    appointments = (*without(appointments_of(known.value), ended), *person.added)
     account = msgspec.structs.replace(known.value, appointments=appointments).on(local_day(uow.now))
     define_account(account, uow)
     record(uow, account.account_id, AccountAction.CHANGED, appointments=appointments)
@@ -121,7 +145,7 @@ def _send_invitations(
                 )
 
 
-def _view_of(person: Person, opened: Account | None) -> ListedPerson:
+def _view_of(person: Person, opened: Account | None, unlisted: tuple[UnlistedPost, ...]) -> ListedPerson:
     account = opened if person.member is None else person.member.account
     return ListedPerson(
         rows=tuple(row.number for row in person.rows),
@@ -131,6 +155,7 @@ def _view_of(person: Person, opened: Account | None) -> ListedPerson:
         outcome=person.outcome,
         account_id=None if account is None else account.account_id,
         mailed=person.member is None and bool(person.email) and configured(Channel.EMAIL),
+        unlisted=unlisted,
     )
 
 

@@ -42,6 +42,8 @@ _LEADERS = frozenset({"主任", "书记", "党委书记", "党支部书记", "�
 _STAFF = frozenset(
     {"工作人员", "经办人", "经办", "联络员", "办事员", "干事", "科员", "科长", "股长", "局长", "所长", "队长"}
 )
+# Departments and utilities have too many trades to list: 维修工, 抄表员, 工程师, 站长.
+_TRADE = re.compile(r".+[工员师长警]|.*(主任|经理|主管|助理|专干|司机|会计|客服)")
 _BETWEEN = re.compile(r"[、,;/+]|兼(?!职)任?")
 _BESIDE = re.compile(r"\([^)]*\)|[专兼]职|副|12345|_")
 _OF_THE_CENTRE = re.compile(r"^区?(指挥中心|指导中心|中心)|^区|^社区")
@@ -63,7 +65,7 @@ def roles_at_centre(text: str) -> tuple[Role, ...]:
 
 def has_title(text: str) -> bool:
     """Return whether a cell has a post whose role depends on the unit, such as `科长`. Raises: RowError."""
-    return not (_LEADERS | _STAFF).isdisjoint(_posts(text))
+    return any(_is_title(post) and not _named_role(post) for post in _posts(text))
 
 
 def _posts(text: str) -> list[str]:
@@ -73,10 +75,18 @@ def _posts(text: str) -> list[str]:
     return posts
 
 
+def _is_title(post: str) -> bool:
+    return post in _LEADERS | _STAFF or _TRADE.fullmatch(post) is not None
+
+
+def _named_role(post: str) -> Role | None:
+    return _ROLES.get(post.lower()) or _ROLES.get(_OF_THE_CENTRE.sub("", post))
+
+
 def _role_of(post: str, *, in_department: bool) -> Role:
-    if role := _ROLES.get(post.lower()) or _ROLES.get(_OF_THE_CENTRE.sub("", post)):
+    if role := _named_role(post):
         return role
-    if in_department and post in _LEADERS | _STAFF:
+    if in_department and _is_title(post):
         return Role.DEPARTMENT
     if post in _LEADERS:
         return Role.COMMITTEE

@@ -135,11 +135,10 @@ def _roles(
     if directory.is_centre(department or unit):
         return roles_at_centre(post)
     in_department = bool(department or (unit and directory.find_department(unit)))
-    roles = roles_of(post, in_department=in_department)
     if unit and not in_department and has_title(post):
         for each in _names(unit, missing="community_missing"):
             _require_known(each, directory)
-    return roles
+    return roles_of(post, in_department=in_department)
 
 
 def _require_known(unit: str, directory: Directory) -> None:

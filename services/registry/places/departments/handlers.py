@@ -26,6 +26,7 @@ from contracts.registry.views.reference import (
 from contracts.vocabulary import Role
 from services.refusals import UnknownDepartment
 from services.registry.places.departments.codes import code_for
+from services.registry.places.departments.names import department_like
 from services.registry.places.organisation.category import Category
 from services.registry.places.organisation.department import LONGEST_NAME, Department
 from services.registry.places.organisation.errors import ReferenceDataError
@@ -61,6 +62,12 @@ def add(command: asks.AddDepartment, uow: UnitOfWork) -> DepartmentView:
             if each.removed:
                 raise UnfitReference.because(ReferenceDataError(each.name_zh, "department_was_removed"))
             raise UnfitReference.because(ReferenceDataError(each.name_zh, "department_named"))
+    if not command.distinct and (like := department_like(name, known.values())):
+        if like.removed:
+            raise UnfitReference.because(
+                ReferenceDataError(name, "like_removed_department", like=like.name_zh)
+            )
+        raise UnfitReference.because(ReferenceDataError(name, "like_department", like=like.name_zh))
     new = Department(code=code_for(name, known), name_zh=name, name_en=names["name_en"], browser_only=True)
     Draft(uow, local_day(uow.now)).save_department(new)
     return _view_of(new)

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef } from 'vue'
 import { attempt } from '../../api/attempt'
+import { Problem } from '../../api/call'
 import { api } from '../../api/client'
 import { AddDepartmentLimits } from '../../api/lengths'
 import { href, url } from '../../api/routes'
@@ -19,6 +20,8 @@ const emit = defineEmits<{ saved: [] }>()
 const uses = shallowRef<DepartmentUse[]>()
 const categories = shallowRef(new Map<string, CategoryView>())
 const name = ref('')
+/** The name that was refused as a second spelling, which may be added all the same. */
+const doubted = ref<string>()
 const said = ref('')
 const step = ref<'rename' | 'remove'>('rename')
 const chosenCode = ref('')
@@ -68,13 +71,21 @@ function begin(what: typeof step.value, { code }: DepartmentView) {
   isOpen.value = true
 }
 
-const add = () =>
-  sending.run(async () => {
-    said.value = ''
-    const added = await api.post('/departments', { key: uuid(), body: { name_zh: name.value } })
-    name.value = ''
-    await done(t.added(nameOf(added)))
-  })
+function add(distinct: boolean) {
+  const given = name.value
+  return sending.run(
+    async () => {
+      said.value = ''
+      doubted.value = undefined
+      const added = await api.post('/departments', { key: uuid(), body: { name_zh: given, distinct } })
+      name.value = ''
+      await done(t.added(nameOf(added)))
+    },
+    error => {
+      if (error instanceof Problem && error.faults.like) doubted.value = given
+    },
+  )
+}
 
 const restore = ({ code }: DepartmentView) =>
   sending.run(async () => {
@@ -87,11 +98,12 @@ const restore = ({ code }: DepartmentView) =>
   <article class="departments">
     <h2>{{ t.title }}</h2>
     <p>{{ t.how }} <a :href="href(url('/reference/tables/{table}', { table: 'departments' }))" download>{{ t.template }}</a></p>
-    <form @submit.prevent="add">
+    <form @submit.prevent="add(false)">
       <div class="field"><label for="new-department">{{ t.newName }}</label><input id="new-department" v-model.trim="name" class="input" v-bind="AddDepartmentLimits.name_zh" autocomplete="off" required></div>
       <button class="button main" :disabled="sending.busy">{{ t.add }}</button>
     </form>
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-if="sending.fault && doubted === name"><button type="button" class="button" @click="add(true)">{{ t.addDistinct }}</button></p>
     <p v-if="said" role="status">{{ said }}</p>
     <div v-if="loading.fault"><p class="fault" role="alert">{{ loading.fault }}</p><button type="button" class="button" @click="load">{{ words.tryAgain }}</button></div>
     <p v-else-if="!uses">{{ words.loading }}</p>

@@ -1,19 +1,30 @@
 <script setup lang="ts">
+import { computed } from 'vue'
 import type { ListedStaff } from '../../api/types'
 import { inChinese } from '../../words/words'
 import { postOf } from './slips'
 import { t } from './words'
 
-/** What a list of staff does: its faulty rows, then its people. */
-defineProps<{ list: ListedStaff }>()
+/** What a list of staff does: its faulty rows by fault, then its people. */
+const { list } = defineProps<{ list: ListedStaff }>()
+
+const rowsByFault = computed(() => {
+  const found = new Map<string, string[]>()
+  for (const each of list.faults) {
+    const fault = inChinese() ? each.zh : each.en
+    found.set(fault, [...(found.get(fault) ?? []), `${t.row(each.row)} ${each.display_name}`.trim()])
+  }
+  return found
+})
 </script>
 
 <template>
   <section v-if="list.faults.length" class="faults">
     <h3>{{ t.faults(list.faults.length) }}</h3>
     <ul tabindex="0">
-      <li v-for="each in list.faults" :key="each.row">
-        <strong>{{ t.row(each.row) }} {{ each.display_name }}</strong> {{ inChinese() ? each.zh : each.en }}
+      <li v-for="[fault, rows] in rowsByFault" :key="fault">
+        <strong>{{ fault }}</strong>
+        <p>{{ rows.join(inChinese() ? '、' : ', ') }}</p>
       </li>
     </ul>
   </section>
@@ -39,8 +50,7 @@ defineProps<{ list: ListedStaff }>()
 <style scoped>
 .faults {
   padding: var(--gap-3) var(--gap-4);
-  border-radius: var(--round);
-  background: var(--seal-pale);
+  border-left: 4px solid var(--seal);
 }
 h3 {
   margin: 0 0 var(--gap-2);

@@ -10,6 +10,7 @@ import { dropSlips, issue, issuing, progress, TIMEOUT_S } from './issuing'
 import Listed from './Listed.vue'
 import Slips from './Slips.vue'
 import { waitsForPassword, wasMailed } from './slips'
+import Unlisted from './Unlisted.vue'
 import { t } from './words'
 
 /** Accounts from a list of staff: it is checked, then loaded, and then the invitation slips are printed. */
@@ -17,6 +18,7 @@ const emit = defineEmits<{ saved: [] }>()
 
 const file = shallowRef<File>()
 const found = shallowRef<ListedStaff>()
+const ending = ref<string[]>([])
 const isLoaded = ref(false)
 const wasPrinted = ref(false)
 const withMailed = ref(false)
@@ -29,6 +31,7 @@ const fresh = computed(() => count('new'))
 const extended = computed(() => count('extended'))
 const known = computed(() => count('known'))
 const changing = computed(() => (isLoaded.value ? 0 : fresh.value + extended.value))
+const ended = computed(() => found.value?.people.flatMap(each => each.unlisted ?? []).filter(each => each.ended).length)
 const mailed = computed(() => found.value?.people.filter(each => each.mailed).length)
 const waiting = computed(() =>
   (staff.value ?? []).filter(
@@ -41,6 +44,7 @@ const toInvite = computed(() => waiting.value.filter(each => withMailed.value ||
 async function choose(event: Event) {
   file.value = (event.target as HTMLInputElement).files?.[0]
   found.value = undefined
+  ending.value = []
   sending.fault = ''
   if (file.value) await send(true)
 }
@@ -55,10 +59,12 @@ function forget(event: Event) {
 async function send(isOnlyChecked: boolean) {
   const body = new FormData()
   body.append('dry_run', String(isOnlyChecked))
+  if (ending.value.length) body.append('ending', ending.value.join(','))
   body.append('file', file.value!)
   await sending.run(async () => {
     const [answer] = await Promise.all([api.post('/staff-lists', { body, timeoutS: TIMEOUT_S }), readPlaces(true)])
     found.value = answer
+    ending.value = []
     isLoaded.value = !isOnlyChecked
     if (isOnlyChecked) return
     await issue(answer.people.filter(each => each.outcome === 'new' && !each.mailed).map(each => each.account_id!))
@@ -95,10 +101,11 @@ void reading.run(() => Promise.all([readStaff(), readPlaces(true)]))
       <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
       <p v-if="sending.busy && !found" role="status">{{ t.checking }}</p>
       <template v-if="found">
-        <p v-if="isLoaded" role="status">{{ t.loaded(fresh, extended) }} {{ mailed ? t.mailed(mailed) : '' }}</p>
+        <p v-if="isLoaded" role="status">{{ t.loaded(fresh, extended) }} {{ ended ? t.endedPosts(ended) : '' }} {{ mailed ? t.mailed(mailed) : '' }}</p>
         <p v-else role="status">{{ t.preview(fresh, extended, known) }}</p>
         <Listed :list="found" />
-        <button v-if="changing" type="button" class="button main" :disabled="sending.busy || issuing.busy" @click="send(false)">{{ t.load(changing) }}</button>
+        <Unlisted v-model="ending" :people="found.people" :is-loaded="isLoaded" :disabled="sending.busy" />
+        <button v-if="changing || ending.length" type="button" class="button main" :disabled="sending.busy || issuing.busy" @click="send(false)">{{ ending.length ? t.loadAndEnd(changing, ending.length) : t.load(changing) }}</button>
       </template>
     </div>
 

@@ -1,0 +1,42 @@
+"""Recognises a department by the spellings of its name that people use. Pure."""
+
+import re
+from collections.abc import Collection
+
+from services.registry.places.organisation.department import Department
+from services.registry.tables.cells import compact
+
+_OF_THE_DISTRICT = re.compile(r"^.{0,6}?[区县]")
+_SHORT_NAMES = {
+    "城管局": "城市管理局",
+    "住建局": "住房和城乡建设局",
+    "人社局": "人力资源和社会保障局",
+    "卫健局": "卫生健康局",
+    "应急局": "应急管理局",
+    "市场监管局": "市场监督管理局",
+    "市监局": "市场监督管理局",
+    "医保局": "医疗保障局",
+    "交通局": "交通运输局",
+    "残联": "残疾人联合会",
+}
+
+
+def department_called(text: str, departments: Collection[Department]) -> Department | None:
+    """Return the department of this name or code, also as `区城管局`."""
+    plain = compact(text)
+    short = _OF_THE_DISTRICT.sub("", plain)
+    names = {compact(each.name_zh).removeprefix("区"): each for each in departments}
+    names |= {key: each for each in departments for key in (compact(each.name_zh), each.code)}
+    tried = (plain, plain.upper(), short, _SHORT_NAMES.get(short, short))
+    return next((names[each] for each in tried if each in names), None)
+
+
+def department_like(name: str, departments: Collection[Department]) -> Department | None:
+    """Return a department of which a name may be a second spelling, whichever of the two is the short one."""
+    return next((each for each in departments if _spelt_out(each.name_zh) == _spelt_out(name)), None)
+
+
+def _spelt_out(name: str) -> str:
+    plain = compact(name)
+    short = (_OF_THE_DISTRICT.sub("", plain) or plain).replace("分局", "局")
+    return _SHORT_NAMES.get(short, short)
