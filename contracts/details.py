@@ -173,6 +173,7 @@ REASONS = {
     "unsafe_character": Text("has a character that cannot be stored", "含有无法保存的字符"),
 }
 _WRONG = Text("not right", "有误")
+_HEADINGS = Text("the file has these columns", "文件里的列是")
 _HIDDEN_ROWS = Text(
     "rows {} are hidden or filtered out; show those that count, and delete the others",
     "第{}行被隐藏或筛选掉了；需要的请取消隐藏和筛选，不需要的请删除",
@@ -359,4 +360,6 @@ def _describe_invalid_fields(fields: Mapping[str, Field], language: int) -> str:
         if name is not None:
             which = f" ({fields['columns']})" if path == "file" and fields.get("columns") else ""
             faults.append(name[language] + colon + REASONS.get(str(reason), _WRONG)[language] + which)
+            if path == "file" and fields.get("headings"):
+                faults.append(_HEADINGS[language] + colon + str(fields["headings"]))
     return semicolon.join(faults)

@@ -39,7 +39,7 @@ def check_file(desk: Page, rows: Iterable[str]) -> None:
     content = "\r\n".join(rows).encode("gb18030")
     file = {"name": "儿童.csv", "mimeType": "text/csv", "buffer": content}
     desk.get_by_label("文件", exact=True).set_input_files([file])
-    desk.get_by_role("button", name="核对文件").click()
+    desk.get_by_role("button", name="检查文件").click()
 
 
 def in_both_languages(desk: Page) -> None:
@@ -59,7 +59,7 @@ def names_at_home(district: District) -> list[str]:
 def test_the_right_row_is_imported_and_the_wrong_one_comes_back(district: District, desk: Page) -> None:
     in_both_languages(desk)
     check_file(desk, ROWS)
-    desk.get_by_role("heading", name="已核对，1行有错误").wait_for()
+    desk.get_by_role("heading", name="已检查，1行有错误").wait_for()
     expect(desk.get_by_role("row", name="4 出生日期")).to_be_visible()
     assert names_at_home(district) == []
 
@@ -86,7 +86,7 @@ def test_whoever_leaves_finds_the_file_again(desk: Page) -> None:
     desk.get_by_role("button", name="查找", exact=True).click()
     desk.get_by_role("heading", name="登记内容").wait_for()
     desk.get_by_role("link", name="导入").click()
-    desk.get_by_role("heading", name=f"已核对，{LONG}行有错误").wait_for()
+    desk.get_by_role("heading", name=f"已检查，{LONG}行有错误").wait_for()
     check(desk)
 
 

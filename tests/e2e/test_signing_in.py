@@ -66,6 +66,6 @@ def test_somebody_without_a_phone_gets_a_code_at_the_window_and_reports(district
     expect(page.get_by_role("navigation").get_by_role("link")).to_have_count(3)
     text = f"路灯不亮 {a_word()}"
     report(page, text)
-    expect(page.get_by_text("只能上报和查看办理进展")).to_be_visible()
+    expect(page.get_by_text("只能上报和查看办理进展")).to_contain_text("这些事项请到窗口办理")
     page.locator('a[href^="/cases/"]').first.click()
     expect(page.get_by_role("button", name="撤回")).to_be_visible()

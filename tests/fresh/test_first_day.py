@@ -28,7 +28,10 @@ pytestmark = pytest.mark.slow
 PASSWORD = "a sentence for the first day"
 CODE, NAME = "510107", "武侯区"
 GRIDS = {"锦绣社区": ["第一网格", "第二网格"], "望江社区": ["第一网格"]}
-PLACES = "武侯区网格划分表\r\n序号,社区,网格\r\n1,锦绣社区,第一网格\r\n2,,第二网格\r\n3,望江社区,第一网格\r\n"
+PLACES = (
+    "武侯区网格划分表\r\n序号,社区,网格,网格编码\r\n"
+    "1,锦绣社区,第一网格,WH01\r\n2,,第二网格\r\n3,望江社区,第一网格\r\n"
+)
 STAFF = """姓名,岗位,社区,网格,部门,登录名
 周示例,调度员,,,,zhou
 吴示例,档案员,,,,wu.shili
@@ -116,6 +119,7 @@ def go_live(new: NewDistrict, page: Page) -> dict[str, str]:
     page.get_by_label("社区和网格名单").set_input_files(new.file("网格.csv", PLACES.encode("gbk")))
     press(page, "检查文件")
     page.get_by_text(re.compile(r"将新增 ?2 ?个社区、3 ?个网格")).wait_for()
+    page.get_by_text("这些列不会保存：网格编码").wait_for()
     check(page)
     press(page, "全部导入")
 
@@ -124,7 +128,7 @@ def go_live(new: NewDistrict, page: Page) -> dict[str, str]:
     page.get_by_label("文件", exact=True).set_input_files(
         new.file("花名册.csv", roster(300, grids, real=True))
     )
-    press(page, "核对文件")
+    press(page, "检查文件")
     page.get_by_text("将新建3栋楼、150套住房").wait_for()
     press(page, "导入")
 
@@ -158,6 +162,9 @@ def go_live(new: NewDistrict, page: Page) -> dict[str, str]:
     page.get_by_text("还没有备份").wait_for()
     new.run("backup", str(new.folder / "backup"), "--keys", str(new.folder / "keys.json"))
     page.get_by_text("共9步，已完成9步").wait_for()
+    press(page, "回到总览")
+    page.get_by_text(f"邀请单印的是本机地址 {new.base}").wait_for()
+    page.get_by_text("登记第一件事").wait_for()
     return links
 
 
@@ -257,9 +264,12 @@ def traces_of_the_demo() -> re.Pattern[str]:
 
 
 def test_a_district_goes_live_and_archives_its_first_case(new: NewDistrict) -> None:
-    links = go_live(new, sign_in_first(new))
+    administrator = sign_in_first(new)
+    links = go_live(new, administrator)
     number = go_round(new, links)
     assert number.startswith(f"{CODE}-")
+    administrator.reload()
+    administrator.get_by_role("heading", name="已经开通").wait_for()
 
     dispatcher = join(new, links["zhou"], "search")
     dispatcher.get_by_role("link", name=LAMP[:8]).click()

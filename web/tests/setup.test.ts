@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Setup } from '../src/api/types'
-import { nextAfter, progressOf } from '../src/desk/setup/steps'
+import { nextAfter, overviewOf, progressOf } from '../src/desk/setup/steps'
 
 const EMPTY: Setup = {
   ready: false,
@@ -42,4 +42,16 @@ test('e-mail alone does not reach residents, so the step of messages stays open'
 
 test('after the last step comes the first one that was passed over', () => {
   expect(nextAfter('backup', progress({ grids: 2 }))).toBe('residents')
+})
+
+test('the overview asks for a first report until there is one', () => {
+  const ready = { ...EMPTY, ready: true }
+  expect(overviewOf(ready, false).advice).toContain('登记第一件事')
+  expect(overviewOf(ready, true).advice).not.toContain('登记第一件事')
+})
+
+test('the overview warns while invited people have slips with a local address', () => {
+  const warning = (invited: number, site: string) => overviewOf({ ...EMPTY, invited, site }, false).warning
+  expect(warning(5, 'http://127.0.0.1:8000/')).toContain('127.0.0.1')
+  expect([warning(0, 'http://127.0.0.1:8000/'), warning(5, 'https://qiaotou.example')]).toEqual(['', ''])
 })

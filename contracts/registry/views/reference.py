@@ -156,11 +156,15 @@ class CommunityAdditions(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class ReferenceOutcome(msgspec.Struct, frozen=True, kw_only=True):
-    """What a file changes: the number of changes, the new communities and grids, and the first 200 others."""
+    """What a file changes: the number of changes, the new communities and grids, and the first 200 others.
+
+    `unused_columns` are the headings in a list of communities and grids under which nothing is kept.
+    """
 
     changed: int
     communities: tuple[CommunityAdditions, ...]
     others: tuple[ReferenceChange, ...]
+    unused_columns: tuple[str, ...] = ()
 
 
 class ReferenceRefusal(msgspec.Struct, frozen=True, kw_only=True):

@@ -30,7 +30,8 @@ class Setup(msgspec.Struct, frozen=True, kw_only=True):
 
     `staff` counts the open accounts, operators included, and `invited` those that cannot sign in yet.
     `outlined_grids` have an outline, `channels` are connected, and `ticked` are the steps that an operator
-    has ticked off. The district is `ready` once it has a grid, a dispatcher and an archivist.
+    has ticked off. The district is `ready` once it has a grid, a dispatcher and an archivist. The gateway
+    adds `site`, the address with which the links of new invitations begin.
     """
 
     ready: bool
@@ -44,6 +45,7 @@ class Setup(msgspec.Struct, frozen=True, kw_only=True):
     vacancies: tuple[Vacancy, ...]
     channels: tuple[DeliveryChannel, ...]
     ticked: tuple[SetupStep, ...]
+    site: str = ""
 
 
 class SetupTick(msgspec.Struct, frozen=True, kw_only=True):

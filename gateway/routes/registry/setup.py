@@ -1,13 +1,16 @@
 """The checklist with which a district goes live."""
 
+from msgspec.structs import replace
+
 from contracts.registry.commands.setup import TickSetupStep
 from contracts.registry.queries.setup import GetSetup
+from gateway.app_services import public_url
 from gateway.auth.access import OPERATOR
 from gateway.routing.routes import Routes
 
 routes = Routes("setup", "The checklist with which a district goes live.")
 
-routes.query("/setup", GetSetup, OPERATOR)
+routes.query("/setup", GetSetup, OPERATOR, finish=lambda setup: replace(setup, site=public_url()))
 routes.command(
     "/setup/ticks",
     TickSetupStep,

@@ -28,7 +28,7 @@ from contracts.retention import period_of
 from contracts.vocabulary import Role
 from services.registry.places.organisation.place import Place
 from services.registry.places.reference.draft import Draft
-from services.registry.places.reference.handlers import load
+from services.registry.places.reference.handlers import load_file
 from services.registry.places.reference.tables import LARGEST_BYTES
 from services.registry.reference_jobs import repository
 from services.registry.reference_jobs.outcome import outcome_of
@@ -106,12 +106,14 @@ def _run(job: Job, uow: UnitOfWork, database: Database) -> ReferenceJobView:
     assert job.content is not None, "a job that has ended is not taken"
     content = person_settings().vault.open_file(job.content, largest=2 * LARGEST_BYTES)
     try:
-        changes = load(msgspec.msgpack.decode(content, type=LoadReference), uow, progress).items
+        loaded, unused = load_file(msgspec.msgpack.decode(content, type=LoadReference), uow, progress)
     except Refusal as error:
         refusal = ReferenceRefusal(code=error.code, detail=error.detail, fields=error.fields)
         return replace(job.view, state=ImportState.REFUSED, refusal=refusal)
+    changes = loaded.items
     places = Draft(uow, changes[0].on).definitions(Place) if changes else {}
-    return replace(job.view, state=ImportState.DONE, outcome=outcome_of(changes, places))
+    outcome = replace(outcome_of(changes, places), unused_columns=unused)
+    return replace(job.view, state=ImportState.DONE, outcome=outcome)
 
 
 def get_job(database: Database, principal: Principal, query: GetReferenceJob) -> ReferenceJobView:

@@ -10,6 +10,14 @@ from services.registry.tables.errors import UnfitFile
 _FIRST_ROWS = 40
 # What stands beside a heading: (必填), ［元］, *, and a colon at its end.
 _REMARKS = re.compile(r"\([^)]*\)|\[[^]]*\]|【[^】]*】|[*:]+")
+# Headings that tables of many kinds have, and what only a filled-in row has.
+_USUAL = re.compile(
+    r".{0,6}(姓名|名称|序号|编号|编码|代码|号码|证号|电话|地址|住址|日期|人数|户数|面积|关系|备注)"
+    r"|(所属|所在)?(街道|社区|网格|小区|楼栋|楼号|单元|门牌|房号|部门|单位)|性别|民族|年龄|岗位|职务|手机号?|邮箱|登录名"
+    r"|片区|责任区|辖区|居委会|村居|负责人|联系人|网格[员长]|户主|.{0,4}(范围|类别|类型|状态|方式|面貌|程度)"
+)
+_FILLED_IN = re.compile(r"\d{3}|[:@].")
+_MOST_NAMED = 12
 
 
 class Layout:
@@ -94,13 +102,30 @@ def find(rows: Sequence[Row], layout: Layout) -> Heading | None:
     return max(found, key=lambda each: len(_column_names(each)), default=None)
 
 
-def check(heading: Heading | None, layout: Layout) -> Heading:
-    """Check that all needed columns are there. Raises: UnfitFile."""
+def check(heading: Heading | None, layout: Layout, rows: Sequence[Row]) -> Heading:
+    """Check that all needed columns are there. Raises: UnfitFile, with the headings that `rows` have."""
     names = set() if heading is None else _column_names(heading)
     missing = layout.missing(names)
     if heading is None or missing:
-        raise UnfitFile("column_missing", columns="、".join(missing))
+        found = _apparent_headings(rows, layout)
+        raise UnfitFile(
+            "column_missing", columns="、".join(missing), **({"headings": found} if found else {})
+        )
     return heading
+
+
+def _apparent_headings(rows: Sequence[Row], layout: Layout) -> str:
+    """Return the headings of a table of any kind, or nothing if no row is clearly a heading.
+
+    A refusal is stored, so it must not quote a row about a person.
+    """
+    for row in rows[:_FIRST_ROWS]:
+        texts = [compact(cell.text) for cell in row.cells if cell.text]
+        usual = [each for each in texts if layout.knows(each) or _USUAL.fullmatch(each)]
+        if 2 * len(usual) > len(texts) > 1 and not any(map(_FILLED_IN.search, texts)):
+            more = "…" if len(texts) > _MOST_NAMED else ""
+            return "、".join(each[:_LONGEST] for each in texts[:_MOST_NAMED]) + more
+    return ""
 
 
 def _column_names(heading: Heading) -> set[str]:

@@ -86,7 +86,7 @@ def _find_sheet(content: bytes, layout: Layout, most: int) -> tuple[Sequence[Row
         rows = list(islice(iter_yielding(text_file.rows_of(content, layout.knows)), most))
         if not rows:
             raise UnfitFile("no_rows")
-        return rows, headings.check(headings.find(rows, layout), layout)
+        return rows, headings.check(headings.find(rows, layout), layout, rows)
     sheets = [rows for rows in workbook.sheets_of(content, most_rows=most) if rows]
     if not sheets:
         raise UnfitFile("no_rows")
@@ -96,7 +96,7 @@ def _find_sheet(content: bytes, layout: Layout, most: int) -> tuple[Sequence[Row
         raise UnfitFile("several_sheets")
     best = max(whole, key=lambda each: len(each[0]) - each[1].below, default=None)
     if best is None:
-        headings.check(found[0][1], layout)
+        headings.check(found[0][1], layout, sheets[0])
         raise UnfitFile("column_missing")
     return best
 

@@ -126,7 +126,8 @@ def test_a_community_without_a_street_office_does_not_get_the_one_above(content)
         ("社区,网格\n东?社区,1\n", "第2行：“东?社区”中有生僻字"),
         ("社区,网格\n#NAME?,1\n", "第2行：“#NAME?”是没有得出结果的公式"),
         (f"社区,网格\n{'东' * 51},1\n", "第2行：名称须为1至50个字"),
-        ("社区,人数\n东风,1\n", "缺少必需的列 (网格)"),
+        ("社区,人数\n东风,1\n", "缺少必需的列 (网格)；文件里的列是：社区、人数"),
+        ("花名册\n姓名,性别,住址\n王示例,女,东风小区\n", "或编码)；文件里的列是：姓名、性别、住址"),
         ("小区,人数\n东风,1\n", "缺少必需的列 (社区、网格，或编码)"),
     ],
 )
@@ -140,3 +141,25 @@ def test_a_district_without_a_name_is_told_to_enter_it_first():
     with pytest.raises(Refusal) as refused:
         added(CLEAN.encode(), known=())
     assert "填写区名和行政区划代码" in detail_of(refused.value.code, "", refused.value.fields, chinese=True)
+
+
+@pytest.mark.parametrize(
+    "content", ["王示例,女,东风社区\n", "姓名,王示例\n", "姓名,王示例,电话,13800000001\n"]
+)
+def test_a_refusal_does_not_quote_people_as_columns(content):
+    with pytest.raises(Refusal) as refused:
+        added(content.encode())
+    assert "王示例" not in str(refused.value.fields)
+
+
+@pytest.mark.parametrize(
+    ("content", "unused"),
+    [
+        ("序号,社区,网格,备注\n1,东风,1,\n", ()),
+        ("社区,网格,网格编码,网格员\n东风,1,510107001,王示例\n", ("网格编码", "网格员")),
+        ("社区,网格编号,网格名称\n东风,WH-01,河西网格\n", ("网格编号",)),
+        ("社区,网格编号\n东风,1\n", ()),
+    ],
+)
+def test_columns_whose_content_is_not_kept_are_named(content, unused):
+    assert communities.unused_columns(table_of(content.encode())) == unused

@@ -217,7 +217,7 @@ def test_what_is_no_table_is_told_by_a_word() -> None:
 def test_a_missing_column_is_named() -> None:
     with pytest.raises(UnfitFile) as refusal:
         table("电话,民族\n1,汉\n".encode())
-    assert refusal.value.fields == {"file": "column_missing", "columns": "姓名"}
+    assert refusal.value.fields == {"file": "column_missing", "columns": "姓名", "headings": "电话、民族"}
 
 
 def test_a_workbook_that_unpacks_to_too_much_is_not_unpacked() -> None:

@@ -12,6 +12,7 @@ from contracts.vocabulary import DeliveryChannel
 from services.registry.messaging import sender as delivery
 from services.registry.messaging.delivery import contact_repository
 from services.registry.messaging.delivery.settings import WrongDeliverySettingsError, read
+from services.registry.places.district.repository import district_of
 from tests.integration.registry.delivering import configure, forget_settings
 from tests.integration.registry.test_codes import PHONE, ask, sign_in
 from tests.integration.registry.test_notices import PERSON, a_notice, district, hear, told
@@ -105,3 +106,13 @@ def test_without_a_provider_a_resident_signs_in_by_the_code_that_was_forwarded(d
     data = json.loads(body)["data"]
     assert (data["to"], data["template"]) == (f"tel:{PHONE}", "code")
     assert sign_in(district, asked, re.search(r"\d{6}", data["text_zh"])[0]).account_id == PERSON
+
+
+def test_news_and_codes_name_the_district(district, receiver):
+    hear(district, a_notice(channels=(WEBHOOK,)))
+    ask(district)
+    delivery.send_due(district, WEBHOOK)
+    with district.reading() as connection:
+        name = district_of(connection).name_zh
+    assert name
+    assert [json.loads(body)["data"]["district"] for _, _, body in receiver.received] == [name, name]

@@ -84,6 +84,7 @@ def test_a_list_is_checked_then_loaded_and_changes_nothing_a_second_time(empty):
         ),
         CommunityAdditions(name_zh="新华社区", street=None, is_new=True, grids=("新华社区第一网格",)),
     )
+    assert checked.outcome.unused_columns == ("电话",)
     assert (names(empty), len(sent(empty))) == ({}, 1)
     assert run(empty, LIST).outcome == checked.outcome
     told = [(data_of(each)["code"], data_of(each).get("street")) for each in sent(empty)[1:]]

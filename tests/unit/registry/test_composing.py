@@ -28,11 +28,11 @@ def content(channel, template, subject):
         channels=(channel,),
         number=NUMBER,
         subject_zh=subject,
-        text_zh="",
+        text_zh="已结案。",
         text_en="",
         path="/",
     )
-    config = ChannelConfig(SETTINGS.channels, SETTINGS.approved, SETTINGS.by_subject)
+    config = ChannelConfig((channel,), SETTINGS.approved, SETTINGS.by_subject, district="武侯区")
     return compose(notice, {channel: "somebody"}, config).content
 
 
@@ -49,3 +49,7 @@ def test_an_approved_template_names_a_case_as_it_was_approved(template, subject,
     assert content(Channel.SMS, template, subject).values == values
     assert content(Channel.WECHAT, template, subject).number == field
     assert SETTINGS.sms.templates["case.answered"] == "SMS_2"
+
+
+def test_a_text_in_wecom_names_the_district():
+    assert content(Channel.WECOM, "case.closed", LAMP).text == "【武侯区】已结案。"

@@ -1,12 +1,13 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { defineAsyncComponent, ref } from 'vue'
 import { waiting } from '../outbox/outbox'
 import { account, may, signOut } from '../shell/session'
-import { t } from '../shell/window/words'
 import Switch from '../ui/Switch.vue'
 import { inChinese, speak, words } from '../words/words'
 import Frame from './Frame.vue'
 import Sessions from './Sessions.vue'
+
+const WindowLimits = defineAsyncComponent(() => import('../shell/window/WindowLimits.vue'))
 
 const elder = ref('elder' in document.documentElement.dataset)
 const safe = ref(false)
@@ -31,7 +32,7 @@ function toggleElder() {
 <template>
   <Frame>
     <h1>{{ account?.display_name }}</h1>
-    <p v-if="isLimited" class="soft">{{ t.limits }}</p>
+    <WindowLimits v-if="isLimited" />
     <ul>
       <li>
         <div><p class="label">{{ words.elderMode }}</p><p class="soft">{{ words.elderModeHow }}</p></div>

@@ -4,7 +4,6 @@ import { readList } from '../api/answers'
 import { url } from '../api/routes'
 import { connection, entries } from '../outbox/outbox'
 import { account } from '../shell/session'
-import { t } from '../shell/window/words'
 import Emergency from '../ui/Emergency.vue'
 import Listing from '../ui/Listing.vue'
 import { words } from '../words/words'
@@ -14,6 +13,7 @@ import Frame from './Frame.vue'
 import Kept from './Kept.vue'
 
 const AskPlace = defineAsyncComponent(() => import('../case/steps/AskPlace.vue'))
+const WindowLimits = defineAsyncComponent(() => import('../shell/window/WindowLimits.vue'))
 
 const cases = readList(url('/cases', { mine: true }))
 const latest = computed(() => cases.answer.value?.items[0])
@@ -55,6 +55,6 @@ const isTicked = computed(() => kept.value.some(({ state, body }) => state !== '
     <Listing :reading="cases" :empty="!cases.answer.value?.items.length && !kept.length" :nothing="words.nothingYet">
       <CaseRows :page="cases.answer.value" />
     </Listing>
-    <p v-if="account?.by_window_code" class="soft">{{ t.limits }}</p>
+    <WindowLimits v-if="account?.by_window_code" />
   </Frame>
 </template>

@@ -40,6 +40,7 @@ from services.registry.messaging.delivery.message import (
 )
 from services.registry.messaging.delivery.repository import Deliveries
 from services.registry.messaging.delivery.settings import configured
+from services.registry.places.district.repository import district_of
 from services.registry.residents.people import masking
 from services.registry.residents.people import reads as reads_people
 from services.registry.residents.people.errors import ProofNeeded, SeveralPersons
@@ -80,7 +81,8 @@ def request_code(database: Database, context: Context, query: RequestCode) -> Co
             code_hash=_hash_code(request_id, code),
         )
         if channel is not None and holders:
-            uow.store(Deliveries).append(_code_delivery(request_id, channel, phone=query.phone, code=code))
+            delivery = _code_delivery(request_id, channel, uow, phone=query.phone, code=code)
+            uow.store(Deliveries).append(delivery)
     if channel is not Channel.SMS and outlet is not None and holders:
         outlet.send(request_id, code)
     return CodeRequested(request_id=request_id, expires_at=made + LIFETIME)
@@ -168,7 +170,7 @@ def forget_old_codes(database: Database) -> None:
         repository.delete_old(uow.connection, window=period_of("registry", "login_code"))
 
 
-def _code_delivery(request_id: UUID, channel: Channel, *, phone: str, code: str) -> Delivery:
+def _code_delivery(request_id: UUID, channel: Channel, uow: UnitOfWork, *, phone: str, code: str) -> Delivery:
     """Build the delivery that sends a code by text message, or to the district's webhook."""
     content: Content = TextMessage(phone=phone, template=Template.CODE, values={"code": code})
     if channel is Channel.WEBHOOK:
@@ -179,6 +181,7 @@ def _code_delivery(request_id: UUID, channel: Channel, *, phone: str, code: str)
             text_en=f"Your code to sign in is {code}. It is valid for ten minutes; tell it to nobody.",
             link="",
             urgent=False,
+            district=district_of(uow.connection).name_zh,
         )
     return Delivery(delivery_id=request_id, content=content, lifetime=LIFETIME)
 

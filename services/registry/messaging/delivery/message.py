@@ -62,7 +62,10 @@ class StaffMessage(msgspec.Struct, frozen=True, kw_only=True, tag="wecom"):
 
 
 class WebhookMessage(msgspec.Struct, frozen=True, kw_only=True, tag="webhook"):
-    """A message for the district's webhook; `to` is a `tel:` or `mailto:` address."""
+    """A message for the district's webhook; `to` is a `tel:` or `mailto:` address.
+
+    `district` is the Chinese name of the district, which the texts do not contain.
+    """
 
     to: str
     template: str
@@ -70,6 +73,7 @@ class WebhookMessage(msgspec.Struct, frozen=True, kw_only=True, tag="webhook"):
     text_en: str
     link: str
     urgent: bool
+    district: str = ""
 
 
 Content = TextMessage | Email | TemplateMessage | StaffMessage | WebhookMessage

@@ -26,7 +26,8 @@ class ChannelConfig(NamedTuple):
 
     For each channel that requires approved templates, `approved` lists the texts that have a template, and
     `by_subject` those whose template names a case in words. `site` is the web client's URL, for links.
-    `signature` ends an e-mail; the vendors of the other channels name the sender themselves.
+    `signature` ends an e-mail, and `district` is the name for WeCom and the webhook. Approved templates have
+    no variable for it: their vendors name the sender.
     """
 
     channels: Collection[Channel]
@@ -34,6 +35,7 @@ class ChannelConfig(NamedTuple):
     by_subject: Mapping[Channel, Collection[str]]
     site: str = ""
     signature: str = ""
+    district: str = ""
 
 
 class ComposedMessage(NamedTuple):
@@ -74,7 +76,8 @@ def _format_for_channel(
             value = subject or notice.number or fit_to_channel(notice.text_zh, channel)
             return TemplateMessage(open_id=contact, template=notice.template, number=value, link=link)
         case Channel.WECOM:
-            return StaffMessage(user_id=contact, text=notice.text_zh, link=link)
+            sender = f"【{config.district}】" if config.district else ""
+            return StaffMessage(user_id=contact, text=sender + notice.text_zh, link=link)
         case Channel.WEBHOOK:
             return WebhookMessage(
                 to=contact,
@@ -83,6 +86,7 @@ def _format_for_channel(
                 text_en=notice.text_en,
                 link=link,
                 urgent=notice.urgent,
+                district=config.district,
             )
         case Channel.EMAIL:
             text = "\n\n".join(

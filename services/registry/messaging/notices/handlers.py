@@ -31,6 +31,7 @@ log = structlog.get_logger()
 # Nobody needs yesterday's news twice over: after that it stays in the list of messages.
 LIFETIME = timedelta(days=1)
 PERSONS_AT_ONCE = 1000
+_NAMING_THE_DISTRICT = frozenset({Channel.EMAIL, Channel.WECOM, Channel.WEBHOOK})
 
 
 def send(event: NoticesDue, uow: UnitOfWork) -> None:
@@ -117,8 +118,11 @@ def publish_reach_changes(database: Database) -> int:
 def _channel_config(uow: UnitOfWork) -> ChannelConfig:
     settings = delivery_settings()
     channels = _usable_channels()
-    signature = signature_of(district_of(uow.connection)) if Channel.EMAIL in channels else ""
-    return ChannelConfig(channels, settings.approved, settings.by_subject, settings.site, signature)
+    config = ChannelConfig(channels, settings.approved, settings.by_subject, settings.site)
+    if _NAMING_THE_DISTRICT.isdisjoint(channels):
+        return config
+    district = district_of(uow.connection)
+    return config._replace(signature=signature_of(district), district=district.name_zh)
 
 
 def _usable_channels() -> tuple[Channel, ...]:

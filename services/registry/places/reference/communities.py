@@ -15,7 +15,7 @@ from services.registry.places.organisation.names import street_name
 from services.registry.places.organisation.place import Place
 from services.registry.places.reference.adding import Tree
 from services.registry.tables.cells import compact
-from services.registry.tables.heading import Layout
+from services.registry.tables.heading import Column, Layout
 from services.registry.tables.reader import Line, Table
 from services.registry.tables.values import name_of
 
@@ -112,6 +112,21 @@ def entries_of(table: Table) -> Iterator[Entry]:
         if community is None:
             raise ReferenceDataError(f"row {line.number}", "community_missing")
         yield Entry(line.number, street, community, grids)
+
+
+def unused_columns(table: Table) -> tuple[str, ...]:
+    """Return the headings of the columns of which nothing is kept, such as a district's own codes."""
+
+    def is_unused(column: Column) -> bool:
+        at = column.position
+        filled = [each for each in table.lines if at < len(each.row) and each.row[at].text]
+        if column.name not in (None, *LAYOUT.alternatives):
+            return False
+        return bool(filled) and not any(each.cells.get(column.name or "") is each.row[at] for each in filled)
+
+    return tuple(
+        each.heading for each in table.columns if compact(each.heading) != "序号" and is_unused(each)
+    )
 
 
 def _is_remark(line: Line) -> bool:

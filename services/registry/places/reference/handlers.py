@@ -148,11 +148,18 @@ def load_year(command: asks.LoadYear, uow: UnitOfWork) -> CalendarView:
     return view(year, hours=district_hours(uow.connection))
 
 
-def load(command: asks.LoadReference, uow: UnitOfWork, progress: Progress = untold) -> ReferenceChanges:
+def load(command: asks.LoadReference, uow: UnitOfWork) -> ReferenceChanges:
     """Add and update the reference data in an uploaded file. Raises: Forbidden, Invalid, UnfitReference."""
+    return load_file(command, uow, untold)[0]
+
+
+def load_file(
+    command: asks.LoadReference, uow: UnitOfWork, progress: Progress
+) -> tuple[ReferenceChanges, tuple[str, ...]]:
+    """Load a file as `load` does; return its changes, and the unused columns of a list by name."""
     on = command.on or local_day(uow.now)
     if has_outlines(command.content):
-        return _load_outlines(command, uow, on=on)
+        return _load_outlines(command, uow, on=on), ()
     draft = _draft(uow, on, progress)
     table = table_of(command.content)
     with _refusing():
@@ -166,7 +173,8 @@ def load(command: asks.LoadReference, uow: UnitOfWork, progress: Progress = unto
     except UnfitReference as refusal:
         rows = {each.code: row for each, row in found}
         raise refusal.in_row(rows.get(str(refusal.fields["item"]))) from None
-    return ReferenceChanges(version=uow.store(Versions).last_number(), items=items)
+    unused = () if has_codes(table) else communities.unused_columns(table)
+    return ReferenceChanges(version=uow.store(Versions).last_number(), items=items), unused
 
 
 def _rows_of(table: Table, draft: Draft, *, on: date, progress: Progress) -> list[tuple[Definition, int]]:

@@ -126,18 +126,20 @@ def table_of(content: bytes) -> Table:
         return named
     if isinstance(coded, Table):
         return coded
-    is_neither = named == "、".join(map(communities.LAYOUT.called, communities.LAYOUT.needed))
-    raise UnfitFile("column_missing", columns=f"{named}，或{coded}" if is_neither else named)
+    lacking = named.fields.get("columns", "")
+    if lacking == "、".join(map(communities.LAYOUT.called, communities.LAYOUT.needed)):
+        named.fields["columns"] = f"{lacking}，或{coded.fields.get('columns', '')}"
+    raise named
 
 
-def _read_with(content: bytes, layout: Layout) -> Table | str:
-    """Return the table, or the headings that it lacks. Raises: UnfitFile."""
+def _read_with(content: bytes, layout: Layout) -> Table | UnfitFile:
+    """Return the table, or the refusal if it lacks a column. Raises: UnfitFile."""
     try:
         return read(content, layout, most_rows=_MOST_ROWS, largest_bytes=LARGEST_BYTES)
     except UnfitFile as error:
         if error.fields["file"] != "column_missing":
             raise
-        return str(error.fields.get("columns", ""))
+        return error
 
 
 def has_codes(table: Table) -> bool:

@@ -13,7 +13,7 @@ import { moment } from '../../words/time'
 import { nameOf } from '../../words/words'
 import PickField from '../forms/PickField.vue'
 import Frame from '../Frame.vue'
-import { communities, readNames } from '../queue/names'
+import { communities, nameOfCode, readNames } from '../queue/names'
 import { take } from '../queue/step'
 import Announcement from './Announcement.vue'
 import { t } from './words'
@@ -31,7 +31,11 @@ void readNames()
 const choices = computed(() =>
   [...places.value, ...communities.value]
     .filter(isOffered)
-    .map(each => ({ key: each.code, name: nameOf(each), hint: each.code })),
+    .map(each => ({
+      key: each.code,
+      name: nameOf(each),
+      hint: each.tier === 'building' ? nameOfCode(each.parent) : '',
+    })),
 )
 
 watch(

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, nextTick, ref } from 'vue'
+import { read } from '../../api/answers'
 import { attempt, explain } from '../../api/attempt'
 import { api } from '../../api/client'
 import { now } from '../../api/time'
@@ -51,6 +52,8 @@ const reported = ref<CaseReceipt | null>(null)
 let pending: PendingRequest | null = null
 
 const resident = computed(() => (holder.value && holder.value !== 'several' ? holder.value : null))
+const codes = read(() => '/sessions/code-delivery', { canWait: true })
+const onRecord = computed(() => (codes.answer.value?.by_phone === false ? t.onRecordWithoutCodes : t.onRecord))
 const isResident = computed(() => !!resident.value && !caller.value.isOther && !fields.value.anonymous)
 /** The grid of the caller's home, while it stands in for a place that is not chosen. */
 const home = computed(() => (isResident.value && !gridIn(fields.value.place) ? resident.value!.grid : null))
@@ -148,7 +151,7 @@ async function report(grid: string) {
           <div class="field">
             <label for="phone">{{ t.phone }}</label>
             <input id="phone" v-model="caller.phone" class="input" type="tel" v-bind="PhoneNumberLimits.phone" autocomplete="off" required aria-describedby="phone-how" @change="changePhone">
-            <p id="phone-how" class="soft" role="status">{{ resident ? t.onRecord(resident.name) : t.phoneHow }}</p>
+            <p id="phone-how" class="soft" role="status">{{ resident ? onRecord(resident.name) : t.phoneHow }}</p>
           </div>
           <div>
             <label v-if="resident" class="tick"><input v-model="caller.isOther" type="checkbox"><span>{{ t.isOther }}<small class="soft">{{ t.isOtherHow }}</small></span></label>

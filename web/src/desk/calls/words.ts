@@ -6,6 +6,8 @@ const zh = {
   phone: '对方的电话',
   phoneHow: '手机号，或带区号的固定电话。',
   onRecord: (name: string): string => `登记的居民：${name}。上报后，本人可以在手机上查看进展。`,
+  onRecordWithoutCodes: (name: string): string =>
+    `登记的居民：${name}。本区还没有开通短信验证码，本人可以来电或到窗口询问进展。`,
   isOther: '不是本人',
   isOtherHow: '例如家人用这部电话打来。',
   name: '怎么称呼',
@@ -46,6 +48,8 @@ const en: typeof zh = {
   phone: 'Their phone',
   phoneHow: 'A mobile, or a landline with its area code.',
   onRecord: name => `Resident on record: ${name}. They can follow the case on their own phone.`,
+  onRecordWithoutCodes: name =>
+    `Resident on record: ${name}. This district sends no sign-in codes yet, so they can call or ask at the window for news.`,
   isOther: 'It is somebody else',
   isOtherHow: 'For example a relative with the same phone.',
   name: 'Their name',

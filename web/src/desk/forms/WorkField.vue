@@ -10,14 +10,16 @@ import { t } from './words'
 defineProps<{ id: string }>()
 const items = defineModel<WorkItem[]>({ required: true })
 
-const listed = (all: typeof categories.value | typeof places.value) =>
-  all.map(each => ({ key: each.code, name: nameOf(each), hint: each.code }))
 const grids = computed(() =>
-  listed(
-    places.value.filter(each => each.tier === 'grid' && each.parent === account.value?.community && isOffered(each)),
-  ),
+  places.value
+    .filter(each => each.tier === 'grid' && each.parent === account.value?.community && isOffered(each))
+    .map(each => ({ key: each.code, name: nameOf(each), hint: '' })),
 )
-const kinds = computed(() => listed(categories.value.filter(each => each.parent && isOffered(each))))
+const kinds = computed(() =>
+  categories.value
+    .filter(each => each.parent && isOffered(each))
+    .map(each => ({ key: each.code, name: nameOf(each), hint: each.code })),
+)
 
 const change = (at: number, changed: Partial<WorkItem>): void => {
   items.value = items.value.map((each, index) => (index === at ? { ...each, ...changed } : each))

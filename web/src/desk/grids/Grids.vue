@@ -83,7 +83,7 @@ function done(what: string) {
           <tbody v-for="group in groups" :key="group.code">
             <tr class="community"><th colspan="3" scope="rowgroup">{{ nameOfCode(group.code) }} <span class="soft">{{ t.count(group.grids.length) }}</span></th></tr>
             <tr v-for="grid in group.grids" :key="grid.code">
-              <th scope="row">{{ nameOf(grid) }} <span class="soft">{{ grid.code }}</span></th>
+              <th scope="row">{{ nameOf(grid) }}</th>
               <td>
                 <p v-for="each in own(grid)" :key="each.account_id + each.first_day">{{ each.name }} <span class="soft">{{ periodOf(each) }}</span></p>
                 <p v-if="isVacant(grid)" class="vacant">{{ t.nobody }}</p>

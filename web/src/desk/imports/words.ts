@@ -2,7 +2,7 @@ import { bilingual } from '../../words/words'
 
 const zh = {
   title: '导入文件',
-  start: '把一份表格中的居民或房屋一次登记。先核对，再决定是否导入。',
+  start: '把一份表格中的居民或房屋一次登记。先检查，再决定是否导入。',
   kind: '文件内容',
   kinds: { persons: '居民', units: '房屋和产权人' } as Record<string, string>,
   file: '文件',
@@ -15,19 +15,19 @@ const zh = {
   } as Record<string, string>,
   correct: '更正已登记的内容',
   correctHow: '与文件不同的，以文件为准。原来的内容留在记录中。',
-  check: '核对文件',
-  checkHow: '核对时不保存任何内容。',
+  check: '检查文件',
+  checkHow: '检查时不保存任何内容。',
   changedFile: '文件打不开，可能已被修改或移走，请重新选择。',
 
   // Under way
-  states: { queued: '正在排队', checking: '正在核对', writing: '正在导入' } as Record<string, string>,
+  states: { queued: '正在排队', checking: '正在检查', writing: '正在导入' } as Record<string, string>,
   sending: '正在上传',
   handled: (done: number, of: number): string => `共${of}行，已处理${done}行`,
   lost: '现在连不上，导入不受影响。',
   leave: '可以离开本页，回来后会继续显示。',
 
   // What has become of it
-  checked: (faulty: number): string => (faulty ? `已核对，${faulty}行有错误` : '已核对，没有错误'),
+  checked: (faulty: number): string => (faulty ? `已检查，${faulty}行有错误` : '已检查，没有错误'),
   imported: (faulty: number): string => (faulty ? `已导入，${faulty}行除外` : '已导入'),
   refused: (faulty: number): string => `${faulty}行有错误，没有导入`,
   failed: '没有导入完成，登记内容没有改变',
@@ -38,7 +38,7 @@ const zh = {
   stay: '请不要刷新或关闭本页。',
   unanswered: '已提交导入，但没有收到结果',
   unansweredHow:
-    '文件可能已经导入，下面是导入前核对的结果。请重新选择同一份文件核对：已导入的行会算作“原已登记”，不会重复登记。',
+    '文件可能已经导入，下面是导入前检查的结果。请重新选择同一份文件检查：已导入的行会算作“原已登记”，不会重复登记。',
   missing: {
     birthday:
       '文件缺少“身份证号”或“出生日期”列，请补上其中一列。选举和表决的名册只列年满18周岁的居民，所以需要每个人的出生日期。',

@@ -49,6 +49,10 @@ const canSave = computed(
 
 const countOf = (tier: string) => outlines.value.filter(each => each.tier === tier).length
 const matched = computed(() => t.found(countOf('community'), countOf('grid')))
+/** Only grids need an outline; a grid is a place whose parent is in the list too. */
+const missing = computed(() =>
+  (preview.value?.missing ?? []).filter(code => places.value.has(places.value.get(code)?.parent ?? '')),
+)
 const labelOf = (label: string) => label.replace(/^(.*)feature (\d+)$/, (_, layer, n) => t.feature(layer, n))
 const shownName = ({ code, label }: PreviewedOutline) => (code ? nameOf(places.value.get(code)) : labelOf(label))
 function fullName(code: string) {
@@ -135,6 +139,7 @@ function forget() {
     </div>
     <template v-if="preview && outlines.length">
       <div role="status"><h3>{{ matched }}</h3></div>
+      <p v-if="countOf('grid') && !countOf('community')" class="soft">{{ t.onlyGrids }}</p>
       <template v-if="location">
         <p class="soft">{{ preview.meridians.length ? '' : t.lies(whereabouts(...location)) }}{{ t.zoom }}</p>
         <OutlineMap :key="previews" :outlines="drawn" :label="t.map" />
@@ -150,9 +155,9 @@ function forget() {
         </ul>
         <label v-if="unmatched.length < outlines.length" class="tick"><input v-model="leavesUnmatched" type="checkbox">{{ t.leave }}</label>
       </section>
-      <details v-if="preview.missing.length" class="fold">
-        <summary>{{ t.missing(preview.missing.length) }}</summary>
-        <p class="soft">{{ preview.missing.map(fullName).join(' · ') }}</p>
+      <details v-if="missing.length" class="fold">
+        <summary>{{ t.missing(missing.length) }}</summary>
+        <p class="soft">{{ missing.map(fullName).join(' · ') }}</p>
       </details>
     </template>
     <p v-if="sending.busy && !preview" role="status">{{ t.reading }}</p>

@@ -19,7 +19,8 @@ const zh = {
   near: (city: string): string => `${city}一带`,
   away: (city: string, direction: string, km: number): string => `${city}${direction}约${km}公里`,
   directions: ['以北', '东北', '以东', '东南', '以南', '西南', '以西', '西北'],
-  found: (communities: number, grids: number): string => `对应上${communities}个社区、${grids}个网格`,
+  found: (communities: number, grids: number): string =>
+    `对应上${[communities && `${communities}个社区`, grids && `${grids}个网格`].filter(Boolean).join('、') || '0个网格'}`,
   lies: (where: string): string => `位置：${where}。`,
   zoom: '放大地图可以看到更多名称。',
   map: '边界预览',
@@ -33,7 +34,8 @@ const zh = {
   leave: '不导入这些图形，保存其余的',
   far: (name: string, km: number): string => `${name}距本区其他地点约${km}公里，不能保存。请核对文件的坐标和坐标系。`,
   allowFar: '我已核对，位置没有错（本区有飞地，或以前导入的位置有误）',
-  missing: (n: number): string => `保存后还有${n}个社区或网格没有边界`,
+  missing: (n: number): string => `保存后还有${n}个网格没有边界`,
+  onlyGrids: '社区的边界可有可无：按定位判断网格只用网格的边界。',
   save: '保存边界',
   saved: (n: number): string => (n ? `已保存${n}个边界，马上生效。` : '文件与现有边界相同，没有要改的。'),
 }
@@ -60,7 +62,7 @@ const en: typeof zh = {
   away: (city, direction, km) => `about ${km} km ${direction} of ${city}`,
   directions: ['north', 'north-east', 'east', 'south-east', 'south', 'south-west', 'west', 'north-west'],
   found: (communities, grids) =>
-    `Matched: ${communities} ${communities === 1 ? 'community' : 'communities'} and ${grids} ${grids === 1 ? 'grid' : 'grids'}`,
+    `Matched: ${[communities && `${communities} ${communities === 1 ? 'community' : 'communities'}`, grids && `${grids} ${grids === 1 ? 'grid' : 'grids'}`].filter(Boolean).join(' and ') || 'nothing'}`,
   lies: where => `Location: ${where}. `,
   zoom: 'Zoom in to see more names.',
   map: 'Preview of the outlines',
@@ -75,7 +77,8 @@ const en: typeof zh = {
   far: (name, km) =>
     `${name} lies about ${km} km from the district's other places, so the file cannot be saved. Check its coordinates and their system.`,
   allowFar: 'I have checked: the positions are right (the district has an exclave, or earlier positions were wrong)',
-  missing: n => `Communities and grids that will still have no outline: ${n}`,
+  missing: n => `Grids that will still have no outline: ${n}`,
+  onlyGrids: 'Outlines of communities are optional: a position is placed by the outlines of grids alone.',
   save: 'Save the outlines',
   saved: n =>
     n

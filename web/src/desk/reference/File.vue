@@ -117,6 +117,7 @@ function submit() {
           <Additions :communities="found.communities" />
         </template>
         <h3 v-if="counts.others || !counts.places">{{ t.wouldChange(counts.others) }}</h3>
+        <p v-if="found.unused_columns?.length">{{ t.unused(found.unused_columns) }}</p>
         <p v-if="cases">{{ t.touches }}<strong> {{ t.cases(cases) }}</strong></p>
         <Changes :changes="found.others" named />
       </section>

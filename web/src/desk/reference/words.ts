@@ -131,6 +131,8 @@ const zh = {
     [communities && `${communities} 个社区`, grids && `${grids} 个网格`].filter(Boolean).join('、'),
   wouldAdd: (places: string): string => `将新增 ${places}`,
   added: (places: string): string => `已导入 ${places}。`,
+  unused: (columns: string[]): string =>
+    `这些列不会保存：${columns.join('、')}。社区和网格按名称识别，花名册、人员名单和边界文件里也请写名称。`,
   existing: '已有的社区',
   noGrids: '还没有网格',
   comma: '、',
@@ -291,6 +293,8 @@ const en: typeof zh = {
   wouldAdd: places => `${places} would be added`,
   added: places => `${places} imported.`,
   existing: 'on record',
+  unused: columns =>
+    `These columns are not kept: ${columns.join(', ')}. Communities and grids are known by their names, so use those in the roster, the staff list and the outlines too.`,
   noGrids: 'No grids yet',
   comma: ', ',
   coordinatesOf: 'System of longitudes and latitudes',

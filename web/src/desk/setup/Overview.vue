@@ -1,20 +1,27 @@
 <script setup lang="ts">
+import { computed } from 'vue'
+import { read } from '../../api/answers'
+import { url } from '../../api/routes'
 import type { Setup } from '../../api/types'
-import type { Step } from './steps'
+import { overviewOf, type Step } from './steps'
 import './setup.css'
 import Vacancies from './Vacancies.vue'
 import { t } from './words'
 
 /** What to have at hand before the first step, and what to do after the last. */
-defineProps<{ setup: Setup; next: Step | null }>()
+const props = defineProps<{ setup: Setup; next: Step | null }>()
 const emit = defineEmits<{ open: [step: Step] }>()
+
+const cases = read(() => url('/cases', { limit: 1 }), { isPrivate: true })
+const overview = computed(() => overviewOf(props.setup, !!cases.answer.value?.items.length))
 </script>
 
 <template>
   <article class="page">
-    <header><h2>{{ setup.ready ? t.ready : t.welcome }}</h2></header>
+    <header><h2>{{ overview.title }}</h2></header>
     <div class="advice">
-      <p>{{ setup.ready ? t.readyHow : t.welcomeHow }}</p>
+      <p v-if="overview.warning" class="fault">{{ overview.warning }}</p>
+      <p>{{ overview.advice }}</p>
       <Vacancies v-if="setup.ready" :setup="setup" />
       <template v-else>
         <p>{{ t.prepare }}</p>

@@ -1,5 +1,6 @@
 import type { Setup } from '../../api/types'
 import { moment } from '../../words/time'
+import { isLocal } from '../staff'
 import { t } from './words'
 
 export const STEPS = [
@@ -79,4 +80,10 @@ export function nextAfter(step: Step | null, progress: Progress[]): Step | null 
   return (
     [...progress.slice(at), ...progress.slice(0, at)].find(each => !each.isDone && each.step !== step)?.step ?? null
   )
+}
+
+/** Return the overview's heading and advice, and a warning while people wait with slips that they cannot open. */
+export function overviewOf({ ready, invited, site = '' }: Setup, hasCases: boolean) {
+  const [title, advice] = !ready ? [t.welcome, t.welcomeHow] : hasCases ? [t.live, t.liveHow] : [t.ready, t.readyHow]
+  return { title, advice, warning: invited && isLocal(site) ? t.localSlips(site) : '' }
 }

@@ -34,6 +34,10 @@ const zh = {
   ready: '可以请同事登录了',
   readyHow:
     '把邀请单发给工作人员。等他们设好密码，请一位热线或服务中心的同事在“来电登记”里登记第一件事，看它走完上报、分类、处置、反馈、结案、归档六步。运维账号本身不能上报。',
+  live: '已经开通',
+  liveHow: '第一件事已经上报，系统在使用中。',
+  localSlips: (site: string): string =>
+    `在这里生成的邀请单印的是本机地址 ${site}，手机和别的电脑都打不开。请用大家访问的地址打开本系统，到“工作人员”一步重新生成；仍有这条提醒的，请安装人员设置 QIAOTOU_PUBLIC_URL。`,
   allDone: '以后增减社区和分类请到“基础数据”，人员变动请到“账号”。',
   next: (name: string): string => `下一步：${name}`,
   overview: '回到总览',
@@ -144,6 +148,10 @@ const en: typeof zh = {
   ready: 'Ready for your colleagues',
   readyHow:
     'Hand out the invitation slips. Once people have chosen their passwords, ask somebody at the hotline or a service centre to enter a first report under Calls, and watch it go through all six steps. An operator’s account cannot report.',
+  live: 'The district is live',
+  liveHow: 'The first report has been made.',
+  localSlips: site =>
+    `Invitation slips made here carry this computer’s own address, ${site}, which no phone or other computer can open. Open the system at the address that everybody uses, and make them again in the step “Staff”. If this warning stays, ask whoever installed it to set QIAOTOU_PUBLIC_URL.`,
   allDone: 'From here on, change communities and categories under Reference data, and staff under Accounts.',
   next: name => `Next: ${name}`,
   overview: 'Back to the overview',
