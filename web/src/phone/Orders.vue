@@ -13,7 +13,7 @@ import { named, words } from '../words/words'
 import Frame from './Frame.vue'
 import { keepOrders } from './day'
 import Kept from './Kept.vue'
-import LastCompletion from './LastCompletion.vue'
+import LastCompletion from './orders/LastCompletion.vue'
 import Row from './Row.vue'
 
 /** The orders of a department that somebody has to do something about; words find those of the past too. */

@@ -1,16 +1,11 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { entries } from '../outbox/outbox'
-import { since } from '../words/time'
-import { bilingual } from '../words/words'
-import Row from './Row.vue'
+import { entries } from '../../outbox/outbox'
+import { since } from '../../words/time'
+import Row from '../Row.vue'
+import { t } from './words'
 
 /** The order that was last completed on this phone: it has left the list, so this says that its result has arrived. */
-const t = bilingual(
-  { arrived: '办理结果已送达', check: '接下来由网格员到现场核查', lead: '接下来由主办部门办结' },
-  { arrived: 'Your result has arrived', check: 'A grid worker checks it next', lead: 'The lead completes it next' },
-)
-
 const SHOWN_MS = 12 * 3_600_000
 const last = computed(() =>
   entries.value.find(

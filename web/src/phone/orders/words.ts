@@ -1,0 +1,7 @@
+import { bilingual } from '../../words/words'
+
+/** What the list of orders says about a result that was sent. */
+export const t = bilingual(
+  { arrived: '办理结果已送达', check: '接下来由网格员到现场核查', lead: '接下来由主办部门办结' },
+  { arrived: 'Your result has arrived', check: 'A grid worker checks it next', lead: 'The lead completes it next' },
+)
