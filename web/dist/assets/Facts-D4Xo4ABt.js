@@ -1,1 +1,0 @@
-import{Hn as e,In as t,Kn as n,er as r,n as i,nr as a,xr as o,zn as s}from"./index-tcyj3Dsc.js";var c=i(n({__name:`Facts`,props:{items:{}},setup(n){return(i,c)=>(r(),e(`dl`,null,[(r(!0),e(t,null,a(n.items.filter(e=>e[1]),([t,n])=>(r(),e(`div`,{key:t},[s(`dt`,null,o(t),1),s(`dd`,null,o(n),1)]))),128))]))}}),[[`__scopeId`,`data-v-ef15c4ad`]]);export{c as t};

@@ -1,1 +1,0 @@
-import{Bn as e,Kn as t,Wn as n,er as r,lr as i,n as a,vr as o}from"./index-tcyj3Dsc.js";import{t as s}from"./Frame-CtyAU05A.js";import{r as c,t as l}from"./Import-ztD3X-0E.js";var u=a(t({__name:`Imports`,setup(t){return(t,a)=>(r(),e(s,{title:o(c).title},{default:i(()=>[n(l,{class:`import`})]),_:1},8,[`title`]))}}),[[`__scopeId`,`data-v-a665fa9e`]]);export{u as default};

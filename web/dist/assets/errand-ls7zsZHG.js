@@ -1,4 +1,0 @@
-import{t as e}from"./limits-LRMzIWPY.js";import{it as t}from"./index-tcyj3Dsc.js";import{r as n,t as r}from"./time-CDUE2uyB.js";import{n as i}from"./words-62TJfwDU.js";var a=e=>e.split(`
-`).map(e=>e.trim()).filter(Boolean),o=({household:e,about:t,due_on:n,errand:r})=>({household:e,about:t,until:n,scope:r.scope,deputy:r.deputy,originals:r.originals.join(`
-`),copies:r.copies.join(`
-`)}),s=({household:e,about:t,scope:n,deputy:r,until:i,originals:o,copies:s})=>({household:e,about:t.trim(),scope:n.trim(),deputy:r.trim(),until:i,originals:a(o),copies:a(s)}),c=({household:n,about:r,scope:a,deputy:o,until:s})=>[!n&&i.home,e(r,t.about)&&i.matter,e(a,t.scope)&&i.scope,e(o,t.deputy)&&i.deputy,!s&&i.until].flatMap(e=>e||[]);function l({state:e,ended_at:t,lapsed:a,errand:o,due_on:s}){return t?e===`kept`?i.finishedAt(n(t)):i.endedAt(n(t)):a?i.lapsed:o.office?i.withOffice(o.office):i.untilDay(r(s))}export{o as a,l as i,a as n,c as r,s as t};

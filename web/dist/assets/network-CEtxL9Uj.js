@@ -1,1 +1,0 @@
-import{gr as e}from"./index-tcyj3Dsc.js";var t=e(!navigator.onLine);for(let e of[`online`,`offline`])addEventListener(e,()=>t.value=!navigator.onLine);export{t};

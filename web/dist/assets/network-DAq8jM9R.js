@@ -1,0 +1,1 @@
+import{vr as e}from"./index-jp1kxzIL.js";var t=e(!navigator.onLine);for(let e of[`online`,`offline`])addEventListener(e,()=>t.value=!navigator.onLine);export{t};

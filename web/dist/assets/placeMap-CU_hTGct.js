@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/PlaceMap-B7-qlZIt.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index-tcyj3Dsc.js","assets/index-B-Uddt3n.css","assets/source-C7VWj2hd.js","assets/source-ltrEmLwk.css","assets/shapes-J2UzirAO.js","assets/PlaceMap-D5HHPIeG.css"])))=>i.map(i=>d[i]);
-import{Dn as e,En as t,Gn as n}from"./index-tcyj3Dsc.js";var r=n({loader:()=>e(()=>import(`./PlaceMap-B7-qlZIt.js`),__vite__mapDeps([0,1,2,3,4,5,6,7])),errorComponent:()=>t.noMapNow});export{r as t};

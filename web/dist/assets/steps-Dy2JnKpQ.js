@@ -1,1 +1,0 @@
-import{Vt as e,ct as t,dn as n,pn as r}from"./index-tcyj3Dsc.js";function i(i){let a=t({concurrent:!0});async function o(t,o){let s;return await a.run(()=>r(t,{body:o,key:e()}),e=>s=e instanceof n?e.code:`unreachable`),i(),s}return{act:o,sending:a}}export{i as t};
