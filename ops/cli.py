@@ -11,8 +11,6 @@ from typing import Any, NoReturn
 
 import click
 import msgspec
-import psycopg
-import sqlalchemy.exc
 
 from ops.admin import doctor
 from ops.admin.publication import publish
@@ -33,6 +31,7 @@ from ops.commands.recovery import backup, restore
 from ops.commands.reference import commands as reference
 from ops.commands.up import down, up
 from ops.errors import OperatorError
+from ops.failures import UNAVAILABLE, describe
 from ops.parked.unhandled import unhandled_messages_of
 from ops.parked.view import show_open
 from ops.runtime.department_settings import api_url
@@ -43,27 +42,25 @@ from ops.upgrade.postgresql import upgrade_postgresql
 from ops.upgrade.rollout import upgrade
 
 _DAY = click.DateTime(("%Y-%m-%d",))
-_AWAY = (
-    ConnectionRefusedError,
-    psycopg.OperationalError,
-    sqlalchemy.exc.OperationalError,
-)
+# Operators turn to these when something is broken, so no error may end them in a traceback.
+_DIAGNOSES = ("doctor", "status")
 _PASSED_ON = {"ignore_unknown_options": True}
 
 
 class _Group(click.Group):
-    """Prints an OperatorError as a message instead of a traceback, and says when the cell is not running."""
+    """Prints an OperatorError or the failure of a server as a message instead of a traceback."""
 
     def invoke(self, ctx: click.Context) -> Any:
         ctx.meta[HELP] = not {"-h", "--help"}.isdisjoint(ctx.args)
         try:
             return super().invoke(ctx)
-        except OperatorError as error:
-            Display().error(str(error))
-        except _AWAY:
-            Display().error(
-                "The cell is not running; ./qiaotou up starts it, and ./qiaotou status shows more."
-            )
+        except (click.ClickException, click.Abort, click.exceptions.Exit, BrokenPipeError):
+            raise
+        except Exception as error:
+            is_expected = isinstance(error, (OperatorError, *UNAVAILABLE))
+            if not is_expected and ctx.invoked_subcommand not in _DIAGNOSES:
+                raise
+            Display().error(describe(error))
         sys.exit(1)
 
 

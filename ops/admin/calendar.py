@@ -10,6 +10,7 @@ from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.working_calendar import OFFICE_HOURS, Year
 from ops.errors import OperatorError
+from ops.failures import describe
 from ops.runtime.draining import UrlSource
 from services.registry.places.calendar.handlers import load_years
 from services.registry.places.calendar.repository import all_years
@@ -60,9 +61,7 @@ class CellCalendar:
         try:
             yield database
         except OperationalError as error:
-            raise OperatorError(
-                "The database does not accept connections. ./qiaotou up starts the cell."
-            ) from error
+            raise OperatorError(describe(error)) from error
         finally:
             database.close()
 

@@ -16,6 +16,7 @@ from ops import interpreter
 from ops.admin.calendar import CellCalendar
 from ops.cell import SERVICES, Cell
 from ops.errors import OperatorError
+from ops.failures import describe
 from ops.parked.message import format_duration
 from ops.parked.unhandled import unhandled_messages_of
 from ops.ports import is_free
@@ -49,15 +50,24 @@ def examine_machine(folder: Path) -> list[Finding]:
     """Check the machine before a cell is started in this folder."""
     there = next(each for each in folder.absolute().parents if each.exists())
     cell = Finding(GOOD, "cell", f"there is none in {folder}; ./qiaotou up starts one")
-    return [_check_python(), _check_free_space([there]), _check_memory(), _check_packages(), cell]
+    return [*_check_machine(lambda: _check_free_space([there])), cell]
 
 
 def examine(cell: Cell) -> list[Finding]:
     """Check the machine and, as far as possible, the cell."""
-    found = [_check_python(), check_disk(cell), _check_memory(), _check_packages()]
-    running = Supervisor(cell).is_running()
-    found.extend(_check_running_cell(cell) if running else _check_stopped_cell(cell))
+    found = _check_machine(lambda: check_disk(cell))
+    try:
+        running = Supervisor(cell).is_running()
+        # `extend` keeps the findings that came before an error.
+        found.extend(_check_running_cell(cell) if running else _check_stopped_cell(cell))
+    except Exception as error:  # noqa: BLE001 - whatever is broken is a finding
+        found.append(Finding(BAD, "cell", describe(error)))
     return found
+
+
+def _check_machine(disk: Callable[[], Finding]) -> list[Finding]:
+    checks = {"Python": _check_python, "disk": disk, "memory": _check_memory, "packages": _check_packages}
+    return [_run_check(about, check) for about, check in checks.items()]
 
 
 def _check_python() -> Finding:
@@ -150,8 +160,8 @@ def _check_running_cell(cell: Cell) -> Iterator[Finding]:
 def _run_check(about: str, check: Callable[[], Finding]) -> Finding:
     try:
         return check()
-    except (OperatorError, psycopg.OperationalError) as error:
-        return Finding(BAD, about, str(error).strip())
+    except Exception as error:  # noqa: BLE001 - whatever is broken is a finding
+        return Finding(BAD, about, describe(error))
 
 
 def _check_broker_users(servers: Servers) -> Finding:
@@ -227,6 +237,7 @@ def check_dead_letters(found: dict[str, int]) -> Finding:
 def _check_lag(servers: Servers, service: str) -> Finding:
     about = f"{service} lag"
     with psycopg.connect(servers.databases.url(service), connect_timeout=5) as connection:
+        connection.execute("SET LOCAL lock_timeout = '5s'")
         unsent, oldest_s = connection.execute(_OUTBOX).fetchone() or (0, 0)
         state = connection.execute(INBOX_STATE.encode()).fetchone() or (0,) * 5
     waiting, parked, parked_s, held, held_s = state

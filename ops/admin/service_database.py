@@ -15,6 +15,7 @@ from contracts.envelope import uuid7
 from contracts.errors import CODES
 from contracts.vocabulary import Role
 from ops.errors import OperatorError
+from ops.failures import describe
 
 # Whoever can run a command has all data of the cell; histories name them as `system`.
 AT_THE_MACHINE = Principal(subject=SYSTEM, roles=frozenset({SYSTEM, Role.OPERATOR}))
@@ -36,7 +37,7 @@ def service_database(databases: DatabaseUrls, service: str) -> Iterator[Database
     except Refusal as refusal:
         raise OperatorError(_describe_refusal(refusal)) from refusal
     except OperationalError as error:
-        raise OperatorError("The cell is not running; ./qiaotou up starts it.") from error
+        raise OperatorError(describe(error)) from error
     finally:
         database.close()
 

@@ -78,7 +78,7 @@ class Display:
             table.add_row(
                 _STATE_SIGNS.get(each.state, "[red]○[/red]"),
                 each.name,
-                each.state if not each.detail else f"{each.state} ({each.detail})",
+                each.state if not each.detail else f"{each.state} ({escape(each.detail)})",
                 each.address,
                 str(each.pid or ""),
                 _format_start_time(each.since),

@@ -12,6 +12,7 @@ import psycopg
 
 from chassis.bus.nodes import node_urls
 from ops.cell import Cell
+from ops.failures import describe
 from ops.ports import LOOPBACK, is_listening
 from ops.process_counts import GATEWAY, kind_of
 from ops.runtime.supervision import ProcessInfo, Supervisor
@@ -126,16 +127,23 @@ def _build_component(
     process = processes.get(name)
     if processes and process is None:
         # A server that the cell does not manage.
-        healthy, detail = probe()
+        healthy, detail = _run_probe(probe)
         return Component(name=name, state=OK if healthy else FAILING, address=address, detail=detail)
     if process is None or not process.pid:
         described = process.description if process else ""
         return Component(name=name, state=STOPPED, address=address, detail=described)
-    healthy, detail = probe()
+    healthy, detail = _run_probe(probe)
     state = OK if healthy else STARTING if process.statename == "STARTING" else FAILING
     return Component(
         name=name, state=state, address=address, pid=process.pid, since=process.start, detail=detail
     )
+
+
+def _run_probe(probe: Callable[[], tuple[bool, str]]) -> tuple[bool, str]:
+    try:
+        return probe()
+    except Exception as error:  # noqa: BLE001 - the other components must still be shown
+        return False, describe(error)
 
 
 def _probe_database(servers: Servers) -> tuple[bool, str]:

@@ -120,9 +120,17 @@ class RabbitNode:
     def ctl(self, *arguments: str, timeout_s: float = 60) -> str:
         """Run rabbitmqctl for this node and return its output. Raises: OperatorError."""
         until = time.monotonic() + timeout_s
-        done = self._run_ctl(arguments, timeout_s)
-        while done.returncode and self._is_still_starting(done.stderr) and time.monotonic() < until:
+        try:
             done = self._run_ctl(arguments, timeout_s)
+            while done.returncode and self._is_still_starting(done.stderr) and time.monotonic() < until:
+                done = self._run_ctl(arguments, timeout_s)
+        except subprocess.TimeoutExpired as error:
+            raise OperatorError(
+                f"rabbitmqctl {arguments[0]} did not answer within {timeout_s:.0f} s: the broker hangs, or "
+                f"the machine is overloaded. See {self._cell.logs / 'rabbitmq.log'}."
+            ) from error
+        except OSError as error:
+            raise OperatorError(f"rabbitmqctl cannot be run: {error}.") from error
         if done.returncode != 0:
             raise OperatorError(f"rabbitmqctl {arguments[0]}: {done.stderr.strip() or done.stdout.strip()}")
         return done.stdout
