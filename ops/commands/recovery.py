@@ -1,5 +1,6 @@
 """`./qiaotou backup` and `./qiaotou restore`."""
 
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 import click
@@ -8,7 +9,7 @@ from ops.cell import Cell
 from ops.commands.common import cell_option, existing_cell, interrupt_on_sigterm
 from ops.errors import OperatorError
 from ops.recovery import backup as cell_backup
-from ops.recovery import keys
+from ops.recovery import keys, series
 from ops.recovery import restore as cell_restore
 from ops.recovery.manifest import Manifest
 from ops.recovery.rollback import RollbackResult
@@ -30,16 +31,39 @@ _MIB = 2**20
     type=_FILE,
     help="File for the secrets of the cell, in another place than the data.",
 )
+@click.option(
+    "--into", type=_FOLDER, help="Instead of OUT: add a backup to this folder, and delete old ones."
+)
+@click.option(
+    "--keep-days",
+    type=click.IntRange(min=1, max=36_500),
+    help=f"With --into: delete backups that are older.  [default: {series.KEEP_DAYS}]",
+)
 @click.option("--verify", is_flag=True, help="Check the backup in OUT instead, with --keys also its seal.")
 @click.option("--during-votes", is_flag=True, help="Make a backup even while a secret vote is running.")
 def backup(
-    folder: Path, out: Path | None, keys_file: Path | None, *, verify: bool, during_votes: bool
+    folder: Path,
+    out: Path | None,
+    keys_file: Path | None,
+    *,
+    into: Path | None,
+    keep_days: int | None,
+    verify: bool,
+    during_votes: bool,
 ) -> None:
     """Write the state of the running cell at one point in time into OUT, a folder that does not exist yet.
 
-    Without OUT, only write the copy of its secrets.
+    Without OUT or --into, only write the copy of its secrets.
     """
     display = Display()
+    if into is not None:
+        if out is not None or verify:
+            raise OperatorError(
+                "Name either OUT or --into FOLDER. --verify checks one backup: name it as OUT."
+            )
+        out = _next_in_series(into, keys_file)
+    elif keep_days is not None:
+        raise OperatorError("--keep-days belongs to --into FOLDER.")
     if out is None:
         _copy_secrets(existing_cell(folder), keys_file, display)
         return
@@ -60,6 +84,8 @@ def backup(
             f"Store {keys_file} in another place than {out}: together they reveal all personal data."
         )
     _show_manifest(found, display)
+    if into is not None:
+        _prune(existing_cell(folder), into, display, days=keep_days or series.KEEP_DAYS)
 
 
 @click.command("restore")
@@ -111,6 +137,21 @@ def restore(
     if restored.without_file:
         display.error(f"{restored.without_file} uploads have no file: the backup does not contain them.")
     display.print("Start the cell with ./qiaotou up.")
+
+
+def _next_in_series(into: Path, keys_file: Path | None) -> Path:
+    if keys_file is not None and keys_file.resolve().is_relative_to(into.resolve()):
+        raise OperatorError(f"The keys must not be stored with the data: name a file outside of {into}.")
+    return series.next_folder(into, now=datetime.now(UTC))
+
+
+def _prune(cell: Cell, into: Path, display: Display, *, days: int) -> None:
+    with cell.locked("backup"):
+        old = series.prune(
+            into, keep=timedelta(days=days), seal=cell.secret(keys.SEAL), now=datetime.now(UTC)
+        )
+    for each in old:
+        display.print(f"Deleted {each}, which was older than {days} days.")
 
 
 def _copy_secrets(cell: Cell, keys_file: Path | None, display: Display) -> None:
