@@ -11,16 +11,17 @@ import msgspec
 from demo.http_client import RefusedError
 from demo.report import DemoReport
 from demo.runs import run_half_year, run_one_day
-from ops.cell import REPOSITORY, Cell
+from ops.cell import Cell
 from ops.commands.common import ignore_interrupts, interrupt_on_sigterm
 from ops.errors import OperatorError
+from ops.installation import COMMAND, as_typed, data_folder, shown
 from ops.runtime.department_settings import api_url
 from ops.runtime.display import Display
 from ops.runtime.mode import refuse_production
 from ops.runtime.processes import STOP_STAGES
 from ops.runtime.supervision import Supervisor
 
-FOLDER = REPOSITORY / "var" / "demo"
+FOLDER = data_folder() / "demo"
 DEFAULT_SEED = 2012
 
 
@@ -48,7 +49,7 @@ DEFAULT_SEED = 2012
     "folder",
     type=click.Path(file_okay=False, path_type=Path),
     default=FOLDER,
-    help="Folder of the cell, var/demo by default. Its data are deleted first.",
+    help=f"Folder of the cell, {shown(FOLDER)} by default. Its data are deleted first.",
 )
 def main(
     seed: int,
@@ -69,7 +70,7 @@ def main(
     try:
         refuse_production(Cell(folder), "the demo, which deletes all data first")
     except OperatorError as error:
-        sys.exit(str(error))
+        sys.exit(as_typed(str(error)))
     report: DemoReport | None = None
     leave_running = False
     try:
@@ -80,7 +81,7 @@ def main(
                 report = run_half_year(folder, display, seed=seed, scale=scale, reform=reform)
         leave_running = keep
     except (OperatorError, RefusedError) as error:
-        sys.exit(str(error))
+        sys.exit(as_typed(str(error)))
     finally:
         if not leave_running:
             ignore_interrupts()
@@ -104,4 +105,4 @@ def _print_logins_and_commands(cell: Cell, display: Display) -> None:
 
 
 if __name__ == "__main__":
-    main(prog_name="./qiaotou demo")
+    main(prog_name=f"{COMMAND} demo")

@@ -14,13 +14,13 @@ from pathlib import Path
 
 import msgspec
 
-from ops import ports
+from ops import installation, ports
 from ops.errors import OperatorError
 from ops.files import replace_private
 from ops.process_counts import names_of
 
-REPOSITORY = Path(__file__).resolve().parents[1]
-DEFAULT_FOLDER = REPOSITORY / "var" / "cell"
+REPOSITORY = installation.ROOT
+DEFAULT_FOLDER = installation.data_folder() / "cell"
 TEST_FOLDER = REPOSITORY / "var" / "test"
 
 SERVICES = ("registry", "intake", "dispatch", "governance", "notify")

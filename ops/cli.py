@@ -32,6 +32,7 @@ from ops.commands.reference import commands as reference
 from ops.commands.up import down, up
 from ops.errors import OperatorError
 from ops.failures import UNAVAILABLE, describe
+from ops.installation import COMMAND, IS_CHECKOUT
 from ops.parked.unhandled import unhandled_messages_of
 from ops.parked.view import show_open
 from ops.runtime.department_settings import api_url
@@ -66,8 +67,23 @@ class _Group(click.Group):
 
 def _exec_module(name: str, arguments: Sequence[str]) -> NoReturn:
     """Replace this process with a module of the project, which then receives Ctrl-C and stops its cell."""
-    os.chdir(REPOSITORY)
-    os.execv(sys.executable, [sys.executable, "-m", name, *arguments])  # noqa: S606
+    if not (REPOSITORY / name.partition(".")[0]).is_dir():
+        raise OperatorError("This command is for developers. Run it in a checkout of the source.")
+    launcher = str(REPOSITORY / "ops" / "launcher.py")
+    os.execv(sys.executable, [sys.executable, "-P", launcher, name, *arguments])  # noqa: S606
+
+
+def _exec_devtools(name: str, arguments: Sequence[str]) -> NoReturn:
+    """Run a developer's tool at the top of the checkout; arguments that are paths keep their meaning."""
+    if Path.cwd() != REPOSITORY:
+        arguments = [str(Path.cwd() / each) if _is_test_path(each) else each for each in arguments]
+        os.chdir(REPOSITORY)
+    _exec_module(name, arguments)
+
+
+def _is_test_path(argument: str) -> bool:
+    path = Path(argument.partition("::")[0]).resolve()
+    return path.is_relative_to(REPOSITORY / "tests") and path.exists()
 
 
 @click.group(cls=_Group, context_settings={"help_option_names": ["-h", "--help"]})
@@ -85,7 +101,7 @@ def main() -> None:
 )
 @click.option(
     "--programs",
-    type=click.Path(file_okay=False, exists=True, path_type=Path),
+    type=click.Path(file_okay=False, exists=True, resolve_path=True, path_type=Path),
     help="With --postgresql: the folder with the programs of the old version.",
 )
 def upgrade_(folder: Path, *, dry_run: bool, postgresql: bool, programs: Path | None) -> None:
@@ -129,28 +145,28 @@ def doctor_(folder: Path) -> None:
     sys.exit(1 if any(finding.verdict == doctor.BAD for finding in findings) else 0)
 
 
-@main.command()
+@main.command(hidden=not IS_CHECKOUT)
 def check() -> None:
     """Run the linter, type checks, import rules, checks of generated documents, and unit tests."""
-    _exec_module("devtools", ["check"])
+    _exec_devtools("devtools", ["check"])
 
 
-@main.command(context_settings=_PASSED_ON)
+@main.command(context_settings=_PASSED_ON, hidden=not IS_CHECKOUT)
 @click.option("--all", "everything", is_flag=True, help="Include the slow tests.")
 @click.argument("arguments", nargs=-1, type=click.UNPROCESSED)
 def test(arguments: tuple[str, ...], *, everything: bool) -> None:
     """Run the tests in a cell of their own; ARGUMENTS are passed on to pytest, e.g. paths."""
-    _exec_module("devtools", ["test-all" if everything else "test", *arguments])
+    _exec_devtools("devtools", ["test-all" if everything else "test", *arguments])
 
 
-@main.command(context_settings=_PASSED_ON, add_help_option=False)
+@main.command(context_settings=_PASSED_ON, add_help_option=False, hidden=not IS_CHECKOUT)
 @click.argument("arguments", nargs=-1, type=click.UNPROCESSED)
 def bench(arguments: tuple[str, ...]) -> None:
     """Measure throughput, latency and CPU time."""
     _exec_module("bench", arguments)
 
 
-@main.command(context_settings=_PASSED_ON, add_help_option=False)
+@main.command(context_settings=_PASSED_ON, add_help_option=False, hidden=not IS_CHECKOUT)
 @click.argument("arguments", nargs=-1, type=click.UNPROCESSED)
 def fault(arguments: tuple[str, ...]) -> None:
     """Inject faults into a cell under load, and check that no report is lost."""
@@ -164,11 +180,18 @@ def demo(arguments: tuple[str, ...]) -> None:
     _exec_module("demo", arguments)
 
 
-@main.command(context_settings=_PASSED_ON, add_help_option=False)
+@main.command(context_settings=_PASSED_ON, add_help_option=False, hidden=not IS_CHECKOUT)
 @click.argument("arguments", nargs=-1, type=click.UNPROCESSED)
 def web(arguments: tuple[str, ...]) -> None:
     """Build the web client; --check only compares the committed files with the source."""
-    _exec_module("devtools.web", arguments)
+    _exec_devtools("devtools.web", arguments)
+
+
+@main.command(context_settings=_PASSED_ON, add_help_option=False, hidden=True)
+@click.argument("arguments", nargs=-1, type=click.UNPROCESSED)
+def container(arguments: tuple[str, ...]) -> None:
+    """Run a process of docker-compose.yml."""
+    _exec_module("ops.container", arguments)
 
 
 @main.group()
@@ -185,8 +208,8 @@ def people(context: click.Context, folder: Path) -> None:
 def rotate_key(cell: Cell) -> None:
     """Create a new encryption key, which is used from the next start on."""
     version = cell.rotate_sealing_key()
-    click.echo(f"Key {version} is used from the next start on: ./qiaotou down, then ./qiaotou up.")
-    click.echo("Update the copy of the keys: ./qiaotou backup --keys FILE.")
+    click.echo(f"Key {version} is used from the next start on: {COMMAND} down, then {COMMAND} up.")
+    click.echo(f"Update the copy of the keys: {COMMAND} backup --keys FILE.")
     click.echo("Existing records are encrypted with it in the background, a thousand persons a minute.")
 
 

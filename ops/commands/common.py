@@ -9,6 +9,7 @@ import click
 
 from ops.cell import DEFAULT_FOLDER, Cell
 from ops.errors import OperatorError
+from ops.installation import shown
 
 HELP = "qiaotou.help"
 F = TypeVar("F", bound=Callable[..., Any])
@@ -22,7 +23,7 @@ def cell_option(function: F) -> F:
         type=click.Path(file_okay=False, path_type=Path),
         default=DEFAULT_FOLDER,
         envvar="QIAOTOU_FOLDER",
-        help="Folder of the cell, var/cell by default.",
+        help=f"Folder of the cell, {shown(DEFAULT_FOLDER)} by default.",
     )(function)
 
 

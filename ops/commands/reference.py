@@ -14,6 +14,7 @@ from contracts.registry.views.outlines import MERIDIANS_DEG, Coordinates
 from contracts.registry.views.reference import ChangedField, ReferenceChange, ReferenceKind
 from ops.admin.reference import ReferenceAdmin
 from ops.commands.common import cell_option, existing_cell, is_help
+from ops.installation import COMMAND
 from ops.runtime.display import Display
 from ops.servers.servers import Servers
 
@@ -125,7 +126,7 @@ def export(admin: ReferenceAdmin, table: str, path: Path) -> None:
     """Write the present categories, departments or places to FILE (CSV), to change and import them."""
     # Excel recognises UTF-8 by its byte order mark.
     path.write_text(admin.table(_TABLES[table]), encoding="utf-8-sig", newline="")
-    click.echo(f"{path} can be changed in a spreadsheet: ./qiaotou reference import {path} --dry-run")
+    click.echo(f"{path} can be changed in a spreadsheet: {COMMAND} reference import {path} --dry-run")
 
 
 def _changes_table(found: Iterable[ReferenceChange]) -> tuple[tuple[str, ...], list[tuple[str, ...]]]:

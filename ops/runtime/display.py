@@ -13,6 +13,7 @@ from rich.console import Console
 from rich.markup import escape
 from rich.table import Table
 
+from ops.installation import as_typed
 from ops.runtime.status import Component
 from services.registry.demo import PASSWORD
 
@@ -54,20 +55,20 @@ class Display:
 
     def print(self, text: str = "") -> None:
         """Print a line."""
-        self.console.print(text)
+        self.console.print(as_typed(text))
 
     def warning(self, text: str) -> None:
         """Print something that the operator should know."""
-        self.console.print(f"[yellow]![/yellow] {escape(text)}")
+        self.console.print(f"[yellow]![/yellow] {escape(as_typed(text))}")
 
     def error(self, text: str) -> None:
         """Print what is wrong and what to do about it."""
-        self.console.print(f"[red]✗[/red] {escape(text)}")
+        self.console.print(f"[red]✗[/red] {escape(as_typed(text))}")
 
     def finding(self, verdict: str, about: str, text: str) -> None:
         """Print the result of one check."""
         sign = _VERDICT_SIGNS.get(verdict, "[red]✗[/red]")
-        self.console.print(f"{sign} {about:<18} {escape(text)}")
+        self.console.print(f"{sign} {about:<18} {escape(as_typed(text))}")
 
     def components(self, components: Sequence[Component]) -> None:
         """Print the state of every component."""
