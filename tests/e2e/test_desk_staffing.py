@@ -44,6 +44,8 @@ def test_a_department_added_in_the_browser_works_without_a_queue(
         check(page)
         page.get_by_role("button", name="导入1人").click()
         page.get_by_role("button", name="打印1张邀请单").wait_for()
+        # Unlike a person, Playwright would hand a file to a disabled field.
+        expect(page.get_by_label("工作人员名单")).to_be_enabled()
         page.get_by_label("工作人员名单").set_input_files(file | {"buffer": CORRECTED.encode()})
         page.get_by_role("checkbox", name=LOGIN).check()
         check(page)

@@ -1,7 +1,16 @@
 import { bilingual } from '../../words/words'
 
+const zh = {
+  arrived: '办理结果已送达',
+  check: '接下来由网格员到现场核查',
+  lead: '接下来由主办部门办结',
+}
+
+const en: typeof zh = {
+  arrived: 'Your result has arrived',
+  check: 'A grid worker checks it next',
+  lead: 'The lead completes it next',
+}
+
 /** What the list of orders says about a result that was sent. */
-export const t = bilingual(
-  { arrived: '办理结果已送达', check: '接下来由网格员到现场核查', lead: '接下来由主办部门办结' },
-  { arrived: 'Your result has arrived', check: 'A grid worker checks it next', lead: 'The lead completes it next' },
-)
+export const t = bilingual(zh, en)
