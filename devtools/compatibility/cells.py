@@ -26,6 +26,8 @@ _THIN = (
     "DELETE FROM ownership WHERE person_id NOT IN (SELECT person_id FROM residence)",
     "DELETE FROM person WHERE person_id NOT IN (SELECT person_id FROM residence)",
 )
+# pg_dump writes it, and older servers do not know the setting.
+_SINCE_17 = b"SET transaction_timeout = 0;\n"
 _TRANSACTION = "SELECT pg_current_xact_id()::text"
 # SQL brings no transaction ids along, and figures follow the timeline by them.
 _GO_ON = "DO $$ BEGIN WHILE pg_current_xact_id() <= '{}'::xid8 LOOP COMMIT; END LOOP; END $$"
@@ -86,8 +88,10 @@ def _load_snapshot(cell: Cell, folder: Path, state: _State) -> None:
     databases = Servers(cell).databases
     databases.create()
     for service in DATABASES:
+        dump = _dump_path(folder, service)
+        dump.write_bytes(dump.read_bytes().replace(_SINCE_17, b"", 1))
         options = ("--quiet", "--no-psqlrc", "--output=/dev/null", "--set=ON_ERROR_STOP=1")
-        _run_postgres_tool(cell, "psql", service, *options, f"--file={_dump_path(folder, service)}")
+        _run_postgres_tool(cell, "psql", service, *options, f"--file={dump}")
     with psycopg.connect(databases.url("registry"), autocommit=True) as connection:
         connection.execute(_GO_ON.format(state.transaction).encode())
     ahead = state.at - datetime.now(UTC)

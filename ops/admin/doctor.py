@@ -107,7 +107,7 @@ def _check_memory() -> Finding:
 
 
 def _check_packages() -> Finding:
-    if absent := debian.missing(broker=True):
+    if absent := debian.missing(broker=True, database=True):
         text = f"not installed: {', '.join(absent)}; ./qiaotou up installs them where it may"
         return Finding(WARN, "packages", text)
     if without := debian.missing_optional():

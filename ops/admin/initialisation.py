@@ -65,7 +65,7 @@ class Initialisation:
             self._cell = Cell(self._cell.folder)
         self._cell.save_mode(mode.PRODUCTION)
         given = save_servers(self._cell)
-        install_packages(self._display, broker="AMQP_URI" not in given)
+        install_packages(self._cell, self._display, given)
         if "DATABASE_URL" not in given:
             end_processes(self._cell.folder)
             self._cell.replace_taken_ports()

@@ -96,12 +96,12 @@ def check_files(folder: Path, manifest: Manifest) -> None:
             raise OperatorError(f"The backup is damaged: {name} does not match the manifest.")
 
 
-def check_compatible(manifest: Manifest, *, postgres: int) -> None:
-    """Check that this machine can read the database files. Raises: OperatorError."""
-    if (manifest.postgres, manifest.machine) != (postgres, platform.machine()):
+def check_machine(manifest: Manifest) -> None:
+    """Check that this kind of machine can read the database files. Raises: OperatorError."""
+    if manifest.machine != platform.machine():
         raise OperatorError(
-            f"The backup was made by PostgreSQL {manifest.postgres} on {manifest.machine}, and cannot "
-            f"be read by PostgreSQL {postgres} on {platform.machine()}."
+            f"The backup was made on {manifest.machine}, and cannot be read by PostgreSQL on "
+            f"{platform.machine()}."
         )
 
 

@@ -22,8 +22,10 @@ from ops.runtime.display import Display
 from ops.runtime.processes import environment
 from ops.runtime.startup import check_restore_complete, migrate, restore_marker
 from ops.runtime.supervision import Supervisor
+from ops.servers import debian
 from ops.servers.databases import migrations_of
 from ops.servers.postgres import PostgresServer
+from ops.servers.postgres_programs import OTHER_SOURCES
 from ops.servers.servers import Servers, save_servers, saved_servers, servers_from_environment
 
 # Recovery reads every file once to make it durable.
@@ -182,9 +184,22 @@ def check_backup(cell: Cell, folder: Path, keys_file: Path) -> tuple[Manifest, K
             "database with its own tools, then the media and the secrets, then run ./qiaotou restore "
             "--after-database. See docs/operator/backup.md."
         )
-    manifest.check_compatible(found, postgres=PostgresServer(cell).major())
+    manifest.check_machine(found)
     manifest.check_files(folder, found)
+    _provide_servers(cell, found.postgres)
     return found, held
+
+
+def _provide_servers(cell: Cell, major: int) -> None:
+    """Install the servers that a backup needs, where they are missing. Raises: OperatorError."""
+    postgres = PostgresServer(cell, major=major)
+    broker = "AMQP_URI" not in servers_from_environment()
+    debian.install_missing(broker=broker, database=postgres.find_programs() is None)
+    if postgres.find_programs() is None:
+        raise OperatorError(
+            f"The backup was made by PostgreSQL {major}, and cannot be read by PostgreSQL of another "
+            f"version. Install Debian's postgresql-{major}. {OTHER_SOURCES}"
+        )
 
 
 def check_cell_is_empty(cell: Cell) -> None:

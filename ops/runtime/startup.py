@@ -2,7 +2,7 @@
 
 import shutil
 import time
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 
 from ops.cell import DATABASES, SERVICES, Cell
@@ -21,6 +21,7 @@ from ops.runtime.status import is_healthy
 from ops.runtime.supervision import Supervisor
 from ops.servers import debian, prometheus
 from ops.servers.department_queues import retire_shared_replies
+from ops.servers.postgres import PostgresServer
 from ops.servers.servers import Servers, save_servers, servers_from_environment
 
 REFERENCE_S = 60
@@ -58,7 +59,7 @@ class Startup:
         self._clean_up()
         self._cell.save_mode(self._mode)
         given = save_servers(self._cell)
-        install_packages(self._display, broker="AMQP_URI" not in given)
+        install_packages(self._cell, self._display, given)
         servers = Servers(self._cell)
         with self._display.stage("Configuring servers"):
             ours = applications(self._cell, servers, mode=self._mode, wiring=self._wiring)
@@ -155,11 +156,16 @@ def _keep_waiting() -> None:
     """Do nothing: the startup check for an external server, whose process cannot be inspected."""
 
 
-def install_packages(display: Display, *, broker: bool) -> None:
-    """Install missing Debian packages. Raises: OperatorError if a required one cannot be installed."""
-    if debian.missing(broker=broker):
+def install_packages(cell: Cell, display: Display, given: Mapping[str, str]) -> None:
+    """Install missing Debian packages, but no servers of which `given` names others.
+
+    Raises: OperatorError if a required one cannot be installed.
+    """
+    broker = "AMQP_URI" not in given
+    database = "DATABASE_URL" not in given and PostgresServer(cell).find_programs() is None
+    if debian.missing(broker=broker, database=database):
         with display.stage("Installing Debian packages"):
-            debian.install_missing(broker=broker)
+            debian.install_missing(broker=broker, database=database)
     if debian.missing_optional():
         with display.stage("Looking for optional packages"):
             absent = debian.install_optional()

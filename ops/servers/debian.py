@@ -1,4 +1,4 @@
-"""Installs Debian packages without starting the services that they contain."""
+"""Installs Debian packages without starting the services that they contain, now or at boot."""
 
 import ctypes.util
 import os
@@ -10,16 +10,23 @@ from contextlib import contextmanager, suppress
 from pathlib import Path
 
 from ops.errors import OperatorError
+from ops.servers import postgres_programs
 from ops.servers.rabbitmq import server_script
 
 RABBITMQ, LIBMAGIC, PROMETHEUS, FFMPEG = "rabbitmq-server", "libmagic1", "prometheus", "ffmpeg"
-FAKETIME, NGINX = "faketime", "nginx-light"
+POSTGRESQL, FAKETIME, NGINX = "postgresql", "faketime", "nginx-light"
 # Where Debian puts servers; an ordinary user's PATH has it not.
 SERVERS = "/usr/sbin"
 CHROMIUM, HEADLESS_SHELL, FONTS = "chromium", "chromium-headless-shell", "fonts-noto-cjk"
 _LOCKED, _LOCK_WAIT_S, _LOCK_PAUSE_S = "Could not get lock", 300, 1.0
 _POLICY = Path("/usr/sbin/policy-rc.d")
 _REFUSE = "#!/bin/sh\n# Present only while ./qiaotou installs a package: start no service.\nexit 101\n"
+_UNITS = Path("/etc/systemd/system")
+_SERVER_UNITS = ("postgresql", "rabbitmq-server", "epmd", "prometheus", "nginx")
+NO_POSTGRESQL = (
+    f"PostgreSQL {postgres_programs.OLDEST} or later is not installed. Install it (sudo apt-get "
+    f"install postgresql), or set DATABASE_URL.\n{postgres_programs.OTHER_SOURCES}"
+)
 _NO_RABBITMQ = (
     "RabbitMQ is not installed. Install Debian's package (sudo apt-get install rabbitmq-server), or run\n"
     "  docker run -d -p 5672:5672 -p 15672:15672 rabbitmq:4.2-management\n"
@@ -41,9 +48,11 @@ _NO_CHROMIUM = (
 _NO_FFMPEG = "ffmpeg, without which videos are refused, is not installed: sudo apt-get install ffmpeg"
 
 
-def missing(*, broker: bool) -> dict[str, str]:
+def missing(*, broker: bool, database: bool = False) -> dict[str, str]:
     """Return the required packages that are not installed, each with advice."""
     absent = {}
+    if database and not postgres_programs.installed():
+        absent[POSTGRESQL] = NO_POSTGRESQL
     if broker and server_script() is None:
         absent[RABBITMQ] = _NO_RABBITMQ
     if ctypes.util.find_library("magic") is None:
@@ -76,9 +85,9 @@ def nginx() -> str | None:
     return shutil.which("nginx") or shutil.which("nginx", path=SERVERS)
 
 
-def install_missing(*, broker: bool) -> None:
+def install_missing(*, broker: bool, database: bool = False) -> None:
     """Install the required packages. Raises: OperatorError."""
-    _install(lambda: missing(broker=broker))
+    _install(lambda: missing(broker=broker, database=database))
 
 
 def install_optional() -> dict[str, str]:
@@ -111,9 +120,12 @@ def _install(look: Callable[[], dict[str, str]]) -> None:
     root = _root_command_prefix()
     if root is None or shutil.which("apt-get") is None:
         raise OperatorError("\n".join(absent.values()))
-    with _no_service_starts(root):
-        _run([*root, "apt-get", "update", "-q"])
-        _run([*root, "apt-get", "install", "-q", "-y", "--no-install-recommends", *absent])
+    try:
+        with _no_service_starts(root), _no_server_is_enabled(root):
+            _run([*root, "apt-get", "update", "-q"])
+            _run([*root, "apt-get", "install", "-q", "-y", "--no-install-recommends", *absent])
+    except OperatorError as error:
+        raise OperatorError("\n".join([f"{error}\n", *absent.values()])) from error
     if still := look():
         raise OperatorError("\n".join(still.values()))
 
@@ -142,6 +154,23 @@ def _no_service_starts(root: list[str]) -> Iterator[None]:
         _run([*root, "rm", "-f", str(_POLICY)])
 
 
+@contextmanager
+def _no_server_is_enabled(root: list[str]) -> Iterator[None]:
+    """Disable the servers that an installation enables at boot; those that were enabled before stay so."""
+    before = _enabled_servers()
+    try:
+        yield
+    finally:
+        if links := sorted(_enabled_servers() - before):
+            # What `systemctl disable` does; a container has the links but not that program.
+            _run([*root, "rm", "-f", *map(str, links)])
+
+
+def _enabled_servers() -> set[Path]:
+    """Return the links by which systemd starts servers at boot."""
+    return {link for link in _UNITS.glob("*.wants/*") if link.stem in _SERVER_UNITS}
+
+
 def _run(command: list[str]) -> None:
     """Run a command, and wait for another installation that holds the lock. Raises: OperatorError."""
     environment = os.environ | {"DEBIAN_FRONTEND": "noninteractive", "LC_ALL": "C"}
@@ -154,5 +183,5 @@ def _run(command: list[str]) -> None:
             return
         said = (done.stderr or done.stdout).strip()[-800:]
         if _LOCKED not in said or time.monotonic() > give_up_at:
-            raise OperatorError(f"{' '.join(command)} failed:\n{said}\n\n{_NO_RABBITMQ}")
+            raise OperatorError(f"{' '.join(command)} failed:\n{said}")
         time.sleep(_LOCK_PAUSE_S)

@@ -56,7 +56,11 @@ def server_script() -> Path | None:
     if script.exists():
         return script
     found = shutil.which("rabbitmq-server")
-    return Path(found).resolve() if found else None
+    if found is None:
+        return None
+    # conda-forge links to a wrapper beside the script, which leaves the node's folder.
+    linked = Path(found).resolve()
+    return linked.with_name(script.name) if linked.with_name(script.name).exists() else linked
 
 
 class RabbitNode:

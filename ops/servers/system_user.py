@@ -37,6 +37,14 @@ def unprivileged_user(*preferred: str) -> str | None:
     )
 
 
+def owner(path: Path) -> str | None:
+    """Return the unprivileged user who owns a path, if it exists and this process can act as that user."""
+    try:
+        return path.owner() if is_root() and path.stat().st_uid != 0 else None
+    except (FileNotFoundError, KeyError):
+        return None
+
+
 def can_access(user: str | None, path: Path) -> bool:
     """Return whether a user may enter a folder or run a file."""
     if user is None:

@@ -6,6 +6,7 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import NamedTuple
 
+import psycopg
 from psycopg.conninfo import conninfo_to_dict
 
 from chassis.data.migrate import migrate
@@ -79,8 +80,11 @@ def _run_trial(
             "A secret vote is running: its ballots must not be copied, so governance is not tried."
         )
         return MigrationTrial(service, size_bytes, steps, None)
+    # The server may be one that DATABASE_URL names, and pg_dump has to be of its version.
+    with psycopg.connect(servers.databases.url(service)) as connection:
+        postgres = PostgresServer(cell, major=connection.info.server_version // 10_000)
     with display.stage(f"Migrating a copy of {service}"):
-        seconds = try_on_a_copy(servers.databases, service, PostgresServer(cell).tool)
+        seconds = try_on_a_copy(servers.databases, service, postgres.tool)
     return MigrationTrial(service, size_bytes, steps, seconds)
 
 

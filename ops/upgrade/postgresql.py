@@ -12,10 +12,10 @@ from ops.errors import OperatorError
 from ops.program import as_user, base_environment
 from ops.runtime.display import Display
 from ops.runtime.supervision import Supervisor
+from ops.servers import postgres_programs
 from ops.servers.postgres import SUPERUSER, PostgresServer
 from ops.servers.servers import saved_servers
 
-_SYSTEM = "/usr/lib/postgresql/{major}/bin"
 # Both servers only listen on a socket in the cluster's own folder meanwhile.
 _ACCESS = "local all all trust\n"
 _CHECKSUMS = "Data page checksum version:"
@@ -32,26 +32,30 @@ def upgrade_postgresql(cell: Cell, display: Display, *, programs: Path | None = 
     if "DATABASE_URL" in saved_servers(cell):
         raise OperatorError("This cell's PostgreSQL is the one that DATABASE_URL names. Use its own tools.")
     postgres = PostgresServer(cell)
-    old, new = postgres.data_major, postgres.major()
-    if old is None or old == new:
-        display.print(
-            f"There is nothing to do: PostgreSQL {new} is installed, and the data is of that version."
-        )
+    old = postgres.data_major
+    new = next((each.major for each in postgres_programs.installed(postgres.user)), 0)
+    if old is None or old >= new:
+        display.print("There is nothing to do: no installed PostgreSQL is newer than the cell's data.")
         return
     with display.stage(f"Bringing the data from PostgreSQL {old} to {new}"):
-        kept = convert(postgres, old_programs(old, programs), kept_as=f"data-{old}")
+        kept = convert(
+            PostgresServer(cell, major=new), old_programs(postgres, programs), kept_as=f"data-{old}"
+        )
     display.print(f"./qiaotou up starts the cell. Delete {kept} once everything works.")
 
 
-def old_programs(major: int, given: Path | None) -> Path:
-    """Return the folder with the programs of an old version. Raises: OperatorError if there is none."""
-    folder = given or Path(_SYSTEM.format(major=major))
-    if not (folder / "pg_ctl").exists():
+def old_programs(postgres: PostgresServer, given: Path | None) -> Path:
+    """Return the folder with the programs of the data's version. Raises: OperatorError if there is none."""
+    found = None if given else postgres.find_programs()
+    folder = found.folder if found else given
+    if folder is None or not (folder / "pg_ctl").exists():
+        major = postgres.data_major
         raise OperatorError(
-            f"{folder} has no programs of PostgreSQL {major}. Install Debian's postgresql-{major}, or name "
-            "the folder with --programs: docs/operator/operations.md#a-new-major-version-of-postgresql."
+            f"The programs of PostgreSQL {major} were not found. Install Debian's postgresql-{major}, or "
+            "name their folder with --programs: "
+            "docs/operator/operations.md#a-new-major-version-of-postgresql."
         )
-    return folder
+    return folder.resolve()
 
 
 def convert(postgres: PostgresServer, old: Path, *, kept_as: str) -> Path:
@@ -59,7 +63,7 @@ def convert(postgres: PostgresServer, old: Path, *, kept_as: str) -> Path:
     home = postgres.data.parent
     fresh, kept = home / "data-new", home / kept_as
     has_checksums = _has_checksums(old / "pg_controldata", postgres.data, postgres)
-    postgres.create(fresh, "--data-checksums" if has_checksums else "--no-data-checksums")
+    postgres.create(fresh, checksums=has_checksums)
     for data in (postgres.data, fresh):
         (data / "pg_hba.conf").write_text(_ACCESS)
     done = subprocess.run(

@@ -96,4 +96,4 @@ def test_data_of_another_major_version_is_not_started(cell: Cell) -> None:
     with pytest.raises(OperatorError, match=r"is of PostgreSQL 12, .* upgrade --postgresql"):
         server.prepare()
     with pytest.raises(OperatorError, match="postgresql-12"):
-        old_programs(12, None)
+        old_programs(server, None)

@@ -14,7 +14,9 @@ def machine(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Any:
     """A machine without RabbitMQ, whose commands are written down instead of run."""
     made = _Machine(tmp_path / "policy-rc.d")
     monkeypatch.setattr(debian, "_POLICY", made.policy)
+    monkeypatch.setattr(debian, "_UNITS", tmp_path)
     monkeypatch.setattr(debian, "_run", made.run)
+    monkeypatch.setattr("ops.servers.postgres_programs.installed", lambda: made.postgresql)
     monkeypatch.setattr(debian, "_root_command_prefix", lambda: made.root)
     monkeypatch.setattr(debian, "server_script", lambda: made.script)
     monkeypatch.setattr("ctypes.util.find_library", lambda _name: "libmagic.so.1")
@@ -29,6 +31,9 @@ class _Machine:
         self.script: Path | None = None
         self.programs = {"apt-get", "sudo", "ffmpeg", "ffprobe", "prometheus", "promtool"}
         self.installable = True
+        self.postgresql = [15]
+        self.enabled = policy.parent / "multi-user.target.wants"
+        self.enabled.mkdir()
         self.commands: list[list[str]] = []
 
     def which(self, name: str) -> str | None:
@@ -39,12 +44,16 @@ class _Machine:
         if command[0] == "sh":
             self.policy.write_text(command[-1])
         if command[0] == "rm":
-            self.policy.unlink()
+            for path in command[2:]:
+                Path(path).unlink()
         if "install" in command:
             assert "exit 101" in self.policy.read_text()
             if not self.installable:
                 raise OperatorError("no network")
             self.script = Path("/usr/lib/rabbitmq/bin/rabbitmq-server")
+            self.postgresql = [15] if "postgresql" in command else self.postgresql
+            for unit in ("postgresql.service", "rabbitmq-server.service", "epmd.socket", "cron.service"):
+                (self.enabled / unit).touch()
             self.programs |= {"ffmpeg", "ffprobe"} if "ffmpeg" in command else set()
 
 
@@ -53,6 +62,14 @@ def test_a_missing_package_is_installed_without_its_service_being_started(machin
     assert ["apt-get", "update", "-q"] in machine.commands
     assert any("rabbitmq-server" in command for command in machine.commands)
     assert not machine.policy.exists()
+
+
+def test_servers_that_are_installed_do_not_start_at_boot_and_others_still_do(machine: _Machine) -> None:
+    machine.postgresql = []
+    (machine.enabled / "nginx.service").touch()
+    debian.install_missing(broker=True, database=True)
+    assert machine.postgresql
+    assert {link.name for link in machine.enabled.iterdir()} == {"nginx.service", "cron.service"}
 
 
 def test_the_policy_goes_also_when_the_installation_fails(machine: _Machine) -> None:

@@ -1,0 +1,69 @@
+"""Finds the installations of PostgreSQL on this machine."""
+
+import os
+import re
+import shutil
+import subprocess
+from functools import cache
+from pathlib import Path
+from typing import NamedTuple
+
+from ops.errors import OperatorError
+from ops.servers import system_user
+
+VARIABLE = "QIAOTOU_POSTGRESQL"
+OLDEST = 15
+OTHER_SOURCES = (
+    f"Another PostgreSQL is found on the PATH, or in the folder of programs that {VARIABLE} names. "
+    "Without apt or root: docs/operator/deployment.md#without-apt-or-root."
+)
+_DEBIAN = Path("/usr/lib/postgresql")
+_VERSION = re.compile(r"\(PostgreSQL\) (\d+)")
+
+
+class Installation(NamedTuple):
+    """A folder with PostgreSQL's programs, and their major version."""
+
+    folder: Path
+    major: int
+
+
+def installed(user: str | None = None) -> list[Installation]:
+    """Return the supported installations that a user can run: the one that is named, then the newest.
+
+    Raises: OperatorError if the named one is of no use.
+    """
+    on_path = filter(None, (shutil.which("initdb", path=each) for each in os.get_exec_path()))
+    folders = [*sorted(_DEBIAN.glob("*/bin")), *(Path(each).resolve().parent for each in on_path)]
+    found = filter(None, (in_folder(folder, user) for folder in dict.fromkeys(folders)))
+    return [*_named(user), *sorted(found, key=lambda each: -each.major)]
+
+
+def in_folder(folder: Path, user: str | None) -> Installation | None:
+    """Return the installation in a folder, None unless it is supported and the user can run it."""
+    if not all(system_user.can_access(user, folder / name) for name in ("postgres", "initdb")):
+        return None
+    major = _major(folder / "postgres")
+    return Installation(folder, major) if major >= OLDEST else None
+
+
+def _named(user: str | None) -> list[Installation]:
+    if not (named := os.environ.get(VARIABLE)):
+        return []
+    if found := in_folder(Path(named).resolve(), user):
+        return [found]
+    raise OperatorError(
+        f"{VARIABLE} names {named}, which has no postgres and initdb of PostgreSQL {OLDEST} or later that "
+        f"{f'the user {user}' if user else 'this user'} can run."
+    )
+
+
+@cache
+def _major(server: Path) -> int:
+    """Return the major version of a server, 0 if it does not run on this machine."""
+    try:
+        said = subprocess.run([server, "--version"], capture_output=True, text=True, check=False).stdout
+    except OSError:
+        return 0
+    found = _VERSION.search(said)
+    return int(found[1]) if found else 0
