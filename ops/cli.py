@@ -23,6 +23,7 @@ from ops.commands.common import HELP, cell_option, existing_cell, is_help
 from ops.commands.department import commands as department
 from ops.commands.district import district
 from ops.commands.init import init
+from ops.commands.offline import install_packages, offline
 from ops.commands.open311 import commands as open311
 from ops.commands.parked import commands as parked
 from ops.commands.people import import_, sample_
@@ -251,5 +252,7 @@ for command in (
     calendar,
     reference,
     open311,
+    offline,
+    install_packages,
 ):
     main.add_command(command)

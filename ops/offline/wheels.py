@@ -1,0 +1,39 @@
+"""The wheels of an offline folder: Qiaotou's own, and the pinned ones that it needs."""
+
+import shutil
+import sys
+from pathlib import Path
+
+from ops.cell import REPOSITORY
+from ops.offline.tools import output_of
+
+_REQUIREMENTS = REPOSITORY / "requirements"
+# The second is for backups of versions 0.1 and 0.2, and is only installed to restore one.
+_LISTS = ("runtime.txt", "postgresql-18.txt")
+# Up to glibc 2.28, which Kylin V10 and openEuler 20.03 have.
+_PLATFORMS = ("manylinux2014", *(f"manylinux_2_{minor}" for minor in range(5, 29)))
+_PIP = (sys.executable, "-m", "pip", "--disable-pip-version-check", "--no-input")
+
+
+def version_of(python: str) -> str:
+    """Return a Python's version, such as `3.11`. Raises: OperatorError."""
+    return output_of(python, "-c", "import sys; print(*sys.version_info[:2], sep='.')").strip()
+
+
+def write(folder: Path, *, architecture: str, python: str) -> None:
+    """Write `wheels/` and `requirements.txt`. Raises: OperatorError."""
+    wheels = folder / "wheels"
+    output_of(*_PIP, "wheel", "--no-deps", "--wheel-dir", wheels, REPOSITORY)
+    # pip chooses between the lines of a list by the Python that runs it, whatever --python-version says.
+    output_of(
+        *_PIP,
+        f"--python={python}",
+        "download",
+        "--require-hashes",
+        "--no-deps",
+        "--only-binary=:all:",
+        f"--dest={wheels}",
+        *(f"--platform={each}_{architecture}" for each in _PLATFORMS),
+        *(f"--requirement={_REQUIREMENTS / each}" for each in _LISTS),
+    )
+    shutil.copyfile(_REQUIREMENTS / "runtime.txt", folder / "requirements.txt")
