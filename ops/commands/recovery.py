@@ -9,7 +9,7 @@ from ops.cell import Cell
 from ops.commands.common import cell_option, existing_cell, interrupt_on_sigterm
 from ops.errors import OperatorError
 from ops.recovery import backup as cell_backup
-from ops.recovery import keys, series
+from ops.recovery import ballot_file, keys, manifest, series
 from ops.recovery import restore as cell_restore
 from ops.recovery.manifest import Manifest
 from ops.recovery.rollback import RollbackResult
@@ -40,7 +40,9 @@ _MIB = 2**20
     help=f"With --into: delete backups that are older.  [default: {series.KEEP_DAYS}]",
 )
 @click.option("--verify", is_flag=True, help="Check the backup in OUT instead, with --keys also its seal.")
-@click.option("--during-votes", is_flag=True, help="Make a backup even while a secret vote is running.")
+@click.option(
+    "--during-votes", is_flag=True, expose_value=False, help="Has no effect: votes do not stop a backup."
+)
 def backup(
     folder: Path,
     out: Path | None,
@@ -49,7 +51,6 @@ def backup(
     into: Path | None,
     keep_days: int | None,
     verify: bool,
-    during_votes: bool,
 ) -> None:
     """Write the state of the running cell at one point in time into OUT, a folder that does not exist yet.
 
@@ -77,13 +78,13 @@ def backup(
         )
     else:
         interrupt_on_sigterm()
-        found = cell_backup.Backup(existing_cell(folder), display).make(
-            out, keys_file, during_votes=during_votes
-        )
+        found = cell_backup.Backup(existing_cell(folder), display).make(out, keys_file)
         display.print(
             f"Store {keys_file} in another place than {out}: together they reveal all personal data."
         )
     _show_manifest(found, display)
+    if keys_file is not None:
+        _show_ballots(found, keys_file, display)
     if into is not None:
         _prune(existing_cell(folder), into, display, days=keep_days or series.KEEP_DAYS)
 
@@ -122,6 +123,7 @@ def restore(
         # Before anything is deleted.
         _check_outside_data_folders(cell, out, keys_file)
         cell_restore.check_backup(cell, out, keys_file)
+        _show_ballots(manifest.read(out), keys_file, display)
         if not yes:
             click.confirm(f"All data in {cell.folder} will be deleted. Continue?", abort=True)
     with cell.locked("cell"):
@@ -176,6 +178,20 @@ def _show_manifest(found: Manifest, display: Display) -> None:
         for name, each in sorted(found.files.items())
     ]
     display.table(f"{found.cell}, {found.ended_at:%Y-%m-%d %H:%M:%S %Z}", ("file", "size", "SHA-256"), rows)
+
+
+def _show_ballots(found: Manifest, keys_file: Path, display: Display) -> None:
+    path = ballot_file.path_beside(keys_file)
+    if ballot_file.read(keys_file, found):
+        display.print(
+            f"The ballots of running secret votes are in {path}, until the next backup replaces that file. "
+            "Keep no copy of it."
+        )
+    elif found.ballots_apart:
+        display.warning(
+            f"{path} does not hold this backup's secret ballots; it serves the latest backup alone. "
+            "A restore without them makes the secret votes void that were running."
+        )
 
 
 def _show_rollback_result(done: RollbackResult, display: Display) -> None:

@@ -2,7 +2,6 @@
 
 import platform
 import shutil
-import subprocess
 import tempfile
 from contextlib import suppress
 from datetime import datetime
@@ -11,28 +10,31 @@ from typing import Any
 
 import msgspec
 import psycopg
-from psycopg.conninfo import make_conninfo
 
 from chassis.version import software_version
 from gateway.media.storage import INCOMING
 from ops.cell import DATABASES, Cell
 from ops.department_list import DepartmentList
 from ops.errors import OperatorError
-from ops.ports import LOOPBACK
-from ops.program import base_environment
-from ops.recovery import archive, keys, manifest
+from ops.recovery import archive, ballot_box, ballot_file, cluster, keys, manifest
+from ops.recovery.ballot_file import SecretBallot
 from ops.recovery.keys import Keys
 from ops.recovery.manifest import Manifest
 from ops.runtime.display import Display
-from ops.servers.postgres import SUPERUSER, PostgresServer
+from ops.servers.postgres import PostgresServer
 from ops.servers.servers import Servers
 
 _EPOCH = "SELECT coalesce(max(epoch), 1) FROM source_epoch"
 _REVISION = "SELECT version_num FROM alembic_version"
-# Until the ballot box is emptied, the database log shows who cast which ballot (docs/reference/decisions.md).
+# Until the ballot box is emptied, the database log shows who cast which ballot (docs/user/ballot-secrecy.md).
 _SECRETS = (
     "SELECT count(*) FROM vote WHERE mode = 'secret' "
     "AND (state IN ('open', 'extended', 'closed', 'counting') OR NOT swept)"
+)
+# Ballots are accepted from the announced time on, also while the state still says that the vote is to come.
+_IMMINENT = (
+    "SELECT count(*) FROM vote WHERE mode = 'secret' AND state = 'noticed' "
+    "AND opens_at < cell_now() + interval '6 hours'"
 )
 _OPENED = (
     "SELECT count(*) FROM vote WHERE mode = 'secret' AND state NOT IN "
@@ -56,7 +58,7 @@ class Backup:
             raise OperatorError(_NOT_OURS.format(media=cell.media, secrets=cell.folder / "secrets.json"))
         self._postgres: PostgresServer = self._servers.postgres
 
-    def make(self, out: Path, keys_file: Path, *, during_votes: bool = False) -> Manifest:
+    def make(self, out: Path, keys_file: Path) -> Manifest:
         """Write a backup atomically and return its manifest. Raises: OperatorError."""
         out, keys_file = out.resolve(), keys_file.resolve()
         if out.exists():
@@ -66,32 +68,50 @@ class Backup:
                 "The keys must not be stored with the data: name a file outside of the backup."
             )
         keys.check_destination(keys.of_cell(self._cell), keys_file)
-        opened = None if during_votes else self._votes_opened()
         out.parent.mkdir(parents=True, exist_ok=True)
         with self._cell.locked("backup"):
+            began_at = self._now()
             folder = Path(tempfile.mkdtemp(prefix=f".{out.name}.", dir=out.parent))
             try:
-                made = self._write_contents(folder, keys_file, opened=opened)
+                with self._display.stage("Copying database cluster"):
+                    ballots = self._copy_cluster(folder / manifest.CLUSTER)
+                made = self._write_rest(folder, keys_file, began_at=began_at, ballots=len(ballots))
                 _rename_completed(folder, out)
             except BaseException:
                 shutil.rmtree(folder, ignore_errors=True)
                 raise
+            self._replace_ballots(ballot_file.path_beside(keys_file), ballots, made)
         # The backup is complete also where the cell's own disk is full.
         with suppress(OSError):
             self._cell.backup_record.write_text(made.began_at.isoformat(), encoding="ascii")
         return made
 
-    def _write_contents(self, folder: Path, keys_file: Path, *, opened: int | None) -> Manifest:
-        stage = self._display.stage
-        began_at = self._now()
-        with stage("Copying database cluster"):
-            self._base_backup(folder / manifest.CLUSTER)
-        ended_at = self._now()
-        # A restore gives the state at the end of the copy, but the log covers all of its time.
-        if opened is not None and self._votes_opened() != opened:
+    def _copy_cluster(self, folder: Path) -> list[SecretBallot]:
+        """Copy the cluster without a trace of the ballots of running secret votes; return those."""
+        cluster.remove_temporary_copy(self._postgres)
+        opened = self._votes_opened()
+        if opened is not None:
+            self._base_backup(folder)
+            # A restore gives the state at the end of the copy, but the log covers all of its time.
+            if self._votes_opened() == opened:
+                return []
+            shutil.rmtree(folder)
+        with cluster.temporary_copy(self._cell, self._postgres) as url:
+            ballots = ballot_box.take_out(url, self._servers.databases.name("governance"))
+            cluster.write_archives(self._postgres, url, folder)
+        return ballots
+
+    def _replace_ballots(self, path: Path, ballots: list[SecretBallot], made: Manifest) -> None:
+        try:
+            ballot_file.replace(path, ballots, made, secret=self._cell.secret(keys.SEAL))
+        except OSError as error:
             raise OperatorError(
-                "A secret vote was running during the copy, which has been deleted. Make another backup."
-            )
+                f"The backup is complete, but {path}, which is for the ballots of running secret votes, "
+                f"cannot be replaced: {error.strerror}. Make its folder writable and back up again."
+            ) from error
+
+    def _write_rest(self, folder: Path, keys_file: Path, *, began_at: datetime, ballots: int) -> Manifest:
+        stage, ended_at = self._display.stage, self._now()
         # After the database, so that every upload it knows has its file.
         with stage("Copying media"):
             archive.pack(self._cell.media, folder / manifest.MEDIA, without=[INCOMING])
@@ -99,34 +119,17 @@ class Backup:
             archive.write(folder / manifest.ROSTER, DepartmentList(self._cell).path.read_bytes())
         held = keys.of_cell(self._cell)
         with stage("Hashing and sealing"):
-            made = self._build_manifest(folder, held, began_at, ended_at)
+            made = self._build_manifest(folder, held, began_at, ended_at, ballots=ballots)
             archive.write(folder / manifest.NAME, made.encode())
         keys.write(held, keys_file, at=began_at)
         return made
 
     def _base_backup(self, folder: Path) -> None:
-        """Copy the database cluster into a folder with pg_basebackup. Raises: OperatorError."""
-        address = make_conninfo(host=LOOPBACK, port=self._cell.ports["postgres"], user=SUPERUSER)
-        done = subprocess.run(
-            [
-                self._postgres.tool("pg_basebackup"),
-                f"--dbname={address}",
-                f"--pgdata={folder}",
-                "--format=tar",
-                "--wal-method=stream",
-                "--checkpoint=fast",
-                "--manifest-checksums=SHA256",
-                "--no-password",
-            ],
-            capture_output=True,
-            text=True,
-            check=False,
-            env=base_environment() | {"PGPASSWORD": self._cell.secret("postgres")},
-        )
-        if done.returncode != 0:
-            raise OperatorError(f"pg_basebackup failed: {done.stderr.strip()[-1500:]}")
+        cluster.write_archives(self._postgres, self._postgres.url, folder)
 
-    def _build_manifest(self, folder: Path, held: Keys, began_at: datetime, ended_at: datetime) -> Manifest:
+    def _build_manifest(
+        self, folder: Path, held: Keys, began_at: datetime, ended_at: datetime, *, ballots: int
+    ) -> Manifest:
         files = sorted(path for path in folder.rglob("*") if path.is_file())
         return Manifest(
             cell=self._cell.name,
@@ -141,20 +144,15 @@ class Backup:
             sealing_version=held.sealing_version,
             ports=dict(self._cell.ports),
             period=msgspec.UNSET if held.periods is None else held.periods.needed,
+            ballots_apart=ballots or msgspec.UNSET,
             files={str(path.relative_to(folder)): manifest.digest_of(path) for path in files},
         ).sealed(held.secrets[keys.SEAL])
 
-    def _votes_opened(self) -> int:
-        """Return how many secret votes have ever opened. Raises: OperatorError while one is running."""
+    def _votes_opened(self) -> int | None:
+        """Return how many secret votes have ever opened, or None while one is running or about to open."""
         # Counted first, so that a vote which opens and ends before the next check changes the number.
         opened = int(self._query_value("governance", _OPENED))
-        if running := secret_votes(self._servers):
-            raise OperatorError(
-                f"{running} secret votes are running, and a backup of now would reveal who cast which "
-                "ballot. Wait until they are counted, or use --during-votes and destroy the backup "
-                "afterwards."
-            )
-        return opened
+        return None if self._query_value("governance", _IMMINENT) or secret_votes(self._servers) else opened
 
     def _now(self) -> datetime:
         """Return the database server's real time."""

@@ -52,6 +52,8 @@ class Manifest(msgspec.Struct, frozen=True, kw_only=True):
     seal: str = ""
     # Left out where it is unknown, so that the seals of earlier versions hold.
     period: int | msgspec.UnsetType = msgspec.UNSET
+    # The number of secret ballots that are in the file of ballots instead; left out if there are none.
+    ballots_apart: int | msgspec.UnsetType = msgspec.UNSET
 
     def sealed(self, secret: str) -> "Manifest":
         """Return the manifest with its seal."""

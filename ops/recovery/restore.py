@@ -2,6 +2,7 @@
 
 import os
 import subprocess
+from collections.abc import Sequence
 from datetime import datetime
 from pathlib import Path
 from typing import NamedTuple
@@ -13,7 +14,8 @@ from ops.cell import DATABASES, Cell, LostSecretsError
 from ops.department_list import DepartmentList
 from ops.errors import OperatorError
 from ops.program import RunningProgram, base_environment, end_processes, run_module
-from ops.recovery import archive, keys, manifest
+from ops.recovery import archive, ballot_box, ballot_file, keys, manifest
+from ops.recovery.ballot_file import SecretBallot
 from ops.recovery.keys import Keys
 from ops.recovery.manifest import Manifest
 from ops.recovery.rollback import RollbackResult, roll_forward
@@ -57,6 +59,7 @@ class Restore:
         stage = self._display.stage
         with stage("Verifying backup"):
             found, held = check_backup(self._cell, folder, keys_file)
+            ballots = ballot_file.read(keys_file, found)
         postgres = PostgresServer(self._cell)
         save_servers(self._cell)
         restore_marker(self._cell).touch()
@@ -70,7 +73,7 @@ class Restore:
         with stage("Restoring media"):
             archive.unpack(folder / manifest.MEDIA, self._cell.media, user=None)
         self._cell.replace_taken_ports()
-        restored = self._resume(found, postgres)
+        restored = self._resume(found, ballots, postgres)
         os.sync()
         restore_marker(self._cell).unlink()
         return restored
@@ -93,7 +96,9 @@ class Restore:
         if checked.returncode != 0:
             raise OperatorError(f"pg_verifybackup: {checked.stderr.strip()[-1500:]}")
 
-    def _resume(self, found: Manifest, postgres: PostgresServer) -> RestoreResult:
+    def _resume(
+        self, found: Manifest, ballots: Sequence[SecretBallot], postgres: PostgresServer
+    ) -> RestoreResult:
         """Start only the databases, and prepare them for an empty broker."""
         stage = self._display.stage
         running = RunningProgram(postgres.prepare(), self._cell.logs / "postgres.log")
@@ -103,7 +108,12 @@ class Restore:
             servers = Servers(self._cell)
             servers.databases.rename(found.cell)
             rolled_back = resume_databases(
-                self._cell, servers, self._display, mode=found.mode, known_until=found.began_at
+                self._cell,
+                servers,
+                self._display,
+                mode=found.mode,
+                known_until=found.began_at,
+                ballots=ballots,
             )
             return RestoreResult(found, rolled_back, self._count_missing_files(servers))
         finally:
@@ -116,12 +126,18 @@ class Restore:
 
 
 def resume_databases(
-    cell: Cell, servers: Servers, display: Display, *, mode: str, known_until: datetime | None = None
+    cell: Cell,
+    servers: Servers,
+    display: Display,
+    *,
+    mode: str,
+    known_until: datetime | None = None,
+    ballots: Sequence[SecretBallot] = (),
 ) -> RollbackResult:
     """Prepare restored databases for an empty broker.
 
-    `known_until`, if given, is the time up to which nothing was lost, and is sent to the departments. Raises:
-    OperatorError.
+    `known_until`, if given, is the time up to which nothing was lost, and is sent to the departments.
+    `ballots` are the secret ballots that were kept apart from the backup. Raises: OperatorError.
     """
     period_keys.allow_earlier_periods(cell)
     told = [] if known_until is None else ["--known-until", known_until.isoformat()]
@@ -132,6 +148,8 @@ def resume_databases(
         rolled_back = roll_forward({service: servers.databases.url(service) for service in DATABASES})
         module = ("services.dispatch.restored", *told, *DepartmentList(cell).codes())
         run_module(module, environment(cell, servers, "dispatch", mode=mode), log=cell.logs / "restore.log")
+    ballot_box.put_back(servers, ballots)
+    ballot_box.settle_votes(cell, servers, display, mode=mode)
     return rolled_back
 
 

@@ -199,6 +199,9 @@ TABLE: tuple[Row, ...] = (
     *list[Row](command(state, Step.VOID, State.VOIDED, _DISPATCHER, emits=VoteVoided)
                for state in (State.OPEN, State.EXTENDED, State.CLOSED, State.COUNTING, State.PRELIMINARY,
                              State.PUBLISHED)),
+    # A restore could not bring back the secret ballots of everybody who had taken part.
+    *list[Row](fact(state, Step.VOID, State.VOIDED, _SYSTEM, emits=VoteVoided)
+               for state in (State.NOTICED, State.OPEN, State.EXTENDED, State.CLOSED, State.COUNTING)),
 )
 # fmt: on
 

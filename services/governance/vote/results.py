@@ -6,6 +6,7 @@ from uuid import UUID
 
 import msgspec
 
+from chassis.lifecycle import Trigger
 from chassis.principal import Principal
 from contracts.governance.commands import votes as commands
 from contracts.governance.events import VoteObjectionAnswered
@@ -26,6 +27,10 @@ from services.governance.vote.vote import (
 )
 from services.wording import fit_text
 
+_BALLOTS_LOST = (
+    "系统从备份恢复时未能找回已投的选票，本次表决无效，须重新进行。"
+    "The ballots were lost when the system was restored from a backup. The vote has to be held again."
+)
 _BEFORE = frozenset({State.ROLL_PUBLISHED, State.ROLL_FROZEN, State.NOTICED})
 _UNANNOUNCED: dict[str, object] = {
     "opens_at": None,
@@ -107,6 +112,12 @@ def void(vote: Vote, command: commands.VoidVote, principal: Principal, *, now: d
     row = check_step(vote, Step.VOID, principal, now=now)
     reason = fit_text(command.reason, "reason", SHORTEST, LONGEST_TEXT)
     return apply_row(vote, row, void_reason=reason, ended_at=now, swept=False)
+
+
+def void_for_lost_ballots(vote: Vote, *, now: datetime) -> StepOutcome | None:
+    """Void a vote whose ballots a restore has lost; return None if it no longer needs them."""
+    row = transition(vote.state, Step.VOID, guard_input(vote, by=By.SYSTEM, now=now), kind=Trigger.FACT)
+    return None if row is None else apply_row(vote, row, void_reason=_BALLOTS_LOST, ended_at=now, swept=False)
 
 
 def object_to(

@@ -196,3 +196,10 @@ def test_a_participation_is_of_an_entitlement_and_of_no_account(voted: Database)
     for number in range(VOTERS):
         assert elector(number).subject not in text
     assert view(voted).participated == VOTERS
+
+
+def test_the_planner_keeps_no_sample_of_the_ballots_cast_so_far(voted: Database) -> None:
+    with voted.engine.begin() as connection:
+        connection.exec_driver_sql("ANALYZE ballot_box")
+    sampled = rows(voted, "SELECT attname FROM pg_stats WHERE tablename = 'ballot_box' ORDER BY 1")
+    assert sampled == [("on_paper",), ("vote_id",)]

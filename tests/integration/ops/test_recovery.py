@@ -316,53 +316,6 @@ def test_keys_that_cannot_be_written_are_refused_before_anything_is_copied(
     assert list(tmp_path.iterdir()) == [other]
 
 
-def hold(servers: Servers, state: str) -> None:
-    """Let there be a secret vote in this state."""
-    rows(
-        servers,
-        "governance",
-        "INSERT INTO vote (id, place, community, subject, roll_kind, mode, title, text, options, seats, "
-        "important, drafted_at, drafted_by, state, candidates, rolls, swept, version) VALUES "
-        "(gen_random_uuid(), 'c01', 'c01', 'matter', 'households', 'secret', '', '', '{}', 1, false, now(), "
-        "'x', %s, '[]', 0, true, 1)",
-        state,
-    )
-
-
-@pytest.mark.parametrize(("state", "match"), [("open", "are running"), ("certified", "was running")])
-def test_a_backup_amid_which_a_secret_vote_opens_is_destroyed(
-    made: Made, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, state: str, match: str
-) -> None:
-    """Seen failing: with votes looked for before the copy alone; it holds who cast what."""
-    servers, copy = Servers(made.cell), Backup._base_backup
-
-    def slowly(self: Backup, folder: Path) -> None:
-        copy(self, folder)
-        hold(servers, state)
-
-    hold(servers, "noticed")
-    hold(servers, "rejected")
-    monkeypatch.setattr(Backup, "_base_backup", slowly)
-    try:
-        with pytest.raises(OperatorError, match=match):
-            Backup(made.cell, QUIET).make(tmp_path / "out", made.keys)
-        assert list(tmp_path.iterdir()) == []
-    finally:
-        rows(servers, "governance", "DELETE FROM vote")
-
-
-def test_no_backup_is_made_while_a_secret_vote_is_under_way(made: Made, tmp_path: Path) -> None:
-    servers = Servers(made.cell)
-    hold(servers, "open")
-    try:
-        with pytest.raises(OperatorError, match="secret votes"):
-            Backup(made.cell, QUIET).make(tmp_path / "out", made.keys)
-        assert not (tmp_path / "out").exists()
-        Backup(made.cell, QUIET).make(tmp_path / "out", made.keys, during_votes=True)
-    finally:
-        rows(servers, "governance", "DELETE FROM vote")
-
-
 def test_a_cell_that_holds_something_is_not_restored_into(made: Made, elsewhere: Cell) -> None:
     elsewhere.secret("anything")
     before = elsewhere.secrets()

@@ -93,7 +93,9 @@ def test_a_row_is_for_its_roles_alone(row: Row) -> None:
 
 
 def test_only_the_centre_stops_a_vote_that_has_opened() -> None:
-    by_state = {row.source: row.roles for row in TABLE if row.step is Step.VOID}
+    by_state = {
+        row.source: row.roles for row in TABLE if (row.kind, row.step) == (Trigger.COMMAND, Step.VOID)
+    }
     assert by_state[State.NOTICED] == {By.COMMITTEE, By.DISPATCHER}
     assert by_state[State.OPEN] == {By.DISPATCHER}
     assert roles_of(Step.OBJECT, State.PUBLISHED) == {By.RESIDENT}

@@ -7,6 +7,7 @@ from typing import Any
 import msgspec
 import pytest
 
+from chassis.lifecycle import Trigger
 from chassis.principal import Principal
 from contracts.governance.commands import votes as asks
 from contracts.governance.commands.elections import (
@@ -198,6 +199,9 @@ def test_the_table_says_who_takes_a_step(row: Any, monkeypatch: pytest.MonkeyPat
     usual = elector(0) if row.step is Step.OBJECT else CENTRE if stopping else COMMITTEE
 
     def attempt(principal: Principal) -> None:
-        MOVES[row.step](before(row), principal)
+        if (row.kind, row.step) == (Trigger.FACT, Step.VOID):
+            results.void_for_lost_ballots(before(row), now=NOW)
+        else:
+            MOVES[row.step](before(row), principal)
 
     check_roles_count(monkeypatch, VOTE, row, attempt, usual)
