@@ -93,6 +93,11 @@ class Vault:
             version if self.periods is None else _OF_PERIOD + _encode_number(self.periods.current) + version
         )
 
+    @property
+    def oldest_header(self) -> bytes:
+        """The bytes before which exactly those encrypted values sort whose period key was destroyed."""
+        return _OF_PERIOD + _encode_number(0 if self.periods is None else self.periods.kept.start)
+
     def follow(self, now: datetime) -> int:
         """Advance to the key period of `now` and return the current period; 0 without period keys."""
         if self.periods is None:

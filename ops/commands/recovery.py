@@ -9,7 +9,7 @@ from ops.cell import Cell
 from ops.commands.common import cell_option, existing_cell, interrupt_on_sigterm
 from ops.errors import OperatorError
 from ops.recovery import backup as cell_backup
-from ops.recovery import ballot_file, keys, manifest, series
+from ops.recovery import ballot_file, keys, nameless, series
 from ops.recovery import restore as cell_restore
 from ops.recovery.manifest import Manifest
 from ops.recovery.rollback import RollbackResult
@@ -72,6 +72,8 @@ def backup(
         found = cell_backup.verify(out, keys_file=keys_file)
         sealed = "and its seal holds" if keys_file else "its seal was not looked at: name --keys"
         display.print(f"{out} is complete, {sealed}.")
+        if keys_file is not None:
+            nameless.warn(found, keys_file, display)
     elif keys_file is None:
         raise OperatorError(
             "Name a file for the cell's secrets: --keys FILE. The backup cannot be restored without them."
@@ -122,8 +124,9 @@ def restore(
     if replace:
         # Before anything is deleted.
         _check_outside_data_folders(cell, out, keys_file)
-        cell_restore.check_backup(cell, out, keys_file)
-        _show_ballots(manifest.read(out), keys_file, display)
+        found, _ = cell_restore.check_backup(cell, out, keys_file)
+        nameless.warn(found, keys_file, display)
+        _show_ballots(found, keys_file, display)
         if not yes:
             click.confirm(f"All data in {cell.folder} will be deleted. Continue?", abort=True)
     with cell.locked("cell"):

@@ -63,19 +63,14 @@ class Keys(msgspec.Struct, frozen=True, kw_only=True):
                 f"key {self.sealing_version}. Use the file that was written with the backup, or a later "
                 "one."
             )
-        self._check_period(manifest)
-
-    def _check_period(self, manifest: Manifest) -> None:
-        """Check that these keys include the period key that a backup needs. Raises: OperatorError."""
-        if manifest.period is msgspec.UNSET:
-            return
-        if self.periods is None:
+        if manifest.period is not msgspec.UNSET and self.periods is None:
             raise OperatorError("This file is older than the backup. Use the one that was written with it.")
-        if self.periods.period > manifest.period:
-            raise OperatorError(
-                f"The backup of {manifest.began_at:%Y-%m-%d} is too old: the key to its names was destroyed, "
-                "because people may have been deleted since. Use a younger backup."
-            )
+
+    def has_outlived(self, manifest: Manifest) -> bool:
+        """Return whether the period key to the names in a backup was destroyed."""
+        if manifest.period is msgspec.UNSET or self.periods is None:
+            return False
+        return self.periods.period > manifest.period
 
 
 def of_cell(cell: Cell) -> Keys:

@@ -14,7 +14,7 @@ from ops.cell import DATABASES, Cell, LostSecretsError
 from ops.department_list import DepartmentList
 from ops.errors import OperatorError
 from ops.program import RunningProgram, base_environment, end_processes, run_module
-from ops.recovery import archive, ballot_box, ballot_file, keys, manifest
+from ops.recovery import archive, ballot_box, ballot_file, keys, manifest, nameless
 from ops.recovery.ballot_file import SecretBallot
 from ops.recovery.keys import Keys
 from ops.recovery.manifest import Manifest
@@ -150,6 +150,7 @@ def resume_databases(
         run_module(module, environment(cell, servers, "dispatch", mode=mode), log=cell.logs / "restore.log")
     ballot_box.put_back(servers, ballots)
     ballot_box.settle_votes(cell, servers, display, mode=mode)
+    nameless.remove_unreadable(cell, servers, display, mode=mode)
     return rolled_back
 
 

@@ -27,47 +27,57 @@ from services.registry.residents.people.settings import person_settings
 log = structlog.get_logger()
 
 # In the place of the name of somebody's account.
-_NOBODY = "—"
+NOBODY = "—"
 # What was written about a home while the person lived there. What names somebody else is theirs, and stays.
 _AT_HOME = """
 DELETE FROM {table} written USING residence r
-WHERE r.person_id = :person_id AND r.household = written.household AND r.valid_from <= written.{at}::date
+WHERE r.person_id = ANY(:ids) AND r.household = written.household AND r.valid_from <= written.{at}::date
 AND (r.valid_to IS NULL OR written.{at}::date <= r.valid_to) AND written.person_id IS NULL
 """
 # In the order of their references.
 _STATEMENTS = (
     _AT_HOME.format(table="diary_entry", at="at"),
     _AT_HOME.format(table="commitment", at="made_at"),
-    "DELETE FROM diary_entry WHERE person_id = :person_id",
-    "DELETE FROM diary_version WHERE person_id = :person_id",
-    "DELETE FROM commitment WHERE person_id = :person_id",
-    "DELETE FROM party_offer WHERE person_id = :person_id",
-    "DELETE FROM team_member WHERE person_id = :person_id",
-    "DELETE FROM volunteer_service WHERE person_id = :person_id",
+    "DELETE FROM diary_entry WHERE person_id = ANY(:ids)",
+    "DELETE FROM diary_version WHERE person_id = ANY(:ids)",
+    "DELETE FROM commitment WHERE person_id = ANY(:ids)",
+    "DELETE FROM party_offer WHERE person_id = ANY(:ids)",
+    "DELETE FROM team_member WHERE person_id = ANY(:ids)",
+    "DELETE FROM volunteer_service WHERE person_id = ANY(:ids)",
     "DELETE FROM noted_caller WHERE caller_id = ANY(:callers)",
-    "DELETE FROM person_correction WHERE person_id = :person_id",
-    "DELETE FROM contact WHERE account_id = :person_id",
-    "DELETE FROM announced_to WHERE person_id = :person_id",
-    "DELETE FROM delivery WHERE next_at IS NOT NULL AND CAST(notice->>'person_id' AS uuid) = :person_id",
-    "DELETE FROM sign_out WHERE person_id = :person_id",
-    "DELETE FROM login_code WHERE person_id = :person_id",
-    "DELETE FROM residence WHERE person_id = :person_id",
-    "DELETE FROM ownership WHERE person_id = :person_id",
-    "DELETE FROM person WHERE person_id = :person_id",
+    "DELETE FROM person_correction WHERE person_id = ANY(:ids)",
+    "DELETE FROM contact WHERE account_id = ANY(:ids)",
+    "DELETE FROM announced_to WHERE person_id = ANY(:ids)",
+    "DELETE FROM delivery WHERE next_at IS NOT NULL AND CAST(notice->>'person_id' AS uuid) = ANY(:ids)",
+    "DELETE FROM sign_out WHERE person_id = ANY(:ids)",
+    "DELETE FROM login_code WHERE person_id = ANY(:ids)",
+    "DELETE FROM residence WHERE person_id = ANY(:ids)",
+    "DELETE FROM ownership WHERE person_id = ANY(:ids)",
+    "DELETE FROM person WHERE person_id = ANY(:ids)",
     # Nobody can answer what is left open.
-    "UPDATE data_request SET state = 'done' WHERE person_id = :person_id AND state IN ('open', 'checked')",
-    "UPDATE data_request SET text = NULL, answer = NULL WHERE person_id = :person_id",
-    "INSERT INTO person_deletion (person_id, deleted_at) VALUES (:person_id, :deleted_at)",
+    "UPDATE data_request SET state = 'done' WHERE person_id = ANY(:ids) AND state IN ('open', 'checked')",
+    "UPDATE data_request SET text = NULL, answer = NULL WHERE person_id = ANY(:ids)",
 )
-_DELETED = sa.text("SELECT person_id, deleted_at FROM person_deletion")
+_RECORD = sa.text(
+    "INSERT INTO person_deletion (person_id, deleted_at, nameless) "
+    "VALUES (:person_id, :deleted_at, :nameless) ON CONFLICT DO NOTHING"
+)
+# The nameless stay out of the key file, which would delete them from a younger backup too.
+_DELETED = sa.text(
+    "SELECT person_id, deleted_at FROM person_deletion WHERE NOT nameless OR person_id = ANY(:listed)"
+)
 
 
 class Deletion(msgspec.Struct, frozen=True, kw_only=True):
-    """A person to delete, with the callers who were noted under the same name and phone."""
+    """A person to delete, with the callers who were noted under the same name and phone.
+
+    `nameless` is true if nobody has asked for it, but the key to the person's data was destroyed.
+    """
 
     person_id: UUID
     deleted_at: datetime
     callers: tuple[UUID, ...]
+    nameless: bool = False
 
 
 class Deletions(Journal[Deletion]):
@@ -77,10 +87,13 @@ class Deletions(Journal[Deletion]):
 
     def write_many(self, rows: list[Deletion]) -> None:
         """Delete the persons' data."""
-        for row in rows:
-            given = msgspec.structs.asdict(row) | {"callers": list(row.callers)}
-            for statement in _STATEMENTS:
-                self.connection.execute(sa.text(statement), given)
+        given = {
+            "ids": [row.person_id for row in rows],
+            "callers": [each for row in rows for each in row.callers],
+        }
+        for statement in _STATEMENTS:
+            self.connection.execute(sa.text(statement), given)
+        self.connection.execute(_RECORD, [msgspec.structs.asdict(row) for row in rows])
 
 
 def reapply_deletions(database: Database) -> None:
@@ -89,7 +102,9 @@ def reapply_deletions(database: Database) -> None:
     if periods is None:
         return
     with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
-        known = {row[0]: row[1] for row in uow.connection.execute(_DELETED)}
+        known = {
+            row[0]: row[1] for row in uow.connection.execute(_DELETED, {"listed": list(periods.deleted)})
+        }
         for person_id in periods.deleted.keys() - known.keys():
             delete_person(uow, person_id, at=periods.deleted[person_id])
         now = uow.now
@@ -104,14 +119,20 @@ def delete_person(uow: UnitOfWork, person_id: UUID, *, at: datetime) -> None:
     person = uow.store(PersonStore).get(person_id)
     callers = () if person is None else callers_with(uow.connection, phone=person.phone, name=person.name)
     report_deletion(person_id, uow)
-    uow.store(Deletions).append(Deletion(person_id=person_id, deleted_at=at, callers=callers))
+    record_deletion(Deletion(person_id=person_id, deleted_at=at, callers=callers), uow)
+    uow.after_commit(lambda: log.info("person.deleted"))
+
+
+def record_deletion(deletion: Deletion, uow: UnitOfWork) -> None:
+    """Delete a person's rows, close their account and publish the event, without decrypting anything."""
+    person_id = deletion.person_id
+    uow.store(Deletions).append(deletion)
     known = uow.store(AccountStore).get(person_id)
     if known is not None:
         closed = msgspec.structs.replace(
-            known.value, display_name=_NOBODY, roles=(), community=None, closed_at=uow.now
+            known.value, display_name=NOBODY, roles=(), community=None, closed_at=uow.now
         )
         define_account(closed, uow)
         uow.store(ChangedAccounts).append(person_id)
     subject = f"deletion:{person_id}"
     uow.outbox.event(PersonDeleted(person_id=person_id), subject=subject, sequence=1, ordering_key=subject)
-    uow.after_commit(lambda: log.info("person.deleted"))

@@ -5,9 +5,10 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from datetime import timedelta
 from pathlib import Path
-from uuid import UUID
+from uuid import UUID, uuid4
 
 import pytest
+from click.testing import CliRunner
 
 from chassis.context import Context
 from chassis.crypto.period_keys import PERIOD, UNREADABLE_AFTER
@@ -17,10 +18,9 @@ from chassis.data.engine import Database
 from chassis.principal import Principal, the_system
 from contracts.vocabulary import Role
 from ops.cell import DATABASES, Cell
-from ops.errors import OperatorError
-from ops.recovery import keys
+from ops.cli import main
+from ops.recovery import keys, restore
 from ops.recovery.backup import Backup
-from ops.recovery.keys import Keys
 from ops.recovery.restore import Restore
 from ops.runtime.display import Display
 from ops.runtime.processes import keys_for_persons
@@ -30,7 +30,8 @@ from services.registry.privacy.key_rotation import reseal
 from services.registry.residents.people import reads
 from services.registry.residents.people.settings import person_settings
 from services.registry.service import COMMANDS
-from tests.integration.ops.test_recovery import databases_of
+from tests.integration.ops.test_recovery import databases_of, tell
+from tests.integration.ops.test_recovery import rows as rows_of
 from tests.support.messages import a_command, rows
 from tests.support.places import seed_with_places
 from tests.support.servers import remove, temporary_cell
@@ -114,9 +115,7 @@ def test_no_backup_can_name_a_deleted_person_for_long(
 
     # Somebody who has the old backup and all keys there are cannot read the name, nor guess the phone.
     third_folder, third = temporary_cell("third")
-    with pytest.raises(OperatorError, match="too old"):
-        Restore(third, QUIET).run(out, copy)
-    monkeypatch.setattr(Keys, "_check_period", lambda *_: None)
+    monkeypatch.setattr(restore, "delete_nameless", lambda *_, **__: 0)
     Restore(third, QUIET).run(out, copy)
     with databases_of(third) as theirs, registry_of(third, theirs) as restored:
         ((name, phone_index),) = rows(restored, "SELECT name, phone_index FROM person")
@@ -126,3 +125,57 @@ def test_no_backup_can_name_a_deleted_person_for_long(
         known = {*vault.person_indexes(PHONE, column="phone"), vault.index(PHONE, column="phone")}
         assert bytes(phone_index) not in known
     remove(third_folder)
+
+
+def test_a_backup_whose_key_is_gone_brings_people_back_nameless(cells: tuple[Cell, Cell]) -> None:
+    cell, other = cells
+    out, copy = cell.folder.parent / "out", cell.folder.parent / "keys.json"
+    asked = registering(HOME, name="欧阳小花", phone=PHONE)
+    with databases_of(cell) as servers:
+        servers.databases.create()
+        for service in DATABASES:
+            servers.databases.migrate(service)
+        with registry_of(cell, servers) as registry:
+            seed_with_places(registry)
+            COMMANDS.process(registry, [a_command(asked, CLERK)])
+            write_sealed_rows(registry)
+            tell(servers, "a case", range(1, 4))
+            places = rows(registry, "SELECT count(*) FROM place")
+            assert reseal(registry) == 0
+            Backup(cell, QUIET).make(out, copy)
+            let_pass(registry, UNREADABLE_AFTER)
+            keys.write(keys.of_cell(cell), copy)
+
+    ran = CliRunner().invoke(main, ["restore", "--cell", str(other.folder), str(out), "--keys", str(copy)])
+    assert "was destroyed: 1." in " ".join(ran.output.split()), ran.output
+    with databases_of(other) as theirs, registry_of(other, theirs) as restored:
+        assert rows_of(theirs, "intake", "SELECT count(*) FROM outbox") == [(3,)]
+        assert rows(restored, "SELECT count(*) FROM place") == places
+        left = "SELECT FROM person UNION SELECT FROM residence UNION SELECT FROM noted_caller"
+        assert rows(restored, left) == []
+        [(agreement, contact)] = rows(restored, "SELECT agreement_id, contact FROM agreement")
+        vault = person_settings().vault
+        assert vault.open(bytes(contact), ColumnRef("agreement", agreement, "contact")) == "—"
+        # Nothing unreadable is left, and a younger backup would not lose these people.
+        assert reseal(restored) == 0
+        reapply_deletions(restored)
+        assert keys.of_cell(other).periods.deleted == {}
+
+        again = registering(HOME, name="欧阳小花", phone=PHONE)
+        COMMANDS.process(restored, [a_command(again, CLERK)])
+        assert holders(restored) == [again.person_id]
+
+
+def write_sealed_rows(registry: Database) -> None:
+    """Write a caller, who is personal data, and an agreement, which only names a contact."""
+    row, seal = uuid4(), person_settings().vault.seal
+    with registry.engine.begin() as connection:
+        connection.exec_driver_sql(
+            "INSERT INTO agreement (agreement_id, community, state, unit, contact, starts_on, ends_on, "
+            "part_time_seat) VALUES (%s, 'c02', 'draft', '', %s, now(), now(), false)",
+            (row, seal("王主任", ColumnRef("agreement", row, "contact"))),
+        )
+        connection.exec_driver_sql(
+            "INSERT INTO noted_caller VALUES (%s, %s, NULL, 'hotline', now() + interval '1 year')",
+            (row, seal(PHONE, ColumnRef("noted_caller", row, "phone"))),
+        )

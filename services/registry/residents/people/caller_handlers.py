@@ -7,13 +7,13 @@ import structlog
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.commands import CommandRoute, command
-from chassis.refusal import Forbidden
+from chassis.refusal import Conflict, Forbidden
 from contracts.registry.commands.people import NoteCaller
 from contracts.registry.queries.people import RevealPerson
 from contracts.registry.views.people import CallerNoted, PersonRevealed, Revealable
 from contracts.vocabulary import Role
 from services.registry import metrics
-from services.registry.residents.people import caller_repository
+from services.registry.residents.people import caller_repository, reads
 from services.registry.residents.people.caller import Caller, new_caller
 from services.registry.residents.people.caller_repository import Callers
 from services.registry.residents.people.errors import UnknownPerson
@@ -24,9 +24,11 @@ _KEPT = (Revealable.NAME, Revealable.PHONE)
 
 
 def note_caller(command: NoteCaller, uow: UnitOfWork) -> CallerNoted:
-    """登记来电人: record a caller's phone number and name. Raises: Forbidden, Invalid."""
+    """登记来电人: record a caller's phone number and name. Raises: Forbidden, Conflict, Invalid."""
     if not uow.principal.has(Role.HOTLINE, Role.CLERK):
         raise Forbidden
+    if reads.was_deleted(uow.connection, command.caller_id):
+        raise Conflict(caller_id=str(command.caller_id))
     caller = new_caller(
         command.caller_id,
         phone=command.phone,

@@ -5,6 +5,7 @@ from datetime import date
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import local_day
 from chassis.processing.commands import CommandRoute, command
+from chassis.refusal import Conflict
 from contracts.registry.commands.people import MovePerson, RegisterPerson
 from contracts.registry.views.people import IdKind, PersonReceipt, Relation
 from contracts.registry.views.sessions import SignOutCause
@@ -33,7 +34,7 @@ def today(uow: UnitOfWork) -> date:
 def register_person(message: RegisterPerson, uow: UnitOfWork) -> PersonReceipt:
     """登记居民: register a resident; a returning one keeps their id.
 
-    Raises: Forbidden, UnfitPerson, UnknownHousehold, HeadKnown, PersonKnown, MovedBefore.
+    Raises: Forbidden, Conflict, UnfitPerson, UnknownHousehold, HeadKnown, PersonKnown, MovedBefore.
     """
     community = managed_community(uow.principal)
     person = Person(
@@ -45,6 +46,8 @@ def register_person(message: RegisterPerson, uow: UnitOfWork) -> PersonReceipt:
         phone=message.phone,
         address=message.address,
     )
+    if reads.was_deleted(uow.connection, person.person_id):
+        raise Conflict(person_id=str(person.person_id))
     check(person, demo=person_settings().demo, today=today(uow))
     check_household(uow, message.household, community, message.since, born=person.birthday)
     _check_head(uow, message.household, message.relation)

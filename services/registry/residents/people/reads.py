@@ -51,6 +51,7 @@ _WITH_NUMBER = sa.text(
     "SELECT person_id FROM person WHERE phone_index = ANY(:indexes) OR id_number_index = ANY(:indexes) "
     "ORDER BY birthday, person_id"
 )
+_WAS_DELETED = sa.text("SELECT EXISTS (SELECT FROM person_deletion WHERE person_id = :person_id)")
 _COMMUNITY_OF_PLACE = sa.text("SELECT place_above(:code, 'community')")
 _REVEALS = sa.text("""
 WITH seen AS (
@@ -99,6 +100,11 @@ def names(connection: Connection, place: str) -> Iterator[tuple[UUID, bytes]]:
 def with_number(connection: Connection, indexes: Iterable[bytes]) -> Sequence[UUID]:
     """Return the ids of the persons whose phone or identity number has one of these keyed hashes."""
     return connection.execute(_WITH_NUMBER, {"indexes": list(indexes)}).scalars().all()
+
+
+def was_deleted(connection: Connection, person_id: UUID) -> bool:
+    """Return whether an id is that of a deleted person, and so must never get a name again."""
+    return bool(connection.scalar(_WAS_DELETED, {"person_id": person_id}))
 
 
 def community_of(connection: Connection, person_id: UUID) -> str | None:
