@@ -1,21 +1,30 @@
-# One image for every process; SERVICE says which one a container is.
-FROM python:3.11-slim
+# The one image of docker-compose.yml: the wheel, on PostgreSQL's image, whose programs back up and restore.
+# Its major version is that of the service `postgres`. Debian 12 has Python 3.11.
+FROM postgres:18-bookworm AS dependencies
 
 RUN apt-get update \
-    && apt-get install -y --no-install-recommends libmagic1 ffmpeg \
+    && apt-get install -y --no-install-recommends ca-certificates curl python3-venv libmagic1 ffmpeg \
     && rm -rf /var/lib/apt/lists/* \
     && useradd --system --uid 10001 --no-create-home qiaotou \
-    && install -d -o qiaotou /cell /cell/run /cell/media /definitions /settings \
+    && install -d -o qiaotou /cell /cell/run /cell/media /cell/postgres /definitions /settings \
         /settings/registry /settings/intake /settings/dispatch /settings/governance /settings/notify \
-        /settings/relay /settings/live /settings/gateway
+        /settings/relay /settings/live /settings/gateway \
+    && /usr/bin/python3 -m venv /opt/qiaotou
+ENV PATH=/opt/qiaotou/bin:$PATH
+COPY requirements/runtime.txt /opt/qiaotou/runtime.txt
+RUN pip install --no-cache-dir --require-hashes -r /opt/qiaotou/runtime.txt
 
+FROM dependencies AS wheel
+COPY . /source
+RUN pip wheel --no-cache-dir --no-deps --no-build-isolation --wheel-dir /wheel /source
+
+FROM dependencies
+COPY --from=wheel /wheel /wheel
+RUN pip install --no-cache-dir --no-deps /wheel/*.whl \
+    && ln -s /opt/qiaotou/lib/python3.*/site-packages/qiaotou /app
 WORKDIR /app
-COPY requirements/runtime.txt requirements/runtime.txt
-RUN pip install --no-cache-dir --require-hashes -r requirements/runtime.txt
-COPY . .
-RUN pip install --no-cache-dir --no-deps --no-build-isolation ./clients/department ./clients/verifier
-
-ARG SERVICE=gateway
-ENV QIAOTOU_SERVICE=${SERVICE} PYTHONUNBUFFERED=1
+ENV PYTHONUNBUFFERED=1
 USER qiaotou
-CMD ["sh", "-c", "exec python -m ops.container \"$QIAOTOU_SERVICE\""]
+STOPSIGNAL SIGTERM
+ENTRYPOINT []
+CMD ["qiaotou", "--help"]

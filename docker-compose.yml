@@ -1,7 +1,13 @@
-# The same cell as `./qiaotou up`, in containers. docs/operator/deployment.md says what is to be set first.
+# The same cell as `./qiaotou up`, in containers. docs/operator/containers.md says what is to be set first.
 name: qiaotou
 
+# `prepare` builds the image. It is never pulled: the name could be anybody's.
+x-image: &image
+  image: "${QIAOTOU_IMAGE:-qiaotou:local}"
+  pull_policy: never
+
 x-process: &process
+  <<: *image
   restart: unless-stopped
   stop_grace_period: 30s
   environment: &told
@@ -12,30 +18,37 @@ x-process: &process
     postgres: { condition: service_healthy }
     rabbitmq: { condition: service_healthy }
   healthcheck:
-    test: ["CMD", "python", "-c", "import urllib.request; urllib.request.urlopen('http://127.0.0.1:9100/health', timeout=5)"]
+    test: ["CMD", "curl", "--fail", "--silent", "--max-time", "5", "http://127.0.0.1:9100/health"]
     interval: 10s
     timeout: 10s
-    start_period: 60s
+    start_period: 300s
 
 services:
   postgres:
     image: postgres:18
     restart: unless-stopped
-    environment: { POSTGRES_PASSWORD: "${POSTGRES_PASSWORD:?set it in .env}" }
-    command: ["-c", "max_connections=300", "-c", "timezone=UTC", "-c", "log_error_verbosity=terse"]
-    volumes: [postgres:/var/lib/postgresql]
-    healthcheck: { test: ["CMD", "pg_isready", "-U", "postgres"], interval: 3s, retries: 20 }
-
-  # Databases, reference data, the broker's definitions, and a file of settings for each process. No other
-  # container gets the superuser's or the administrator's password.
-  prepare:
-    build: { context: ., args: { SERVICE: prepare } }
     environment:
+      POSTGRES_PASSWORD: "${POSTGRES_PASSWORD:?set it in .env}"
+      # As in every cell, so that the order of an index does not depend on the system's version.
+      POSTGRES_INITDB_ARGS: --encoding=UTF8 --locale=C.UTF-8
+    command: -c max_connections=300 -c timezone=UTC -c log_error_verbosity=terse -c hba_file=/etc/pg_hba.conf
+    volumes: [postgres:/var/lib/postgresql, ./deploy/postgres/pg_hba.conf:/etc/pg_hba.conf:ro]
+    healthcheck: { test: ["CMD", "pg_isready", "-h", "127.0.0.1", "-U", "postgres"], interval: 3s, start_period: 300s }
+
+  # Databases, reference data, the broker's definitions, and a file of settings for each process. No container
+  # that listens gets the superuser's or the administrator's password.
+  prepare:
+    <<: *image
+    build: .
+    command: python -m ops.container prepare
+    environment: &administration
       <<: *told
       QIAOTOU_FOLDER: /cell
       # Registry changes this file, so it is on its own volume.
       QIAOTOU_PERIOD_KEYS: /settings/registry/period-keys.json
       DATABASE_URL: "postgresql://postgres:${POSTGRES_PASSWORD:?set it in .env}@postgres:5432/postgres"
+      # That server is the cell's own, so the cell backs it up.
+      QIAOTOU_COMPOSED: "1"
       AMQP_URI: "amqp://administrator:${RABBITMQ_PASSWORD:?set it in .env}@rabbitmq:5672"
       # The addresses in the settings of the departments' software.
       QIAOTOU_DEPARTMENTS_API: "${QIAOTOU_DEPARTMENTS_API:-http://127.0.0.1:8480}"
@@ -67,34 +80,87 @@ services:
       - ./deploy/rabbitmq/enabled_plugins:/etc/rabbitmq/enabled_plugins:ro
     depends_on:
       prepare: { condition: service_completed_successfully }
-    healthcheck: { test: ["CMD", "rabbitmq-diagnostics", "-q", "check_port_connectivity"], interval: 5s, timeout: 10s, retries: 20 }
+    healthcheck: { test: ["CMD", "rabbitmq-diagnostics", "-q", "check_port_connectivity"], interval: 15s, timeout: 30s, start_period: 300s }
 
   registry:
     <<: *process
-    build: { context: ., args: { SERVICE: registry } }
+    command: python -m ops.container registry
     # Text messages and e-mail: docs/operator/delivery.md.
     env_file: [{ path: registry.env, required: false }]
     volumes: [registry:/settings/registry]
-  intake: { <<: *process, build: { context: ., args: { SERVICE: intake } }, volumes: [intake:/settings/intake:ro] }
-  dispatch: { <<: *process, build: { context: ., args: { SERVICE: dispatch } }, volumes: [dispatch:/settings/dispatch:ro] }
-  governance: { <<: *process, build: { context: ., args: { SERVICE: governance } }, volumes: [governance:/settings/governance:ro] }
-  notify: { <<: *process, build: { context: ., args: { SERVICE: notify } }, volumes: [notify:/settings/notify:ro] }
-  relay: { <<: *process, build: { context: ., args: { SERVICE: relay } }, volumes: [relay:/settings/relay:ro] }
-  live: { <<: *process, build: { context: ., args: { SERVICE: live } }, volumes: [live:/settings/live:ro, run:/cell/run] }
+  intake: { <<: *process, command: python -m ops.container intake, volumes: [intake:/settings/intake:ro] }
+  dispatch: { <<: *process, command: python -m ops.container dispatch, volumes: [dispatch:/settings/dispatch:ro] }
+  governance: { <<: *process, command: python -m ops.container governance, volumes: [governance:/settings/governance:ro] }
+  notify: { <<: *process, command: python -m ops.container notify, volumes: [notify:/settings/notify:ro] }
+  relay: { <<: *process, command: python -m ops.container relay, volumes: [relay:/settings/relay:ro] }
+  live: { <<: *process, command: python -m ops.container live, volumes: [live:/settings/live:ro, run:/cell/run] }
   gateway:
     <<: *process
-    build: { context: ., args: { SERVICE: gateway } }
+    command: python -m ops.container gateway
     # The proxy in front of it: docs/operator/deployment.md.
     env_file: [{ path: gateway.env, required: false }]
     ports: ["127.0.0.1:8480:8480"]
     # By the socket in `run` it hands over clients that wait for changes.
     volumes: [gateway:/settings/gateway:ro, media:/cell/media, run:/cell/run]
 
+  # Fills a new demo with the cases of the last days. In production it ends at once.
+  first-cases:
+    <<: *image
+    command: python -m ops.container first-cases
+    environment: *administration
+    network_mode: service:gateway
+    volumes: [cell:/cell]
+    depends_on:
+      registry: &healthy { condition: service_healthy }
+      intake: *healthy
+      dispatch: *healthy
+      governance: *healthy
+      notify: *healthy
+      relay: *healthy
+      gateway: *healthy
+
+  backup:
+    <<: *image
+    profiles: [backup]
+    restart: unless-stopped
+    command: python -m ops.container backup --into /backups --keys /keys/qiaotou-keys.json --keep-days ${QIAOTOU_KEEP_DAYS:-28}
+    environment: *administration
+    volumes:
+      - cell:/cell
+      - media:/cell/media
+      - registry:/settings/registry
+      # Where the gateway looks for the time of the last backup.
+      - run:/gateway
+      - &backups ${QIAOTOU_BACKUPS:-/var/backups/qiaotou}:/backups
+      - &keys ${QIAOTOU_KEYS:-/media/usb/qiaotou}:/keys
+    depends_on:
+      first-cases: { condition: service_completed_successfully }
+    healthcheck: { test: ["CMD", "test", "!", "-e", "/gateway/backup-failed"], interval: 10s }
+
+  # Only by `docker compose run`, while all others are down. As root, since it replaces the servers' files.
+  restore:
+    <<: *image
+    profiles: [restore]
+    user: root
+    entrypoint: qiaotou container restore
+    environment: *administration
+    volumes:
+      - cell:/cell
+      - media:/cell/media
+      - registry:/settings/registry
+      - postgres:/cell/postgres
+      - rabbitmq:/cell/rabbitmq
+      - *backups
+      - *keys
+
   prometheus:
     image: prom/prometheus:v2.53.0
     restart: unless-stopped
     ports: ["127.0.0.1:9090:9090"]
     volumes: ["./deploy/prometheus:/etc/prometheus:ro", "prometheus:/prometheus"]
+    # A demo's clock jumps while its first cases are added.
+    depends_on:
+      first-cases: { condition: service_completed_successfully }
     healthcheck: { test: ["CMD", "wget", "-q", "--spider", "http://127.0.0.1:9090/-/healthy"], interval: 10s }
 
   grafana:

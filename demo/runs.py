@@ -12,6 +12,7 @@ from pathlib import Path
 from msgspec.structs import replace
 
 from chassis.local_time import SHANGHAI
+from contracts.topology import department_user
 from demo import report_view
 from demo.actions import ActionExecutor
 from demo.commentary import Commentary, Names
@@ -33,6 +34,7 @@ from ops.ports import LOOPBACK
 from ops.runtime.department_settings import settings
 from ops.runtime.display import Display
 from ops.runtime.startup import Startup, delete_data
+from ops.servers.servers import Servers
 from services.registry.places import reference_data
 
 _LIVE_S = 175.0
@@ -184,7 +186,9 @@ def running_plan(
         departments={code: each["QIAOTOU_TOKEN"] for code, each in access.items()},
         retry_for_s=_RETRY_FOR_S,
     )
-    departments = Departments({code: each["QIAOTOU_AMQP_URI"] for code, each in access.items()}, on_message)
+    # Not the address in their settings, which may be one for other machines.
+    broker = Servers(cell).broker
+    departments = Departments({code: broker.url(department_user(code)) for code in access}, on_message)
     run = f"demo-{plan.seed}-{plan.scale:g}"
     runner = PlanRunner(
         plan,

@@ -1,7 +1,7 @@
 """The processes of docker-compose.yml: `python -m ops.container prepare|intake|relay|gateway|...`.
 
-Only `prepare` has the databases' superuser, the broker's administrator and all secrets of the cell. It writes
-a file for each other process, whose container gets no file but its own.
+`prepare` has the databases' superuser, the broker's administrator and all secrets of the cell. It writes a
+file for each process, whose container gets no file but its own.
 """
 
 import os
@@ -19,28 +19,44 @@ from ops.errors import OperatorError
 from ops.files import replace_private
 from ops.process_counts import kind_of, read_counts
 from ops.program import Program
-from ops.runtime import department_settings
-from ops.runtime.mode import PRODUCTION, requested_mode, resolve_mode
+from ops.recovery import nightly, volumes
+from ops.runtime import department_settings, first_cases
+from ops.runtime.display import Display
+from ops.runtime.mode import DEMO, PRODUCTION, requested_mode, resolve_mode
 from ops.runtime.processes import Wiring, applications, format_scrape_targets
 from ops.runtime.production import check_administrator, check_passwords
-from ops.runtime.startup import check_restore_complete, migrate, seed
+from ops.runtime.reference_events import wait_for_reference_data
+from ops.runtime.startup import REFERENCE_S, check_restore_complete, migrate, seed
+from ops.servers import composed
 from ops.servers.servers import Servers, save_servers, servers_from_environment
 from ops.waiting import wait_until
 
 _METRICS_PORT, _HTTP_PORT = "9100", "8480"
 _DATABASE_S = 60
+# The gateway's folder `run`, as the container `backup` sees it.
+_GATEWAY_RUN = Path("/gateway")
 
 
 def main(arguments: list[str]) -> int:
     """Run the process that the argument names, or prepare the cell for the others."""
-    (name,) = arguments
+    name, *options = arguments or [""]
+    folder = Path(os.environ.get("QIAOTOU_FOLDER", "/cell"))
     try:
         if name == "prepare":
-            cell = Cell(Path(os.environ.get("QIAOTOU_FOLDER", "/cell")))
+            cell = Cell(folder)
             prepare(cell, mode=resolve_mode(cell, requested_mode()))
             return 0
+        if name == "first-cases":
+            add_first_cases(Cell(folder))
+            return 0
+        if name == "backup":
+            nightly.run(Cell(folder), options, shared=_GATEWAY_RUN)
+            return 0
+        if name == "restore":
+            return volumes.restore(folder, options)
         if kind_of(name) in PROCESSES:
-            exec_program(load_program(name))
+            # The variable names the process in compose files that extend a service without a command.
+            exec_program(load_program(os.environ.get("QIAOTOU_SERVICE") or name))
     except OperatorError as error:
         print(error, file=sys.stderr)
         return 1
@@ -59,7 +75,9 @@ def prepare(cell: Cell, *, mode: str) -> None:
     cell.save_mode(mode)
     told = filter(None, os.environ.get("QIAOTOU_PROCESS_COUNTS", "").split(","))
     cell.save_process_counts(dict.fromkeys(PROCESSES, 1) | read_counts(told, services=SERVICES))
+    cell.restore_ports(cell.ports | {"gateway": int(_HTTP_PORT)})
     save_servers(cell)
+    composed.save_password(cell)
     servers = Servers(cell)
     _wait_for_database(os.environ["DATABASE_URL"])
     servers.databases.create()
@@ -74,6 +92,13 @@ def prepare(cell: Cell, *, mode: str) -> None:
         replace_private(path, msgspec.json.encode(program, enc_hook=str).decode())
     content = definitions.of_cell(cell, DepartmentList(cell).codes())
     definitions.write_shared(content, administrator=os.environ["AMQP_URI"])
+
+
+def add_first_cases(cell: Cell) -> None:
+    """Add the first cases to a new demo, as `./qiaotou up` does. Raises: OperatorError."""
+    if cell.mode == DEMO:
+        wait_for_reference_data(Servers(cell).databases, seconds=REFERENCE_S)
+        first_cases.add(cell, Display())
 
 
 def load_program(name: str) -> Program:

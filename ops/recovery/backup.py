@@ -21,6 +21,7 @@ from ops.recovery.ballot_file import SecretBallot
 from ops.recovery.keys import Keys
 from ops.recovery.manifest import Manifest
 from ops.runtime.display import Display
+from ops.servers import composed
 from ops.servers.postgres import PostgresServer
 from ops.servers.servers import Servers
 
@@ -54,9 +55,10 @@ class Backup:
         self._cell = cell
         self._display = display
         self._servers = Servers(cell)
-        if self._servers.postgres is None:
+        postgres = self._servers.postgres or composed.server_of(cell)
+        if postgres is None:
             raise OperatorError(_NOT_OURS.format(media=cell.media, secrets=cell.folder / "secrets.json"))
-        self._postgres: PostgresServer = self._servers.postgres
+        self._postgres: PostgresServer = postgres
 
     def make(self, out: Path, keys_file: Path) -> Manifest:
         """Write a backup atomically and return its manifest. Raises: OperatorError."""

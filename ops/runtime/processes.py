@@ -15,6 +15,7 @@ from ops.program import CELL_VARIABLE, Program
 from ops.runtime import period_keys
 from ops.runtime.delivery import alert_variables, delivery_variables
 from ops.runtime.identity import provider_variables
+from ops.servers.composed import is_composed
 from ops.servers.servers import Servers
 
 SERVER_PROGRAMS = ("epmd", "rabbitmq", "postgres")
@@ -170,7 +171,7 @@ def _gateway_program(cell: Cell, servers: Servers, name: str, mode: str, wiring:
             "QIAOTOU_OBSERVED": format_scrape_targets(_metrics_addresses(cell, servers)),
             "QIAOTOU_ALERTS_RECORD": str(cell.run / "alerts-told.json"),
             # Others back up a database server that the cell does not manage.
-            "QIAOTOU_BACKUP_RECORD": str(cell.backup_record) if servers.postgres else "",
+            "QIAOTOU_BACKUP_RECORD": str(cell.backup_record) if servers.postgres or is_composed() else "",
         },
     )
 

@@ -2,6 +2,7 @@ import json
 import re
 import shutil
 import subprocess
+from datetime import datetime
 from pathlib import Path
 
 import pytest
@@ -14,6 +15,7 @@ from ops.cell import REPOSITORY, SERVICES, Cell
 from ops.container import prepare
 from ops.errors import OperatorError
 from ops.process_counts import kind_of, names_of, read_counts
+from ops.recovery import nightly
 from ops.runtime.startup import restore_marker
 
 COMPOSE = yaml.safe_load((REPOSITORY / "docker-compose.yml").read_text(encoding="utf-8"))
@@ -22,11 +24,15 @@ MORE = yaml.safe_load(
 )
 OURS = (*SERVICES, "relay", "live", "gateway")
 RUN_ONCE = "prepare"
+FOR_DEVELOPERS = {"bench", "devtools", "fault"}
 
 
-@pytest.mark.parametrize("process", [*OURS, "prepare"])
-def test_every_process_is_built_from_the_one_image_by_its_name(process: str) -> None:
-    assert COMPOSE["services"][process]["build"] == {"context": ".", "args": {"SERVICE": process}}
+@pytest.mark.parametrize("process", [*OURS, "prepare", "first-cases"])
+def test_every_process_is_a_command_of_the_one_image(process: str) -> None:
+    service = COMPOSE["services"][process]
+    assert service["image"] == COMPOSE["services"]["prepare"]["image"]
+    assert service["pull_policy"] == "never"
+    assert service["command"] == f"python -m ops.container {process}"
 
 
 @pytest.mark.parametrize("process", OURS)
@@ -36,9 +42,12 @@ def test_a_process_waits_until_everything_is_prepared(process: str) -> None:
     assert waits["rabbitmq"] == waits["postgres"] == {"condition": "service_healthy"}
 
 
-@pytest.mark.parametrize("name", sorted(COMPOSE["services"].keys() - {RUN_ONCE}))
+@pytest.mark.parametrize("name", sorted(COMPOSE["services"].keys() - {RUN_ONCE, "first-cases", "restore"}))
 def test_every_container_that_stays_has_a_health_check(name: str) -> None:
-    assert COMPOSE["services"][name]["healthcheck"]["test"][0] == "CMD"
+    kind, *words = COMPOSE["services"][name]["healthcheck"]["test"]
+    assert kind == "CMD"
+    # podman would split them.
+    assert [word for word in words if " " in word] == []
 
 
 @pytest.mark.parametrize("process", OURS)
@@ -59,7 +68,7 @@ def test_further_containers_are_those_that_are_prepared_and_observed() -> None:
     assert {name for name, each in MORE["services"].items() if "extends" in each} == further
     for name in further:
         service = MORE["services"][name]
-        assert service["environment"] == {"QIAOTOU_SERVICE": name}
+        assert service["command"] == f"python -m ops.container {name}"
         assert service["extends"]["service"] == kind_of(name)
     (mounted,) = MORE["services"]["prometheus"]["volumes"]
     observed = json.loads((REPOSITORY / mounted.split(":")[0]).read_text(encoding="utf-8"))
@@ -101,14 +110,14 @@ def test_no_file_with_secrets_gets_into_an_image_or_into_git(path: str, tmp_path
 
 
 def test_an_image_has_every_package_and_the_files_that_they_read() -> None:
-    packages = [path for path in REPOSITORY.glob("*/__init__.py") if path.parent.name != "devtools"]
+    packages = [path for path in REPOSITORY.glob("*/__init__.py") if path.parent.name not in FOR_DEVELOPERS]
     read = [RUNBOOK, RULES, DIST, REPOSITORY / "pyproject.toml", REPOSITORY / "requirements" / "runtime.txt"]
     needed = [str(path.relative_to(REPOSITORY)) for path in (*packages, *read, *REPOSITORY.glob("clients/*"))]
     assert [path for path in needed if not is_in_build_context(path)] == []
 
 
 def test_the_guide_keeps_the_keys_outside_of_the_checkout() -> None:
-    guide = (REPOSITORY / "docs" / "operator" / "deployment.md").read_text(encoding="utf-8")
+    guide = (REPOSITORY / "docs" / "operator" / "containers.md").read_text(encoding="utf-8")
     (folder,) = re.findall(r"-v (\S+):/keys", guide)
     assert Path(folder).is_absolute()
 
@@ -146,10 +155,30 @@ def test_no_password_stands_in_the_compose_file() -> None:
     assert "guest" not in text
 
 
-def test_the_image_says_by_an_argument_which_process_it_is() -> None:
+def test_the_image_has_the_programs_of_the_database_and_no_rights() -> None:
     lines = Path(REPOSITORY / "Dockerfile").read_text(encoding="utf-8").splitlines()
-    assert "ARG SERVICE=gateway" in lines
+    assert f"FROM {COMPOSE['services']['postgres']['image']}-bookworm AS dependencies" in lines
     assert "USER qiaotou" in lines
+    assert [name for name, each in COMPOSE["services"].items() if "user" in each] == ["restore"]
+
+
+@pytest.mark.parametrize(
+    ("last", "now", "due"),
+    [
+        (None, "2026-03-02T12:00+08:00", True),
+        ("", "2026-03-02T12:00+08:00", True),
+        ("2026-03-01T02:00:05+08:00", "2026-03-02T01:59+08:00", False),
+        ("2026-03-01T02:00:05+08:00", "2026-03-01T18:00+00:00", True),
+        ("2026-03-01T23:00:00+08:00", "2026-03-02T09:00+08:00", True),
+        ("2026-03-01T18:00:05+00:00", "2026-03-02T23:00+08:00", False),
+    ],
+)
+def test_a_backup_is_due_once_after_two_at_night(
+    last: str | None, now: str, due: object, tmp_path: Path
+) -> None:
+    if last is not None:
+        (tmp_path / "record").write_text(last)
+    assert nightly.is_due(tmp_path / "record", datetime.fromisoformat(now)) is due
 
 
 def test_a_cell_whose_restore_was_broken_off_is_not_prepared(tmp_path: Path) -> None:

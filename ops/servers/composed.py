@@ -1,0 +1,39 @@
+"""The PostgreSQL server of docker-compose.yml: named by `DATABASE_URL`, and yet the cell's own to back up."""
+
+import os
+from urllib.parse import unquote, urlsplit
+
+from ops.cell import Cell
+from ops.servers.postgres import PostgresServer
+
+VARIABLE = "QIAOTOU_COMPOSED"
+
+
+class ComposedPostgres(PostgresServer):
+    """The server in the container `postgres`; this container has programs of the same major version."""
+
+    @property
+    def url(self) -> str:
+        """The URL of the superuser."""
+        return os.environ["DATABASE_URL"]
+
+
+def is_composed() -> bool:
+    """Return whether `DATABASE_URL` names the server of docker-compose.yml."""
+    return bool(os.environ.get(VARIABLE) and os.environ.get("DATABASE_URL"))
+
+
+def server_of(cell: Cell) -> ComposedPostgres | None:
+    """Return the server of docker-compose.yml, or None outside of its containers."""
+    return ComposedPostgres(cell) if is_composed() else None
+
+
+def password() -> str:
+    """Return the superuser's password in `DATABASE_URL`."""
+    return unquote(urlsplit(os.environ["DATABASE_URL"]).password or "")
+
+
+def save_password(cell: Cell) -> None:
+    """Keep the superuser's password among the secrets, so that the keys open a backup without `.env`."""
+    if is_composed():
+        cell.restore_secrets(cell.secrets() | {"postgres": password()}, sealing_version=cell.sealing_version)

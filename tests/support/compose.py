@@ -1,0 +1,89 @@
+"""docker-compose.yml in a copy of the checkout, with a name, an image and ports of its own."""
+
+import secrets
+import shutil
+import subprocess
+import time
+from pathlib import Path
+
+from ops import ports
+from ops.cell import REPOSITORY
+
+# Grafana is left out: it only shows what Prometheus has.
+_OVERRIDE = """
+services:
+  gateway: {{ ports: !override ["127.0.0.1:{http}:8480"] }}
+  rabbitmq: {{ ports: !override ["127.0.0.1:{amqp}:5672"] }}
+  prometheus: {{ ports: !override ["127.0.0.1:{prometheus}:9090"] }}
+  grafana: {{ profiles: [grafana] }}
+"""
+_WITHIN_S = 1800
+
+
+class Compose:
+    """Runs `docker compose` as an administrator does, in a checkout with a file `.env`."""
+
+    def __init__(self, folder: Path) -> None:
+        self.checkout, self.backups, self.keys = folder / "qiaotou", folder / "backups", folder / "keys"
+        _copy_checkout(self.checkout)
+        for each in (self.backups, self.keys):
+            each.mkdir()
+            each.chmod(0o777)
+        self.ports: dict[str, int] = {}
+        for name in ("http", "amqp", "prometheus"):
+            self.ports[name] = ports.pick_free(self.ports.values())
+        (self.checkout / "docker-compose.override.yml").write_text(_OVERRIDE.format(**self.ports))
+        self._settings: dict[str, str] = {}
+        self.set(
+            COMPOSE_PROJECT_NAME=f"qiaotou-test-{secrets.token_hex(3)}",
+            QIAOTOU_IMAGE="qiaotou:test",
+            QIAOTOU_BACKUPS=str(self.backups),
+            QIAOTOU_KEYS=str(self.keys),
+            QIAOTOU_DEPARTMENTS_BROKER=f"amqp://127.0.0.1:{self.ports['amqp']}",
+        )
+        self.change_passwords()
+
+    def set(self, **settings: str) -> None:
+        """Change lines of `.env`."""
+        self._settings |= settings
+        (self.checkout / ".env").write_text("".join(f"{k}={v}\n" for k, v in self._settings.items()))
+
+    def change_passwords(self) -> None:
+        self.set(POSTGRES_PASSWORD=secrets.token_hex(16), RABBITMQ_PASSWORD=secrets.token_hex(16))
+
+    def run(self, *arguments: str, typed: str = "", code: int = 0) -> str:
+        """Run a command that has to end with this code; return its output."""
+        began = time.monotonic()
+        ran = self._run(arguments, typed)
+        print(f"{time.monotonic() - began:4.0f} s  docker compose {' '.join(arguments)}", flush=True)
+        assert ran.returncode == code, f"{ran.stdout[-4000:]}\n{self._run(('logs', '--tail=15'), '').stdout}"
+        return ran.stdout
+
+    def up(self) -> None:
+        self.run("up", "--detach", "--wait")
+
+    def remove(self) -> None:
+        """Remove containers, volumes, and the backups, which belong to a container's user."""
+        self.run(
+            "run", "--rm", "--entrypoint=find", "restore", "/backups", "/keys", "-mindepth", "1", "-delete"
+        )
+        self.run("--profile=*", "down", "--volumes")
+
+    def _run(self, arguments: tuple[str, ...], typed: str) -> subprocess.CompletedProcess[str]:
+        return subprocess.run(
+            ["docker", "compose", *arguments],
+            cwd=self.checkout,
+            input=typed,
+            stdout=subprocess.PIPE,
+            stderr=subprocess.STDOUT,
+            text=True,
+            check=False,
+            timeout=_WITHIN_S,
+        )
+
+
+def _copy_checkout(folder: Path) -> None:
+    listed = subprocess.check_output(["git", "ls-files", "-z"], cwd=REPOSITORY, text=True)
+    for name in filter(None, listed.split("\0")):
+        (folder / name).parent.mkdir(parents=True, exist_ok=True)
+        shutil.copy(REPOSITORY / name, folder / name)
