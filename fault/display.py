@@ -98,7 +98,7 @@ def print_figures(console: Console, figures: Figures) -> None:
     table = Table(title=title, title_justify="left", header_style="bold")
     for name, side in (("figure", "left"), ("measured", "right"), ("goal", "right"), ("", "left")):
         table.add_column(name, justify=side)  # type: ignore[arg-type]
-    for goal in goals(short=figures.short):
+    for goal in goals(short=figures.short, cluster=figures.cluster):
         measured = getattr(figures, goal.name)
         sign = "[green]✓[/green]" if goal.is_met(measured) else "[red]✗[/red]"
         table.add_row(goal.name, _format_figure(measured), goal.words, sign)

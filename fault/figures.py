@@ -16,6 +16,8 @@ class Figures(msgspec.Struct, frozen=True, kw_only=True):
 
     seed: int
     short: bool
+    cluster: bool = False
+    failover_s: float = NEVER
     seconds: float
     loops_per_s: float
     accepted: int
@@ -75,7 +77,7 @@ def exactly(name: str, wanted: float) -> Goal:
     return Goal(name, f"{wanted:,g}", lambda measured: measured == wanted)
 
 
-_BOTH = (
+_CORRECT = (
     exactly("lost", 0),
     exactly("doubled", 0),
     exactly("disordered", 0),
@@ -86,6 +88,9 @@ _BOTH = (
     exactly("left_standing", 0),
     exactly("never_heard", 0),
     exactly("unlogged", 0),
+)
+_BOTH = (
+    *_CORRECT,
     at_least("pruned", 1),
     exactly("parked", 1.0),
     at_most("exits", 2),
@@ -117,13 +122,22 @@ _SHORT = (
     at_most("reconnected_s", 60),
     at_most("longest_block_s", 20),
 )
+_CLUSTER = (
+    at_least("accepted", 500),
+    exactly("faults", 3),
+    at_most("failover_s", 60),
+    at_most("first_delivery_s", 60),
+    at_most("longest_block_s", 20),
+    *_CORRECT,
+)
 
 
-def goals(*, short: bool) -> tuple[Goal, ...]:
+def goals(*, short: bool, cluster: bool = False) -> tuple[Goal, ...]:
     """Return the goals in display order."""
-    return (*(_SHORT if short else _WHOLE), *_BOTH)
+    return _CLUSTER if cluster else (*(_SHORT if short else _WHOLE), *_BOTH)
 
 
 def missed_goals(figures: Figures) -> list[Goal]:
     """Return the goals that are not met."""
-    return [goal for goal in goals(short=figures.short) if not goal.is_met(getattr(figures, goal.name))]
+    wanted = goals(short=figures.short, cluster=figures.cluster)
+    return [goal for goal in wanted if not goal.is_met(getattr(figures, goal.name))]

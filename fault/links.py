@@ -62,30 +62,22 @@ class Link:
         self._send(LinkCommand(self.name, "restore"))
 
 
-class Links:
-    """All links of one cell. The proxy process starts with the first call of `url_through`."""
+class Proxies:
+    """The process with the proxies of some named links."""
 
-    def __init__(self, cell: Cell) -> None:
-        self._cell = cell
+    def __init__(self) -> None:
         self._process: subprocess.Popen[str] | None = None
         self._ports: dict[str, int] = {}
 
-    def of(self, process: str, server: str) -> Link:
-        """Return the link between a process and its `broker` or its `postgres`."""
-        name = _link_name(process, server)
+    def link(self, name: str) -> Link:
+        """Return a link. Raises: OperatorError."""
         if name not in self._ports:
             raise OperatorError(f"There is no link {name}.")
         return Link(name, self._send_command)
 
-    def url_through(self, process: str, url: str) -> str:
-        """Return a server's URL that leads through the process's link."""
-        if self._process is None:
-            self._start()
-        parts = urlsplit(url)
-        server = "broker" if parts.scheme.startswith("amqp") else "postgres"
-        user = parts.netloc.rpartition("@")[0]
-        port = self._ports[_link_name(process, server)]
-        return urlunsplit(parts._replace(netloc=f"{user}@{LOOPBACK}:{port}"))
+    def port(self, name: str) -> int:
+        """Return the port on which a link's proxy listens."""
+        return self._ports[name]
 
     @property
     def pid(self) -> int:
@@ -107,7 +99,8 @@ class Links:
         self._process.stdout.close()
         self._process = None
 
-    def _start(self) -> None:
+    def start(self, targets: dict[str, int], *, taken: list[int]) -> None:
+        """Start a proxy to the port of each link; none listens on a port that is `taken`."""
         self._process = subprocess.Popen(
             [sys.executable, "-W", "ignore", "-m", "fault.links"],
             stdin=subprocess.PIPE,
@@ -116,13 +109,7 @@ class Links:
             cwd=REPOSITORY,
             env=base_environment(),
         )
-        targets = {
-            _link_name(process, server): self._cell.ports[port]
-            for process in PROCESSES
-            for server, port in SERVERS.items()
-        }
-        # The cell's own processes may not listen on their ports yet.
-        self._ports = self._request({"targets": targets, "taken": list(self._cell.ports.values())})
+        self._ports = self._request({"targets": targets, "taken": taken})
 
     def _send_command(self, command: LinkCommand) -> None:
         answer = self._request(msgspec.to_builtins(command))
@@ -141,6 +128,37 @@ class Links:
             process.stdout.readline() or '{"trouble": "their process has ended"}'
         )
         return answer
+
+
+class Links(Proxies):
+    """All links of one cell. The proxy process starts with the first call of `url_through`."""
+
+    def __init__(self, cell: Cell) -> None:
+        super().__init__()
+        self._cell = cell
+
+    def of(self, process: str, server: str) -> Link:
+        """Return the link between a process and its `broker` or its `postgres`."""
+        return self.link(_link_name(process, server))
+
+    def url_through(self, process: str, url: str) -> str:
+        """Return a server's URL that leads through the process's link."""
+        if self._process is None:
+            self._start()
+        parts = urlsplit(url)
+        server = "broker" if parts.scheme.startswith("amqp") else "postgres"
+        user = parts.netloc.rpartition("@")[0]
+        port = self.port(_link_name(process, server))
+        return urlunsplit(parts._replace(netloc=f"{user}@{LOOPBACK}:{port}"))
+
+    def _start(self) -> None:
+        targets = {
+            _link_name(process, server): self._cell.ports[port]
+            for process in PROCESSES
+            for server, port in SERVERS.items()
+        }
+        # The cell's own processes may not listen on their ports yet.
+        self.start(targets, taken=list(self._cell.ports.values()))
 
 
 def _link_name(process: str, server: str) -> str:

@@ -2,14 +2,16 @@
 
 import time
 from collections import Counter
-from collections.abc import Iterable
-from contextlib import closing
+from collections.abc import Iterator
+from contextlib import closing, contextmanager
 from pathlib import Path
 from random import Random
 from typing import NamedTuple
 
 from fault.checker import Verdict, read_and_check
 from fault.checks.violations import Kind
+from fault.cluster.faults import node_faults
+from fault.cluster.nodes import Cluster
 from fault.deliveries import Deliveries
 from fault.display import ProgressLine
 from fault.faults import plan
@@ -18,11 +20,12 @@ from fault.figures import NEVER, Figures
 from fault.history import InjectedFault
 from fault.inconsistencies import Inconsistencies
 from fault.load.loops import Loops, Tally
-from fault.load.participants import sign_in_participants
+from fault.load.participants import sign_in_participants, with_every_node
 from fault.load.recording_client import LongestWait
 from fault.run import Results, Run
-from fault.scale import SHORT, WHOLE
-from fault.startup import running_target
+from fault.scale import CLUSTER, SHORT, WHOLE
+from fault.startup import running_cluster, running_target, running_target_on
+from fault.target import Target
 from fault.watchdog import Watchdog
 from ops.cell import REPOSITORY, Cell
 from ops.runtime.department_settings import api_url
@@ -37,15 +40,18 @@ class Options(NamedTuple):
 
     seed: int
     short: bool
+    cluster: bool = False
 
 
 def run_faults(options: Options, display: Display) -> Figures:
     """Start a cell, run every phase, and check the result. Raises: OperatorError, UnreadableError."""
-    folder = FOLDER / str(options.seed)
+    folder = FOLDER / (f"cluster-{options.seed}" if options.cluster else str(options.seed))
     _delete_earlier_run(folder)
     began = time.monotonic()
-    with running_target(Cell(folder / "cell"), display, random=Random(options.seed)) as target:
+    with _running(folder, options, display) as (target, cluster):
         participants, deliveries = sign_in_participants(target.cell), Deliveries()
+        if cluster is not None:
+            participants = with_every_node(participants, target.servers.broker)
         loops = Loops(
             target.cell.ports["gateway"], participants, folder, on_delivery=deliveries.order_received
         )
@@ -55,10 +61,16 @@ def run_faults(options: Options, display: Display) -> Figures:
             ProgressLine(display.console, loops.tally) as line,
         ):
             loops.start()
-            run = Run(
-                target, loops, deliveries, scale=SHORT if options.short else WHOLE, line=line, folder=folder
-            )
-            _run_phases(run, options, participants.departments)
+            scale = CLUSTER if options.cluster else SHORT if options.short else WHOLE
+            run = Run(target, loops, deliveries, scale=scale, line=line, folder=folder)
+            run.calm()
+            if cluster is None:
+                _run_phases(run, options)
+            else:
+                run.storm(node_faults(cluster, deliveries, target.random))
+                run.top_up()
+            run.settle()
+            run.check_databases(participants.departments)
             line.phase("judging 判定")
             verdict = read_and_check(
                 folder, api_url(target.cell), participants.dispatcher, on_progress=line.cases_read
@@ -75,6 +87,21 @@ def run_faults(options: Options, display: Display) -> Figures:
     )
 
 
+@contextmanager
+def _running(folder: Path, options: Options, display: Display) -> Iterator[tuple[Target, Cluster | None]]:
+    """Run the cell, and its cluster if it has one."""
+    cell, random = Cell(folder / "cell"), Random(options.seed)
+    if options.cluster:
+        with (
+            running_cluster(folder, display) as cluster,
+            running_target_on(cluster, cell, display, random=random) as target,
+        ):
+            yield target, cluster
+    else:
+        with running_target(cell, display, random=random) as target:
+            yield target, None
+
+
 def _delete_earlier_run(folder: Path) -> None:
     """Delete the files of an earlier run with this seed."""
     delete_data(Cell(folder / "cell"))
@@ -82,8 +109,7 @@ def _delete_earlier_run(folder: Path) -> None:
         history.unlink()
 
 
-def _run_phases(run: Run, options: Options, departments: Iterable[str]) -> None:
-    run.calm()
+def _run_phases(run: Run, options: Options) -> None:
     run.prune()
     run.storm(plan(run.target.random, short=options.short))
     # This also waits for the repeats that the last fault has caused, which the restarts must not count.
@@ -91,8 +117,6 @@ def _run_phases(run: Run, options: Options, departments: Iterable[str]) -> None:
     run.rolling()
     run.top_up()
     run.backlog()
-    run.settle()
-    run.check_databases(departments)
 
 
 def _build_figures(
@@ -119,6 +143,8 @@ def _build_figures(
     return Figures(
         seed=options.seed,
         short=options.short,
+        cluster=options.cluster,
+        failover_s=_max_measurement(results.faults, "failover_s", otherwise=NEVER),
         seconds=round(seconds, 1),
         loops_per_s=_loops_per_second(tally),
         accepted=verdict.accepted,

@@ -36,3 +36,12 @@ SHORT = Scale(
     backlog=1_000,
     accepted=800,
 )
+CLUSTER = Scale(
+    calm_s=10.0,
+    calm=Pace(5.0, 50),
+    storm=Pace(20.0, 100),
+    pause_s=5.0,
+    rounds=0,
+    backlog=0,
+    accepted=500,
+)

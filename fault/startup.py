@@ -1,18 +1,23 @@
 """Starts the cell of a fault run with proxied links, and always stops it."""
 
+import os
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager
+from pathlib import Path
 from random import Random
 
+from fault.cluster.nodes import Cluster
 from fault.links import Links
 from fault.target import Target
 from ops.cell import SERVICES, Cell
 from ops.errors import OperatorError
 from ops.runtime.display import Display
 from ops.runtime.processes import STOP_STAGES, Wiring
-from ops.runtime.startup import Startup
+from ops.runtime.startup import Startup, install_packages
 from ops.runtime.supervision import Supervisor
-from ops.servers.servers import Servers
+from ops.servers.servers import Servers, servers_from_environment
+
+_OWN_SERVERS = "Fault runs need the cell's own servers: unset DATABASE_URL and AMQP_URI."
 
 
 @contextmanager
@@ -27,6 +32,37 @@ def running_target(cell: Cell, display: Display, *, random: Random, mode: str = 
         links.close()
 
 
+@contextmanager
+def running_cluster(folder: Path, display: Display) -> Iterator[Cluster]:
+    """Run three broker nodes, and name them in this process's environment. Raises: OperatorError."""
+    if servers_from_environment().keys() & {"DATABASE_URL", "AMQP_URI"}:
+        raise OperatorError(_OWN_SERVERS)
+    install_packages(display, broker=True)
+    with ExitStack() as stack:
+        with display.stage("Starting three RabbitMQ nodes"):
+            cluster = Cluster(folder)
+            stack.enter_context(cluster.running())
+        os.environ.update(cluster.environment())
+        for name in cluster.environment():
+            stack.callback(os.environ.pop, name)
+        yield cluster
+
+
+@contextmanager
+def running_target_on(cluster: Cluster, cell: Cell, display: Display, *, random: Random) -> Iterator[Target]:
+    """Run a cell on a running cluster. Its own links have no proxies. Raises: OperatorError."""
+    supervisor = Supervisor(cell)
+    try:
+        Startup(cell, display, mode="test").run()
+        with display.stage("Waiting for three replicas of every queue"):
+            cluster.wait_until_whole()
+        yield Target(
+            cell=cell, servers=Servers(cell), supervisor=supervisor, random=random, links=Links(cell)
+        )
+    finally:
+        supervisor.shut_down(STOP_STAGES)
+
+
 def wiring_through(links: Links) -> Wiring:
     """Return the wiring of a cell whose links have proxies, and whose services have handlers that fail."""
     return Wiring(links.url_through, dict.fromkeys(SERVICES, "fault.faulty_service"))
@@ -36,5 +72,5 @@ def target_of(cell: Cell, links: Links, *, random: Random) -> Target:
     """Return the target for a cell that was started with `wiring_through(links)`. Raises: OperatorError."""
     servers = Servers(cell)
     if servers.postgres is None or servers.rabbitmq is None:
-        raise OperatorError("Fault runs need the cell's own servers: unset DATABASE_URL and AMQP_URI.")
+        raise OperatorError(_OWN_SERVERS)
     return Target(cell=cell, servers=servers, supervisor=Supervisor(cell), random=random, links=links)

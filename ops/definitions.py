@@ -90,14 +90,19 @@ def replace_shared(content: Entry, *, administrator: str) -> None:
 def write_shared(content: Entry, *, administrator: str) -> None:
     """Write the docker-compose definitions file, with the broker's only administrator from a URL."""
     parts = urlsplit(node_urls(administrator)[0])
-    user = {
-        "name": unquote(parts.username or ""),
-        "tags": ["administrator"],
-        "password_hash": password_hash(unquote(parts.password or "")),
-        "hashing_algorithm": _HASHING,
-    }
+    user = administrator_entry(unquote(parts.username or ""), unquote(parts.password or ""))
     users = [*cast("list[Entry]", content["users"]), user]
     shared_path().write_text(text(content | {"users": users}), encoding="utf-8")
+
+
+def administrator_entry(name: str, password: str) -> Entry:
+    """Return the definition of a broker's administrator."""
+    return {
+        "name": name,
+        "tags": ["administrator"],
+        "password_hash": password_hash(password),
+        "hashing_algorithm": _HASHING,
+    }
 
 
 def text(content: Entry) -> str:

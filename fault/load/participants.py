@@ -1,13 +1,15 @@
 """The participants of a fault run: signed-in users with their uploaded photos, and four departments."""
 
 from contextlib import closing
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from bench.participants import make_photo
+from contracts.topology import department_user
 from demo.http_client import Client
 from ops.cell import Cell
 from ops.ports import LOOPBACK
 from ops.runtime.department_settings import settings
+from ops.servers.servers import Broker
 from services.registry.demo import PASSWORD
 
 GRIDS = ("c01-g01", "c02-g01", "c03-g01", "c04-g01")
@@ -56,6 +58,15 @@ def sign_in_participants(cell: Cell) -> Participants:
             dispatcher=_sign_in(client, DISPATCHER),
             departments={code: _department_access(client, cell, code) for code in CATEGORIES.values()},
         )
+
+
+def with_every_node(participants: Participants, broker: Broker) -> Participants:
+    """Let the departments fail over between all nodes, as a proxy in front of a cluster would."""
+    departments = {
+        code: replace(access, amqp_uri=broker.url(department_user(code)))
+        for code, access in participants.departments.items()
+    }
+    return replace(participants, departments=departments)
 
 
 def _department_access(client: Client, cell: Cell, code: str) -> DepartmentAccess:

@@ -126,6 +126,15 @@ def test_a_short_run_requires_the_same_correctness() -> None:
     assert [goal.name for goal in missed_goals(figures)] == ["lost"]
 
 
+@pytest.mark.parametrize(
+    ("figure", "measured"),
+    [("lost", 1), ("doubled", 1), ("disordered", 1), ("faults", 2), ("failover_s", NEVER)],
+)
+def test_a_cluster_run_requires_the_same_correctness_and_a_failover(figure: str, measured: float) -> None:
+    good = {"cluster": True, "faults": 3, "failover_s": 20.0, "restarts": 0, "parked": -1.0}
+    assert [goal.name for goal in missed_goals(good_figures(**good | {figure: measured}))] == [figure]
+
+
 def test_a_metric_is_summed_over_its_own_labels_only() -> None:
     assert metric_sum(METRICS, "rabbitmq_queue_messages") == 3
     assert metric_sum(METRICS, "rabbitmq_global_messages_redelivered_total") == 9
