@@ -107,8 +107,7 @@ services:
   first-cases:
     <<: *image
     command: python -m ops.container first-cases
-    environment: *administration
-    network_mode: service:gateway
+    environment: { <<: *administration, QIAOTOU_GATEWAY_HOST: gateway }
     volumes: [cell:/cell]
     depends_on:
       registry: &healthy { condition: service_healthy }

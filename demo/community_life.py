@@ -12,7 +12,6 @@ from demo.district.people import person_id_of
 from demo.plans.slots import Slot
 from demo.users import API, Users
 from ops.cell import Cell
-from ops.ports import LOOPBACK
 
 COMMUNITIES = ("c01", "c02", "c03", "c04", "c05")
 GRIDS = tuple(f"{community}-g{number:02}" for community in COMMUNITIES for number in range(1, 11))
@@ -143,5 +142,5 @@ class CommunityLife:
 @contextmanager
 def community_life(cell: Cell) -> Iterator[CommunityLife]:
     """Yield a `CommunityLife` that is connected to a cell."""
-    with closing(Users(LOOPBACK, cell.ports["gateway"], departments={}, retry_for_s=300.0)) as users:
+    with closing(Users(*cell.gateway, departments={}, retry_for_s=300.0)) as users:
         yield CommunityLife(users)

@@ -8,7 +8,6 @@ from typing import Any
 
 from demo.users import API, Users
 from ops.cell import Cell
-from ops.ports import LOOPBACK
 
 # The law asks for ten days between a notice and what it announces.
 BEGUN_BEFORE = timedelta(days=13)
@@ -73,7 +72,7 @@ def add(cell: Cell, *, begun: datetime, now: datetime) -> None:
 
     Raises: RefusedError, TimeoutError.
     """
-    users = Users(LOOPBACK, cell.ports["gateway"], departments={}, retry_for_s=_RETRY_FOR_S)
+    users = Users(*cell.gateway, departments={}, retry_for_s=_RETRY_FOR_S)
     with closing(users):
         committees = _Committees(users)
         for community, said in _TOPICS:

@@ -11,7 +11,6 @@ from demo.district.before_reform import LEADERS, NEW, OFFICE, OFFICE_STAFF, OLD
 from demo.users import API, Users
 from ops.cell import Cell
 from ops.errors import OperatorError
-from ops.ports import LOOPBACK
 from ops.waiting import wait_until
 from services.registry.demo import account_id_of
 from services.registry.places import reference_data
@@ -166,5 +165,5 @@ def _staff_posts() -> Iterator[tuple[str, dict[str, Any]]]:
 @contextmanager
 def reform_of(cell: Cell) -> Iterator[Reform]:
     """Yield a `Reform` that is connected to a cell."""
-    with closing(Users(LOOPBACK, cell.ports["gateway"], departments={}, retry_for_s=_PATIENCE_S)) as users:
+    with closing(Users(*cell.gateway, departments={}, retry_for_s=_PATIENCE_S)) as users:
         yield Reform(users)

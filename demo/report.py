@@ -19,7 +19,6 @@ from demo.users import API
 from ops.admin.publication import publish
 from ops.cell import REPOSITORY, Cell
 from ops.errors import OperatorError
-from ops.ports import LOOPBACK
 
 COMPLETION, REPORTING = "completion", "reporting"
 _DISTRICT_FIGURES = ("on_time", "rework", "response", "resolution", "satisfaction", "unreachable")
@@ -99,7 +98,7 @@ class ApiFigures:
 
     def __init__(self, cell: Cell, *, since: date, until: date) -> None:
         period = f"since={since.isoformat()}&until={until.isoformat()}"
-        with closing(Client(LOOPBACK, cell.ports["gateway"], retry_for_s=_RETRY_FOR_S)) as client:
+        with closing(Client(*cell.gateway, retry_for_s=_RETRY_FOR_S)) as client:
             self.communities = _parse_groups(client.get(f"{API}/figures?scope=community&{period}"))
             self.district = _parse_groups(client.get(f"{API}/figures?scope=district&{period}"))["*"]
             self.ranks = {

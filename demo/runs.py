@@ -30,7 +30,6 @@ from demo.users import API, Users
 from ops.admin import clock as cell_clock
 from ops.cell import Cell
 from ops.department_list import DepartmentList
-from ops.ports import LOOPBACK
 from ops.runtime.department_settings import settings
 from ops.runtime.display import Display
 from ops.runtime.startup import Startup, delete_data
@@ -181,8 +180,7 @@ def running_plan(
     """Connect the users and departments of a cell, and yield the runner of a plan."""
     access = {code: settings(cell, code) for code in DepartmentList(cell).codes()}
     users = Users(
-        LOOPBACK,
-        cell.ports["gateway"],
+        *cell.gateway,
         departments={code: each["QIAOTOU_TOKEN"] for code, each in access.items()},
         retry_for_s=_RETRY_FOR_S,
     )
@@ -217,7 +215,7 @@ def _slot_after(plan: Plan) -> Slot:
 
 def _print_day_summary(cell: Cell, display: Display) -> None:
     period = f"since={DAY.isoformat()}&until={(DAY + timedelta(days=1)).isoformat()}"
-    with closing(Client(LOOPBACK, cell.ports["gateway"])) as client:
+    with closing(Client(*cell.gateway)) as client:
         found = client.get(f"{API}/figures?{period}")["groups"][0]["figures"]
     figures = {each["figure"]: (each["numerator"], each["denominator"]) for each in found}
     closed, reported = figures["completion"]

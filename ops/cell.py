@@ -37,6 +37,7 @@ PORTS = (
     "prometheus",
 )
 PREFERRED_GATEWAY_PORT = 8480
+GATEWAY_HOST = "QIAOTOU_GATEWAY_HOST"
 _LONGEST_SOCKET_PATH = 100
 _LONGEST_NAME_BYTES = 50
 _COPY = (
@@ -78,6 +79,11 @@ class Cell:
     def departments(self) -> Path:
         """The folder with one settings file for each department."""
         return self.folder / "departments"
+
+    @property
+    def gateway(self) -> tuple[str, int]:
+        """The host and port at which the demo's people reach the gateway."""
+        return os.environ.get(GATEWAY_HOST) or ports.LOOPBACK, self.ports["gateway"]
 
     @property
     def backup_record(self) -> Path:

@@ -97,6 +97,7 @@ def prepare(cell: Cell, *, mode: str) -> None:
 def add_first_cases(cell: Cell) -> None:
     """Add the first cases to a new demo, as `./qiaotou up` does. Raises: OperatorError."""
     if cell.mode == DEMO:
+        _wait_for_database(os.environ["DATABASE_URL"])
         wait_for_reference_data(Servers(cell).databases, seconds=REFERENCE_S)
         first_cases.add(cell, Display())
 

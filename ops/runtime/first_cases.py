@@ -1,10 +1,11 @@
 """The first cases of a demo cell: without them a newcomer would see empty lists."""
 
+import os
 from pathlib import Path
 
 import psycopg
 
-from ops.cell import Cell
+from ops.cell import GATEWAY_HOST, Cell
 from ops.errors import OperatorError
 from ops.program import CELL_VARIABLE, run_module
 from ops.runtime.display import Display
@@ -32,8 +33,9 @@ def add(cell: Cell, display: Display) -> None:
         return
     log = cell.logs / "first-cases.log"
     title = "Setting the clock back to real time" if interrupted else "Adding fifty cases of the last days"
+    told = {CELL_VARIABLE: str(cell.folder), GATEWAY_HOST: os.environ.get(GATEWAY_HOST, "")}
     try:
         with display.stage(title):
-            run_module(("demo.first_cases", str(cell.folder)), {CELL_VARIABLE: str(cell.folder)}, log=log)
+            run_module(("demo.first_cases", str(cell.folder)), told, log=log)
     except OperatorError:
         display.warning(f"That failed; {log} says why. Everything else works.")
