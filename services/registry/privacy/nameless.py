@@ -23,13 +23,13 @@ from services.registry.residents.people.settings import person_settings
 
 # An encrypted value begins with its period, so those of destroyed keys sort before `:oldest`.
 _PERSONS = sa.text("SELECT person_id FROM person WHERE name < :oldest LIMIT :limit")
-_CALLERS = sa.text("SELECT caller_id FROM noted_caller WHERE phone < :oldest LIMIT :limit")
+_CALLERS = sa.text("SELECT caller_id FROM noted_caller WHERE least(phone, name) < :oldest LIMIT :limit")
 _REMOVALS = (
     "DELETE FROM person_correction WHERE earlier < :oldest",
-    "DELETE FROM commitment WHERE about < :oldest AND agreement_id IS NULL",
-    "DELETE FROM diary_entry WHERE heard < :oldest",
-    "DELETE FROM diary_version WHERE heard < :oldest",
-    "DELETE FROM party_offer WHERE terms < :oldest",
+    "DELETE FROM commitment WHERE least(about, reason, errand, watch) < :oldest AND agreement_id IS NULL",
+    "DELETE FROM diary_entry WHERE least(heard, promise, withdrawal_reason) < :oldest",
+    "DELETE FROM diary_version WHERE least(heard, promise) < :oldest",
+    "DELETE FROM party_offer WHERE least(terms, services) < :oldest",
     "DELETE FROM delivery WHERE sealed < :oldest",
     "DELETE FROM contact WHERE sealed < :oldest",
     "UPDATE data_request SET text = NULL WHERE text < :oldest",

@@ -19,7 +19,7 @@ from chassis.principal import Principal, the_system
 from contracts.vocabulary import Role
 from ops.cell import DATABASES, Cell
 from ops.cli import main
-from ops.recovery import keys, restore
+from ops.recovery import keys, nameless
 from ops.recovery.backup import Backup
 from ops.recovery.restore import Restore
 from ops.runtime.display import Display
@@ -115,7 +115,7 @@ def test_no_backup_can_name_a_deleted_person_for_long(
 
     # Somebody who has the old backup and all keys there are cannot read the name, nor guess the phone.
     third_folder, third = temporary_cell("third")
-    monkeypatch.setattr(restore, "delete_nameless", lambda *_, **__: 0)
+    monkeypatch.setattr(nameless, "remove_unreadable", lambda *_, **__: None)
     Restore(third, QUIET).run(out, copy)
     with databases_of(third) as theirs, registry_of(third, theirs) as restored:
         ((name, phone_index),) = rows(restored, "SELECT name, phone_index FROM person")
