@@ -37,7 +37,7 @@ def running_cluster(folder: Path, display: Display) -> Iterator[Cluster]:
     """Run three broker nodes, and name them in this process's environment. Raises: OperatorError."""
     if servers_from_environment().keys() & {"DATABASE_URL", "AMQP_URI"}:
         raise OperatorError(_OWN_SERVERS)
-    install_packages(display, broker=True)
+    install_packages(Cell(folder / "cell"), display, {})
     with ExitStack() as stack:
         with display.stage("Starting three RabbitMQ nodes"):
             cluster = Cluster(folder)

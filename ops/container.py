@@ -14,12 +14,12 @@ import psycopg
 from deploy.prometheus import targets
 from ops import definitions
 from ops.cell import PROCESSES, SERVICES, Cell
+from ops.commands import nightly, volumes
 from ops.department_list import DepartmentList
 from ops.errors import OperatorError
 from ops.files import replace_private
 from ops.process_counts import kind_of, read_counts
 from ops.program import Program
-from ops.recovery import nightly, volumes
 from ops.runtime import department_settings, first_cases
 from ops.runtime.display import Display
 from ops.runtime.mode import DEMO, PRODUCTION, requested_mode, resolve_mode

@@ -1,4 +1,4 @@
-"""Copies of a database cluster: one for a backup, and a temporary one that is changed before it is backed up."""
+"""Copies of a database cluster: for a backup, and a temporary one that is changed before its backup."""
 
 import shutil
 import subprocess

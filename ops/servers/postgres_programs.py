@@ -15,7 +15,7 @@ VARIABLE = "QIAOTOU_POSTGRESQL"
 OLDEST = 15
 OTHER_SOURCES = (
     f"Another PostgreSQL is found on the PATH, or in the folder of programs that {VARIABLE} names. "
-    "Without apt or root: docs/operator/deployment.md#without-apt-or-root."
+    "Without apt or root: docs/operator/installation.md#without-apt-or-root."
 )
 _DEBIAN = Path("/usr/lib/postgresql")
 _VERSION = re.compile(r"\(PostgreSQL\) (\d+)")

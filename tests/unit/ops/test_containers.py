@@ -12,10 +12,10 @@ from gateway.operations.routes import RUNBOOK
 from gateway.operations.rules import RULES
 from gateway.web_client import DIST
 from ops.cell import REPOSITORY, SERVICES, Cell
+from ops.commands import nightly
 from ops.container import prepare
 from ops.errors import OperatorError
 from ops.process_counts import kind_of, names_of, read_counts
-from ops.recovery import nightly
 from ops.runtime.startup import restore_marker
 
 COMPOSE = yaml.safe_load((REPOSITORY / "docker-compose.yml").read_text(encoding="utf-8"))

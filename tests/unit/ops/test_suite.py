@@ -63,10 +63,12 @@ def test_no_test_runs_after_a_failed_check(run, tmp_path):
     assert not (tmp_path / "ran").exists()
 
 
-def test_every_test_file_belongs_to_a_part_of_the_whole_run():
+def test_every_test_file_belongs_to_a_part_of_the_whole_run_or_is_run_by_hand():
+    # They need a container engine, or root and a second system; CONTRIBUTING.md names them.
+    by_hand = {"tests/containers", "tests/installation"}
     folders = {word for (part,) in suite.ALL for word in part.command if word.startswith("tests/")}
     files = (path.relative_to(suite.REPOSITORY) for path in suite.REPOSITORY.glob("tests/**/test_*.py"))
-    assert {"/".join(path.parts[:2]) for path in files} == folders
+    assert {"/".join(path.parts[:2]) for path in files} == folders | by_hand
 
 
 def test_every_timed_test_is_in_a_folder_of_the_timed_part():
