@@ -11,13 +11,15 @@ from tests.e2e.phone import show_as
 
 pytestmark = pytest.mark.slow
 
-OWN, COVERED = "c03-g08", "c03-g09"
+GRID = "c03-g08"
+OWN, COVERED = "和平里第八网格", "和平里第九网格"
+OWN_IN = {"zh-CN": OWN, "en": "Hepingli grid 8"}
 
 
 def a_worker(district: District) -> str:
     """Invite a grid worker; return the name."""
     name = "赵" + "".join(choice("秀英志强丽华建国晓燕春梅海涛玉兰文斌") for _ in range(2))
-    appointment = {"roles": ["grid_worker"], "community": "c03", "grid": OWN, "first_day": "2026-01-01"}
+    appointment = {"roles": ["grid_worker"], "community": "c03", "grid": GRID, "first_day": "2026-01-01"}
     body = {"login": f"worker.{uuid4().hex[:8]}", "display_name": name, "appointments": [appointment]}
     answer = district.person("operator").post("/accounts", body)
     assert answer.status_code == 201, answer.text
@@ -56,6 +58,7 @@ def test_other_staff_see_who_is_in_charge_and_change_nothing(
     page = sit_down(login, "/desk/grids")
     show_as(page, language, elder=False)
     page.reload()
-    page.get_by_role("row", name=OWN).wait_for()
+    own = page.get_by_role("row", name=OWN_IN[language])
+    own.wait_for()
     check(page)
-    assert page.get_by_role("row", name=OWN).get_by_role("button").count() == 0
+    assert own.get_by_role("button").count() == 0
