@@ -147,7 +147,8 @@ def test_a_backup_whose_key_is_gone_brings_people_back_nameless(cells: tuple[Cel
             keys.write(keys.of_cell(cell), copy)
 
     ran = CliRunner().invoke(main, ["restore", "--cell", str(other.folder), str(out), "--keys", str(copy)])
-    assert "was destroyed: 1." in " ".join(ran.output.split()), ran.output
+    # The resident and the caller.
+    assert "was destroyed: 2." in " ".join(ran.output.split()), ran.output
     with databases_of(other) as theirs, registry_of(other, theirs) as restored:
         assert rows_of(theirs, "intake", "SELECT count(*) FROM outbox") == [(3,)]
         assert rows(restored, "SELECT count(*) FROM place") == places
