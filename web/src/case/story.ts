@@ -93,7 +93,7 @@ export function redirectsIn(entries: TimelineEntry[]): Map<string, number> {
   const steps = entries.filter(({ step, late }) => !late && ASSIGNMENTS.includes(step))
   const offers = steps.filter(({ step, cycle }, index) => {
     const before = steps[index - 1]
-    return step === 'work_order.offered' && before?.cycle === cycle && ENDINGS.includes(before.step)
+    return step === 'work_order.offered' && !!before && before.cycle === cycle && ENDINGS.includes(before.step)
   })
   return new Map(
     offers.map(offer => [
