@@ -17,7 +17,6 @@ import Photos from '../ui/Photos.vue'
 import Sheet from '../ui/Sheet.vue'
 import { caseTitle } from '../words/title'
 import { nameOf, words } from '../words/words'
-import Announced from './Announced.vue'
 import Frame from './Frame.vue'
 
 const OFFERED = 3
@@ -25,6 +24,7 @@ const VISIBLE_KINDS = ['E', 'C']
 
 /** What a resident can vote on now; fetched after the form. */
 const Waiting = defineAsyncComponent(() => import('./decide/Waiting.vue'))
+const Announced = defineAsyncComponent(() => import('./Announced.vue'))
 const Nearby = defineAsyncComponent(() => import('./Nearby.vue'))
 const Watches = defineAsyncComponent(() => import('./care/Watches.vue'))
 

@@ -29,13 +29,11 @@ const sending = attempt()
 void readNames()
 
 const choices = computed(() =>
-  [...places.value, ...communities.value]
-    .filter(isOffered)
-    .map(each => ({
-      key: each.code,
-      name: nameOf(each),
-      hint: each.tier === 'building' ? nameOfCode(each.parent) : '',
-    })),
+  [...places.value, ...communities.value].filter(isOffered).map(each => ({
+    key: each.code,
+    name: nameOf(each),
+    hint: each.tier === 'building' ? nameOfCode(each.parent) : '',
+  })),
 )
 
 watch(

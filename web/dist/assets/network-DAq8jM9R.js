@@ -1,1 +1,0 @@
-import{vr as e}from"./index-jp1kxzIL.js";var t=e(!navigator.onLine);for(let e of[`online`,`offline`])addEventListener(e,()=>t.value=!navigator.onLine);export{t};
