@@ -67,7 +67,8 @@ class DispatchService:
         case_id = uuid4()
         event = an_event(classified(case_id=case_id, lead=department), subject=str(case_id), sequence=1)
         message = amqp.Message(event.body, application_headers={ORDERING_KEY_HEADER: str(case_id)})
-        with connect(self.node.url("operator")) as connection:
+        # The broker's memory alarm holds up this publisher as long as any other.
+        with connect(self.node.url("operator"), timeout_s=_TIMEOUT_S) as connection:
             channel = connection.channel()
             channel.confirm_select()
             channel.basic_publish_confirm(message, exchange=EVENTS_EXCHANGE, routing_key=event.routing_key)

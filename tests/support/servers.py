@@ -209,7 +209,7 @@ def purge(node: RabbitNode) -> None:
         channel.queue_declare(queue.name, passive=True)
 
 
-def connect(url: str) -> amqp.Connection:
+def connect(url: str, *, timeout_s: float = 20) -> amqp.Connection:
     """Return a connection for an AMQP URL."""
     parts = sa.engine.make_url(url)
     connection = amqp.Connection(
@@ -217,8 +217,8 @@ def connect(url: str) -> amqp.Connection:
         userid=parts.username,
         password=parts.password,
         virtual_host=parts.database or "/",
-        read_timeout=20,
-        write_timeout=20,
+        read_timeout=timeout_s,
+        write_timeout=timeout_s,
     )
     connection.connect()
     return connection
