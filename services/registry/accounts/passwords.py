@@ -19,7 +19,7 @@ _AT_ONCE = 2
 
 
 class Cost(msgspec.Struct, frozen=True, kw_only=True):
-    """The cost of a hash; the default is the second recommendation of RFC 9106 and takes about 50 ms."""
+    """The cost of a hash; the default is the second recommendation of RFC 9106."""
 
     rounds: int = 3
     memory_kib: int = 65_536
