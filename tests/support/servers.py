@@ -16,16 +16,16 @@ import pytest
 import sqlalchemy as sa
 from alembic.migration import MigrationContext
 from alembic.operations import Operations
-from psycopg import sql
 
 from chassis.data.schema import create_chassis_tables, create_epochs, create_settled
 from contracts import topology
-from ops.cell import Cell
+from ops.cell import DATABASES, Cell
 from ops.definitions import department_codes
 from ops.program import RunningProgram, is_postgres, processes_of
 from ops.servers.databases import Databases
 from ops.servers.postgres import PostgresServer
 from ops.servers.rabbitmq import RabbitNode
+from tests.support.cheap_passwords import hash_passwords_cheaply
 
 _PREFIX = "qiaotou-test-"
 Copies = Callable[[str], str]
@@ -81,19 +81,9 @@ def postgres(server_cell: Cell) -> Iterator[PostgresServer]:
     server = PostgresServer(server_cell, durable=False)
     running = RunningProgram(server.prepare(), server_cell.logs / "postgres.log")
     server.wait(running.check)
-    hash_passwords_cheaply(server)
+    hash_passwords_cheaply(server.url)
     yield server
     end(running, signal.SIGQUIT)
-
-
-def hash_passwords_cheaply(server: PostgresServer) -> None:
-    """Halve the cost of a connection, of which the tests open thousands. The passwords are random."""
-    password = sa.engine.make_url(server.url).password
-    with psycopg.connect(server.url, autocommit=True) as connection:
-        if connection.execute("SELECT current_setting('scram_iterations', true)").fetchone() != (None,):
-            connection.execute("SET scram_iterations = 1")
-            connection.execute("ALTER ROLE CURRENT_USER SET scram_iterations = 1")
-            connection.execute(sql.SQL("ALTER ROLE CURRENT_USER PASSWORD {}").format(password))
 
 
 @pytest.fixture(scope="session")
@@ -101,6 +91,7 @@ def databases(server_cell: Cell, postgres: PostgresServer) -> Databases:
     """The services' roles and databases, not migrated yet."""
     made = Databases(server_cell, postgres.url)
     made.create()
+    hash_passwords_cheaply(postgres.url, *map(made.url, DATABASES))
     return made
 
 

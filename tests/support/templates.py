@@ -14,7 +14,7 @@ from datetime import UTC, datetime
 from functools import cache
 from pathlib import Path
 
-from ops.cell import REPOSITORY, Cell
+from ops.cell import DATABASES, REPOSITORY, Cell
 from ops.department_list import DepartmentList
 from ops.program import RunningProgram
 from ops.runtime.display import Display
@@ -22,7 +22,8 @@ from ops.runtime.processes import DIRECT, Wiring
 from ops.runtime.startup import Startup, migrate, seed
 from ops.servers.postgres import PostgresServer
 from ops.servers.servers import Servers
-from tests.support.servers import hash_passwords_cheaply, remove, temporary_cell
+from tests.support.cheap_passwords import hash_passwords_cheaply
+from tests.support.servers import remove, temporary_cell
 
 FOLDER = REPOSITORY / "var" / "test-templates"
 SOURCES = ("chassis", "contracts", "demo", "gateway", "ops", "requirements", "services", "tests/support")
@@ -79,9 +80,9 @@ def _make(template: Path, mode: str, amendments: str) -> None:
         postgres = PostgresServer(cell, durable=False)
         running = RunningProgram(postgres.prepare(), cell.logs / "postgres.log")
         postgres.wait(running.check)
-        hash_passwords_cheaply(postgres)
         servers = Servers(cell)
         servers.databases.create()
+        hash_passwords_cheaply(postgres.url, *map(servers.databases.url, DATABASES))
         migrate(servers)
         seed(cell, servers, mode=mode)
         running.stop()
