@@ -64,8 +64,8 @@ def test_no_test_runs_after_a_failed_check(run, tmp_path):
 
 
 def test_every_test_file_belongs_to_a_part_of_the_whole_run_or_is_run_by_hand():
-    # They need a container engine, or root and a second system; CONTRIBUTING.md names them.
-    by_hand = {"tests/containers", "tests/installation"}
+    # CONTRIBUTING.md names them, with the reason for each.
+    by_hand = {"tests/containers", "tests/drills", "tests/installation"}
     folders = {word for (part,) in suite.ALL for word in part.command if word.startswith("tests/")}
     files = (path.relative_to(suite.REPOSITORY) for path in suite.REPOSITORY.glob("tests/**/test_*.py"))
     assert {"/".join(path.parts[:2]) for path in files} == folders | by_hand
