@@ -1,6 +1,7 @@
 """A private RabbitMQ node of the installed package, with its own name, ports, folders and epmd."""
 
 import json
+import os
 import shutil
 import subprocess
 import time
@@ -67,16 +68,25 @@ class RabbitNode:
     """The broker of one cell."""
 
     def __init__(self, cell: Cell, departments: tuple[str, ...], *, plugins: tuple[str, ...] = ()) -> None:
-        script = server_script()
-        if script is None:
-            raise OperatorError("RabbitMQ is not installed.")
-        self._script = script
+        # For commands that run with another PATH than the start did, as a nightly backup may.
+        self._last_start = cell.run / "rabbitmq-programs.json"
+        self._script, self._search_path = self._programs()
         self._cell = cell
         self._departments = departments
         self._plugins = (*_PLUGINS, *plugins)
         self._user = system_user.unprivileged_user("rabbitmq")
         self._home = system_user.server_folder(cell, self._user) / "rabbitmq"
         self.name = f"qiaotou-{cell.digest}@localhost"
+
+    def _programs(self) -> tuple[Path, str]:
+        """Return the start script, and the PATH on which it finds Erlang. Raises: OperatorError."""
+        if script := server_script():
+            return script, os.environ.get("PATH", os.defpath)
+        if self._last_start.exists():
+            last, search_path = json.loads(self._last_start.read_text())
+            if Path(last).exists():
+                return Path(last), search_path
+        raise OperatorError("RabbitMQ is not installed, or its rabbitmq-server is not on the PATH.")
 
     def url(self, user: str) -> str:
         """Return the URL of a broker user of the cell."""
@@ -92,6 +102,9 @@ class RabbitNode:
             check_version(folder.name.removeprefix("rabbit-").removesuffix(".ez"))
         system_user.make_private_folder(self._home, self._user)
         self._discard_partial_start()
+        unfinished = self._last_start.with_suffix(".unfinished")
+        unfinished.write_text(json.dumps([str(self._script), self._search_path]))
+        unfinished.replace(self._last_start)
         self._write(".erlang.cookie", self._cell.secret("erlang cookie"), mode=0o400)
         plugins, configuration = f"[{','.join(self._plugins)}].\n", self._configuration()
         self._write("enabled_plugins", plugins)
@@ -151,7 +164,7 @@ class RabbitNode:
             check=False,
             timeout=timeout_s,
             cwd=self._home,
-            env=base_environment() | self._environment(),
+            env=base_environment() | self._environment() | {"PATH": self._search_path},
             **as_user(self._user),  # type: ignore[call-overload]
         )
 

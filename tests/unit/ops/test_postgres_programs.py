@@ -97,3 +97,22 @@ def test_a_rabbitmq_on_the_path_is_started_by_its_own_script_and_not_by_a_wrappe
     monkeypatch.setattr(rabbitmq, "_SCRIPTS", tmp_path / "none")
     monkeypatch.setenv("PATH", os.fspath(tmp_path))
     assert rabbitmq.server_script() == scripts / "rabbitmq-server"
+
+
+def test_a_nightly_backup_finds_the_rabbitmq_and_the_erlang_that_the_start_found(
+    cell: Cell, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    scripts, erlang = tmp_path / "sbin", tmp_path / "erlang"
+    for path, text in {
+        scripts / "rabbitmq-server": "",
+        scripts / "rabbitmqctl": "exec erl",
+        erlang / "erl": "echo answered",
+    }.items():
+        path.parent.mkdir(exist_ok=True)
+        path.write_text(f"#!/bin/sh\n{text}\n")
+        path.chmod(0o755)
+    monkeypatch.setattr(rabbitmq, "_SCRIPTS", tmp_path / "none")
+    monkeypatch.setenv("PATH", f"{scripts}:{erlang}")
+    rabbitmq.RabbitNode(cell, ()).prepare()
+    monkeypatch.setenv("PATH", os.fspath(tmp_path / "none"))
+    assert rabbitmq.RabbitNode(cell, ()).ctl("status") == "answered\n"
