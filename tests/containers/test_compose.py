@@ -56,7 +56,8 @@ def test_a_demo_closes_cases_through_a_restart_a_restore_and_an_upgrade(compose:
 
     backup = _nightly_backup(compose)
     lost = _close_a_case(compose)
-    restore = ("run", "--rm", "restore", backup, "--keys", KEYS)
+    # With --rm, podman 4.3 reports every exit code as 0.
+    restore = ("run", "restore", backup, "--keys", KEYS)
     assert "is running" in compose.run(*restore, "--replace", "--yes", code=1)
     compose.run("down")
     assert "not empty" in compose.run(*restore, code=1)

@@ -67,7 +67,7 @@ class Compose:
         self.run(
             "run", "--rm", "--entrypoint=find", "restore", "/backups", "/keys", "-mindepth", "1", "-delete"
         )
-        self.run("--profile=*", "down", "--volumes")
+        self.run("--profile=*", "down", "--volumes", "--remove-orphans")
 
     def _run(self, arguments: tuple[str, ...], typed: str) -> subprocess.CompletedProcess[str]:
         return subprocess.run(
