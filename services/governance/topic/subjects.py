@@ -10,8 +10,8 @@ from services.governance.topic.errors import UnknownSubject
 class Subject(NamedTuple):
     """A subject that a topic can have.
 
-    `hearing` is true if topics on this subject require a hearing. `basis` cites the legal source. `major` is
-    true if the owners must decide such topics by a three-quarters majority.
+    `hearing` is true if topics on this subject require a hearing. `basis` cites the legal source.
+    `of_owners` is true if 民法典 278 leaves them to the owners, and `major` if these need three quarters.
     """
 
     code: str
@@ -19,12 +19,13 @@ class Subject(NamedTuple):
     name_en: str
     hearing: bool
     basis: str
+    of_owners: bool
     major: bool
 
     @property
     def listed(self) -> bool:
-        """Whether the subject requires a hearing or a special majority."""
-        return self.hearing or self.major
+        """Whether the subject requires a hearing or a vote of the owners."""
+        return self.hearing or self.of_owners
 
 
 def _load_subjects() -> dict[str, Subject]:
@@ -37,6 +38,7 @@ def _load_subjects() -> dict[str, Subject]:
             row["en"],
             hearing=row["hearing"] == "yes",
             basis=row["basis"],
+            of_owners=bool(row["majority"]),
             major=row["majority"] == "three_quarters",
         )
         for row in rows

@@ -13,8 +13,7 @@ _SENTENCES = re.compile(r"[。?？!！;；\n]")
 class SubjectMatch(NamedTuple):
     """The subjects that a question concerns.
 
-    `subjects` holds the certain matches. If there are none, `perhaps` holds the possible matches among the
-    subjects that require a hearing or a special majority.
+    `subjects` holds the certain matches, and `perhaps` the possible matches among the listed subjects.
     """
 
     subjects: tuple[Subject, ...] = ()
@@ -22,10 +21,14 @@ class SubjectMatch(NamedTuple):
 
 
 class _Phrase(NamedTuple):
-    """A verb and an object that, in one sentence, indicate a subject, with or without certainty."""
+    """A verb and an object that, in one sentence, indicate a subject.
+
+    A phrase that is not `certain` suggests its subject if no phrase is certain, or `always`.
+    """
 
     subject: Subject
     certain: bool
+    always: bool
     verbs: re.Pattern[str]
     objects: re.Pattern[str]
 
@@ -39,6 +42,7 @@ def _load_phrases() -> tuple[_Phrase, ...]:
         _Phrase(
             subject_of(row["subject"]),
             row["certain"] == "yes",
+            row["certain"] == "always",
             re.compile(row["verbs"]),
             re.compile(row["objects"]),
         )
@@ -54,33 +58,44 @@ def from_code(code: str) -> SubjectMatch:
     return SubjectMatch((subject_of(code),))
 
 
+def from_code_and_text(code: str, text: str) -> SubjectMatch:
+    """Return the match for a named subject, and for the altering of a building that is part of a renewal."""
+    named = from_code(code)
+    rebuilding = SUBJECTS["rebuilding"]
+    if code == "housing_renewal" and rebuilding in from_text(text).subjects:
+        return SubjectMatch((*named.subjects, rebuilding))
+    return named
+
+
 def from_text(text: str) -> SubjectMatch:
     """Infer the subjects of a question from its text.
 
-    Certain matches of listed subjects, which require a hearing or a special majority, take precedence. Next
+    Certain matches of listed subjects, which require a hearing or the owners' vote, take precedence. Next
     come certain matches of ordinary subjects, and last the merely possible matches.
     """
     sentences = _SENTENCES.split(text)
     found = [each for each in _PHRASES if any(map(each.is_in, sentences))]
     certain = {each.subject.code for each in found if each.certain}
-    if listed := {code for code in certain if SUBJECTS[code].listed}:
-        return SubjectMatch(_subjects_in_table_order(listed))
-    if certain:
-        return SubjectMatch(_subjects_in_table_order(certain))
-    return SubjectMatch(perhaps=_subjects_in_table_order({each.subject.code for each in found}))
+    listed = {code for code in certain if SUBJECTS[code].listed}
+    perhaps = {each.subject.code for each in found if each.always or not certain} - certain
+    return SubjectMatch(_subjects_in_table_order(listed or certain), _subjects_in_table_order(perhaps))
 
 
 def doubted_subjects(text: str, code: str | None) -> tuple[Subject, ...]:
     """Return the subjects with special rules that a text suggests but is not being treated under.
 
-    Special rules are a required hearing or a special majority. `code` is the subject that the author named.
+    Special rules are a required hearing or a vote of the owners. `code` is the subject that the author named.
     If it is None, subjects that the text clearly indicates are not returned, because their rules do apply.
     """
-    if code is not None and subject_of(code).listed:
-        return ()
     recognised = from_text(text)
-    suggested = recognised.perhaps if code is None else (*recognised.subjects, *recognised.perhaps)
-    return tuple(each for each in suggested if each.listed)
+    treated = recognised.subjects if code is None else from_code_and_text(code, text).subjects
+    suggested = (each for each in (*recognised.subjects, *recognised.perhaps) if each not in treated)
+    if not any(each.hearing or each.major for each in treated):
+        return tuple(each for each in suggested if each.listed)
+    # Beside such a subject, only the owners' right to decide is in doubt, and only if the words are plain.
+    if not recognised.subjects:
+        return ()
+    return tuple(each for each in suggested if each.of_owners and not any(one.major for one in treated))
 
 
 def _subjects_in_table_order(codes: set[str]) -> tuple[Subject, ...]:

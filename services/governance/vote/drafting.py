@@ -11,10 +11,11 @@ from chassis.refusal import Forbidden
 from contracts.governance.commands import votes as commands
 from contracts.governance.views.elections import ELECTING, RunOff
 from contracts.governance.views.rules import Subject
+from contracts.vocabulary import RollKind
 from services.governance.topic import wording
 from services.governance.topic.subjects import subject_of
 from services.governance.topic.topic import Topic
-from services.governance.vote.guards import GuardInput
+from services.governance.vote.guards import MAJOR_RULE, GuardInput
 from services.governance.vote.lifecycle import Row, State, Step, transition
 from services.governance.vote.vote import (
     ABSTAIN,
@@ -170,7 +171,8 @@ def subjects_of(vote: Vote, topic: Topic | None) -> wording.SubjectMatch:
     if vote.subject is not Subject.QUESTION:
         return wording.SubjectMatch()
     code = vote.topic_subject or (None if topic is None else topic.subject)
-    return wording.from_text(f"{vote.title}\n{vote.text}") if code is None else wording.from_code(code)
+    text = f"{vote.title}\n{vote.text}"
+    return wording.from_text(text) if code is None else wording.from_code_and_text(code, text)
 
 
 def subjects_after_correction(
@@ -183,10 +185,19 @@ def subjects_after_correction(
     return wording.SubjectMatch() if corrected == vote else subjects_of(corrected, topic)
 
 
-def doubted_subjects(vote: Vote) -> tuple[str, ...]:
-    """Return the listed subjects that a question may concern, although it is treated as ordinary."""
-    if vote.topic_subject is None and (vote.topic_id is not None or vote.subject is not Subject.QUESTION):
+def doubted_subjects(vote: Vote, topic: Topic | None = None) -> tuple[str, ...]:
+    """Return the listed subjects that a question may concern, although it is not held to their rules."""
+    if vote.subject is not Subject.QUESTION:
         return ()
+    code = vote.topic_subject or (None if topic is None else topic.subject)
+    doubted = wording.doubted_subjects(f"{vote.title}\n{vote.text}", code)
+    if vote.topic_subject is None and topic is not None:
+        # Whether it needs a hearing was settled when the topic was admitted.
+        doubted = tuple(each for each in doubted if each.of_owners)
+    by_owners = vote.roll_kind is RollKind.OWNERS
+    by_three_quarters = vote.rule is not None and vote.rule.code == MAJOR_RULE
     return tuple(
-        each.code for each in wording.doubted_subjects(f"{vote.title}\n{vote.text}", vote.topic_subject)
+        each.code
+        for each in doubted
+        if not (each.of_owners and (by_three_quarters if each.major else by_owners))
     )

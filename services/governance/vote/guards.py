@@ -31,7 +31,7 @@ from services.refusals import OccurredInFuture
 # What a vote may be held again after: nothing was decided, or what was decided does not count.
 # Beyond these a date is more likely mistyped than meant.
 _SHORT, _FAR = timedelta(hours=1), timedelta(days=183)
-_MAJOR = "CN-OWNERS.major"
+MAJOR_RULE = "CN-OWNERS.major"
 _REPEATABLE = frozenset({"failed_quorum", "rejected", "voided"})
 
 
@@ -203,15 +203,18 @@ def rule_fits(facts: GuardInput) -> None:
 
 
 def rule_strict_enough(facts: GuardInput) -> None:
-    """A major matter is put to the owners under the three-quarters rule (民法典 278, items 6 to 8).
+    """The owners decide what 民法典 278 leaves to them, and items 6 to 8 by three quarters.
 
     Raises: RuleUnfit.
     """
     major = next((each.code for each in facts.about.subjects if each.major), None)
-    if major is not None and rule_of(facts).code != _MAJOR:
+    if major is not None and rule_of(facts).code != MAJOR_RULE:
         raise RuleUnfit(
             "owners decide this with three quarters; choose CN-OWNERS.major", field="rule", subject=major
         )
+    theirs = next((each.code for each in facts.about.subjects if each.of_owners), None)
+    if theirs is not None and facts.roll_kind is not RollKind.OWNERS:
+        raise RuleUnfit("owners decide this; change the draft", field="roll_kind", subject=theirs)
 
 
 def heard_where_listed(facts: GuardInput) -> None:

@@ -41,6 +41,7 @@ from services.governance.decided_work import reads as work_reads
 from services.governance.paging import checked_limit, decode
 from services.governance.roll.repository import Rolls
 from services.governance.topic.repository import Topics
+from services.governance.topic.topic import Topic
 from services.governance.vote import reads, repository
 from services.governance.vote.actions import VoteContext, actions_of, next_step
 from services.governance.vote.drafting import doubted_subjects, subjects_of
@@ -129,9 +130,13 @@ def vote_actions(database: Database, principal: Principal, query: ListVoteAction
     )
 
 
+def _topic_of(connection: sa.Connection, vote: Vote) -> Topic | None:
+    return None if vote.topic_id is None else Topics.find(connection, [vote.topic_id]).get(vote.topic_id)
+
+
 def _load_context(connection: sa.Connection, vote: Vote) -> VoteContext:
     roll = None if vote.roll_id is None else Rolls.find(connection, [vote.roll_id]).get(vote.roll_id)
-    topic = None if vote.topic_id is None else Topics.find(connection, [vote.topic_id]).get(vote.topic_id)
+    topic = _topic_of(connection, vote)
     objected = reads.objection_counts(connection, vote.id)
     return VoteContext(
         roll=roll,
@@ -182,7 +187,7 @@ def _vote_view(connection: sa.Connection, vote: Vote) -> VoteView:
         rule_data=vote.rule,
         roll=roll,
         roll_objections_until=_roll_objection_deadline(vote, roll),
-        doubted_subjects=doubted_subjects(vote),
+        doubted_subjects=doubted_subjects(vote, _topic_of(connection, vote)),
         participated=reads.count_participations(connection, vote.id),
         totals=vote.totals if shown else None,
         outcome=vote.outcome if shown else None,

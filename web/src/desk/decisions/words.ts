@@ -109,7 +109,7 @@ const zh = {
   lacks: {
     not_studied: '先登记党组织的意见',
     hearing_required: '这类事项须先举行听证会',
-    rule_unfit: '没有适用的规则，请检查投票方式和范围',
+    rule_unfit: '加装电梯、选聘物业、维修资金等事项须由业主记名表决，请在“其他操作”中修改草案',
     objections_open: '异议已答复',
     objection_upheld: '异议成立，须重新办理',
     too_few_electors: '无记名投票的名册人数',
@@ -263,7 +263,7 @@ const en: typeof zh = {
   lacks: {
     not_studied: 'Record the Party organisation’s opinion first',
     hearing_required: 'This subject needs a hearing first',
-    rule_unfit: 'No rule fits: check who votes and how',
+    rule_unfit: 'Lifts, the property manager and the repair fund are for an open vote of the owners. Edit the draft',
     objections_open: 'Objections answered',
     objection_upheld: 'An objection was upheld: do this again',
     too_few_electors: 'People on the roll of a secret vote',

@@ -5,7 +5,7 @@ const zh = {
   votes: '表决',
   voteNow: '去投票',
   doubted: (subjects: string): string =>
-    `此事项可能涉及“${subjects}”。这类事项须先听证或须更高的同意比例，本次按一般事项办理。`,
+    `此事项可能涉及“${subjects}”。这类事项须先听证或由业主按法定比例表决，本次未按此办理。`,
   opens: (when: string): string => `${when}开始投票`,
   until: (when: string, left: string): string => `${when}截止（${left}）`,
   states: {
@@ -111,7 +111,7 @@ const en: typeof zh = {
   votes: 'Votes',
   voteNow: 'Vote',
   doubted: subjects =>
-    `This may be about “${subjects}”, which needs a hearing or a larger majority. It is being treated as an ordinary question.`,
+    `This may be about “${subjects}”, which needs a hearing or a majority of the owners. This vote is not held to that.`,
   opens: when => `Opens ${when}`,
   until: (when, left) => `Until ${when} (${left})`,
   states: {
