@@ -213,6 +213,10 @@ SENTENCES = {
         "这一户现在有两张选票，只能由区指导中心宣告表决无效"
     ),
     "two members of staff have to enter it first": "须先由两名工作人员录入",
+    "choose today or an earlier day of this year or last": "请选今天，或今年、去年已过去的某一天",
+    "the fund did not hold so much at the end of that year; check the day": (
+        "那一年年底这项经费的余额不足，请核对日期"
+    ),
     "owners decide this; change the draft": "此事项须由业主表决，请修改草案",
     "owners decide this with three quarters; choose CN-OWNERS.major": (
         "此事项须由业主按四分之三多数决定，请选规则 CN-OWNERS.major"

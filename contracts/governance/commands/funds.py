@@ -13,6 +13,7 @@ MOST_FEN = 10**12
 PARTY_PERCENT = 30
 _Amount = Annotated[int, limited(minimum=1, maximum=MOST_FEN)]
 _Document = Annotated[str, words(2, 200, more=": the title or number of the voucher")]
+_Day = Annotated[date, described("When the money moved, this year or last; today by default.")]
 
 
 class GrantBudget(GovernanceCommand[LedgerReceipt]):
@@ -25,6 +26,7 @@ class GrantBudget(GovernanceCommand[LedgerReceipt]):
     amount_fen: _Amount
     document: _Document
     party_percent: Annotated[int, limited(minimum=PARTY_PERCENT, maximum=100)] = PARTY_PERCENT
+    day: _Day | None = None
 
 
 class RecordArrival(GovernanceCommand[LedgerReceipt]):
@@ -52,6 +54,7 @@ class RecordSpending(GovernanceCommand[LedgerReceipt]):
     payee: Annotated[str, words(2, 100)]
     to_person: bool
     document: _Document
+    day: _Day | None = None
 
 
 class ReturnMoney(GovernanceCommand[LedgerReceipt]):
@@ -63,6 +66,7 @@ class ReturnMoney(GovernanceCommand[LedgerReceipt]):
     task_id: UUID
     amount_fen: _Amount
     document: _Document
+    day: _Day | None = None
 
 
 class ReverseEntry(GovernanceCommand[LedgerReceipt]):

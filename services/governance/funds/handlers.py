@@ -55,14 +55,13 @@ def record_arrival(command: commands.RecordArrival, uow: UnitOfWork) -> LedgerRe
     missing = task.funding_fen - uow.store(Ledger).arrived_fen(task.id)
     if command.amount_fen > missing:
         raise Invalid("more than is still to come for this task", field="amount_fen")
-    day = command.day or today
-    if not local_day(task.proposed_at) <= day <= today:
+    if not local_day(task.proposed_at) <= (command.day or today) <= today:
         raise Invalid(field="day")
     if command.amount_fen == missing:
         uow.store(Tasks).put(task.id, replace(task, paused=False))
     parties = {"giver": department_holder(task.department), "taker": task.community}
     arrival = _build_transfer(command, EntryKind.ARRIVAL, uow, **parties, fund=Fund.TASK, task_id=task.id)
-    return _post_transfers([replace(arrival, day=day)], uow)
+    return _post_transfers([arrival], uow)
 
 
 def record_spending(command: commands.RecordSpending, uow: UnitOfWork) -> LedgerReceipt:
@@ -168,9 +167,13 @@ def _build_transfer(
     uow: UnitOfWork,
     **accounts: Any,
 ) -> Transfer:
+    today = local_day(uow.now)
+    # An arrival may be as old as its task.
+    if command.day is not None and kind is not EntryKind.ARRIVAL:
+        ledger.check_day(command.day, today)
     return Transfer(
         entry_id=command.entry_id,
-        day=local_day(uow.now),
+        day=command.day or today,
         kind=kind,
         amount_fen=checked_amount(command.amount_fen),
         document=fit_text(command.document, "document", _SHORTEST, _LONGEST),
@@ -180,9 +183,12 @@ def _build_transfer(
 
 
 def _post_transfers(transfers: Sequence[Transfer], uow: UnitOfWork) -> LedgerReceipt:
-    """Append transfers to the ledger, unless they overdraw a fund. Raises: NotEnoughMoney."""
+    """Append transfers to the ledger, unless they overdraw a fund. Raises: NotEnoughMoney, Invalid."""
     books = uow.store(Ledger)
-    ledger.check_covered(books.balances(each.giver for each in transfers), transfers)
+    givers, year = {each.giver for each in transfers}, transfers[0].day.year
+    ledger.check_covered(books.balances(givers), transfers)
+    if year < local_day(uow.now).year:
+        ledger.check_covered_then(books.closing_balances(givers, year), transfers)
     for each in transfers:
         books.append(each)
     return LedgerReceipt(entry_id=transfers[0].entry_id)

@@ -75,6 +75,12 @@ def checked_amount(amount_fen: int) -> int:
     return amount_fen
 
 
+def check_day(day: date, today: date) -> None:
+    """Check that a day is today or an earlier one of this year or last. Raises: Invalid."""
+    if not date(today.year - 1, 1, 1) <= day <= today:
+        raise Invalid("choose today or an earlier day of this year or last", field="day")
+
+
 def budget_by_fund(amount_fen: int, party_percent: int) -> dict[Fund, int]:
     """Split a work budget by fund, rounding the Party-building share up. Raises: Invalid."""
     if not PARTY_PERCENT <= party_percent <= 100:  # noqa: PLR2004 - the whole
@@ -97,6 +103,16 @@ def check_covered(balances: Mapping[Account, int], transfers: Iterable[Transfer]
     for account, balance in apply_transfers(balances, transfers).items():
         if balance < 0 and is_community(account.holder):
             raise NotEnoughMoney(fund=account.fund, balance_fen=balances.get(account, 0))
+
+
+def check_covered_then(closing: Mapping[Account, int], transfers: Iterable[Transfer]) -> None:
+    """Check that transfers of a past year overdraw none of its closing balances. Raises: Invalid."""
+    try:
+        check_covered(closing, transfers)
+    except NotEnoughMoney as error:
+        raise Invalid(
+            "the fund did not hold so much at the end of that year; check the day", field="day"
+        ) from error
 
 
 def split_amount(amount_fen: int, parts: Mapping[str, int]) -> dict[str, int]:

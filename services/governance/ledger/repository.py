@@ -1,6 +1,7 @@
 """The ledger in PostgreSQL. Its rows never change."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
+from typing import Any
 from uuid import UUID
 
 import sqlalchemy as sa
@@ -40,6 +41,10 @@ _BALANCES = """
 SELECT holder, fund, task_id, sum(amount_fen)::bigint FROM posting WHERE holder = ANY(%(holders)s)
 AND position < ALL(SELECT position FROM ledger WHERE entry_id = %(before)s) GROUP BY 1, 2, 3
 """
+_CLOSING = """
+SELECT holder, fund, task_id, sum(amount_fen)::bigint FROM posting
+WHERE holder = ANY(%(holders)s) AND day < make_date(%(year)s + 1, 1, 1) GROUP BY 1, 2, 3
+"""
 _ABOUT = "WHERE %(id)s IN (entry_id, reverses, task_id) ORDER BY position"
 
 
@@ -55,6 +60,15 @@ class Ledger(TableJournal[Transfer], table=ledger):
         wanted = set(holders)
         now = apply_transfers(balances_of(self.connection, wanted), (*self._kept, *self._staged))
         return Balances({account: balance for account, balance in now.items() if account.holder in wanted})
+
+    def closing_balances(self, holders: Iterable[str], year: int) -> Balances:
+        """Return the balances of these holders at the end of a year."""
+        wanted = set(holders)
+        stored = _as_balances(direct.rows(self.connection, _CLOSING, {"holders": list(wanted), "year": year}))
+        then = apply_transfers(
+            stored, (each for each in (*self._kept, *self._staged) if each.day.year <= year)
+        )
+        return Balances({account: balance for account, balance in then.items() if account.holder in wanted})
 
     def about(self, key: UUID) -> list[Transfer]:
         """Return the transfers that belong to `key`, including unsaved transfers.
@@ -76,7 +90,10 @@ def balances_of(connection: Connection, holders: Iterable[str], *, before: UUID 
 
     If `before` names a ledger entry, return the balances as they were before that entry.
     """
-    rows = direct.rows(connection, _BALANCES, {"holders": list(holders), "before": before})
+    return _as_balances(direct.rows(connection, _BALANCES, {"holders": list(holders), "before": before}))
+
+
+def _as_balances(rows: Iterable[Sequence[Any]]) -> Balances:
     return Balances(
         {Account(holder, Fund(fund), task_id): balance for holder, fund, task_id, balance in rows}
     )

@@ -105,10 +105,10 @@ REGISTRY_COMMANDS = (
     RecordPartyService(**_SERVED, **_OFFER),
 )
 GOVERNANCE_COMMANDS = (
-    GrantBudget(community="c01", party_percent=32, **_MONEY, **_ENTRY),
+    GrantBudget(community="c01", party_percent=32, day=DAY, **_MONEY, **_ENTRY),
     RecordArrival(task_id=ORDER, day=DAY, **_MONEY, **_ENTRY),
-    RecordSpending(task_id=ORDER, **_PAID, **_ENTRY),
-    ReturnMoney(task_id=ORDER, **_MONEY, **_ENTRY),
+    RecordSpending(task_id=ORDER, day=DAY, **_PAID, **_ENTRY),
+    ReturnMoney(task_id=ORDER, day=DAY, **_MONEY, **_ENTRY),
     ReverseEntry(reverses=ORDER, reason="录错了", **_ENTRY),
     PauseTask(command_id=COMMAND, task_id=ORDER),
 )

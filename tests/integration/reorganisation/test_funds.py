@@ -61,6 +61,30 @@ def test_thirty_percent_of_a_work_budget_are_for_party_building_alone(town):
     assert town.rows("governance", "SELECT sum(amount_fen) FROM posting") == [(0,)]
 
 
+def test_decembers_money_that_is_entered_in_january_stays_in_decembers_accounts(town):
+    task, december = a_task(town), date(town.today.year, 12, 30)
+    arrival(town, task, 50_000)
+    town.wait((december - town.today).days + 6)
+    town.grant("east", 1000)
+    late = {"amount_fen": 1000, "document": "通知", "day": december}
+    town.does("dispatcher", asks.GrantBudget, entry_id=uuid4(), community="east", **late)
+    town.does(COMMITTEE, asks.ReturnMoney, entry_id=uuid4(), task_id=task, **late)
+    # The second would be covered by January's grant alone.
+    answers = town.send(COMMITTEE, *(payment(each, day=december) for each in (600, 101, 40)), payment(101))
+    assert codes(answers) == [None, "invalid", None, None]
+    assert answers[1]["fields"] == {"field": "day"}
+    assert closing(town, year=december.year) == {"work": 60, "party": 300, "task": 49_000}
+    assert closing(town) == {"work": 659, "party": 600, "task": 49_000}
+
+
+def test_an_entry_is_dated_neither_tomorrow_nor_before_last_year(town):
+    first = date(town.today.year - 1, 1, 1)
+    days = (town.today + timedelta(days=1), first - timedelta(days=1), first, town.today)
+    given = {"community": "east", "amount_fen": 100, "document": "通知"}
+    tried = [town.tries("dispatcher", asks.GrantBudget, entry_id=uuid4(), day=day, **given) for day in days]
+    assert codes(tried) == ["invalid", "invalid", None, None]
+
+
 def test_a_wrong_entry_is_reversed_once_and_never_changed(town):
     granted = UUID(town.grant("east", 1000)["entry_id"])
     wrong = payment(600)

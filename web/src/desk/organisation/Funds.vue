@@ -42,11 +42,12 @@ const amount = (fen?: number): Field<'amount_fen'> => ({
   value: fen && fen / 100,
 })
 const voucher = (): Field<'document'> => ({ name: 'document', label: t.document })
+const day = (): Field<'day'> => ({ name: 'day', label: t.day, kind: 'date', value: localDay() })
 const grant = () =>
   ask({
     title: `${t.grant} · ${nameOfCode(code.value)}`,
     path: '/funds/budgets',
-    fields: [amount(), { name: 'party_percent', label: t.partyPercent, kind: 'number', value: 30 }, voucher()],
+    fields: [amount(), { name: 'party_percent', label: t.partyPercent, kind: 'number', value: 30 }, day(), voucher()],
     body: answers => ({ ...answers, community: code.value }),
   })
 function pay() {
@@ -63,6 +64,7 @@ function pay() {
       { name: 'purpose', label: t.purpose },
       { name: 'payee', label: t.payee },
       { name: 'to_person', label: t.toPerson, kind: 'flag' },
+      day(),
       voucher(),
     ],
     body: answers => (t.funds[answers.fund] ? answers : { ...answers, fund: 'task' as const, task_id: answers.fund }),
@@ -74,12 +76,12 @@ const arrive = (task: TaskMoney) =>
     path: url('/tasks/{task_id}/arrivals', task),
     fields: [
       amount(task.funding_fen - task.arrived_fen),
-      { name: 'day', label: t.day, kind: 'date', value: localDay() },
+      day(),
       voucher(),
     ],
   })
 const giveBack = (task: TaskMoney) =>
-  ask({ title: t.giveBack, path: url('/tasks/{task_id}/returns', task), fields: [amount(task.left_fen), voucher()] })
+  ask({ title: t.giveBack, path: url('/tasks/{task_id}/returns', task), fields: [amount(task.left_fen), day(), voucher()] })
 const reverse = (line: LedgerLine) =>
   ask({
     title: `${t.reverse} · ${yuan(line.amount_fen)}`,
