@@ -17,6 +17,7 @@ from contracts.governance.queries import (
 )
 from contracts.rpc import Query
 from gateway.app_services import send_query
+from gateway.site import results
 from gateway.site.pages import page
 from gateway.site.words import Words
 
@@ -68,7 +69,13 @@ def assembly(words: Words, assembly_id: UUID) -> dict[str, Any]:
 def vote(words: Words, vote_id: UUID) -> dict[str, Any]:
     """Show a vote with its result and the work that followed."""
     found = send_query(GetVote(vote_id=vote_id))
-    return {"found": found, "doubt": _subject_warning(words, found.doubted_subjects)}
+    return {
+        "found": found,
+        "doubt": _subject_warning(words, found.doubted_subjects),
+        "elected": results.verdict_of_election(words, found),
+        "sentences": results.sentences(words, found),
+        "lines": results.lines(words, found),
+    }
 
 
 def _subject_warning(words: Words, codes: tuple[str, ...]) -> str | None:

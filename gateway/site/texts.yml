@@ -84,9 +84,28 @@ area: { zh: "面积（平方米）", en: "Area (m²)" }
 on_roll: { zh: "名册上", en: "On the roll" }
 took_part: { zh: "参加投票", en: "Took part" }
 open_mode: { zh: "记名投票：谁怎样投的，会公布。", en: "An open vote: it is published who voted how." }
-doubted: { zh: "此事项可能涉及“{subjects}”。这类事项须先听证或须更高的同意比例，本次按一般事项办理。", en: "This may be about “{subjects}”, which needs a hearing or a larger majority. It is being treated as an ordinary question." }
+doubted: { zh: "此事项可能涉及“{subjects}”。这类事项须先听证或由业主按法定比例表决，本次未按此办理。", en: "This may be about “{subjects}”, which needs a hearing or a majority of the owners. This vote is not held to that." }
 secret_mode: { zh: "无记名投票：公布谁投了票，不公布投了什么。", en: "A secret vote: it is published who voted, not how." }
-decided_by: { zh: "依据", en: "Decided by" }
+how_counted: { zh: "计票方法", en: "How it is counted" }
+share_took_part: { zh: "参加投票{amount}，占全部的{percent}%，{verdict}。", en: "Took part: {amount}, {percent}% of all, {verdict}." }
+share_agreed: { zh: "同意{amount}，占参加投票的{percent}%，{verdict}。", en: "In favour: {amount}, {percent}% of those who took part, {verdict}." }
+in_households: { zh: "{number}户", en: "{number} of the households" }
+in_people: { zh: "{number}人", en: "{number} of the voters" }
+in_area: { zh: "的面积{number}平方米", en: "{number} m² of floor area" }
+above: { zh: "超过{share}", en: "more than {share}" }
+not_above: { zh: "未超过{share}", en: "not more than {share}" }
+at_least: { zh: "达到{share}", en: "at least {share}" }
+not_at_least: { zh: "未达{share}", en: "less than {share}" }
+half: { zh: "半数", en: "half" }
+a_third: { zh: "三分之一", en: "a third" }
+two_thirds: { zh: "三分之二", en: "two thirds" }
+three_quarters: { zh: "四分之三", en: "three quarters" }
+candidate: { zh: "候选人", en: "Candidate" }
+candidate_withdrawn: { zh: "已退出", en: "Withdrawn" }
+elected: { zh: "当选", en: "Elected" }
+elected_are: { zh: "{names}当选", en: "Elected: {names}" }
+nobody_elected: { zh: "无人当选", en: "Nobody was elected" }
+tied: { zh: "票数相同，须再次投票", en: "Tied; another vote decides" }
 rule: { zh: "规则", en: "Rule" }
 closes: { zh: "截止", en: "Closes" }
 opens: { zh: "开始", en: "Opens" }

@@ -1,0 +1,88 @@
+"""The result of a vote in words: "同意8户，占参加投票的72.7%，未达四分之三"."""
+
+import re
+from fractions import Fraction
+from typing import NamedTuple
+
+from contracts.governance.views.rules import Judged
+from contracts.governance.views.votes import VoteView
+from contracts.vocabulary import RollKind
+from gateway.site.words import Words
+
+# A rule compares a part with its whole: `4Y_heads >= 3P_heads`.
+_SHARE = re.compile(r"(?P<below>\d*)(?P<part>[pyPY])(?P<of>_area|_heads)? (?P<sign>>=?) (?P<above>\d*)\w+")
+_FRACTIONS = {
+    Fraction(1, 2): "half",
+    Fraction(1, 3): "a_third",
+    Fraction(2, 3): "two_thirds",
+    Fraction(3, 4): "three_quarters",
+}
+_OPTIONS = {"yes": "in_favour", "no": "against", "abstain": "abstained"}
+
+
+class Line(NamedTuple):
+    """An option or a candidate with its ballots. `mark` says what became of a candidate."""
+
+    name: str
+    ballots: int
+    area_hundredths_m2: int
+    mark: str
+
+
+def sentences(words: Words, vote: VoteView) -> list[str]:
+    """Return one sentence for each share that the vote's rule demands."""
+    judged = () if vote.outcome is None else vote.outcome.inequalities
+    return [text for each in judged if (text := _sentence(words, each, vote.roll_kind))]
+
+
+def lines(words: Words, vote: VoteView) -> list[Line]:
+    """Return the options by their names; of candidates, those with most ballots come first."""
+    if vote.totals is None:
+        return []
+    names = {code: words(key) for code, key in _OPTIONS.items()}
+    names |= {each.code: each.name for each in vote.candidates}
+    marks = {each.code: words("candidate_withdrawn") for each in vote.candidates if each.withdrawn}
+    if vote.elected is not None:
+        marks |= dict.fromkeys(vote.elected.elected, words("elected"))
+        marks |= dict.fromkeys(vote.elected.tied, words("tied"))
+    areas = vote.totals.options_area_hundredths_m2
+    found = [
+        Line(names.get(code, code), ballots, areas.get(code, 0), marks.get(code, ""))
+        for code, ballots in vote.totals.options.items()
+    ]
+    return sorted(found, key=lambda line: -line.ballots) if vote.candidates else found
+
+
+def verdict_of_election(words: Words, vote: VoteView) -> str | None:
+    """Return who was elected; None for a vote that is no valid election."""
+    if vote.elected is None or not vote.elected.valid:
+        return None
+    names = {each.code: each.name for each in vote.candidates}
+    elected = ("、" if words.is_chinese else ", ").join(names[code] for code in vote.elected.elected)
+    return words("elected_are", names=elected) if elected else words("nobody_elected")
+
+
+def _sentence(words: Words, judged: Judged, roll_kind: RollKind) -> str | None:
+    """Return an inequality in words, or None if it compares no share of ballots or areas."""
+    share = _SHARE.fullmatch(judged.inequality)
+    if share is None:
+        return None
+    above, below = int(share["above"] or 1), int(share["below"] or 1)
+    part, whole = judged.left // below, judged.right // above
+    if share["of"] == "_area":
+        amount = words("in_area", number=f"{part / 100:,.2f}")
+    else:
+        amount = words(
+            "in_households" if roll_kind is RollKind.HOUSEHOLDS else "in_people", number=f"{part:,}"
+        )
+    needed = _FRACTIONS.get(Fraction(above, below))
+    bar = "above" if share["sign"] == ">" else "at_least"
+    return words(
+        "share_took_part" if share["part"] in "pP" else "share_agreed",
+        amount=amount,
+        # Rounded down, or 74.96% would be "75.0%, less than three quarters".
+        percent=f"{1000 * part // whole / 10:.1f}" if whole else "0.0",
+        verdict=words(
+            bar if judged.holds else f"not_{bar}", share=words(needed) if needed else f"{above}/{below}"
+        ),
+    )

@@ -1,0 +1,94 @@
+"""The public result of a vote is in words and names, with its formula folded away."""
+
+import re
+from html import escape
+
+import pytest
+from msgspec.structs import replace
+
+from contracts.governance.queries import GetVote
+from contracts.governance.views.elections import CandidateView, NominatedBy
+from contracts.governance.views.rules import Counts
+from contracts.governance.views.votes import Totals
+from contracts.vocabulary import RollKind
+from services.governance.rule.deciding import decide
+from services.governance.rule.rules import RULES
+from services.governance.vote.counting import elect, outcome_of
+from services.governance.vote.tally import Total
+from tests.contract.samples.votes import _VIEW
+
+RULE = {each.code: each for each in RULES}
+
+
+def shown(cell, language="zh", **changes):
+    """Return the text of the page, without what is folded away."""
+    cell.rpc.tell("governance", GetVote.method, replace(_VIEW, **changes))
+    html = cell.client.get(f"/public/votes/{_VIEW.vote_id}?lang={language}").get_data(as_text=True)
+    return " ".join(re.sub(r"<details.*?</details>|<[^>]*>", " ", html, flags=re.DOTALL).split())
+
+
+@pytest.mark.parametrize(
+    ("language", "said"),
+    [
+        ("zh", "参加投票11人，占全部的91.6%，达到三分之二。"),
+        ("zh", "同意的面积660.00平方米，占参加投票的75.0%，达到四分之三。"),
+        ("zh", "同意8人，占参加投票的72.7%，未达四分之三。"),
+        ("en", "In favour: 8 of the voters, 72.7% of those who took part, less than three quarters."),
+    ],
+)
+def test_a_lift_that_fails_says_which_share_was_missed(cell, language, said):
+    counts = Counts(T_area=96_000, P_area=88_000, Y_area=66_000, T_heads=12, P_heads=11, Y_heads=8)
+    text = shown(cell, language, roll_kind=RollKind.OWNERS, outcome=decide(RULE["CN-OWNERS.major"], counts))
+    assert said in text
+    assert "Y_heads" not in text
+
+
+@pytest.mark.parametrize(
+    ("counts", "said"),
+    [
+        (Counts(n=30, p=16, y=8), "同意8户，占参加投票的50.0%，未超过半数。"),
+        (Counts(n=30, p=16, y=9), "同意9户，占参加投票的56.2%，超过半数。"),
+        (Counts(n=30, p=0, y=0), "参加投票0户，占全部的0.0%，未超过半数。"),
+    ],
+)
+def test_exactly_half_is_said_to_be_too_few(cell, counts, said):
+    assert said in shown(cell, outcome=decide(RULE["CN-2026.residents"], counts))
+
+
+@pytest.mark.parametrize(
+    ("ballots", "seats", "said"),
+    [
+        ((5, 8, 2), 1, ["李<b>秀英</b>当选", "李<b>秀英</b> 当选 8 王建国 5 张敏 2"]),
+        ((9, 7, 7), 2, ["王建国当选", "王建国 当选 9", "张敏 票数相同，须再次投票 7"]),
+        ((4, 4, 4), 1, ["无人当选"]),
+    ],
+)
+def test_an_election_names_its_candidates_and_who_was_elected(cell, ballots, seats, said):
+    names = {"c0": "王建国", "c1": "李<b>秀英</b>", "c2": "张敏"}
+    options, rule, counts = (
+        dict(zip(names, ballots, strict=True)),
+        RULE["CN-2026.election"],
+        Counts(n=20, p=13),
+    )
+    elected = elect(rule, counts, {code: Total(heads=heads) for code, heads in options.items()}, seats=seats)
+    text = shown(
+        cell,
+        candidates=tuple(
+            CandidateView(code=code, name=name, nominated_by=NominatedBy.PARTY, nominators=0)
+            for code, name in names.items()
+        ),
+        totals=Totals(
+            roll=20,
+            roll_area_hundredths_m2=0,
+            ballots=13,
+            ballots_area_hundredths_m2=0,
+            options=options,
+            options_area_hundredths_m2={},
+            invalid=0,
+            quarantined=0,
+        ),
+        elected=elected,
+        outcome=outcome_of(rule, counts, elected),
+    )
+    assert [each for each in said if escape(each, quote=False) not in text] == []
+    assert not re.search(r"\bc\d\b|2p|面积", text)
