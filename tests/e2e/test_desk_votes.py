@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from tests.e2e.conftest import SitDown
-from tests.e2e.deciding import CLERKS, drafted, entered
+from tests.e2e.deciding import CLERKS, drafted, entered, listed
 from tests.e2e.desk import check, picture
 from tests.e2e.district import a_photo
 from tests.e2e.neighbours import heads_of, signed_in
@@ -127,6 +127,22 @@ def test_the_desk_asks_for_an_unclear_subject_and_residents_see_the_doubt(
     with handset(browser, district.base) as phone:
         phone.sign_in("resident")
         expect(phone.open(vote).get_by_role("note")).to_contain_text("此事项可能涉及")
+
+
+def test_a_correction_stays_open_while_the_page_refreshes(district: Any, sit_down: SitDown) -> None:
+    people = Neighbourhood(district, [])
+    vote = drafted(people)
+    listed(people, vote)
+    made(people.committee, f"{vote}/roll/freeze", {})
+    made(
+        people.committee, f"{vote}/notice", {"opens_at": people.at(days=11), "closes_at": people.at(days=13)}
+    )
+    page = sit_down(COMMITTEE, f"/desk/decisions#{vote.rpartition('/')[2]}")
+    page.get_by_text("其他操作").click()
+    page.get_by_role("button", name="更正公告").click()
+    for _ in range(2):
+        page.wait_for_event("response", lambda response: response.url.endswith(f"{vote}/actions"))
+    assert page.get_by_label("结束投票").count() == 1
 
 
 def test_a_committee_leads_a_hearing_by_one_page(district: Any, sit_down: SitDown) -> None:

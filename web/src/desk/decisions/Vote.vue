@@ -69,7 +69,6 @@ const polling = setInterval(() => {
 onScopeDispose(() => clearInterval(polling))
 
 async function refresh() {
-  other.value = ''
   await Promise.all([found.refresh(), offered.refresh()])
   emit('changed')
 }
