@@ -2,17 +2,17 @@
 import type { VoteView } from '../../api/types'
 import { t } from './words'
 
-/** What was counted, and the inequality that decided. */
+/** What was counted, and the way to the public result, which says why in words. */
 defineProps<{ vote: VoteView }>()
 </script>
 
 <template>
   <section>
-    <h3>{{ vote.outcome!.passed ? t.passed : vote.outcome!.valid ? t.notPassed : t.noQuorum }}</h3>
+    <h3>{{ !vote.outcome!.valid ? t.noQuorum : vote.elected ? t.electionResult : vote.outcome!.passed ? t.passed : t.notPassed }}</h3>
     <dl v-if="vote.totals">
-      <div v-for="(number, option) in vote.totals.options" :key="option"><dt>{{ t.options[option] ?? vote.candidates.find(({ code }) => code === option)?.name ?? option }}</dt><dd>{{ number }}</dd></div>
+      <div v-for="(number, option) in vote.totals.options" :key="option"><dt>{{ t.options[option] ?? vote.candidates.find(({ code }) => code === option)?.name ?? option }} <b v-if="vote.elected?.elected.includes(String(option))">{{ t.elected }}</b></dt><dd>{{ number }}</dd></div>
     </dl>
-    <p class="soft">{{ vote.outcome!.decided_by }}</p>
+    <p><a :href="`/public/votes/${vote.vote_id}`" target="_blank">{{ t.publicResult }}</a></p>
   </section>
 </template>
 
