@@ -74,14 +74,14 @@ const arrive = (task: TaskMoney) =>
   ask({
     title: t.arrival,
     path: url('/tasks/{task_id}/arrivals', task),
-    fields: [
-      amount(task.funding_fen - task.arrived_fen),
-      day(),
-      voucher(),
-    ],
+    fields: [amount(task.funding_fen - task.arrived_fen), day(), voucher()],
   })
 const giveBack = (task: TaskMoney) =>
-  ask({ title: t.giveBack, path: url('/tasks/{task_id}/returns', task), fields: [amount(task.left_fen), day(), voucher()] })
+  ask({
+    title: t.giveBack,
+    path: url('/tasks/{task_id}/returns', task),
+    fields: [amount(task.left_fen), day(), voucher()],
+  })
 const reverse = (line: LedgerLine) =>
   ask({
     title: `${t.reverse} · ${yuan(line.amount_fen)}`,

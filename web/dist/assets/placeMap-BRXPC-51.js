@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/PlaceMap-Dg-257wP.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index-CG9Fvx3Y.js","assets/index-B-Uddt3n.css","assets/source-pt2Nuo4x.js","assets/source-ltrEmLwk.css","assets/shapes-J2UzirAO.js","assets/PlaceMap-D5HHPIeG.css"])))=>i.map(i=>d[i]);
-import{On as e,kn as t,qn as n}from"./index-CG9Fvx3Y.js";var r=n({loader:()=>t(()=>import(`./PlaceMap-Dg-257wP.js`),__vite__mapDeps([0,1,2,3,4,5,6,7])),errorComponent:()=>e.noMapNow});export{r as t};
