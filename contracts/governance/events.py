@@ -57,7 +57,10 @@ class ResolutionCertified(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class RollRequested(msgspec.Struct, frozen=True, kw_only=True):
-    """A vote needs the roll 名册 of `place` (a community or a grid) on the day `as_of`."""
+    """A vote needs the roll 名册 of `place` (a community or a grid) on the day `as_of`.
+
+    If `places` names parts of it, the roll has their electors alone.
+    """
 
     type: ClassVar[str] = "governance.roll.requested.v1"
     roll_id: UUID
@@ -66,6 +69,7 @@ class RollRequested(msgspec.Struct, frozen=True, kw_only=True):
     kind: RollKind
     as_of: date
     at: datetime
+    places: tuple[str, ...] = ()
 
 
 class VoteObjectionAnswered(msgspec.Struct, frozen=True, kw_only=True):

@@ -65,7 +65,7 @@ class SlipEntry(GovernanceCommand[SlipReceipt]):
         limited(minItems=0, maxItems=50),
         described("Empty if the slip has no valid choice."),
     ]
-    scan_sha256: Annotated[str, described("SHA-256 of the stored scan, in hex.")]
+    scan_sha256: Annotated[str, described("SHA-256 of the stored scan, in hex; empty without a scan.")] = ""
     number: Annotated[int | None, limited(minimum=1, maximum=2**31 - 1)] = None
     entitlement_id: UUID | None = None
 

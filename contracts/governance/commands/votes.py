@@ -8,6 +8,7 @@ from typing import Annotated, ClassVar
 from uuid import UUID
 
 import msgspec
+from msgspec import UNSET, UnsetType
 
 from contracts.governance.commands.base import GovernanceCommand
 from contracts.governance.views.rules import Subject
@@ -80,10 +81,21 @@ class VoteContent(GovernanceCommand[VoteReceipt]):
     run_off_of: Annotated[
         UUID | None, described("For a run-off only: the election whose final result has left seats.")
     ] = None
+    places: (
+        Annotated[
+            tuple[Code, ...],
+            limited(minItems=0, maxItems=200),
+            described("For a question only: the doorways, buildings, estates or grids of `place` that vote."),
+        ]
+        | UnsetType
+    ) = UNSET
+    automatic: (
+        Annotated[bool, described("Count and publish as soon as no paper ballot is outstanding.")] | UnsetType
+    ) = UNSET
 
 
 class DraftVote(VoteContent):
-    """草拟: draft a vote of your own community or of one of its grids."""
+    """草拟: draft a vote of your own community, of one of its grids, or of some `places` in it."""
 
     method: ClassVar[str] = "draft_vote"
 

@@ -78,7 +78,8 @@ class Slips(msgspec.Struct, frozen=True, kw_only=True):
     """The slips of a vote that were entered, and the numbers of envelopes and of settled slips.
 
     `corrected` lists the envelopes that had been registered for somebody else. `invalid` counts the settled
-    slips without a valid choice. `handed_out` is null until it is recorded.
+    slips without a valid choice. `handed_out` is null until it is recorded. `envelopes` are the entitlements
+    that have voted on paper in an open vote.
     """
 
     vote_id: UUID
@@ -88,3 +89,4 @@ class Slips(msgspec.Struct, frozen=True, kw_only=True):
     corrected: tuple[CorrectedHandIn, ...] = ()
     invalid: int = 0
     handed_out: int | None = None
+    envelopes: tuple[UUID, ...] = ()

@@ -215,7 +215,8 @@ class VoteView(VoteSummary, frozen=True, kw_only=True):
     For an election, `elected` is the outcome and `run_off` is the run-off that follows from it.
     `roll_objections_until` is the deadline for objections to the published roll. `doubted_subjects` lists the
     subjects that the wording of the question suggests, although the committee has named a different subject
-    or none.
+    or none. `places` are the parts of `place` that vote, if not all of it does. An `automatic` vote is
+    counted and published without a further command.
     """
 
     text: str
@@ -243,6 +244,8 @@ class VoteView(VoteSummary, frozen=True, kw_only=True):
     topic_subject: str | None = None
     doubted_subjects: tuple[str, ...] = ()
     roll_objections_until: datetime | None = None
+    places: tuple[str, ...] = ()
+    automatic: bool = False
 
 
 class VoteActions(msgspec.Struct, frozen=True, kw_only=True):
@@ -268,6 +271,7 @@ class EntitlementView(msgspec.Struct, frozen=True, kw_only=True):
     """An entitlement that the caller can use. `participated` says whether any elector has used it already.
 
     `by_mandate` says whether it belongs to an absent elector. If `co_owner` is set, you can still vote.
+    `read_as` is what the clerks have read from its paper ballot in an open vote; empty for an invalid one.
     """
 
     entitlement_id: UUID
@@ -275,6 +279,7 @@ class EntitlementView(msgspec.Struct, frozen=True, kw_only=True):
     participated: bool
     by_mandate: bool
     co_owner: CoOwner | None = None
+    read_as: tuple[str, ...] | None = None
 
 
 class Entitlements(msgspec.Struct, frozen=True, kw_only=True):

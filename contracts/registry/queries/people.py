@@ -23,6 +23,7 @@ from contracts.registry.views.people import (
     RevealPage,
     RollChanges,
     RollEntryPage,
+    RollPreview,
     UnitPage,
 )
 
@@ -134,6 +135,16 @@ class ListRollEntries(RegistryQuery[RollEntryPage]):
     place: _Place | None = None
     cursor: Cursor | None = None
     limit: PageSize = 20
+
+
+class PreviewRoll(RegistryQuery[RollPreview]):
+    """名册预览: how many would be on a roll today.
+
+    `places` are codes in the caller's community, separated by commas; without any, all of it counts.
+    """
+
+    method: ClassVar[str] = "preview_roll"
+    places: str = ""
 
 
 class ListReveals(RegistryQuery[RevealPage]):

@@ -379,3 +379,11 @@ class Homes(msgspec.Struct, frozen=True, kw_only=True):
 
     items: tuple[HomeView, ...]
     more: bool
+
+
+class RollPreview(msgspec.Struct, frozen=True, kw_only=True):
+    """The number of entries that each kind of roll would have."""
+
+    households: int
+    adults: int
+    owners: int

@@ -23,6 +23,7 @@ from contracts.registry.queries.people import (
     ListRollChanges,
     ListRollEntries,
     ListUnits,
+    PreviewRoll,
     RevealPerson,
 )
 from contracts.registry.queries.sessions import ListSignOuts
@@ -96,6 +97,7 @@ routes.command(
 routes.query(f"{_PERSON}/corrections", ListCorrections, _READERS, problems=("not_found",))
 routes.command(f"{_PERSON}/sign-outs", SignOutPerson, _EDITORS, problems=("not_found", "key_reused"))
 routes.query(f"{_PERSON}/sign-outs", ListSignOuts, _READERS, problems=("not_found",))
+routes.query("/rolls/preview", PreviewRoll, only(Role.COMMITTEE, Role.CLERK))
 routes.query("/rolls/<uuid:roll_id>/changes", ListRollChanges, _READERS, problems=("not_found",))
 routes.query(
     "/rolls/<uuid:roll_id>/entries",

@@ -42,8 +42,8 @@ class Roll(msgspec.Struct, frozen=True, kw_only=True):
         return self.chunks is not None and self.received == self.chunks and self.fault is None
 
 
-def request(roll: Roll) -> RollRequested:
-    """Return the event that requests the roll from registry."""
+def request(roll: Roll, places: tuple[str, ...] = ()) -> RollRequested:
+    """Return the event that requests the roll from registry, for `places` alone if there are any."""
     return RollRequested(
         roll_id=roll.id,
         vote_id=roll.vote_id,
@@ -51,6 +51,7 @@ def request(roll: Roll) -> RollRequested:
         kind=roll.kind,
         as_of=roll.as_of,
         at=roll.requested_at,
+        places=places,
     )
 
 

@@ -7,7 +7,7 @@ import msgspec
 
 from chassis.local_time import local_day
 from chassis.principal import Principal
-from chassis.refusal import Forbidden
+from chassis.refusal import Forbidden, Invalid
 from contracts.governance.commands import votes as commands
 from contracts.governance.views.elections import ELECTING, RunOff
 from contracts.governance.views.rules import Subject
@@ -109,10 +109,18 @@ def _check_draft(
 
 
 def _draft_fields(command: commands.VoteContent, before: RelatedVotes) -> dict[str, Any]:
-    """Validate and return the fields of a draft. Raises: UnknownSubject, TextTooShort, TextTooLong."""
+    """Validate and return the fields of a draft.
+
+    Only a question can be put to some places; all else has the roll that the law gives it. Raises: Invalid,
+    UnknownSubject, TextTooShort, TextTooLong.
+    """
     left = required_run_off(before.election)
+    if command.places and command.subject is not Subject.QUESTION:
+        raise Invalid(field="places", reason="not_one_of_these")
     return {
         "place": command.place,
+        "places": tuple(sorted(set(command.places or ()))),
+        "automatic": bool(command.automatic),
         "subject": command.subject,
         "roll_kind": command.roll_kind,
         "mode": command.mode,

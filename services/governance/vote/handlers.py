@@ -1,7 +1,7 @@
 """Handlers for the preparation of a vote, up to its opening, and for objections."""
 
 from collections.abc import Callable
-from typing import Any
+from typing import Any, TypeVar
 from uuid import UUID
 
 import msgspec
@@ -34,6 +34,8 @@ from services.governance.vote.vote import StepOutcome, Vote, apply_row, guard_in
 from services.refusals import UnknownPlace
 from services.wording import fit_text
 
+Content = TypeVar("Content", bound=commands.VoteContent)
+
 
 def draft_vote(command: commands.DraftVote, uow: UnitOfWork) -> VoteReceipt:
     """草拟: draft a vote.
@@ -42,6 +44,7 @@ def draft_vote(command: commands.DraftVote, uow: UnitOfWork) -> VoteReceipt:
     """
     if uow.store(Votes).get(command.vote_id) is not None:
         raise VoteExists
+    command = _within_grid(command, uow)
     community = _community_of(command.place, uow)
     refuse_if_ended(community, uow)
     before = _related_votes(command, community, uow)
@@ -53,7 +56,7 @@ def edit_draft(command: commands.EditDraft, uow: UnitOfWork) -> VoteReceipt:
 
     Raises: UnknownVote, StaleVersion, UnknownPlace, and the refusals of `drafting.edit`.
     """
-    vote = load_for_command(command, uow)
+    vote, command = load_for_command(command, uow), _within_grid(command, uow)
     if _community_of(command.place, uow) != vote.community:
         raise UnknownPlace(place=command.place)
     before = _related_votes(command, vote.community, uow, run_off_of=vote.run_off_of)
@@ -129,7 +132,7 @@ def request_roll(command: commands.RequestRoll, uow: UnitOfWork) -> VoteReceipt:
     if has_ended(vote.place, uow) if grid is None else not grid.exists(uow.now):
         raise UnknownPlace(place=vote.place)
     uow.store(Rolls).put(roll.id, roll)
-    uow.outbox.event(request(roll), subject=str(roll.id), sequence=1, ordering_key=str(roll.id))
+    uow.outbox.event(request(roll, vote.places), subject=str(roll.id), sequence=1, ordering_key=str(roll.id))
     return save(step, uow)
 
 
@@ -236,6 +239,16 @@ def _save_objection(step: StepOutcome, objection: results.Objection, uow: UnitOf
     return ObjectionReceipt(
         objection_id=objection.id, vote_id=step.vote.id, about=objection.about, upheld=objection.upheld
     )
+
+
+def _within_grid(content: Content, uow: UnitOfWork) -> Content:
+    """Read a `place` whose code continues that of a grid, such as a doorway's, as that part of the grid."""
+    code, grids = content.place, uow.store(Grids)
+    while code and not content.places and grids.get(code) is None:
+        code = code.rpartition("-")[0]
+    if code in ("", content.place):
+        return content
+    return msgspec.structs.replace(content, place=code, places=(content.place,))
 
 
 def _community_of(place: str, uow: UnitOfWork) -> str:

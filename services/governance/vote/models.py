@@ -54,6 +54,8 @@ vote = sa.Table(
     sa.Column("ended_at", _TIME),
     sa.Column("void_reason", sa.Text),
     sa.Column("swept", sa.Boolean, nullable=False),
+    sa.Column("places", ARRAY(sa.Text), nullable=False, server_default="{}"),
+    sa.Column("automatic", sa.Boolean, nullable=False, server_default="false"),
     # When its committee was reminded to count it.
     sa.Column("reminded_at", _TIME),
     sa.Column("version", sa.BigInteger, nullable=False),

@@ -64,8 +64,9 @@ class Entry(msgspec.Struct, frozen=True, kw_only=True):
     scan_sha256: str
 
     def agrees_with(self, other: "Entry") -> bool:
-        """Return whether both clerks have read the same choice from the same scan."""
-        return (set(self.choice), self.scan_sha256) == (set(other.choice), other.scan_sha256)
+        """Return whether both clerks have read the same choice, from the same scan if both had one."""
+        scans = {self.scan_sha256, other.scan_sha256} - {""}
+        return set(self.choice) == set(other.choice) and len(scans) <= 1
 
 
 class Reading(msgspec.Struct, frozen=True, kw_only=True):
@@ -264,7 +265,7 @@ def _validated_entry(vote: Vote, command: SlipEntry, principal: Principal) -> En
     named = command.entitlement_id is not None
     if named == (command.number is not None) or named != (vote.mode is BallotMode.OPEN):
         raise SlipUnfit(field="entitlement_id" if vote.mode is BallotMode.OPEN else "number")
-    if not _SHA256.fullmatch(command.scan_sha256):
+    if command.scan_sha256 and not _SHA256.fullmatch(command.scan_sha256):
         raise SlipUnfit("64 hex digits", field="scan_sha256")
     if command.choice:
         check_choice(vote, command.choice)

@@ -34,6 +34,7 @@ def slips_of(database: Database, principal: Principal, query: ListSlips) -> Slip
         found = paper_repository.current_slips(connection, vote_id)
         handed_out = paper_repository.handed_out_count(connection, vote_id)
         corrected = paper_repository.hand_in_corrections(connection, vote_id)
+        envelopes = paper_repository.envelopes(connection, vote)
     return Slips(
         vote_id=vote_id,
         handed_in=progress.handed_in,
@@ -42,6 +43,7 @@ def slips_of(database: Database, principal: Principal, query: ListSlips) -> Slip
         corrected=corrected,
         invalid=sum(each.counted is not None and not each.counted.choice for each in found),
         handed_out=handed_out,
+        envelopes=envelopes,
     )
 
 

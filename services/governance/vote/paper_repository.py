@@ -22,6 +22,9 @@ _PROGRESS = sa.text(
     "(SELECT count(*) FROM paper_slip s JOIN vote v ON v.id = s.vote_id "
     "WHERE s.vote_id = :vote_id AND s.settled AND s.reading = v.readings)"
 )
+_ENVELOPES = sa.text(
+    "SELECT entitlement_id FROM participation WHERE vote_id = :vote_id AND channel <> 'online' ORDER BY 1"
+)
 _ANY = sa.text("SELECT EXISTS (SELECT 1 FROM paper_slip WHERE vote_id = :vote_id)")
 _MARKED = sa.text(
     "SELECT count(*) FROM (SELECT vote_id, on_paper FROM ballot_box "
@@ -82,6 +85,11 @@ def progress(connection: Connection, vote_id: UUID) -> Progress:
     """Return the progress of a vote's paper ballots before this unit of work."""
     row = connection.execute(_PROGRESS, {"vote_id": vote_id}).one()
     return Progress(int(row[0]), int(row[1]))
+
+
+def envelopes(connection: Connection, vote: Vote) -> tuple[UUID, ...]:
+    """Return the entitlements whose named slips were handed in; a secret vote has none."""
+    return tuple(connection.scalars(_ENVELOPES, {"vote_id": vote.id})) if vote.mode is BallotMode.OPEN else ()
 
 
 def any_entered(connection: Connection, vote_id: UUID) -> bool:

@@ -54,6 +54,8 @@ from services.governance.vote.vote import Vote
 
 _SAME = (
     "place",
+    "places",
+    "automatic",
     "community",
     "subject",
     "roll_kind",

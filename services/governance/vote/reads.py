@@ -57,7 +57,9 @@ SELECT e.entitlement_id, e.area_hundredths_m2, p.vote_id IS NOT NULL AS particip
        NOT e.electors @> ARRAY[CAST(%(account)s AS uuid)] AS by_mandate,
        CASE WHEN o.ballots = 2 AND o.own THEN 'disagrees'
             WHEN o.ballots = 1 AND NOT o.own AND e.electors @> ARRAY[CAST(%(account)s AS uuid), o.first]
-            THEN 'voted' END AS co_owner
+            THEN 'voted' END AS co_owner,
+       (SELECT b.choice FROM open_ballot b WHERE p.channel <> 'online'
+        AND (b.vote_id, b.entitlement_id) = (v.id, e.entitlement_id) LIMIT 1) AS read_as
 FROM vote v
 JOIN roll_entry e ON e.roll_id = v.roll_id AND e.electors && (ARRAY[CAST(%(account)s AS uuid)]
     || ARRAY(SELECT giver FROM mandate WHERE vote_id = %(vote_id)s AND holder = %(account)s))

@@ -15,7 +15,8 @@ from services.governance.vote.vote import ObjectionStatus, Vote
 
 _DUE = sa.text(
     "SELECT id FROM vote WHERE (state = 'noticed' AND opens_at <= cell_now()) "
-    "OR (state IN ('open', 'extended') AND closes_at <= cell_now()) ORDER BY id"
+    "OR (state IN ('open', 'extended') AND closes_at <= cell_now()) "
+    "OR (automatic AND state IN ('closed', 'counting', 'preliminary')) ORDER BY id"
 )
 _RUN_OFF = sa.text(
     "SELECT EXISTS (SELECT 1 FROM vote WHERE run_off_of = :vote_id "
@@ -46,7 +47,7 @@ class Votes(TableStore[UUID, Vote], table=vote, lock="UPDATE"):
 
     @staticmethod
     def due(connection: sa.Connection) -> list[UUID]:
-        """Return the votes that are due to open or close."""
+        """Return the votes that are due to open or close, or that are counted automatically."""
         return list(connection.scalars(_DUE))
 
 

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from uuid import UUID
 
 from chassis.data.unit_of_work import UnitOfWork
+from chassis.principal import Principal
 from chassis.processing.commands import CommandRoute, command
 from contracts.governance.commands import votes as commands
 from contracts.governance.commands.assemblies import Action
@@ -42,12 +43,15 @@ def finish_count(command: commands.FinishCount, uow: UnitOfWork) -> VoteReceipt:
 
     Paper ballots entered after the vote closed are shuffled in with the other ballots. Raises: SlipsMissing.
     """
-    vote = load_for_command(command, uow)
-    roll = roll_if_any(vote, uow)
+    return save(count(load_for_command(command, uow), uow.principal, uow), uow)
+
+
+def count(vote: Vote, principal: Principal, uow: UnitOfWork) -> StepOutcome:
+    """Count the stored ballots of a vote; the caller saves the step. Raises: SlipsMissing."""
     step = counting.finish_count(
         vote,
-        roll,
-        uow.principal,
+        roll_if_any(vote, uow),
+        principal,
         ballots_of(uow.connection, vote),
         quarantined=uow.store(OpenBallots).quarantined(vote.id),
         now=uow.now,
@@ -55,7 +59,7 @@ def finish_count(command: commands.FinishCount, uow: UnitOfWork) -> VoteReceipt:
     paper.refuse_unfinished(**paper_repository.progress(uow.connection, vote.id)._asdict())
     if vote.mode is BallotMode.SECRET:
         uow.store(BallotShuffles).append(vote.id)
-    return save(step, uow)
+    return step
 
 
 def publish_result(command: commands.PublishResult, uow: UnitOfWork) -> VoteReceipt:

@@ -9,6 +9,7 @@ from chassis.data.engine import Database
 from chassis.principal import the_system
 from contracts.envelope import uuid7
 from contracts.governance.events import VoteNotCounted
+from services.governance.vote import automatic
 from services.governance.vote.persistence import load
 from services.governance.vote.repository import Votes
 
@@ -56,9 +57,16 @@ def run_all(database: Database) -> None:
 
 
 def _apply_timed_steps(database: Database, vote_id: UUID) -> None:
-    """Load a vote in its own transaction; loading applies the timed steps that are due."""
-    with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
-        load(vote_id, uow)
+    """Load a vote, which applies the timed steps that are due, and then take its automatic steps.
+
+    Each has a transaction of its own, since a count reads what the step before has stored.
+    """
+    context = Context(principal=the_system(), correlation_id=str(uuid7()))
+    with database.writing(context) as uow:
+        goes_on = load(vote_id, uow).automatic
+    while goes_on:
+        with database.writing(context) as uow:
+            goes_on = automatic.take_next_step(load(vote_id, uow), uow)
 
 
 def sweep_boxes(database: Database) -> None:

@@ -77,6 +77,8 @@ class Vote(msgspec.Struct, frozen=True, kw_only=True):
     ended_at: datetime | None = None
     void_reason: str | None = None
     swept: bool = True
+    places: tuple[str, ...] = ()
+    automatic: bool = False
     version: int = 1
 
     @property

@@ -107,6 +107,7 @@ _ENTRY = people.RollEntryView(
 ANSWERS = (
     _ENTRY,
     people.RollEntryPage(items=(_ENTRY,), next_cursor=None),
+    people.RollPreview(households=10, adults=23, owners=11),
     people.PersonReceipt(person_id=PERSON, household="c02-g01-s01-d1-h101"),
     people.ImportReport(
         kind="persons",

@@ -206,6 +206,7 @@ QUERIES = (
     homes.ListHomes(place="c02-g01-s01"),
     registry.ListReveals(person_id=WORKER),
     registry.ListRollChanges(roll_id=ORDER),
+    registry.PreviewRoll(places="c02-g01-s01-d1,c02-g02"),
     registry.ListRollEntries(roll_id=ORDER, place="c02-g01", cursor="c02-g01~x", limit=50),
     registry.ListCorrections(person_id=WORKER),
     sessions.ListSignOuts(person_id=WORKER),

@@ -15,10 +15,10 @@ from contracts import roll
 from contracts.envelope import decode_data
 from contracts.governance.events import RollRequested
 from contracts.registry.events import RollAnswered, RollEntry
-from contracts.registry.queries.people import ListRollChanges, ListRollEntries
+from contracts.registry.queries.people import ListRollChanges, ListRollEntries, PreviewRoll
 from contracts.registry.views.people import RollChanges
 from contracts.vocabulary import Role, RollKind
-from services.registry.residents.roll.queries import roll_changes, roll_entries
+from services.registry.residents.roll.queries import preview_roll, roll_changes, roll_entries
 from services.registry.service import COMMANDS, EVENTS
 from tests.support.messages import a_command, an_event, answer_of, rows, sent
 from tests.unit.registry.neighbours import correcting, moving, registering
@@ -104,6 +104,15 @@ def test_adults_are_counted_one_by_one_from_their_eighteenth_birthday(estate: Da
     chunks = answered(estate, ask(estate, RollKind.ADULTS))
     assert [entry.electors for entry in entries_of(chunks)] == [(adult,)]
     check_sums(chunks)
+
+
+def test_a_roll_of_some_places_has_their_electors_once_and_nobody_from_outside(estate: Database) -> None:
+    here, there = settle(estate, HOME, OTHER_GRID)
+    doorway, building = "c02-g01-s01-d1", "c02-g01-s01"
+
+    assert electors_of(estate, RollKind.ADULTS, places=(doorway, building)) == [{here}]
+    assert electors_of(estate, RollKind.ADULTS, place="c02-g02", places=(doorway, "c02-g02-s11")) == [{there}]
+    assert [preview_roll(estate, CLERK, PreviewRoll(places=each)).adults for each in (doorway, "")] == [1, 2]
 
 
 def test_who_was_born_on_29_february_is_of_age_on_1_march(estate: Database) -> None:

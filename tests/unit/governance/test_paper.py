@@ -131,7 +131,7 @@ def test_a_slip_that_says_nothing_valid_is_entered_as_such() -> None:
         (saying("maybe"), CLOSED, UnknownOption),
         (saying("yes", "no"), CLOSED, UnknownOption),
         (saying("yes", scan_sha256="AB" * 32), CLOSED, SlipUnfit),
-        (saying("yes", scan_sha256=""), CLOSED, SlipUnfit),
+        (saying("yes", scan_sha256="ab"), CLOSED, SlipUnfit),
         (saying("yes", number=4), CLOSED, TooManySlips),
         (saying("yes", number=0), CLOSED, TooManySlips),
         # Of a secret vote's slip nobody knows the entitlement, of an open one everybody.

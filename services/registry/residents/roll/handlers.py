@@ -50,8 +50,8 @@ def roll_requested(event: RollRequested, uow: UnitOfWork) -> None:
 def _compile_lines(event: RollRequested, uow: UnitOfWork) -> list[Line]:
     # The ids are random: ids derived from a person or a time would reveal who is behind an entry.
     if event.kind is RollKind.OWNERS:
-        return owners(repository.shares(uow.connection, event.place, as_of=event.as_of), uuid4)
-    found = repository.adults(uow.connection, event.place, as_of=event.as_of)
+        return owners(repository.shares(uow.connection, event.place, event.places, as_of=event.as_of), uuid4)
+    found = repository.adults(uow.connection, event.place, event.places, as_of=event.as_of)
     return adults(found, uuid4) if event.kind is RollKind.ADULTS else households(found, uuid4)
 
 

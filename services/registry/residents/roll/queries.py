@@ -1,19 +1,22 @@
 """Query handlers for a roll's entries, and its changes since the previous roll of the place."""
 
-from uuid import UUID
+from uuid import UUID, uuid4
 
+from chassis.data.clock import cell_now
 from chassis.data.engine import Database
+from chassis.local_time import local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer
-from chassis.refusal import Invalid, MalformedCursor, NotFound
-from contracts.registry.queries.people import ListRollChanges, ListRollEntries
-from contracts.registry.views.people import RollChange, RollChanges, RollEntryPage, RollEntryView
+from chassis.refusal import Forbidden, Invalid, MalformedCursor, NotFound
+from contracts.registry.queries.people import ListRollChanges, ListRollEntries, PreviewRoll
+from contracts.registry.views.people import RollChange, RollChanges, RollEntryPage, RollEntryView, RollPreview
 from contracts.vocabulary import Role, RollKind
 from services.registry.places.organisation.place import is_code
 from services.registry.residents.people import masking, reads
 from services.registry.residents.people.authority import may_view
 from services.registry.residents.roll import repository
 from services.registry.residents.roll.changes import reason_of
+from services.registry.residents.roll.roll import owners
 
 MOST, MOST_ENTRIES = 500, 100
 _FIRST = ("", UUID(int=0))
@@ -73,6 +76,25 @@ def roll_entries(database: Database, principal: Principal, query: ListRollEntrie
     )
 
 
+def preview_roll(database: Database, principal: Principal, query: PreviewRoll) -> RollPreview:
+    """Return the size of each roll of some places in the caller's community today. Raises: Forbidden."""
+    community = principal.scope.get("community")
+    if community is None or not _may_view_all(principal, community):
+        raise Forbidden
+    parts = [code for code in query.places.split(",") if is_code(code)] if query.places else [community]
+    if not parts:
+        return RollPreview(households=0, adults=0, owners=0)
+    with database.reading() as connection:
+        today = local_day(cell_now(connection))
+        adults = repository.adults(connection, community, parts, as_of=today)
+        shares = repository.shares(connection, community, parts, as_of=today)
+    return RollPreview(
+        households=len({each.household for each in adults}),
+        adults=len(adults),
+        owners=len(owners(shares, uuid4)),
+    )
+
+
 def _may_view_all(principal: Principal, community: str | None) -> bool:
     return principal.has(*_STAFF) and _may_view(principal, community)
 
@@ -106,4 +128,8 @@ def _entry_view(entry: repository.StoredRollEntry, names: dict[UUID, str]) -> Ro
     )
 
 
-QUERIES = (answer(ListRollChanges, roll_changes), answer(ListRollEntries, roll_entries))
+QUERIES = (
+    answer(ListRollChanges, roll_changes),
+    answer(ListRollEntries, roll_entries),
+    answer(PreviewRoll, preview_roll),
+)

@@ -1,6 +1,6 @@
 """Rolls in PostgreSQL, and the queries that select their electors in a single statement."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from datetime import date
 from typing import NamedTuple
 from uuid import UUID
@@ -32,6 +32,7 @@ rolls = sa.Table(
     sa.Column("area_hundredths_m2", sa.BigInteger, nullable=False),
     sa.Column("root", sa.Text, nullable=False),
     sa.Column("answered_at", TIMESTAMP(timezone=True), nullable=False),
+    sa.Column("places", ARRAY(sa.Text), nullable=False, server_default="{}"),
 )
 
 electors = sa.Table(
@@ -56,7 +57,7 @@ _COMPARED = sa.text("""
 SELECT r.place, r.kind, b.roll_id, b.as_of, (b.answered_at AT TIME ZONE 'Asia/Shanghai')::date
 FROM roll r LEFT JOIN LATERAL (
     SELECT roll_id, as_of, answered_at FROM roll
-    WHERE place = r.place AND kind = r.kind AND answered_at < r.answered_at
+    WHERE place = r.place AND places = r.places AND kind = r.kind AND answered_at < r.answered_at
     AND EXISTS (SELECT FROM roll_elector e WHERE e.roll_id = roll.roll_id)
     ORDER BY answered_at DESC LIMIT 1
 ) b ON true WHERE r.roll_id = :roll_id
@@ -72,10 +73,12 @@ GROUP BY p.person_id, r.valid_from, r.valid_to HAVING count(*) = 1
 ORDER BY 7 DESC, p.birthday DESC, p.person_id
 """)
 _BELOW = """
-WITH RECURSIVE below AS (
-    SELECT code FROM place WHERE code = :place AND tier IN ('community', 'grid')
-    UNION ALL SELECT p.code FROM place p JOIN below ON p.parent = below.code
-)
+WITH RECURSIVE within AS (
+    SELECT code, cardinality(CAST(:parts AS text[])) = 0 OR code = ANY(CAST(:parts AS text[])) AS chosen
+    FROM place WHERE code = :place AND tier IN ('community', 'grid')
+    UNION ALL SELECT p.code, within.chosen OR p.code = ANY(CAST(:parts AS text[]))
+    FROM place p JOIN within ON p.parent = within.code
+), below AS (SELECT code FROM within WHERE chosen)
 """
 # If a month lacks the day, PostgreSQL takes its last one: persons born on 29 February come of age on 1 March.
 _ADULTS = sa.text(f"""
@@ -216,11 +219,13 @@ def names(connection: Connection, found: Iterable[StoredRollEntry]) -> dict[UUID
     }
 
 
-def adults(connection: Connection, place: str, *, as_of: date) -> list[Adult]:
-    """Return the adults who lived within a place on a day."""
-    return [Adult(*row) for row in connection.execute(_ADULTS, {"place": place, "as_of": as_of})]
+def adults(connection: Connection, place: str, parts: Sequence[str] = (), *, as_of: date) -> list[Adult]:
+    """Return the adults who lived within a place, or within these `parts` of it, on a day."""
+    given = {"place": place, "parts": list(parts), "as_of": as_of}
+    return [Adult(*row) for row in connection.execute(_ADULTS, given)]
 
 
-def shares(connection: Connection, place: str, *, as_of: date) -> list[Share]:
-    """Return the ownerships within a place on a day, excluding parking spaces."""
-    return [Share(*row) for row in connection.execute(_SHARES, {"place": place, "as_of": as_of})]
+def shares(connection: Connection, place: str, parts: Sequence[str] = (), *, as_of: date) -> list[Share]:
+    """Return the ownerships within a place or these `parts` of it on a day, excluding parking spaces."""
+    given = {"place": place, "parts": list(parts), "as_of": as_of}
+    return [Share(*row) for row in connection.execute(_SHARES, given)]

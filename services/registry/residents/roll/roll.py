@@ -29,6 +29,7 @@ class Roll(msgspec.Struct, frozen=True, kw_only=True):
     area_hundredths_m2: int
     root: str
     answered_at: datetime
+    places: tuple[str, ...] = ()
 
 
 class Line(NamedTuple):
@@ -117,6 +118,7 @@ def summarise(request: RollRequested, entries: Sequence[RollEntry], *, now: date
         area_hundredths_m2=contract.area_of(entries),
         root=tree.root.hex(),
         answered_at=now,
+        places=request.places,
     )
 
 
