@@ -35,6 +35,7 @@ CODES = {
     "party",
     "path",
     "place",
+    "places",
     "reported_by",
     "returned_by",
     "state",

@@ -69,13 +69,16 @@ class TopicPage(msgspec.Struct, frozen=True, kw_only=True):
 class SubjectView(msgspec.Struct, frozen=True, kw_only=True):
     """A subject that a topic can have.
 
-    `hearing` is true if a decision on this subject requires a hearing first.
+    `hearing` is true if a decision on this subject requires a hearing first, `of_owners` if only the owners
+    can take it, and `major` if three quarters of them must agree.
     """
 
     code: str
     name_zh: str
     name_en: str
     hearing: bool
+    of_owners: bool = False
+    major: bool = False
 
 
 class Subjects(msgspec.Struct, frozen=True, kw_only=True):

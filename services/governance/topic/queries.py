@@ -31,7 +31,14 @@ def subjects(_database: Database, _query: ListSubjects) -> Subjects:
     """Return the subjects that a topic can have."""
     return Subjects(
         items=tuple(
-            SubjectView(code=each.code, name_zh=each.name_zh, name_en=each.name_en, hearing=each.hearing)
+            SubjectView(
+                code=each.code,
+                name_zh=each.name_zh,
+                name_en=each.name_en,
+                hearing=each.hearing,
+                of_owners=each.of_owners,
+                major=each.major,
+            )
             for each in SUBJECTS.values()
         )
     )
