@@ -53,6 +53,7 @@ function told({ check, state, why, what }: Finding): string {
   if (state === 'differs') return t.faults[why]?.(...what) ?? why
   if (state === 'skipped') return t.openReceipt
   if (check === 'receipt') return t.fine.receipt + colon.value + joined(what.map(each => t.answers[each] ?? each))
+  if (check === 'tally' && props.recount.withoutBallots) return t.sumsOnly
   return check === 'ballots' && props.recount.withoutBallots ? t.partly : t.fine[check]
 }
 </script>

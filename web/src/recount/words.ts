@@ -103,6 +103,7 @@ const zh = {
   } as Record<CheckName, string>,
   notChecked: (checks: string): string => `没有核对：${checks}`,
   openReceipt: '记名选票不公开，请向居委会查询',
+  sumsOnly: '公布的各项票数加起来没有矛盾；文件里没有选票，没有逐张核对',
   partly: '选票不公开，只核对了合计',
   faults: {
     field: what => `缺少内容，或格式不对：${what}`,
@@ -242,6 +243,7 @@ const en: typeof zh = {
   },
   notChecked: checks => `Not checked: ${checks}`,
   openReceipt: 'Open ballots are not published; ask the residents’ committee',
+  sumsOnly: 'The published totals add up. The file has no ballots, so none was counted',
   partly: 'The ballots are not published; only their totals were checked',
   faults: {
     field: what => `Missing or malformed: ${what}`,

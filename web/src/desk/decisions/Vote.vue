@@ -36,7 +36,7 @@ const action = computed(() => offered.answer.value?.actions.find(({ step }) => s
 const isOffered = ({ step, lacks, not_before }: DecisionAction) =>
   !lacks?.length &&
   (!not_before || step === 'correct_notice') &&
-  (step !== 'edit' || (vote.value!.subject === 'question' && !vote.value!.repeats))
+  (step !== 'edit' || (vote.value!.subject === 'question' && !vote.value!.repeats && !vote.value!.places?.length))
 const view = computed<View>(() => ({
   vote_id: props.voteId,
   version: offered.answer.value?.version,
@@ -64,7 +64,8 @@ const until = computed(() => {
 const POLL_MS = 2500
 const polling = setInterval(() => {
   const isMoving = vote.value && (action.value ? !!action.value.lacks?.length : vote.value.state in t.waiting)
-  if (isMoving && !document.hidden) void refresh()
+  const isCounted = vote.value?.automatic && ['closed', 'counting', 'preliminary'].includes(vote.value.state)
+  if ((isMoving || isCounted) && !document.hidden) void refresh()
 }, POLL_MS)
 onScopeDispose(() => clearInterval(polling))
 

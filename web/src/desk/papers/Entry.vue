@@ -5,6 +5,7 @@ import { explain } from '../../api/attempt'
 import type { Slips, VoteView } from '../../api/types'
 import Cap from '../Cap.vue'
 import { chosenBy, choiceName, optionName } from './choices'
+import type { Envelope } from './envelopes'
 import { useEntering } from './slipEntry'
 import Lines from './Lines.vue'
 import Readings from './Readings.vue'
@@ -12,9 +13,9 @@ import Scan from './Scan.vue'
 import { numbered, type Scans } from './scans'
 import { t } from './words'
 
-/** Enter slips one after another: the scan on the left, a line for it on the right, nothing but the number keys. */
-const props = defineProps<{ vote: VoteView; slips: Reading<Slips> }>()
-const { lines, open, differing, enter, takeBack } = useEntering(props.vote.vote_id, props.slips)
+/** Enter slips one after another: the scan, if any, on the left, a line for it on the right, nothing but the number keys. */
+const props = defineProps<{ vote: VoteView; slips: Reading<Slips>; envelopes?: Envelope[] | undefined }>()
+const { lines, open, differing, enter, takeBack } = useEntering(props.vote.vote_id, props.slips, props.envelopes)
 
 const scans = shallowRef<Scans>(new Map())
 const isResolving = ref(!open.value.length && !!differing.value.length)
@@ -26,7 +27,6 @@ const field = ref<HTMLInputElement>()
 
 const numbers = computed(() => (isResolving.value ? differing.value.map(({ number }) => number) : open.value))
 const missing = computed(() => numbers.value.filter(number => !scans.value.has(number)))
-const ready = computed(() => numbers.value.filter(number => scans.value.has(number)))
 const entries = computed(() =>
   isResolving.value ? differing.value.find(({ number }) => number === current.value)?.entries : undefined,
 )
@@ -38,8 +38,8 @@ const preview = computed(() => {
   }
 })
 
-const goOn = () => (current.value = ready.value.find(number => number > (current.value ?? 0)) ?? ready.value[0])
-watch(ready, () => current.value ?? goOn())
+const goOn = () => (current.value = numbers.value.find(number => number > (current.value ?? 0)) ?? numbers.value[0])
+watch(numbers, () => current.value ?? goOn(), { immediate: true })
 watch(isResolving, () => {
   ;[current.value, typed.value, fault.value] = [undefined, '', '']
   goOn()
@@ -67,7 +67,7 @@ function submit() {
       number,
       typed: typed.value,
       choice: chosenBy(typed.value, props.vote),
-      scan: scans.value.get(number)!,
+      scan: scans.value.get(number),
       resolves: isResolving.value,
     })
     ;[typed.value, fault.value] = ['', '']
@@ -75,6 +75,12 @@ function submit() {
   } catch (error) {
     fault.value = explain(error)
   }
+}
+
+function skip() {
+  ;[typed.value, fault.value] = ['', '']
+  goOn()
+  focus()
 }
 
 function goBack(event: KeyboardEvent) {
@@ -89,8 +95,8 @@ function goBack(event: KeyboardEvent) {
 <template>
   <section class="entry">
     <div class="tools">
-      <label class="scans"><input class="unseen" type="file" multiple accept="image/*,application/pdf" aria-describedby="scans-how" @change="take"><span class="button" :class="{ main: !scans.size }">{{ t.scans }}</span></label>
-      <p id="scans-how" class="soft">{{ scans.size ? t.scansTaken(scans.size) : t.scansHow }}</p>
+      <label v-if="!envelopes" class="scans"><input class="unseen" type="file" multiple accept="image/*,application/pdf" aria-describedby="scans-how" @change="take"><span class="button">{{ t.scans }}</span></label>
+      <p v-if="!envelopes" id="scans-how" class="soft">{{ scans.size ? t.scansTaken(scans.size) : t.scansHow }}</p>
       <fieldset v-if="differing.length || isResolving" class="ways">
         <legend class="unseen">{{ t.entering }}</legend>
         <label><input v-model="isResolving" class="unseen" type="radio" name="way" :value="false"><span class="button">{{ t.toEnter(open.length) }}</span></label>
@@ -99,21 +105,24 @@ function goBack(event: KeyboardEvent) {
     </div>
     <p v-if="scans.size && missing.length" class="missing">{{ t.scansMissing(missing.join('、')) }}</p>
     <div v-if="current" class="slip">
-      <Scan :number="current" :file="scans.get(current)!" />
+      <Scan v-if="scans.has(current)" :number="current" :file="scans.get(current)!" />
       <div class="now">
+        <h3 v-if="envelopes">{{ envelopes[current - 1]!.name }}</h3>
         <ol class="keys" :aria-label="t.choice(current)">
           <li v-for="(option, index) in vote.options" :key="option"><Cap :of="String(index + 1)" alone /> {{ optionName(vote, option) }}</li>
           <li><Cap of="0" alone /> {{ t.invalidSlip }}</li>
         </ol>
         <Readings v-if="entries" :vote="vote" :entries="entries" />
         <form class="line" @submit.prevent="submit">
-          <label for="choice">{{ t.number(current) }}</label>
+          <label for="choice">{{ envelopes ? t.entering : t.number(current) }}</label>
           <input id="choice" ref="field" v-model="typed" class="input" inputmode="numeric" autocomplete="off" :aria-label="t.choice(current)" aria-describedby="choice-how" :aria-invalid="!!fault" @keydown.backspace="goBack">
           <output for="choice">{{ preview }}</output>
         </form>
         <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
         <p id="choice-how" class="soft">{{ t.keysHow }}</p>
-        <Lines :vote="vote" :lines="lines" />
+        <button type="button" class="button" @click="submit">{{ t.enterThis }}</button>
+        <button v-if="numbers.length > 1" type="button" class="button" @click="skip">{{ t.skip }}</button>
+        <Lines :vote="vote" :lines="lines" :envelopes="envelopes" />
       </div>
     </div>
     <template v-else>
@@ -121,7 +130,7 @@ function goBack(event: KeyboardEvent) {
       <div v-if="!numbers.length" class="done">
         <h3>{{ t.allEntered }}</h3>
         <p class="soft">{{ t.allEnteredHow }}</p>
-        <Lines :vote="vote" :lines="lines" />
+        <Lines :vote="vote" :lines="lines" :envelopes="envelopes" />
       </div>
     </template>
   </section>

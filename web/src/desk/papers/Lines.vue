@@ -2,11 +2,12 @@
 import { computed } from 'vue'
 import type { VoteView } from '../../api/types'
 import { choiceName } from './choices'
+import type { Envelope } from './envelopes'
 import type { Line } from './slipEntry'
 import { t } from './words'
 
 /** What its reader has entered last, and whatever was refused. */
-const props = defineProps<{ vote: VoteView; lines: Line[] }>()
+const props = defineProps<{ vote: VoteView; lines: Line[]; envelopes?: Envelope[] | undefined }>()
 const LATEST = 8
 const shown = computed(() => props.lines.filter(({ state }, index) => index < LATEST || state === 'refused'))
 </script>
@@ -14,7 +15,7 @@ const shown = computed(() => props.lines.filter(({ state }, index) => index < LA
 <template>
   <ol>
     <li v-for="line in shown" :key="line.key" :class="line.state">
-      <span>{{ t.number(line.number) }}</span>
+      <span>{{ envelopes?.[line.number - 1]?.name ?? t.number(line.number) }}</span>
       <span>{{ choiceName(vote, line.choice) }}</span>
       <span v-if="line.state === 'refused'" class="why">{{ t.refused }}：{{ line.why }}</span>
       <span v-else class="why">{{ line.state === 'sent' ? '✓' : t.sending }}</span>
@@ -29,7 +30,7 @@ li {
   padding: var(--gap-2) 0;
   border-top: 1px solid var(--line);
   font-variant-numeric: tabular-nums;
-  grid-template-columns: 4.5rem 1fr auto;
+  grid-template-columns: minmax(4.5rem, auto) minmax(4rem, 1fr) auto;
 }
 .why {
   color: var(--ink-soft);

@@ -1,10 +1,12 @@
 <script setup lang="ts">
-import { computed, onScopeDispose } from 'vue'
+import { computed, onScopeDispose, shallowRef, watch } from 'vue'
 import { read } from '../../api/answers'
+import { attempt } from '../../api/attempt'
 import { url } from '../../api/routes'
 import Listing from '../../ui/Listing.vue'
 import Counts from './Counts.vue'
 import Entry from './Entry.vue'
+import { envelopesOf, type Envelope } from './envelopes'
 import HandIn from './HandIn.vue'
 import { t } from './words'
 
@@ -14,6 +16,18 @@ const found = read(() => url('/votes/{vote_id}', { vote_id: props.voteId }))
 const slips = read(() => url('/votes/{vote_id}/slips', { vote_id: props.voteId }))
 const vote = found.answer
 const isOpen = computed(() => ['open', 'extended'].includes(vote.value!.state))
+const isEntering = computed(() => ['closed', 'counting'].includes(vote.value?.state ?? ''))
+
+/** The named slips of an open vote, with the entitlements for which they were looked up. */
+const named = shallowRef<{ ids: string; envelopes: Envelope[] }>()
+const naming = attempt()
+watch([vote, slips.answer], () => {
+  const ids = slips.answer.value?.envelopes
+  if (!ids || !isEntering.value || vote.value!.mode !== 'open' || named.value?.ids === ids.join()) return
+  void naming.run(async () => {
+    named.value = { ids: ids.join(), envelopes: await envelopesOf(vote.value!.roll!.roll_id, ids) }
+  })
+})
 
 /** Colleagues enter slips too. */
 const POLL_MS = 5000
@@ -30,8 +44,9 @@ onScopeDispose(() => clearInterval(polling))
     </header>
     <Counts :slips="slips.answer.value" @recorded="slips.refresh" />
     <HandIn v-if="isOpen" :vote="vote" @registered="slips.refresh" />
-    <p v-if="vote.mode === 'open'" class="soft">{{ t.openMode }}</p>
-    <Entry v-else-if="!isOpen" :vote="vote" :slips="slips" />
+    <p v-else-if="!isEntering" class="soft">{{ t.counted }}</p>
+    <Entry v-else-if="vote.mode === 'secret' || named" :key="named?.ids ?? ''" :vote="vote" :slips="slips" :envelopes="named?.envelopes" />
+    <p v-if="naming.fault" class="fault" role="alert">{{ naming.fault }}</p>
   </article>
 </template>
 

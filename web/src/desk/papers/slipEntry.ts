@@ -6,6 +6,7 @@ import { url } from '../../api/routes'
 import type { Entered, Slips } from '../../api/types'
 import { isFinal } from '../../outbox/delivery'
 import { uuid } from '../../outbox/ids'
+import type { Envelope } from './envelopes'
 import { hashOf } from './scans'
 
 /** What somebody has typed for one slip. */
@@ -13,7 +14,7 @@ export interface Line {
   number: number
   typed: string
   choice: string[]
-  scan: File
+  scan: File | undefined
   /** Set where two entries differ and this one decides. */
   resolves: boolean
   key: string
@@ -37,8 +38,11 @@ export interface Entering {
 const HELD_MS = 3000
 const AGAIN_AFTER_MS = 3000
 
-/** Enter the slips of a vote: typing never waits for the system. What was not sent when the page closes is asked for again. */
-export function useEntering(voteId: string, slips: Reading<Slips>): Entering {
+/**
+ * Enter the slips of a vote: typing never waits for the system. What was not sent when the page closes is asked for again.
+ * The named slips of an open vote are numbered by their position among `envelopes`.
+ */
+export function useEntering(voteId: string, slips: Reading<Slips>, envelopes?: readonly Envelope[]): Entering {
   const lines = shallowRef<Line[]>([])
   let timer = 0
   let isSending = false
@@ -46,15 +50,20 @@ export function useEntering(voteId: string, slips: Reading<Slips>): Entering {
   const typed = computed(
     () => new Set(lines.value.filter(({ state }) => state !== 'refused').map(({ number }) => number)),
   )
-  const known = computed(() => new Map(slips.answer.value?.items.map(each => [each.number, each])))
+  const positions = new Map(envelopes?.map(({ id }, index) => [id, index + 1]))
+  const known = computed(
+    () => new Map(slips.answer.value?.items.map(each => [each.number ?? positions.get(each.entitlement_id!), each])),
+  )
   const open = computed(() =>
-    Array.from({ length: slips.answer.value?.handed_in ?? 0 }, (_, index) => index + 1).filter(number => {
-      const slip = known.value.get(number)
-      return !typed.value.has(number) && (!slip || (slip.stage === 'entered_once' && !slip.mine))
-    }),
+    Array.from({ length: envelopes?.length ?? slips.answer.value?.handed_in ?? 0 }, (_, index) => index + 1).filter(
+      number => {
+        const slip = known.value.get(number)
+        return !typed.value.has(number) && (!slip || (slip.stage === 'entered_once' && !slip.mine))
+      },
+    ),
   )
   const differing = computed(() =>
-    [...known.value.values()].flatMap(({ number, stage, mine, entries }) =>
+    [...known.value].flatMap(([number, { stage, mine, entries }]) =>
       number && stage === 'disputed' && !mine && !typed.value.has(number) ? [{ number, entries }] : [],
     ),
   )
@@ -84,11 +93,12 @@ export function useEntering(voteId: string, slips: Reading<Slips>): Entering {
   }
 
   async function deliver(line: Line): Promise<void> {
-    const { number, choice, key, resolves } = line
+    const { number, choice, key, resolves, scan } = line
+    const slip = envelopes ? { entitlement_id: envelopes[number - 1]!.id } : { number }
     try {
       await api.post(
         url(resolves ? '/votes/{vote_id}/slips/resolutions' : '/votes/{vote_id}/slips', { vote_id: voteId }),
-        { key, body: { number, choice, scan_sha256: await hashOf(line.scan) } },
+        { key, body: { ...slip, choice, scan_sha256: scan ? await hashOf(scan) : '' } },
       )
       line.state = 'sent'
     } catch (error) {

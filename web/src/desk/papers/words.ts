@@ -5,7 +5,9 @@ const zh = {
   nothing: '现在没有需要登记或录入纸质选票的表决。',
   choose: '请在左边选择一次表决。',
   until: (day: string): string => `投票到${day}`,
-  openMode: '这次表决是记名的：选票按户录入，请使用接口程序。',
+  counted: '现在没有要录入的选票。如有选票录错，请居委会在“议事”中重新计票，再到这里重新录入。',
+  enterThis: '记下这一张',
+  skip: '先跳过',
   states: { open: '投票中', extended: '延长投票中', closed: '待录入', counting: '录入中' } as Record<string, string>,
 
   counts: '票数',
@@ -33,7 +35,7 @@ const zh = {
   more: '还有更多，请写得更具体。',
 
   scans: '选择扫描件',
-  scansHow: '每张选票一个文件，文件名以票上的编号结尾，例如0017.jpg。文件只在本机查看，不会上传。',
+  scansHow: '扫描件可有可无。每张选票一个文件，文件名以票上的编号结尾，例如0017.jpg。文件只在本机查看，不会上传。',
   scansTaken: (n: number): string => `已选${n}个扫描件`,
   scansTwice: (n: number): string => `有两个文件的编号都是${n}。`,
   scansUnnumbered: (name: string): string => `文件名没有编号：${name}`,
@@ -65,7 +67,10 @@ const en: typeof zh = {
   nothing: 'No vote takes paper ballots now.',
   choose: 'Choose a vote from the list.',
   until: day => `Voting until ${day}`,
-  openMode: 'This is an open vote. Its slips belong to households and are entered through the HTTP API.',
+  counted:
+    'There is nothing to enter now. If a slip was misread, the committee orders a recount, and the slips are entered here again.',
+  enterThis: 'Record this slip',
+  skip: 'Skip for now',
   states: { open: 'Voting', extended: 'Voting, extended', closed: 'To be entered', counting: 'Being entered' },
 
   counts: 'Ballots',
@@ -94,7 +99,7 @@ const en: typeof zh = {
 
   scans: 'Choose the scans',
   scansHow:
-    'One file for each slip, whose name ends with the number on the slip: 0017.jpg. The files stay on this computer.',
+    'Scans are optional. One file for each slip, whose name ends with the number on the slip: 0017.jpg. The files stay on this computer.',
   scansTaken: n => `${n} scans chosen`,
   scansTwice: n => `Two files have the number ${n}.`,
   scansUnnumbered: name => `This file has no number: ${name}`,

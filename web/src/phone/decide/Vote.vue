@@ -107,6 +107,10 @@ onScopeDispose(() => clearInterval(timer))
             <h2>{{ mine.answer.value.items.length ? t.usedTitle : t.notOnRoll }}</h2>
             <p>{{ mine.answer.value.items.length ? t.used : t.notOnRollHow }}</p>
           </section>
+          <section v-for="each in mine.answer.value?.items.filter(({ read_as }) => read_as)" :key="each.entitlement_id" class="card">
+            <h2>{{ t.readAs(each.read_as!.map(option => t.options[option]).join()) }}</h2>
+            <p>{{ t.misread }}</p>
+          </section>
           <p class="text">{{ vote.text }}</p>
           <DoubtedSubjects v-if="vote.doubted_subjects?.length" :codes="vote.doubted_subjects" />
           <Objection v-if="may('resident')" :vote="vote" />
