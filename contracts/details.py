@@ -217,6 +217,7 @@ SENTENCES = {
     "the fund did not hold so much at the end of that year; check the day": (
         "那一年年底这项经费的余额不足，请核对日期"
     ),
+    "only a vote of the owners decides this": "此事项只能由业主表决决定，请从议程中去掉，另行发起业主表决",
     "owners decide this; change the draft": "此事项须由业主表决，请修改草案",
     "owners decide this with three quarters; choose CN-OWNERS.major": (
         "此事项须由业主按四分之三多数决定，请选规则 CN-OWNERS.major"

@@ -33,15 +33,23 @@ _NAMED = {
     "publish_report": "hearing.publish_report",
     "dispatch_hearing": "hearing.dispatch",
     "record_follow_up": "hearing.record_follow_up",
+    "reconvene_assembly": "assembly.reconvene",
+    "count_hands": "assembly.count_hands",
+    "correct_hands": "assembly.correct_hands",
+    "answer_assembly_objection": "assembly.answer_objection",
+    "dispatch_point": "assembly.dispatch",
 }
 # One address is for many steps of a hearing; these need a reason.
 _MOVES = "move_hearing"
+_MOVES_OF_ASSEMBLY = "move_assembly"
 _REASONED = {"adjourn", "cancel", "to_assembly", "take_no_action"}
 
 # What a department's software names instead of a text or a result, and what a phone says that was offline.
 _NOT_ASKED = {"done_at", "result_id", "result_sha256", "statement_id", "statement_sha256"}
 # Elections and repeated votes are not drafted at the desk. `confirmed` is asked for once it is needed.
 _NOT_ASKED |= {"confirmed", "run_off_of", "repeats"}
+# The page of an assembly knows these.
+_NOT_ASKED |= {"objection_id", "further"}
 _NOT_OF_A_DRAFT = {"subject", "seats"}
 # Steps of elections have no form.
 _WITHOUT_FORM = {"name_candidates", "withdraw_candidate", "give_mandate", "revoke_mandate"}
@@ -78,6 +86,7 @@ _NEVER_SAID = {"meeting"}
 _ORDER = (
     *("registration_id", "opens_at", "closes_at", "extended_until", "studied_on", "place"),
     *("title", "seats", "held_at", "venue", "registration_until", "held_on", "members", "present"),
+    *("yes", "no", "abstain"),
     *("category", "lead", "co_handlers", "department", "master", "resolved", "score", "days", "review_on"),
     "building",
     *("address", "grid", "reason", "text", "question", "legal_basis", "suggested", "evidence", "point"),
@@ -95,6 +104,8 @@ def forms_of(api: dict[str, Any]) -> dict[str, Any]:
         operation = operations.get("post", {})
         if operation.get("operationId") == _MOVES:
             forms |= dict(_hearing_forms(api, path, operation))
+        if operation.get("operationId") == _MOVES_OF_ASSEMBLY:
+            forms |= dict(_assembly_forms(api, path, operation))
         if not _is_step(path, operation):
             continue
         in_path = [name for name in re.findall(r"{(\w+)}", path) if not name.endswith("_id")]
@@ -130,6 +141,13 @@ def _hearing_forms(api: dict[str, Any], path: str, operation: dict[str, Any]) ->
                 "fields": reason if step in _REASONED else [],
             },
         )
+
+
+def _assembly_forms(api: dict[str, Any], path: str, operation: dict[str, Any]) -> Iterator[tuple[str, Any]]:
+    """Yield the forms of the assembly steps that take a reason; its page has buttons for the others."""
+    for _, form in _hearing_forms(api, path, operation):
+        if form["fields"]:
+            yield f"assembly.{form['fixed']['step']}", form
 
 
 def _is_step(path: str, operation: dict[str, Any]) -> bool:

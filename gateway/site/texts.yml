@@ -72,6 +72,10 @@ minutes: { zh: "笔录", en: "Minutes" }
 summary: { zh: "听证报告", en: "Report" }
 follow_up: { zh: "落实情况", en: "What became of it" }
 agenda: { zh: "议程", en: "Agenda" }
+assembly_entitled: { zh: "应到", en: "Entitled" }
+assembly_hands: { zh: "赞成{yes}人，占到会人数的{share}%，{reach}", en: "{yes} in favour, {share}% of those present, {reach}" }
+assembly_earlier: { zh: "更正前：到会{present}人，赞成{yes}人，反对{no}人，弃权{abstain}人。更正原因：{reason}", en: "Before the correction: {present} present, {yes} in favour, {no} against, {abstain} abstained. Reason: {reason}" }
+assembly_owner: { zh: "由{owner}负责，{day}前完成。", en: "{owner} is responsible, by {day}." }
 in_favour: { zh: "赞成", en: "Yes" }
 against: { zh: "反对", en: "No" }
 abstained: { zh: "弃权", en: "Abstained" }

@@ -254,16 +254,31 @@ def check_needs_no_hearing(point: AgendaPoint) -> None:
         raise HearingRequired(subject=listed)
 
 
+def check_not_for_owners(point: AgendaPoint, subject: str | None) -> None:
+    """Refuse a point that 民法典 278 leaves to the owners. Raises: RuleUnfit.
+
+    `subject` is that of its topic, or the one that was named. Without one, the words count only where they
+    clearly ask for the owners' three quarters, as for votes.
+    """
+    if subject is None:
+        theirs = [each for each in wording.from_text(point.question).subjects if each.major]
+    else:
+        about = wording.from_code_and_text(subject, point.question)
+        theirs = [each for each in about.subjects if each.of_owners]
+    if theirs:
+        raise RuleUnfit("only a vote of the owners decides this", field="agenda", subject=theirs[0].code)
+
+
 def doubted_subjects(point: AgendaPoint) -> tuple[str, ...]:
-    """Return the subjects that require a hearing and that a point's wording suggests.
+    """Return the subjects that a point's wording suggests and that need a hearing or the owners' vote.
 
     This applies only to an agenda point that has no topic.
     """
     if point.topic_id is not None:
         return ()
-    return tuple(
-        each.code for each in wording.doubted_subjects(point.question, point.topic_subject) if each.hearing
-    )
+    doubted = wording.doubted_subjects(point.question, point.topic_subject)
+    theirs = (each for each in wording.from_text(point.question).subjects if each.of_owners)
+    return tuple(dict.fromkeys(each.code for each in (*doubted, *theirs)))
 
 
 def _replace_point(assembly: Assembly, changed: AgendaPoint) -> tuple[AgendaPoint, ...]:

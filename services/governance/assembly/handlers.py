@@ -43,8 +43,10 @@ def convene_assembly(message: commands.ConveneAssembly, uow: UnitOfWork) -> Asse
     assembly = deciding.convene(message, by=by, now=uow.now)
     for point in assembly.agenda:
         if point.topic_id is not None:
-            require_decidable(uow.store(Topics).get(point.topic_id), by.community)
+            topic = require_decidable(uow.store(Topics).get(point.topic_id), by.community)
+            deciding.check_not_for_owners(point, topic.subject)
         else:
+            deciding.check_not_for_owners(point, point.topic_subject)
             deciding.check_needs_no_hearing(point)
     return save(assembly, uow, step=Step.CONVENE, by=by)
 

@@ -293,3 +293,13 @@ def test_an_assembly_that_no_number_can_mend_is_cancelled(room: Room) -> None:
     room.ask(asks.ObjectToAssembly, NEIGHBOUR, objection_id=OBJECTION, text="三号楼没有收到通知")
     room.ask(asks.AnswerAssemblyObjection, objection_id=OBJECTION, answer="情况属实", upheld=True)
     assert room.move("cancel", reason="未通知三号楼")["state"] == "cancelled"
+
+
+@pytest.mark.parametrize(
+    ("question", "subject"), [("是否更换物业?", "property_company"), ("是否同意3号楼加装电梯?", None)]
+)
+def test_an_assembly_does_not_decide_what_is_left_to_the_owners(
+    room: Room, question: str, subject: str | None
+) -> None:
+    refusal = room.convene(agenda=(Point(point_id=POINT, question=question, topic_subject=subject),))
+    assert (refusal["code"], refusal["fields"]["field"]) == ("rule_unfit", "agenda")

@@ -10,6 +10,7 @@ from chassis.lifecycle import Trigger
 from contracts.governance.commands import conference
 from devtools import forms
 from services.dispatch.work_order import lifecycle as work_order
+from services.governance.assembly import lifecycle as assembly
 from services.governance.hearing import lifecycle as hearing
 from services.governance.topic import lifecycle as topic
 from services.governance.vote import lifecycle as vote
@@ -39,6 +40,7 @@ OF_A_VOTE: dict[StrEnum, None] = dict.fromkeys(
 OF_A_HEARING = dict.fromkeys(
     [f"hearing.{step}" for step in hearing.Step] + [f"topic.{step}" for step in topic.Step]
 )
+OF_AN_ASSEMBLY = dict.fromkeys(f"assembly.{step}" for step in assembly.Step)
 ASKED_FOR: dict[StrEnum, None] = dict.fromkeys(
     row.step for row in (*case.TABLE, *work_order.TABLE) if row.kind is Trigger.COMMAND
 ) | dict.fromkeys((case.Step.MARK_CONFIDENTIAL, case.Step.LIFT_CONFIDENTIALITY, case.Step.REDACT))
@@ -59,7 +61,7 @@ def test_every_step_of_a_committee_with_a_vote_has_a_form() -> None:
 
 @pytest.mark.parametrize("step", FORMS)
 def test_a_form_is_for_a_step_and_has_its_name(step: str) -> None:
-    assert step in ASKED_FOR | OF_A_MEETING | OF_A_VOTE | OF_A_HEARING
+    assert step in ASKED_FOR | OF_A_MEETING | OF_A_VOTE | OF_A_HEARING | OF_AN_ASSEMBLY
     assert f"steps.{step}" in WORDS
 
 

@@ -22,16 +22,6 @@ FOR_PROGRAMS = {
 }
 # A person needs the API for these. The list may only get shorter.
 KNOWN_GAPS = {
-    # Assemblies
-    "convene_assembly",
-    "reconvene_assembly",
-    "record_attendance",
-    "move_assembly",
-    "count_hands",
-    "correct_hands",
-    "object_to_assembly",
-    "answer_assembly_objection",
-    "dispatch_point",
     # Elections
     "name_candidates",
     "withdraw_candidate",

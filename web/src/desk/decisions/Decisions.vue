@@ -7,6 +7,7 @@ import type { HearingReceipt, TopicView, VoteReceipt } from '../../api/types'
 import { account, may } from '../../shell/session'
 import Listing from '../../ui/Listing.vue'
 import SearchField from '../../ui/SearchField.vue'
+import { t as ofAssemblies } from '../assembly/words'
 import { useChoice } from '../choice'
 import ActionForm from '../forms/ActionForm.vue'
 import Panes from '../Panes.vue'
@@ -17,6 +18,8 @@ import Topic from './Topic.vue'
 import Vote from './Vote.vue'
 import { t } from './words'
 
+const Assembly = defineAsyncComponent(() => import('../assembly/Assembly.vue'))
+const Convene = defineAsyncComponent(() => import('../assembly/Convene.vue'))
 const Hearing = defineAsyncComponent(() => import('./Hearing.vue'))
 
 /** 议事: the topics, hearings and votes of a community, those first that wait for its committee. */
@@ -27,7 +30,8 @@ const votes = readList(url('/votes', { community: own }))
 const hearings = readList(url('/hearings', { community: own }))
 const drafts = readList('/hearings/drafts')
 const topics = readList(url('/topics/raised', { community: own! }))
-const all = [votes, hearings, drafts, topics]
+const assemblies = readList(url('/assemblies', { community: own }))
+const all = [assemblies, votes, hearings, drafts, topics]
 const hasMore = (): boolean => all.some(each => each.hasMore())
 const more = (): void => all.forEach(each => each.hasMore() && each.more())
 /** Words are looked for in all of them. */
@@ -35,6 +39,8 @@ const search = ref('')
 all.forEach(each => watchEffect(() => void (search.value && each.hasMore() && each.more())))
 void readNames()
 
+const ASSEMBLY = 'assembly-'
+const CONVENE = 'convene'
 const HEARING = 'hearing-'
 const TOPIC = 'topic-'
 /** In these states, a time, another part of the system or residents bring the next step. */
@@ -95,6 +101,9 @@ const rows = computed<Row[]>(() =>
         t.hearingStates[each.state],
       ),
     ),
+    ...(assemblies.answer.value?.items ?? []).map(each =>
+      rowOf(ASSEMBLY + each.assembly_id, ofAssemblies.kind, each.title, each.convened_at, each.state, ofAssemblies.states[each.state]),
+    ),
     ...(topics.answer.value?.items ?? []).map(each =>
       rowOf(
         TOPIC + each.topic_id,
@@ -131,11 +140,14 @@ async function open(receipt: unknown) {
     <template #list>
       <div class="tools">
         <button v-if="may('committee')" type="button" class="button" @click="choose(NEW)">{{ t.draft }}</button>
+        <button v-if="may('committee')" type="button" class="button" @click="choose(CONVENE)">{{ ofAssemblies.convene }}</button>
         <SearchField v-model="search" :label="t.search" />
       </div>
       <Listing :reading="{ ...votes, hasMore, more }" :empty="!rows.length" :nothing="search ? t.notFound : t.nothing"><Rows v-if="rows.length" :rows="rows" :chosen="chosen" @choose="choose" /></Listing>
     </template>
     <div v-if="chosen === NEW" class="new"><ActionForm :view="{ given: { place: own ?? '', mode: 'secret', roll_kind: 'households' } }" step="draft" @done="open" @cancel="choose('')" /></div>
+    <div v-else-if="chosen === CONVENE" class="new"><Convene @done="id => refresh().then(() => choose(ASSEMBLY + id))" /></div>
+    <Assembly v-else-if="chosen.startsWith(ASSEMBLY)" :key="chosen" :assembly-id="chosen.slice(ASSEMBLY.length)" @changed="refresh" />
     <Topic v-else-if="topic" :key="chosen" :topic="topic" @changed="refresh" @drafted="openHearing" />
     <Hearing v-else-if="chosen.startsWith(HEARING)" :key="chosen" :hearing-id="chosen.slice(HEARING.length)" @changed="refresh" />
     <Vote v-else-if="chosen && !chosen.startsWith(TOPIC)" :key="chosen" :vote-id="chosen" @changed="refresh" />

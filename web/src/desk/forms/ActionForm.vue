@@ -38,7 +38,7 @@ const form = {
 const visibleFields = form.fields.filter(({ name }) => !(name.endsWith('_id') && name in props.view))
 const filesIn = form.fields.filter(({ kind }) => kind === 'files').map(({ name }) => name)
 const formDraft = draft<Answers>(
-  `step ${props.step} ${props.view.order_id ?? props.view.case_id ?? props.view.item_id ?? props.view.meeting_id ?? props.view.objection_id ?? props.view.opinion_id ?? props.view.vote_id ?? props.view.hearing_id ?? props.view.topic_id ?? ''}`,
+  `step ${props.step} ${props.view.order_id ?? props.view.case_id ?? props.view.item_id ?? props.view.meeting_id ?? props.view.objection_id ?? props.view.opinion_id ?? props.view.point_id ?? props.view.assembly_id ?? props.view.vote_id ?? props.view.hearing_id ?? props.view.topic_id ?? ''}`,
   Object.fromEntries(
     form.fields
       .filter(({ kind }) => kind !== 'files')

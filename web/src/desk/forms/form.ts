@@ -43,7 +43,7 @@ export interface Field {
 export interface Form {
   path: string
   /** What the body always has. */
-  fixed?: Record<string, string>
+  fixed?: Record<string, string | boolean>
   fields: Field[]
 }
 
@@ -57,6 +57,8 @@ type ViewFields = Pick<CaseView, 'version' | 'case_id'> &
 interface OfVote {
   vote_id: string
   hearing_id: string
+  assembly_id: string
+  point_id: string
   topic_id: string
   opinion_id: string
   objection_id: string
@@ -67,7 +69,7 @@ interface OfVote {
   /** What the form begins with. */
   given: Answers
   /** What the form does not ask, because it was chosen on the page. */
-  fixed: Record<string, string>
+  fixed: Record<string, string | boolean>
 }
 
 export type Answer = string | string[] | number | boolean | Point | WorkItem[] | null

@@ -11,6 +11,7 @@ import { words } from '../../words/words'
 import Frame from '../Frame.vue'
 import Kept from '../Kept.vue'
 import { t as meetings } from '../topics/words'
+import Assemblies from './Assemblies.vue'
 import Item from './Item.vue'
 import { isOpen, votesOfMine } from './open'
 import { t } from './words'
@@ -89,6 +90,7 @@ const stateOf = ({ state, hearing_required: needsOne, hearing_id: hearing }: Top
         </ul>
       </section>
     </Listing>
+    <Assemblies />
     <a v-if="may('resident')" class="button" href="/topics/new">{{ meetings.propose }}</a>
   </Frame>
 </template>

@@ -1,0 +1,75 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import type { AssemblyView, PointView } from '../../api/types'
+import ActionForm from '../forms/ActionForm.vue'
+import type { View } from '../forms/form'
+import { t as ofForms } from '../forms/words'
+import { dayOf } from '../queue/days'
+import { percent } from './quorum'
+import { t } from './words'
+
+/** One item of the agenda: its result in words, and the step that it is ready for. `upheld` is an objection that still needs its correction. */
+const props = defineProps<{ assembly: AssemblyView; point: PointView; upheld: string | undefined }>()
+const emit = defineEmits<{ changed: [] }>()
+const isOpen = ref(false)
+
+const step = computed(() => {
+  const [{ state }, { passed }] = [props.assembly, props.point]
+  if (state === 'certified') return passed ? 'assembly.dispatch' : ''
+  if (state === 'open' && passed === null) return 'assembly.count_hands'
+  return ['open', 'closed'].includes(state) || (state === 'published' && props.upheld) ? 'assembly.correct_hands' : ''
+})
+const view = computed<View>(() => {
+  const { assembly_id, present, work } = props.assembly
+  const { point_id, yes, no, abstain, resolution } = props.point
+  const actions = [{ grid: '', category: '', text: resolution ?? '' }]
+  const isFurther = step.value === 'assembly.dispatch' && work.some(each => each.origin_id === point_id)
+  return {
+    assembly_id,
+    point_id,
+    given: { yes, no, abstain, present, owner: t.committee, actions },
+    fixed: { ...(props.upheld && { objection_id: props.upheld }), ...(isFurther && { further: true }) },
+  }
+})
+
+function finish() {
+  isOpen.value = false
+  emit('changed')
+}
+</script>
+
+<template>
+  <li>
+    <h4>{{ point.question }}</h4>
+    <p v-if="point.doubted_subjects?.length" class="soft">{{ t.doubted }}</p>
+    <template v-if="point.passed !== null">
+      <p><strong>{{ t.result(point.yes!, percent(point.yes!, assembly.present!), point.passed) }}</strong> {{ t.others(point.no!, point.abstain!) }}</p>
+      <progress :value="point.yes!" :max="assembly.present!" aria-hidden="true" />
+      <p v-if="point.passed">{{ point.resolution }} {{ t.owner(point.owner!, dayOf(point.due_on!)) }}</p>
+      <p v-for="(each, at) in point.earlier" :key="at" class="soft">{{ t.earlier(each.yes, each.no, each.abstain, each.present, each.reason) }}</p>
+    </template>
+    <ActionForm v-if="step && isOpen" :key="step" :view="view" :step="step" @done="finish" @cancel="isOpen = false" />
+    <button v-else-if="step" type="button" class="button" @click="isOpen = true">{{ ofForms.steps[step] }}</button>
+  </li>
+</template>
+
+<style scoped>
+li {
+  display: grid;
+  gap: var(--gap-2);
+  padding: var(--gap-4) 0;
+  border-top: 1px solid var(--line);
+  overflow-wrap: anywhere;
+}
+h4 {
+  margin: 0;
+  font-size: var(--size-l);
+}
+progress {
+  width: 100%;
+  accent-color: var(--river);
+}
+.button {
+  justify-self: start;
+}
+</style>
