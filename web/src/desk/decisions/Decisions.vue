@@ -102,7 +102,14 @@ const rows = computed<Row[]>(() =>
       ),
     ),
     ...(assemblies.answer.value?.items ?? []).map(each =>
-      rowOf(ASSEMBLY + each.assembly_id, ofAssemblies.kind, each.title, each.convened_at, each.state, ofAssemblies.states[each.state]),
+      rowOf(
+        ASSEMBLY + each.assembly_id,
+        ofAssemblies.kind,
+        each.title,
+        each.convened_at,
+        each.state,
+        ofAssemblies.states[each.state],
+      ),
     ),
     ...(topics.answer.value?.items ?? []).map(each =>
       rowOf(
