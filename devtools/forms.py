@@ -50,8 +50,8 @@ _NOT_ASKED = {"done_at", "result_id", "result_sha256", "statement_id", "statemen
 _NOT_ASKED |= {"confirmed", "run_off_of", "repeats"}
 # The page of an assembly knows these.
 _NOT_ASKED |= {"objection_id", "further"}
-# The places of a vote have a picker of their own.
-_NOT_ASKED |= {"places"}
+# The form that announces a vote sets these itself.
+_NOT_ASKED |= {"places", "automatic"}
 _NOT_OF_A_DRAFT = {"subject", "seats"}
 # Steps of elections have no form.
 _WITHOUT_FORM = {"name_candidates", "withdraw_candidate", "give_mandate", "revoke_mandate"}
