@@ -184,6 +184,28 @@ SENTENCES = {
     "the reporter has asked for confidentiality; only the reporter can lift it": (
         "保密是上报人要求的，只能由上报人本人取消"
     ),
+    "choose doorways, buildings or grids of your own community": "请选择本社区的单元、楼栋或网格",
+    "give at least two options, all of them different": "请写至少两个选项，不要重复",
+    "choose an end within the next thirty days": "请把截止时间定在今后三十天以内",
+    "this consultation has ended; tell the residents' committee what you think": (
+        "这次议事已经结束，有意见请告诉居委会"
+    ),
+    "this consultation asks other households; you can follow its result": (
+        "这次议事问的是其他楼院的住户，您可以查看结果"
+    ),
+    "choose one of the options": "请从选项中选一个",
+    "this household has answered by itself, and can change its answer on its phone": (
+        "这一户已经自己答过，要改请住户在手机上改"
+    ),
+    "this was cancelled; begin a new one": "已经取消，请重新发起",
+    "this home is not on record; ask the service centre to enter it": (
+        "没有这一户的居住登记，请到社区服务中心登记"
+    ),
+    "this household is in another grid; its own grid worker enters the answer": (
+        "这一户在别的网格，请由该网格的网格员代录"
+    ),
+    "this hearing was held; correct its record instead": "听证已经开过，有误请更正记录",
+    "choose a time after the notice is given": "请把时间定在发出通知以后",
     "this case is not confidential": "这个案件没有设为保密",
     "a candidate cannot hold a mandate": "候选人不能受托投票",
     "a candidate has to be on the roll": "候选人须在选民名册上",

@@ -8,6 +8,13 @@ import msgspec
 
 from contracts.governance.views.assemblies import AssemblyPage, AssemblyView, WorkOfCases, WorkPage
 from contracts.governance.views.conference import Agenda, ResolutionTexts
+from contracts.governance.views.courtyard import (
+    ConsultationAnswers,
+    ConsultationPage,
+    ConsultationView,
+    SmallHearingPage,
+    SmallHearingView,
+)
 from contracts.governance.views.elections import Mandates
 from contracts.governance.views.funds import Accounts, Balances, CivicEffects
 from contracts.governance.views.hearings import Draw, HearingActions, HearingPage, HearingView, Registrations
@@ -120,6 +127,39 @@ class ListHearingActions(GovernanceQuery[HearingActions]):
 
     method: ClassVar[str] = "hearing_actions"
     hearing_id: UUID
+
+
+class ListConsultations(CommunityList[ConsultationPage]):
+    """The consultations, with their results so far."""
+
+    method: ClassVar[str] = "consultations"
+
+
+class GetConsultation(GovernanceQuery[ConsultationView]):
+    """A consultation with its result so far."""
+
+    method: ClassVar[str] = "consultation"
+    consultation_id: UUID
+
+
+class ListConsultationAnswers(GovernanceQuery[ConsultationAnswers]):
+    """Your own answer; for staff, the households that have answered."""
+
+    method: ClassVar[str] = "consultation_answers"
+    consultation_id: UUID
+
+
+class ListSmallHearings(CommunityList[SmallHearingPage]):
+    """The small hearings."""
+
+    method: ClassVar[str] = "small_hearings"
+
+
+class GetSmallHearing(GovernanceQuery[SmallHearingView]):
+    """A small hearing with its record."""
+
+    method: ClassVar[str] = "small_hearing"
+    small_hearing_id: UUID
 
 
 class GetDraw(GovernanceQuery[Draw]):

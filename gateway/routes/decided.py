@@ -17,7 +17,12 @@ from gateway.app_services import send_query
 
 # Cases and messages can be read without these words.
 _TIMEOUT_S = 2.0
-_PAGES = {"hearing": "/public/hearings", "assembly": "/public/assemblies", "vote": "/public/votes"}
+_PAGES = {
+    "hearing": "/public/hearings",
+    "small_hearing": "/public/small-hearings",
+    "assembly": "/public/assemblies",
+    "vote": "/public/votes",
+}
 Listed = TypeVar("Listed", bound=CaseExcerpt | CaseSummary)
 
 

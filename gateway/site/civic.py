@@ -6,15 +6,20 @@ from uuid import UUID
 
 from contracts.governance.queries import (
     GetAssembly,
+    GetConsultation,
     GetHearing,
+    GetSmallHearing,
     GetTopic,
     GetVote,
     ListAssemblies,
+    ListConsultations,
     ListHearings,
+    ListSmallHearings,
     ListSubjects,
     ListTopics,
     ListVotes,
 )
+from contracts.governance.views.courtyard import ConsultationView, SmallHearingView
 from contracts.rpc import Query
 from gateway.app_services import send_query
 from gateway.site import results
@@ -49,6 +54,31 @@ def listed(
 def topic(_words: Words, topic_id: UUID) -> dict[str, Any]:
     """Show a topic."""
     return {"found": send_query(GetTopic(topic_id=topic_id))}
+
+
+@page("/courtyards", "courtyards.html", asks=("community",))
+def courtyards(_words: Words, community: str | None = None) -> dict[str, Any]:
+    """Show the newest consultations and small hearings."""
+    consultations = send_query(ListConsultations(community=community, limit=100))
+    hearings = send_query(ListSmallHearings(community=community, limit=100))
+    return {"lists": {"consultation": consultations, "small_hearing": hearings}}
+
+
+@page("/consultations/<uuid:consultation_id>", "courtyard.html")
+def consultation(words: Words, consultation_id: UUID) -> dict[str, Any]:
+    """Show a consultation with its result so far."""
+    return _courtyard(words, "consultation", send_query(GetConsultation(consultation_id=consultation_id)))
+
+
+@page("/small-hearings/<uuid:small_hearing_id>", "courtyard.html")
+def small_hearing(words: Words, small_hearing_id: UUID) -> dict[str, Any]:
+    """Show a small hearing with its record."""
+    return _courtyard(words, "small_hearing", send_query(GetSmallHearing(small_hearing_id=small_hearing_id)))
+
+
+def _courtyard(words: Words, kind: str, found: ConsultationView | SmallHearingView) -> dict[str, Any]:
+    names = (each.name_zh if words.is_chinese else each.name_en for each in found.places)
+    return {"kind": kind, "found": found, "concerned": " / ".join(names)}
 
 
 @page("/hearings/<uuid:hearing_id>", "hearing.html")

@@ -46,6 +46,21 @@ half_year: { zh: "近半年", en: "The last half-year" }
 few: { zh: "案件少于{least}件的，比率说明不了什么。", en: "A rate of fewer than {least} cases says little." }
 provisional: { zh: "有一年的工作日历尚未公布，数字为暂定。", en: "The calendar of a year is not published yet, so the figures are provisional." }
 
+courtyards: { zh: "楼院里的事", en: "In the courtyards" }
+consultation: { zh: "楼院议事", en: "Consultation" }
+small_hearing: { zh: "楼院听证", en: "Small hearing" }
+consultation_limits: { zh: "这是征求意见，不是法定表决。每户算一份。", en: "This is a consultation, not a statutory vote. Each household counts once." }
+small_hearing_limits: { zh: "这是邻里之间的商量，不代替表决前须举行的正式听证会。", en: "This is a talk among neighbours. It does not replace the formal hearing before a vote." }
+courtyard_open: { zh: "征求意见中", en: "Open" }
+courtyard_closed: { zh: "已结束", en: "Ended" }
+courtyard_cancelled: { zh: "已取消", en: "Cancelled" }
+courtyard_announced: { zh: "已通知", en: "Announced" }
+courtyard_recorded: { zh: "已有结果", en: "Held" }
+courtyard_concerned: { zh: "范围", en: "Concerns" }
+courtyard_heard: { zh: "大家的意见", en: "What was said" }
+courtyard_agreement: { zh: "商定的办法", en: "What was agreed" }
+courtyard_corrected: { zh: "{at}更正：{reason}（展开看原文）", en: "Corrected {at}: {reason} (open for the earlier text)" }
+
 topics: { zh: "议题", en: "Topics" }
 hearings: { zh: "听证会", en: "Hearings" }
 assemblies: { zh: "居民会议", en: "Assemblies" }

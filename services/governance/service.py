@@ -20,6 +20,8 @@ from services import parked, traces
 from services.governance import metrics, own_statements
 from services.governance.assembly import handlers as assembly_handlers
 from services.governance.assembly import queries as assembly_queries
+from services.governance.consultation import handlers as consultation_handlers
+from services.governance.consultation import queries as consultation_queries
 from services.governance.decided_work import handlers as work_handlers
 from services.governance.decided_work import queries as work_queries
 from services.governance.election import handlers as election_handlers
@@ -35,6 +37,8 @@ from services.governance.reference import handlers as reference_handlers
 from services.governance.reference import queries as reference_queries
 from services.governance.reorganisation import handlers as reorganisation_handlers
 from services.governance.rule import queries as rule_queries
+from services.governance.small_hearing import handlers as small_hearing_handlers
+from services.governance.small_hearing import queries as small_hearing_queries
 from services.governance.task import handlers as task_handlers
 from services.governance.task import queries as task_queries
 from services.governance.topic import handlers as topic_handlers
@@ -52,6 +56,8 @@ COMMANDS = CommandProcessor(
     (
         *meeting_handlers.COMMANDS,
         *topic_handlers.COMMANDS,
+        *consultation_handlers.COMMANDS,
+        *small_hearing_handlers.COMMANDS,
         *hearing_handlers.COMMANDS,
         *people_handlers.COMMANDS,
         *assembly_handlers.COMMANDS,
@@ -80,6 +86,8 @@ QUERIES = QueryProcessor(
     (
         *queries.QUERIES,
         *topic_queries.QUERIES,
+        *consultation_queries.QUERIES,
+        *small_hearing_queries.QUERIES,
         *hearing_queries.QUERIES,
         *assembly_queries.QUERIES,
         *task_queries.QUERIES,

@@ -252,7 +252,7 @@ class CaseAction(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class CaseDecision(msgspec.Struct, frozen=True, kw_only=True):
-    """The decision from which a case comes: a `conference`, `hearing`, `assembly` or `vote`.
+    """Where a case was decided: a `conference`, `hearing`, `small_hearing`, `assembly` or `vote`.
 
     `due_on` is the decided date. `path` is the decision's page on the public site; a conference has none.
     """

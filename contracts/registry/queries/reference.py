@@ -17,6 +17,7 @@ from contracts.registry.views.reference import (
     DepartmentUses,
     DepartmentView,
     GridFound,
+    PlacePath,
     PlaceView,
     ReferenceChanges,
     ReferenceJobView,
@@ -54,6 +55,13 @@ class FindGrid(RegistryQuery[GridFound]):
     method: ClassVar[str] = "find_grid"
     points: tuple[Point, ...] = ()
     building: Code | None = None
+
+
+class LocatePlaces(RegistryQuery[tuple[PlacePath, ...]]):
+    """Where places lie in the tree; without codes, the caller's home. Unknown codes are left out."""
+
+    method: ClassVar[str] = "locate_places"
+    codes: tuple[Code, ...] = ()
 
 
 class GetTime(RegistryQuery[datetime]):

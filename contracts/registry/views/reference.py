@@ -206,3 +206,14 @@ class DepartmentUses(msgspec.Struct, frozen=True, kw_only=True):
     """Every department, including removed ones, by code."""
 
     items: tuple[DepartmentUse, ...]
+
+
+class PlacePath(msgspec.Struct, frozen=True, kw_only=True):
+    """A place with its full name and its grid. `within` has its own code and those of all places above it."""
+
+    code: str
+    tier: str
+    name_zh: str
+    name_en: str
+    grid: str | None
+    within: tuple[str, ...]

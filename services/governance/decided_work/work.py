@@ -21,6 +21,7 @@ class Origin(StrEnum):
 
     CONFERENCE = "conference"  # 联席会议
     HEARING = "hearing"  # 听证会
+    SMALL_HEARING = "small_hearing"  # 楼院听证
     ASSEMBLY = "assembly"  # 居民会议, 居民代表会议
     VOTE = "vote"  # 表决
 

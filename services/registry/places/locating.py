@@ -1,4 +1,4 @@
-"""Finds the grid for a report that does not name one."""
+"""Finds the grid for a report that does not name one, and where places lie in the tree."""
 
 from collections.abc import Iterable, Mapping
 
@@ -8,8 +8,8 @@ from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from contracts.registry.events import Tier
-from contracts.registry.queries.reference import FindGrid
-from contracts.registry.views.reference import GridFound
+from contracts.registry.queries.reference import FindGrid, LocatePlaces
+from contracts.registry.views.reference import GridFound, PlacePath
 from contracts.vocabulary import Building, ChosenPlace, Point, Role
 from services.distance import distance_m
 from services.registry.places.organisation import repository
@@ -39,6 +39,29 @@ def find_grid(database: Database, principal: Principal, query: FindGrid) -> Grid
         if found is None and principal.has(Role.RESIDENT):
             found = repository.home_grid_of(connection, principal.account)
         return GridFound(grid=found)
+
+
+def locate_places(database: Database, principal: Principal, query: LocatePlaces) -> tuple[PlacePath, ...]:
+    """Return where places lie in the tree, or else where the caller's home does."""
+    with database.reading() as connection:
+        codes = query.codes or repository.households_of(connection, principal.account)
+        return tuple(filter(None, (_path_of(connection, code) for code in codes)))
+
+
+def _path_of(connection: Connection, code: str) -> PlacePath | None:
+    places = repository.place_and_above(connection, code)
+    own = next((each for each in places if each.code == code), None)
+    if own is None:
+        return None
+    by_tier = {each.tier: each for each in places}
+    return PlacePath(
+        code=code,
+        tier=own.tier.value,
+        name_zh=_full_name(by_tier) or own.name_zh,
+        name_en=own.name_en,
+        grid=by_tier[Tier.GRID].code if Tier.GRID in by_tier else None,
+        within=tuple(sorted(each.code for each in places)),
+    )
 
 
 def _found_by_code(connection: Connection, code: str) -> GridFound:
@@ -81,4 +104,4 @@ def _position(place: Place) -> Point | None:
     return Point(longitude_deg=place.longitude_deg, latitude_deg=place.latitude_deg)
 
 
-QUERIES = (answer(FindGrid, find_grid),)
+QUERIES = (answer(FindGrid, find_grid), answer(LocatePlaces, locate_places))

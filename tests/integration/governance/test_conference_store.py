@@ -19,6 +19,7 @@ from contracts.intake.events import CaseEscalated
 from contracts.registry.events import DepartmentDefined
 from services.governance import record as record_tables
 from services.governance.assembly import repository as assembly_tables
+from services.governance.consultation import repository as consultation_tables
 from services.governance.decided_work import repository as work_tables
 from services.governance.hearing import models as hearing_tables
 from services.governance.ledger import repository as fund_tables
@@ -30,6 +31,7 @@ from services.governance.reference import repository as reference_tables
 from services.governance.reference.queries import reference_counts
 from services.governance.roll import repository as roll_tables
 from services.governance.service import COMMANDS, EVENTS
+from services.governance.small_hearing import repository as small_hearing_tables
 from services.governance.task import repository as task_tables
 from services.governance.topic import repository as topic_tables
 from services.governance.vote import mandate_repository as election_tables
@@ -86,6 +88,8 @@ def test_the_migration_makes_the_tables_that_the_code_speaks_of(database: Databa
         reference_tables,
         record_tables,
         topic_tables,
+        consultation_tables,
+        small_hearing_tables,
         hearing_tables,
         work_tables,
         assembly_tables,

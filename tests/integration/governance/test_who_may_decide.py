@@ -160,7 +160,11 @@ def test_every_command_has_its_route_and_every_route_its_command() -> None:
     # Who may move money is tried with the ledger.
     of_money = {f"/api/v1/tasks/<uuid:task_id>/{each}" for each in ("arrivals", "returns", "pause")}
     assert {f"/api/v1{path}" for path in ROUTES.values()} == routes - of_money
-    decided = {each for each in COMMANDS.routes if not each.__module__.endswith((".conference", ".funds"))}
+    decided = {
+        each
+        for each in COMMANDS.routes
+        if not each.__module__.endswith((".conference", ".courtyard", ".funds"))
+    }
     # Operators ask every service for what it has parked.
     assert set(ROUTES) == decided - {ReplayParked}
 

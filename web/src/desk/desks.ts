@@ -105,6 +105,8 @@ const DESKS: readonly Desk[] = [
   { name: 'cockpit', to: '/cockpit', roles: DISTRICT, page: () => import('../cockpit/Page.vue') },
   // Reached from the triage desk and from the reference data.
   { name: 'reference', to: '/desk/danger-rules', roles: [], page: () => import('./danger/Rules.vue') },
+  // Reached from the decisions.
+  { name: 'decisions', to: '/desk/courtyard', roles: [], page: () => import('./consultation/Courtyards.vue') },
   // On a projector, without tabs.
   { name: 'decisions', to: '/desk/floor', roles: [], page: () => import('./hearing/Screen.vue') },
   // On a wall, without tabs.

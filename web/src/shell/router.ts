@@ -35,6 +35,7 @@ const PAGES: Record<string, Page> = {
   ...PHONE,
   '/volunteers': () => import('../phone/care/Volunteers.vue'),
   '/certificate/:id': () => import('../phone/care/Certificate.vue'),
+  '/courtyard/:id': () => import('../phone/courtyard/Courtyard.vue'),
   '/party': () => import('../phone/party/Offers.vue'),
   '/near': () => import('../phone/care/Near.vue'),
   '/cards': () => import('../phone/care/Cards.vue'),

@@ -49,6 +49,7 @@ WHERE code IN (
     SELECT code FROM up
 )
 """
+_HOUSEHOLD_OF = sa.text("SELECT household FROM residence WHERE person_id = :account AND valid_to IS NULL")
 _HOME_GRID_OF = sa.text(
     "SELECT place_above(household, 'grid') FROM residence WHERE person_id = :account AND valid_to IS NULL"
 )
@@ -152,6 +153,11 @@ def home_grid_of(connection: Connection, account: UUID | None) -> str | None:
     """Return the grid in which a resident lives, None where that is not on record."""
     found: str | None = connection.scalar(_HOME_GRID_OF, {"account": account})
     return found
+
+
+def households_of(connection: Connection, account: UUID | None) -> tuple[str, ...]:
+    """Return the household in which a resident lives; none where that is not on record."""
+    return tuple(connection.scalars(_HOUSEHOLD_OF, {"account": account}))
 
 
 def all_categories(connection: Connection) -> list[Category]:

@@ -21,6 +21,7 @@ const zh = {
   origins: {
     conference: '联席会议决议交办。',
     hearing: '居民听证会交办。',
+    small_hearing: '楼院听证商定交办。',
     assembly: '居民会议决议交办。',
     vote: '居民表决通过后交办。',
   } as Record<string, string>,
@@ -47,6 +48,7 @@ const en: typeof zh = {
   origins: {
     conference: 'Decided by the joint conference.',
     hearing: 'Decided after a hearing.',
+    small_hearing: 'Agreed at a small hearing in a courtyard.',
     assembly: 'Decided by an assembly of residents.',
     vote: 'Decided by a vote.',
   },

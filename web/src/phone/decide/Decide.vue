@@ -14,6 +14,7 @@ import { t as meetings } from '../topics/words'
 import Assemblies from './Assemblies.vue'
 import Item from './Item.vue'
 import { isOpen, votesOfMine } from './open'
+import { t as courtyard } from '../courtyard/words'
 import { t } from './words'
 
 /** What the community decides, and what one can do about it now. */
@@ -46,6 +47,7 @@ const stateOf = ({ state, hearing_required: needsOne, hearing_id: hearing }: Top
 <template>
   <Frame>
     <h1>{{ words.decide }}</h1>
+    <a class="button" href="/courtyard/all">{{ courtyard.title }}</a>
     <Listing :reading="votes" :empty="isEmpty" :nothing="meetings.nothing">
       <section v-if="shown.length">
         <h2>{{ t.votes }}</h2>

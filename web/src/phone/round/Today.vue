@@ -20,6 +20,7 @@ import Frame from '../Frame.vue'
 import Kept from '../Kept.vue'
 import Row from '../Row.vue'
 import { stateOf } from './errand'
+import { t as courtyard } from '../courtyard/words'
 import { t } from './words'
 
 /** What a grid worker has to do today: places to check, households to visit, promises to keep. */
@@ -149,6 +150,7 @@ const addressOf = ({ kind, commitment_id: id, household }: CommitmentView) =>
       <a class="button plain" href="/errands">{{ t.allErrands }}</a>
       <a class="button plain" href="/watches/new">{{ care.agree }}</a>
       <a class="button plain" href="/volunteers">{{ care.volunteers }}<template v-if="requests"> ({{ requests }})</template></a>
+      <a class="button plain" href="/courtyard/all">{{ courtyard.title }}</a>
       <a class="button plain" href="/cards">{{ care.cards }}</a>
     </div>
   </Frame>

@@ -1,0 +1,116 @@
+"""A consultation, its answers and its steps. Pure."""
+
+from datetime import datetime, timedelta
+from uuid import UUID
+
+import msgspec
+from msgspec.structs import replace
+
+from chassis.refusal import Conflict, Forbidden, Invalid
+from contracts.governance.commands.courtyard import CorrectConsultation, OpenConsultation
+from contracts.governance.views.courtyard import Amendment, ConcernedPlace
+from contracts.governance.views.courtyard import ConsultationState as State
+from contracts.registry.views.reference import PlacePath
+from services.governance.concerned import concerned
+from services.wording import fit_text
+
+LONGEST = timedelta(days=30)
+FEWEST_OPTIONS, LONGEST_OPTION = 2, 100
+
+
+class Consultation(msgspec.Struct, frozen=True, kw_only=True):
+    """A question with the committee's own options. `reason` is set once it is cancelled."""
+
+    id: UUID
+    community: str
+    topic_id: UUID | None
+    title: str
+    text: str
+    places: tuple[ConcernedPlace, ...]
+    options: tuple[str, ...]
+    asked_at: datetime
+    closes_at: datetime
+    reason: str | None = None
+    amendments: tuple[Amendment, ...] = ()
+    version: int = 1
+
+    def state_at(self, now: datetime) -> State:
+        """Return the state, which follows from the time."""
+        if self.reason is not None:
+            return State.CANCELLED
+        return State.OPEN if now < self.closes_at else State.CLOSED
+
+
+class Answer(msgspec.Struct, frozen=True, kw_only=True):
+    """A household's answer and the account that gave or entered it; `option` is None once taken back."""
+
+    consultation_id: UUID
+    household: str
+    grid: str | None
+    option: int | None
+    at_door: bool
+    by: UUID
+    at: datetime
+
+
+def open_consultation(command: OpenConsultation, *, community: str, now: datetime) -> Consultation:
+    """发起: ask the question from now on. Raises: Invalid, TextTooShort, TextTooLong."""
+    options = tuple(fit_text(each, "options", 1, LONGEST_OPTION) for each in command.options)
+    if len(set(options)) < max(len(options), FEWEST_OPTIONS):
+        raise Invalid("give at least two options, all of them different", field="options")
+    if not now < command.closes_at <= now + LONGEST:
+        raise Invalid("choose an end within the next thirty days", field="closes_at")
+    return Consultation(
+        id=command.consultation_id,
+        community=community,
+        topic_id=command.topic_id,
+        title=fit_text(command.title, "title", 2, 200),
+        text=fit_text(command.text, "text", 0, 5_000),
+        places=concerned(command.places, command.found_places, community),
+        options=options,
+        asked_at=now,
+        closes_at=command.closes_at,
+    )
+
+
+def check_answer(consultation: Consultation, home: PlacePath, new: Answer, earlier: Answer | None) -> None:
+    """Refuse an answer that may not count. Raises: Conflict, Forbidden, Invalid."""
+    if consultation.state_at(new.at) is not State.OPEN:
+        raise Conflict("this consultation has ended; tell the residents' committee what you think")
+    if not any(each.code in home.within for each in consultation.places):
+        raise Forbidden("this consultation asks other households; you can follow its result")
+    if new.option is not None and not 0 <= new.option < len(consultation.options):
+        raise Invalid("choose one of the options", field="option")
+    if new.at_door and earlier is not None and not earlier.at_door:
+        raise Conflict("this household has answered by itself, and can change its answer on its phone")
+
+
+def correct(consultation: Consultation, command: CorrectConsultation, *, now: datetime) -> Consultation:
+    """更正: change the wording or the end. Raises: Conflict, Invalid, TextTooShort, TextTooLong."""
+    _refuse_if_cancelled(consultation)
+    if command.closes_at > now + LONGEST:
+        raise Invalid("choose an end within the next thirty days", field="closes_at")
+    amendment = Amendment(
+        at=now,
+        reason=fit_text(command.reason, "reason", 2, 5_000),
+        earlier=(consultation.title, consultation.text),
+        earlier_time=consultation.closes_at,
+    )
+    return replace(
+        consultation,
+        title=fit_text(command.title, "title", 2, 200),
+        text=fit_text(command.text, "text", 0, 5_000),
+        closes_at=max(command.closes_at, min(now, consultation.closes_at)),
+        amendments=(*consultation.amendments, amendment),
+    )
+
+
+def cancel(consultation: Consultation, reason: str) -> Consultation:
+    """取消: cancel it. Raises: Conflict, TextTooShort, TextTooLong."""
+    _refuse_if_cancelled(consultation)
+    return replace(consultation, reason=fit_text(reason, "reason", 2, 5_000))
+
+
+def _refuse_if_cancelled(consultation: Consultation) -> None:
+    if consultation.reason is not None:
+        raise Conflict("this was cancelled; begin a new one")

@@ -1,0 +1,104 @@
+"""Query handlers for consultations. Public views name no household."""
+
+from collections import Counter
+from collections.abc import Sequence
+from uuid import UUID
+
+from sqlalchemy import Connection
+
+from chassis.data import direct
+from chassis.data.clock import cell_now
+from chassis.data.engine import Database
+from chassis.principal import Principal
+from chassis.processing.queries import answer, answer_anyone
+from chassis.refusal import NotFound
+from contracts.governance.queries import GetConsultation, ListConsultationAnswers, ListConsultations
+from contracts.governance.views import courtyard as views
+from contracts.vocabulary import Role
+from services.governance import paging
+from services.governance.authority import actor
+from services.governance.consultation.consultation import Consultation
+from services.governance.consultation.repository import Answers, Consultations
+from services.governance.paging import CURSORS, Cursor, page_clause, parameters
+
+_COUNTS = """
+SELECT consultation_id, option, count(*), count(*) FILTER (WHERE at_door) FROM consultation_answer
+WHERE consultation_id = ANY(%(ids)s) AND option IS NOT NULL GROUP BY consultation_id, option
+"""
+_ANSWERS = "WHERE consultation_id = %(id)s AND option IS NOT NULL ORDER BY household"
+_ALIKE = ("community", "topic_id", "title", "text", "places", "asked_at", "closes_at", "reason", "amendments")
+
+
+def list_consultations(database: Database, query: ListConsultations) -> views.ConsultationPage:
+    """Return a page of consultations, newest first. Raises: Invalid, MalformedCursor."""
+    behind, limit = paging.decode(query.cursor), paging.checked_limit(query.limit)
+    with database.reading() as connection:
+        given = parameters(query.community, behind, limit)
+        found = Consultations.read(connection, f"WHERE {page_clause('asked_at')}", given)
+        items, next_cursor = CURSORS.page(found, limit, lambda last: Cursor(last.asked_at, last.id))
+        return views.ConsultationPage(items=_views(connection, items), next_cursor=next_cursor)
+
+
+def get_consultation(database: Database, query: GetConsultation) -> views.ConsultationView:
+    """Return a consultation with its result so far. Raises: NotFound."""
+    with database.reading() as connection:
+        return _views(connection, [_find(connection, query.consultation_id)])[0]
+
+
+def list_answers(
+    database: Database, principal: Principal, query: ListConsultationAnswers
+) -> views.ConsultationAnswers:
+    """Return a resident's own answer, or to staff who has answered. Raises: NotFound, Forbidden."""
+    with database.reading() as connection:
+        found = _find(connection, query.consultation_id)
+        roles = (Role.COMMITTEE, Role.CLERK, Role.GRID_WORKER, Role.RESIDENT)
+        by = actor(principal, *roles, community=found.community)
+        answers = Answers.read(connection, _ANSWERS, {"id": found.id})
+    if by.role is Role.RESIDENT:
+        answers = [each for each in answers if each.by == by.account_id]
+    if by.role is Role.GRID_WORKER:
+        answers = [each for each in answers if each.grid in principal.grids]
+    items = (
+        views.ConsultationAnswer(
+            household=each.household,
+            option=each.option if each.at_door or each.by == by.account_id else None,
+            at_door=each.at_door,
+        )
+        for each in answers
+    )
+    return views.ConsultationAnswers(items=tuple(items))
+
+
+def _find(connection: Connection, consultation_id: UUID) -> Consultation:
+    found = Consultations.find(connection, [consultation_id]).get(consultation_id)
+    if found is None:
+        raise NotFound
+    return found
+
+
+def _views(connection: Connection, found: Sequence[Consultation]) -> tuple[views.ConsultationView, ...]:
+    chosen, at_door = Counter[tuple[UUID, int]](), Counter[UUID]()
+    for key, option, count, entered in direct.rows(connection, _COUNTS, {"ids": [each.id for each in found]}):
+        chosen[key, option] = count
+        at_door[key] += entered
+    now = cell_now(connection)
+    return tuple(
+        views.ConsultationView(
+            consultation_id=each.id,
+            state=each.state_at(now),
+            options=tuple(
+                views.ConsultationOption(text=text, households=chosen[each.id, number])
+                for number, text in enumerate(each.options)
+            ),
+            at_door=at_door[each.id],
+            **{name: getattr(each, name) for name in _ALIKE},
+        )
+        for each in found
+    )
+
+
+QUERIES = (
+    answer_anyone(ListConsultations, list_consultations),
+    answer_anyone(GetConsultation, get_consultation),
+    answer(ListConsultationAnswers, list_answers),
+)

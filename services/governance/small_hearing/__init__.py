@@ -1,0 +1,1 @@
+"""Small hearings 楼院听证: neighbours talk a matter over in their courtyard."""

@@ -1,0 +1,82 @@
+"""Command handlers for small hearings."""
+
+from operator import attrgetter
+from uuid import UUID
+
+from msgspec.structs import replace
+
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.processing.commands import CommandRoute, command
+from chassis.refusal import Conflict, NotFound
+from contracts.governance.commands import courtyard as commands
+from contracts.governance.views.courtyard import SmallHearingReceipt
+from contracts.vocabulary import Role
+from services.governance import metrics
+from services.governance.authority import Actor, actor
+from services.governance.decided_work.handlers import commission_all
+from services.governance.decided_work.work import Origin, Source
+from services.governance.live_notices import notify_pages
+from services.governance.record import Record, RecordEntry
+from services.governance.reference.reorganisations import refuse_if_ended
+from services.governance.small_hearing import small_hearing as steps
+from services.governance.small_hearing.repository import SmallHearings
+from services.governance.small_hearing.small_hearing import SmallHearing
+from services.governance.topic.repository import Topics
+from services.governance.topic.topic import require_in_community
+
+
+def announce(message: commands.AnnounceSmallHearing, uow: UnitOfWork) -> SmallHearingReceipt:
+    """通知. Raises: Forbidden, Conflict, UnknownTopic, Invalid, TextTooShort, TextTooLong."""
+    by = actor(uow.principal, Role.COMMITTEE)
+    refuse_if_ended(by.community, uow)
+    if uow.store(SmallHearings).get(message.small_hearing_id) is not None:
+        raise Conflict
+    if message.topic_id is not None:
+        require_in_community(uow.store(Topics).get(message.topic_id), by.community)
+    return _save(steps.announce(message, community=by.community, now=uow.now), uow, step="announce", by=by)
+
+
+def correct(message: commands.CorrectSmallHearing, uow: UnitOfWork) -> SmallHearingReceipt:
+    """更正通知. Raises: NotFound, Forbidden, Conflict, Invalid, TextTooShort, TextTooLong."""
+    found, by = _load(message.small_hearing_id, uow)
+    return _save(steps.correct(found, message, now=uow.now), uow, step="correct", by=by)
+
+
+def record(message: commands.RecordSmallHearing, uow: UnitOfWork) -> SmallHearingReceipt:
+    """记录. Raises: NotFound, Forbidden, Conflict, TooEarly, UnknownGrid, UnknownCategory, TextTooShort."""
+    found, by = _load(message.small_hearing_id, uow)
+    recorded = steps.record(found, message, now=uow.now)
+    source = Source(Origin.SMALL_HEARING, found.id, found.community, by.account_id, uow.now)
+    commission_all(message.actions, source, uow, added_by=message.command_id)
+    return _save(recorded, uow, step="record", by=by)
+
+
+def cancel(message: commands.CancelSmallHearing, uow: UnitOfWork) -> SmallHearingReceipt:
+    """取消. Raises: NotFound, Forbidden, Conflict, TextTooShort, TextTooLong."""
+    found, by = _load(message.small_hearing_id, uow)
+    return _save(steps.cancel(found, message.reason), uow, step="cancel", by=by)
+
+
+def _load(small_hearing_id: UUID, uow: UnitOfWork) -> tuple[SmallHearing, Actor]:
+    found = uow.store(SmallHearings).get(small_hearing_id)
+    if found is None:
+        raise NotFound
+    return found, actor(uow.principal, Role.COMMITTEE, community=found.community)
+
+
+def _save(hearing: SmallHearing, uow: UnitOfWork, *, step: str, by: Actor) -> SmallHearingReceipt:
+    uow.store(SmallHearings).put(hearing.id, replace(hearing, version=hearing.version + 1))
+    uow.store(Record).append(RecordEntry(hearing.id, uow.now, step, hearing.state, by.role, by.account_id))
+    notify_pages(hearing.id, uow, community=hearing.community, version=hearing.version)
+    uow.after_commit(metrics.CIVIC.labels("small_hearing", step).inc)
+    return SmallHearingReceipt(small_hearing_id=hearing.id)
+
+
+_LOADS = ((SmallHearings, attrgetter("small_hearing_id")),)
+
+COMMANDS: tuple[CommandRoute, ...] = (
+    command(commands.AnnounceSmallHearing, announce, loads=_LOADS),
+    command(commands.CorrectSmallHearing, correct, loads=_LOADS),
+    command(commands.RecordSmallHearing, record, loads=_LOADS),
+    command(commands.CancelSmallHearing, cancel, loads=_LOADS),
+)

@@ -1,0 +1,38 @@
+<script setup lang="ts">
+import { reactive, ref } from 'vue'
+import { attempt } from '../../api/attempt'
+import { RecordSmallHearingLimits as limits } from '../../api/lengths'
+import { url } from '../../api/routes'
+import type { SmallHearingView, WorkItem } from '../../api/types'
+import { take } from '../../desk/queue/step'
+import { t as shared } from '../../phone/courtyard/words'
+import WorkField from '../forms/WorkField.vue'
+import { t } from './words'
+
+/** The one form that records a small hearing, or corrects its record. */
+const props = defineProps<{ hearing: SmallHearingView }>()
+const emit = defineEmits<{ done: [] }>()
+const form = reactive({ heard: props.hearing.heard, agreement: props.hearing.agreement, reason: '' })
+const attended = ref(props.hearing.attended)
+const actions = ref<WorkItem[]>([])
+const sending = attempt()
+
+async function send() {
+  const body = { ...form, attended: attended.value!, actions: actions.value }
+  await take(url('/small-hearings/{small_hearing_id}/record', props.hearing), body)
+  emit('done')
+}
+</script>
+
+<template>
+  <form class="stack" @submit.prevent="sending.run(send)">
+    <p class="soft">{{ t.isPublic }}</p>
+    <label class="field"><span class="label">{{ t.attended }}</span><input v-model.number="attended" class="input" type="number" required></label>
+    <label class="field"><span class="label">{{ shared.heard }}</span><textarea v-model="form.heard" class="input" required v-bind="limits.heard" /></label>
+    <label class="field"><span class="label">{{ shared.agreement }}</span><textarea v-model="form.agreement" class="input" v-bind="limits.agreement" /></label>
+    <div><p class="label">{{ shared.work }}</p><WorkField id="work" v-model="actions" /></div>
+    <label v-if="hearing.state === 'recorded'" class="field"><span class="label">{{ t.reason }}</span><input v-model="form.reason" class="input" required v-bind="limits.reason"></label>
+    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <button class="button main" :disabled="sending.busy">{{ t.publish }}</button>
+  </form>
+</template>

@@ -1,0 +1,27 @@
+<script setup lang="ts">
+import { defineAsyncComponent } from 'vue'
+import { read } from '../../api/answers'
+import { url } from '../../api/routes'
+import { may } from '../../shell/session'
+import Listing from '../../ui/Listing.vue'
+import Answer from './Answer.vue'
+import Summary from './Summary.vue'
+
+const Door = defineAsyncComponent(() => import('./Door.vue'))
+
+/** One consultation: the question, the way to answer, and the result so far. */
+const props = defineProps<{ id: string }>()
+const found = read(() => url('/consultations/{consultation_id}', { consultation_id: props.id }))
+const consultation = found.answer
+</script>
+
+<template>
+  <Listing :reading="found" :empty="false" nothing="">
+    <Summary v-if="consultation" :matter="consultation">
+      <template v-if="consultation.state === 'open'">
+        <Answer v-if="may('resident')" :consultation="consultation" @answered="found.refresh" />
+        <Door v-else-if="['grid_worker', 'clerk', 'committee'].some(may)" :consultation="consultation" @entered="found.refresh" />
+      </template>
+    </Summary>
+  </Listing>
+</template>

@@ -1,0 +1,29 @@
+<script setup lang="ts">
+import { computed, watchEffect } from 'vue'
+import { id } from '../../shell/router'
+import Listing from '../../ui/Listing.vue'
+import Item from '../decide/Item.vue'
+import Frame from '../Frame.vue'
+import Consultation from './Consultation.vue'
+import { readMatters } from './matters'
+import Summary from './Summary.vue'
+import { t } from './words'
+
+/** The consultations and small hearings of a community at `/courtyard/all`, and one of them by its id. */
+const { matters, reading } = readMatters()
+const chosen = computed(() => matters.value.find(each => each.id === id.value)?.view)
+watchEffect(() => void (id.value !== 'all' && !chosen.value && reading.hasMore() && reading.more()))
+</script>
+
+<template>
+  <Frame :back="chosen ? '/courtyard/all' : '/'">
+    <h1 :class="{ unseen: chosen }">{{ t.title }}</h1>
+    <Consultation v-if="chosen && 'options' in chosen" :id="id" :key="id" />
+    <Summary v-else-if="chosen" :matter="chosen" />
+    <Listing v-else :reading="reading" :empty="!matters.length" :nothing="t.nothing">
+      <ul class="stack">
+        <Item v-for="each in matters" :key="each.id" :href="`/courtyard/${each.id}`" :title="each.view.title" :note="each.kind" :state="t.states[each.view.state]" :waits="each.view.state === 'open'" />
+      </ul>
+    </Listing>
+  </Frame>
+</template>
