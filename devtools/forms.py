@@ -46,14 +46,14 @@ _REASONED = {"adjourn", "cancel", "to_assembly", "take_no_action"}
 
 # What a department's software names instead of a text or a result, and what a phone says that was offline.
 _NOT_ASKED = {"done_at", "result_id", "result_sha256", "statement_id", "statement_sha256"}
-# Elections and repeated votes are not drafted at the desk. `confirmed` is asked for once it is needed.
+# Elections and their repetitions have their own forms. `confirmed` is asked for once it is needed.
 _NOT_ASKED |= {"confirmed", "run_off_of", "repeats"}
 # The page of an assembly knows these.
 _NOT_ASKED |= {"objection_id", "further"}
 # The form that announces a vote sets these itself.
 _NOT_ASKED |= {"places", "automatic"}
-_NOT_OF_A_DRAFT = {"subject", "seats"}
-# Steps of elections have no form.
+_NOT_OF_A_DRAFT = {"subject", "seats", "office"}
+# Steps of elections have forms of their own, which find electors by name.
 _WITHOUT_FORM = {"name_candidates", "withdraw_candidate", "give_mandate", "revoke_mandate"}
 # Fields whose schema does not say what their codes or ids stand for.
 _KINDS = {

@@ -56,11 +56,14 @@ class GiveMandate(VoteCommand):
     holder: Annotated[UUID, described("The account of the elector who votes instead.")]
     giver_name: _PublishedName
     holder_name: _PublishedName
-    sha256: Annotated[str, described("SHA-256 of the scan of the written mandate, in hex.")]
+    sha256: (
+        Annotated[str, described("SHA-256 of the written mandate's scan, in hex, if it was scanned.")]
+        | msgspec.UnsetType
+    ) = msgspec.UNSET
 
 
 class RevokeMandate(VoteCommand):
-    """撤回委托: revoke an unused mandate, as the committee or as the elector who gave it."""
+    """撤回委托: revoke an unused mandate, as staff or as an elector of its entitlement."""
 
     method: ClassVar[str] = "revoke_mandate"
     giver: Annotated[UUID, described("The account of the elector who gave the mandate.")]

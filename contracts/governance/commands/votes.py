@@ -11,6 +11,7 @@ import msgspec
 from msgspec import UNSET, UnsetType
 
 from contracts.governance.commands.base import GovernanceCommand
+from contracts.governance.views.elections import Office
 from contracts.governance.views.rules import Subject
 from contracts.governance.views.votes import (
     BallotMode,
@@ -76,8 +77,14 @@ class VoteContent(GovernanceCommand[VoteReceipt]):
         None
     )
     seats: Annotated[
-        int | None, limited(minimum=1, maximum=9), described("For an election only: how many are elected.")
+        int | None,
+        limited(minimum=1, maximum=40),
+        described("For an election only: how many are elected; for a committee at most nine."),
     ] = None
+    office: (
+        Annotated[Office, described("For an election only: what it fills; the committee if left out.")]
+        | msgspec.UnsetType
+    ) = msgspec.UNSET
     run_off_of: Annotated[
         UUID | None, described("For a run-off only: the election whose final result has left seats.")
     ] = None

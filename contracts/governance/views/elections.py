@@ -10,6 +10,13 @@ from contracts.governance.views.rules import Outcome, Subject
 ELECTING = frozenset({Subject.ELECTION, Subject.RUN_OFF})
 
 
+class Office(StrEnum):
+    """What an election fills."""
+
+    COMMITTEE = "committee"  # 居民委员会
+    REPRESENTATIVES = "representatives"  # 居民代表
+
+
 class NominatedBy(StrEnum):
     """The source of a candidate's nomination."""
 
@@ -32,6 +39,14 @@ class MandateView(msgspec.Struct, frozen=True, kw_only=True):
 
     giver: str
     holder: str
+
+
+class OwnMandate(msgspec.Struct, frozen=True, kw_only=True):
+    """An unused mandate for an entitlement of the caller; `giver` names it in a revocation."""
+
+    giver: UUID
+    giver_name: str
+    holder_name: str
 
 
 class Mandates(msgspec.Struct, frozen=True, kw_only=True):

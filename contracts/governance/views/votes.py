@@ -7,7 +7,7 @@ from uuid import UUID
 import msgspec
 
 from contracts.governance.views.actions import DecisionAction
-from contracts.governance.views.elections import CandidateView, Elected, RunOff
+from contracts.governance.views.elections import CandidateView, Elected, Office, OwnMandate, RunOff
 from contracts.governance.views.rules import DecisionRule, Outcome, Subject
 from contracts.vocabulary import RollKind
 
@@ -236,6 +236,7 @@ class VoteView(VoteSummary, frozen=True, kw_only=True):
     candidates: tuple[CandidateView, ...]
     elected: Elected | None
     run_off: RunOff | None
+    office: Office | None = None
     items: tuple[VoteItem, ...]
     objections: tuple[AnsweredObjection, ...]
     steps: tuple[VoteStep, ...]
@@ -287,6 +288,7 @@ class Entitlements(msgspec.Struct, frozen=True, kw_only=True):
 
     vote_id: UUID
     items: tuple[EntitlementView, ...]
+    mandates: tuple[OwnMandate, ...] = ()
 
 
 class Audience(StrEnum):

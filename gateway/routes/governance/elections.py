@@ -37,7 +37,7 @@ routes.query(f"{VOTE}/mandates", ListMandates, PUBLIC, problems=("not_found",))
 routes.command(
     f"{VOTE}/mandates",
     elections.GiveMandate,
-    COMMITTEE,
+    only(Role.COMMITTEE, Role.CLERK),
     problems=(*STEP, *WORDS, "conflict", "no_candidates"),
     example={
         "giver": "7c1d2f3a-58b4-5c0e-9f21-6a4e8d0b1c22",
@@ -50,7 +50,7 @@ routes.command(
 routes.command(
     f"{VOTE}/mandates/revocations",
     elections.RevokeMandate,
-    only(Role.COMMITTEE, Role.RESIDENT),
+    only(Role.COMMITTEE, Role.CLERK, Role.RESIDENT),
     problems=(*STEP, "participated"),
     example={"giver": "7c1d2f3a-58b4-5c0e-9f21-6a4e8d0b1c22"},
 )

@@ -18,6 +18,7 @@ from services.governance.vote.mandate_repository import (
     RevokedMandates,
     electors_among,
     has_voted,
+    sharing_with,
 )
 from services.governance.vote.persistence import load, load_for_command, save
 from services.governance.vote.repository import Votes
@@ -64,6 +65,7 @@ def revoke_mandate(command: RevokeMandate, uow: UnitOfWork) -> VoteReceipt:
         uow.principal,
         given=uow.store(MandateStore).get(vote.id) or (),
         used=has_voted(uow.connection, vote.id, command.giver),
+        household=() if vote.roll_id is None else sharing_with(uow.connection, vote.roll_id, command.giver),
         now=uow.now,
     )
     uow.store(RevokedMandates).append((vote.id, command.giver))

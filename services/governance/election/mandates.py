@@ -8,6 +8,8 @@ from collections.abc import Collection
 from datetime import datetime
 from uuid import UUID
 
+import msgspec
+
 from chassis.principal import Principal
 from chassis.refusal import NotFound
 from contracts.governance.commands.elections import GiveMandate, RevokeMandate
@@ -23,6 +25,15 @@ from services.wording import fit_text
 _SHA256 = re.compile(r"[0-9a-f]{64}")
 
 
+def scan_hash(given: str | msgspec.UnsetType) -> str:
+    """Return the hash of a mandate's scan; empty if the paper was not scanned. Raises: NotWritten."""
+    if given is msgspec.UNSET:
+        return ""
+    if not _SHA256.fullmatch(given):
+        raise NotWritten(field="sha256")
+    return given
+
+
 def validate_mandate(
     mandate: Mandate,
     rule: DecisionRule,
@@ -33,13 +44,11 @@ def validate_mandate(
 ) -> Mandate:
     """Check a new mandate against the rule and the existing mandates (`given`), and return it.
 
-    `electors` and `candidates` hold account ids. Raises: NoMandates, NotWritten, HolderUnfit, MandateGiven,
+    `electors` and `candidates` hold account ids. Raises: NoMandates, HolderUnfit, MandateGiven,
     TooManyMandates.
     """
     if rule.proxies == 0:
         raise NoMandates(rule=rule.code)
-    if not _SHA256.fullmatch(mandate.sha256):
-        raise NotWritten(field="sha256")
     if mandate.giver not in electors or mandate.holder not in electors or mandate.holder == mandate.giver:
         raise HolderUnfit("must be another elector on the roll", field="holder")
     if mandate.holder in candidates:
@@ -63,7 +72,8 @@ def give_mandate(
     """登记委托: record a mandate.
 
     `given` holds the existing mandates, and `electors` holds the accounts on the roll. Raises: Forbidden,
-    IllegalTransition, NoCandidates, TextTooShort, TextTooLong, and the refusals of `validate_mandate`.
+    IllegalTransition, NoCandidates, TextTooShort, TextTooLong, NotWritten, and the refusals of
+    `validate_mandate`.
     """
     row = check_step(vote, Step.GIVE_MANDATE, principal, now=now)
     assert vote.rule is not None, "a vote whose roll is frozen has its rule"
@@ -72,7 +82,7 @@ def give_mandate(
         holder=command.holder,
         giver_name=fit_text(command.giver_name, "giver_name", SHORTEST, LONGEST_NAME),
         holder_name=fit_text(command.holder_name, "holder_name", SHORTEST, LONGEST_NAME),
-        sha256=command.sha256,
+        sha256=scan_hash(command.sha256),
     )
     candidates = [each.account for each in vote.candidates]
     taken = validate_mandate(mandate, vote.rule, given=given, electors=electors, candidates=candidates)
@@ -86,15 +96,16 @@ def revoke_mandate(
     *,
     given: Collection[Mandate],
     used: bool,
+    household: Collection[UUID] = (),
     now: datetime,
 ) -> StepOutcome:
-    """撤回委托: revoke a mandate, on behalf of the committee or the elector who gave it.
+    """撤回委托: revoke a mandate, on behalf of staff, its giver or another adult of the household.
 
-    `used` is true if a ballot has already been cast for that elector. Raises: Forbidden, IllegalTransition,
-    Participated, NotFound.
+    `used` is true if a ballot has already been cast for the giver. `household` holds all who may use the
+    giver's entitlement. Raises: Forbidden, IllegalTransition, Participated, NotFound.
     """
     row = check_step(vote, Step.REVOKE_MANDATE, principal, now=now, mandate_used=used)
-    own = account_of(principal) == command.giver
+    own = account_of(principal) in {command.giver, *household}
     by = role_in(principal, vote.community, Step.REVOKE_MANDATE, vote.state)
     if not any(each.giver == command.giver for each in given) or (by is By.RESIDENT and not own):
         raise NotFound("there is no such mandate")

@@ -9,7 +9,7 @@ from chassis.local_time import local_day
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, Invalid
 from contracts.governance.commands import votes as commands
-from contracts.governance.views.elections import ELECTING, RunOff
+from contracts.governance.views.elections import ELECTING, Office, RunOff
 from contracts.governance.views.rules import Subject
 from contracts.vocabulary import RollKind
 from services.governance.topic import wording
@@ -101,6 +101,7 @@ def _check_draft(
         roll_kind=command.roll_kind,
         mode=command.mode,
         seats=command.seats,
+        office=_office_of(command, before),
         left=required_run_off(before.election),
         differs=_run_off_mismatch(command, before.election),
         run_off_exists=before.run_off_exists,
@@ -128,12 +129,20 @@ def _draft_fields(command: commands.VoteContent, before: RelatedVotes) -> dict[s
         "text": fit_text(command.text, "text", SHORTEST, LONGEST_TEXT),
         "options": () if command.subject in ELECTING else (YES, NO, ABSTAIN),
         "seats": command.seats or (1 if left is None else left.seats),
+        "office": _office_of(command, before),
         "important": command.important,
         "topic_id": command.topic_id,
         "topic_subject": None if command.topic_subject is None else subject_of(command.topic_subject).code,
         "repeats": command.repeats,
         "run_off_of": command.run_off_of,
     }
+
+
+def _office_of(command: commands.VoteContent, before: RelatedVotes) -> Office | None:
+    """Return what an election fills, if that was said; a run-off fills what its election did."""
+    if before.election is not None:
+        return before.election.office
+    return (command.office or None) if command.subject is Subject.ELECTION else None
 
 
 def edit(

@@ -1,6 +1,6 @@
 """Guards that apply only to elections. Pure."""
 
-from contracts.governance.views.elections import ELECTING
+from contracts.governance.views.elections import ELECTING, Office
 from contracts.governance.views.rules import Subject
 from services.governance.vote.errors import (
     NoCandidates,
@@ -14,13 +14,19 @@ from services.governance.vote.errors import (
 from services.governance.vote.guards import GuardInput
 
 MOST_SEATS = 9
+# A ballot holds fifty names, and there are more candidates than seats.
+MOST_REPRESENTATIVES = 40
 
 
 def seats_valid(facts: GuardInput) -> None:
-    """An election has one to nine seats, and other votes have none. Raises: TooManySeats, NoElection."""
+    """A committee has one to nine seats, representatives up to forty, and other votes none.
+
+    Raises: TooManySeats, NoElection.
+    """
     if facts.subject is Subject.ELECTION:
-        if facts.seats is None or not 1 <= facts.seats <= MOST_SEATS:
-            raise TooManySeats(field="seats", at_most=MOST_SEATS)
+        most = MOST_REPRESENTATIVES if facts.office is Office.REPRESENTATIVES else MOST_SEATS
+        if facts.seats is None or not 1 <= facts.seats <= most:
+            raise TooManySeats(field="seats", at_most=most)
     elif facts.seats is not None:
         raise NoElection(field="seats")
 

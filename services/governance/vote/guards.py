@@ -8,7 +8,7 @@ from itertools import pairwise
 
 import msgspec
 
-from contracts.governance.views.elections import RunOff
+from contracts.governance.views.elections import Office, RunOff
 from contracts.governance.views.rules import DecisionRule, Outcome, Subject
 from contracts.governance.views.votes import BallotMode
 from contracts.vocabulary import RollKind
@@ -55,6 +55,7 @@ class GuardInput(msgspec.Struct, frozen=True, kw_only=True):
     on: date | None = None
     repeats: str | None = None
     seats: int | None = None
+    office: Office | None = None
     left: RunOff | None = None
     differs: str | None = None
     run_off_exists: bool = False

@@ -78,6 +78,7 @@ class By(StrEnum):
     """The role in which a step of a vote is taken."""
 
     COMMITTEE = "committee"  # 居委会
+    CLERK = "clerk"  # 服务中心窗口
     DISPATCHER = "dispatcher"  # 区指导中心调度员
     RESIDENT = "resident"  # 居民
     REGISTRY = "registry"  # 登记服务
@@ -90,6 +91,7 @@ fact = partial(Row, Trigger.FACT)
 timer = partial(Row, Trigger.TIMER)
 
 _COMMITTEE = frozenset({By.COMMITTEE})
+_CLERK = frozenset({By.CLERK})
 _DISPATCHER = frozenset({By.DISPATCHER})
 _RESIDENT = frozenset({By.RESIDENT})
 _REGISTRY = frozenset({By.REGISTRY})
@@ -145,9 +147,10 @@ TABLE: tuple[Row, ...] = (
     command(State.ROLL_FROZEN, Step.NAME_CANDIDATES, State.ROLL_FROZEN, _COMMITTEE,
             guard=(election_guards.is_an_election,)),
     # The list of mandates is complete when the vote opens.
-    *list[Row](command(state, Step.GIVE_MANDATE, state, _COMMITTEE, guard=(election_guards.candidates_named,))
+    *list[Row](command(state, Step.GIVE_MANDATE, state, _COMMITTEE | _CLERK,
+                       guard=(election_guards.candidates_named,))
                for state in (State.ROLL_FROZEN, State.NOTICED)),
-    *list[Row](command(state, Step.REVOKE_MANDATE, state, _COMMITTEE | _RESIDENT,
+    *list[Row](command(state, Step.REVOKE_MANDATE, state, _COMMITTEE | _CLERK | _RESIDENT,
                        guard=(election_guards.mandate_unused,))
                for state in (State.ROLL_FROZEN, State.NOTICED, State.OPEN, State.EXTENDED)),
     *list[Row](command(state, Step.WITHDRAW_CANDIDATE, state, _COMMITTEE,

@@ -24,6 +24,7 @@ vote = sa.Table(
     sa.Column("text", sa.Text, nullable=False),
     sa.Column("options", ARRAY(sa.Text), nullable=False),
     sa.Column("seats", sa.Integer, nullable=False),
+    sa.Column("office", sa.Text),
     sa.Column("important", sa.Boolean, nullable=False),
     sa.Column("drafted_at", _TIME, nullable=False),
     sa.Column("drafted_by", sa.Text, nullable=False),

@@ -47,6 +47,7 @@ from services.governance.vote.actions import VoteContext, actions_of, next_step
 from services.governance.vote.drafting import doubted_subjects, subjects_of
 from services.governance.vote.errors import UnknownVote
 from services.governance.vote.lifecycle import State
+from services.governance.vote.mandate_repository import own_mandates
 from services.governance.vote.paper_repository import progress
 from services.governance.vote.results import ObjectionCounts
 from services.governance.vote.roll_guards import roll_objections_until
@@ -155,7 +156,11 @@ def entitlements(database: Database, principal: Principal, query: ListEntitlemen
     account = account_of(principal)
     with database.reading() as connection:
         vote = _require_vote(connection, query.vote_id)
-        return Entitlements(vote_id=vote.id, items=reads.entitlements(connection, vote.id, of=account))
+        return Entitlements(
+            vote_id=vote.id,
+            items=reads.entitlements(connection, vote.id, of=account),
+            mandates=own_mandates(connection, vote.id, account) if vote.rule and vote.rule.proxies else (),
+        )
 
 
 def objections(database: Database, principal: Principal, query: ListObjections) -> Objections:
@@ -196,6 +201,7 @@ def _vote_view(connection: sa.Connection, vote: Vote) -> VoteView:
         candidates=tuple(_candidate_view(each, vote) for each in vote.candidates),
         elected=vote.elected if shown else None,
         run_off=vote.run_off if shown else None,
+        office=vote.office,
         items=tuple(
             VoteItem(case_id=each.case_id, grid=each.grid, category=each.category, text=each.text)
             for each in items

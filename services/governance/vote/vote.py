@@ -11,7 +11,7 @@ from chassis.local_time import local_day
 from chassis.principal import Principal
 from contracts.governance.commands import votes as commands
 from contracts.governance.commands.elections import Candidate
-from contracts.governance.views.elections import ELECTING, Elected, RunOff
+from contracts.governance.views.elections import ELECTING, Elected, Office, RunOff
 from contracts.governance.views.rules import Counts, DecisionRule, Outcome, Subject
 from contracts.governance.views.votes import BallotMode, Totals
 from contracts.vocabulary import RollKind
@@ -55,6 +55,7 @@ class Vote(msgspec.Struct, frozen=True, kw_only=True):
     topic_subject: str | None = None
     repeats: UUID | None = None
     run_off_of: UUID | None = None
+    office: Office | None = None
     candidates: tuple[Candidate, ...] = ()
     withdrawn: tuple[str, ...] = ()
     studied_on: date | None = None

@@ -19,7 +19,7 @@ from chassis.data.engine import Database
 from contracts.governance.commands import votes as asks
 from contracts.governance.commands.elections import NameCandidates
 from contracts.governance.queries import GetBundlePart
-from contracts.governance.views.elections import NominatedBy
+from contracts.governance.views.elections import NominatedBy, Office
 from contracts.governance.views.rules import Subject
 from contracts.governance.views.votes import Audience, BallotMode
 from contracts.vocabulary import RollKind
@@ -289,3 +289,20 @@ def test_a_recall_is_decided_by_yes_and_no(database: Database, tmp_path: Path) -
     assert outcome is not None
     assert outcome.decided_by == "2y > p: 12 > 9"
     assert verified(database, VOTE, tmp_path)["outcome"]["passed"] is True
+
+
+def test_representatives_may_have_more_than_nine_seats_and_their_run_off_is_theirs_too(
+    database: Database,
+) -> None:
+    assert ask(database, drafting(subject=Subject.ELECTION, seats=11))[0]["code"] == "invalid"
+    freeze(database, count=14, seats=11, office=Office.REPRESENTATIVES)
+    name(database, *range(12))
+    open_vote(database)
+    cast_all(database, *[tuple(f"c{number}" for number in range(10))] * 10, ("c10",), ("c11",))
+    count(database)
+    assert make_final(database) == "certified"
+    found = seen(database)
+    assert found.elected is not None
+    assert (found.office, len(found.elected.elected)) == (Office.REPRESENTATIVES, 10)
+    ask(database, drafting(**AGAIN))
+    assert seen(database, RUN_OFF).office is Office.REPRESENTATIVES

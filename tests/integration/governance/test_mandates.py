@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from datetime import timedelta
 from uuid import UUID
 
+import msgspec
 import pytest
 
 from chassis.data.clock import set_offset
@@ -19,7 +20,7 @@ from services.governance.vote.errors import UnknownVote
 from tests.support.electing import cast, count, freeze, lead, mandate, name, notice, open_vote, seen
 from tests.support.messages import rows
 from tests.support.voting import pass_time
-from tests.unit.governance.a_vote import DAY, VOTE, elector, entitlement
+from tests.unit.governance.a_vote import DAY, VOTE, elector, entitlement, entries
 from tests.unit.governance.builders import an_id, somebody
 
 
@@ -151,6 +152,35 @@ def test_a_mandate_is_taken_back_until_it_is_used(database: Database) -> None:
     assert cast(database, 5, "c1", by=elector(3))["standing"] == "counted"
     assert lead(database, RevokeMandate, giver=giver[5])["code"] == "participated"
     assert lead(database, RevokeMandate, giver=giver[6])["code"] == "not_found"
+
+
+def test_the_window_records_and_revokes_a_mandate_without_a_scan(database: Database) -> None:
+    an_election(database)
+    clerk = somebody("clerk", "clerk", community="c01")
+    assert mandate(database, 7, 8, by=clerk, sha256=msgspec.UNSET).get("state")
+    assert len(mandates(database, ListMandates(vote_id=VOTE)).items) == 1
+    lead(database, RevokeMandate, by=clerk, giver=UUID(elector(7).subject))
+    assert not mandates(database, ListMandates(vote_id=VOTE)).items
+
+
+def test_every_adult_of_a_household_sees_and_revokes_its_mandate(database: Database) -> None:
+    giver, spouse = UUID(elector(7).subject), UUID(elector(40).subject)
+    roll = [
+        msgspec.structs.replace(each, electors=(giver, spouse)) if giver in each.electors else each
+        for each in entries(12)
+    ]
+    freeze(database, entries=roll)
+    name(database, 0, 1, 2)
+    mandate(database, 7, 8)
+
+    def seen_by(number: int) -> list[UUID]:
+        found = queries.entitlements(database, elector(number), ListEntitlements(vote_id=VOTE))
+        return [each.giver for each in found.mandates]
+
+    assert [seen_by(number) for number in (7, 40, 8, 9)] == [[giver], [giver], [], []]
+    assert lead(database, RevokeMandate, by=elector(9), giver=giver)["code"] == "not_found"
+    assert lead(database, RevokeMandate, by=elector(40), giver=giver).get("state")
+    assert seen_by(7) == []
 
 
 def test_a_candidate_withdraws_from_the_ballot_and_later_is_marked(database: Database) -> None:

@@ -7,7 +7,7 @@ from contracts.governance.commands.elections import Candidate
 from contracts.governance.views.elections import NominatedBy, RunOff
 from contracts.governance.views.rules import Counts, Subject
 from services.governance.election.candidates import slate
-from services.governance.election.mandates import validate_mandate
+from services.governance.election.mandates import scan_hash, validate_mandate
 from services.governance.rule.rules import RULES, rule_of
 from services.governance.vote import errors
 from services.governance.vote.casting import Mandate
@@ -183,15 +183,9 @@ def test_both_are_on_the_roll(giver: UUID, holder: UUID) -> None:
 
 
 @pytest.mark.parametrize("sha256", ["", "A" * 64, "a" * 63])
-def test_a_mandate_is_written(sha256: str) -> None:
+def test_the_scan_of_a_mandate_is_named_by_its_hash(sha256: str) -> None:
     with pytest.raises(errors.NotWritten):
-        validate_mandate(
-            a_mandate(giver=ELECTORS[8], holder=ELECTORS[9], sha256=sha256),
-            rule_of("CN-2026.election"),
-            given=(),
-            electors=ELECTORS,
-            candidates=(),
-        )
+        scan_hash(sha256)
 
 
 @pytest.mark.parametrize("rule", [rule.code for rule in RULES if rule.proxies == 0])

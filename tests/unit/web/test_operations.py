@@ -22,10 +22,6 @@ FOR_PROGRAMS = {
 }
 # A person needs the API for these. The list may only get shorter.
 KNOWN_GAPS = {
-    # Elections
-    "name_candidates",
-    "withdraw_candidate",
-    "give_mandate",
     # Others
     "withdraw_topic",
     "make_export",

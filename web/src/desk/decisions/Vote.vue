@@ -24,6 +24,7 @@ const emit = defineEmits<{ changed: [] }>()
 
 // Few votes need it, and it brings the phone's texts along.
 const DoubtedSubjects = defineAsyncComponent(() => import('../../phone/decide/DoubtedSubjects.vue'))
+const Election = defineAsyncComponent(() => import('../election/Election.vue'))
 
 const found = read(() => url('/votes/{vote_id}', { vote_id: props.voteId }))
 const offered = read(() => url('/votes/{vote_id}/actions', { vote_id: props.voteId }))
@@ -90,13 +91,14 @@ async function refresh() {
         <Next :action="clarification" form="edit" :view="{ ...view, given: givenToCorrect('edit', vote) }" @done="refresh" />
       </template>
       <Next v-else-if="action && formOf(action.step)" :action="action" :form="action.step" :view="view" @done="refresh" />
-      <section v-else class="next" :aria-label="t.next">
+      <section v-else-if="action?.step !== 'name_candidates'" class="next" :aria-label="t.next">
         <h3>{{ t.waiting[vote.state] ?? t.states[vote.state] }}</h3>
         <p v-if="until" class="day">{{ t.until(moment(until)) }}</p>
         <p v-if="vote.roll?.count && vote.opens_at" class="tally"><strong>{{ vote.participated }}</strong>/{{ vote.roll.count }} {{ t.participated }}</p>
       </section>
       <Papers v-if="vote.participated" :vote-id="voteId" />
       <Result v-if="vote.outcome" :vote="vote" />
+      <Election v-if="vote.subject !== 'question'" :vote="vote" :actions="offered.answer.value?.actions ?? []" @changed="refresh" />
       <Objections v-if="vote.objections.length" :vote="vote" :version="offered.answer.value?.version" @answered="refresh" />
       <details v-if="vote.roll?.count" @toggle="rollIsOpen = ($event.target as HTMLDetailsElement).open">
         <summary>{{ t.roll(vote.roll.count) }}</summary>

@@ -4,6 +4,9 @@ import { read } from '../../api/answers'
 import { attempt } from '../../api/attempt'
 import { url } from '../../api/routes'
 import Listing from '../../ui/Listing.vue'
+import Mandates from '../election/Mandates.vue'
+import { takesMandates } from '../election/mandates'
+import { t as ofElections } from '../election/words'
 import Counts from './Counts.vue'
 import Entry from './Entry.vue'
 import { envelopesOf, type Envelope } from './envelopes'
@@ -37,6 +40,13 @@ onScopeDispose(() => clearInterval(polling))
 
 <template>
   <Listing v-if="!vote || !slips.answer.value" :reading="vote ? slips : found" :empty="false" nothing="" />
+  <article v-else-if="takesMandates(vote)" class="paper">
+    <header>
+      <p class="soft">{{ ofElections.mandates }}</p>
+      <h2>{{ vote.title }}</h2>
+    </header>
+    <Mandates :vote="vote" />
+  </article>
   <article v-else class="paper">
     <header>
       <p class="soft">{{ t.states[vote.state] }}</p>
@@ -47,6 +57,10 @@ onScopeDispose(() => clearInterval(polling))
     <p v-else-if="!isEntering" class="soft">{{ t.counted }}</p>
     <Entry v-else-if="vote.mode === 'secret' || named" :key="named?.ids ?? ''" :vote="vote" :slips="slips" :envelopes="named?.envelopes" />
     <p v-if="naming.fault" class="fault" role="alert">{{ naming.fault }}</p>
+    <details v-if="isOpen && vote.subject !== 'question'">
+      <summary>{{ ofElections.mandates }}</summary>
+      <Mandates :vote="vote" />
+    </details>
   </article>
 </template>
 

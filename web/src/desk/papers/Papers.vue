@@ -5,6 +5,8 @@ import { url } from '../../api/routes'
 import { account } from '../../shell/session'
 import Listing from '../../ui/Listing.vue'
 import { useChoice } from '../choice'
+import { takesMandates } from '../election/mandates'
+import { t as ofElections } from '../election/words'
 import Panes from '../Panes.vue'
 import Rows, { type Row } from '../Rows.vue'
 import { date } from '../times'
@@ -16,12 +18,12 @@ const { chosen, choose } = useChoice()
 const votes = readList(url('/votes', { community: account.value?.community }), 100)
 const rows = computed<Row[]>(() =>
   (votes.answer.value?.items ?? [])
-    .filter(({ state }) => state in t.states)
+    .filter(each => each.state in t.states || takesMandates(each))
     .map(({ vote_id, title, closes_at, state }) => ({
       key: vote_id,
       name: title,
       hint: closes_at ? t.until(date(closes_at)) : '',
-      state: t.states[state]!,
+      state: t.states[state] ?? ofElections.mandates,
       waits: ['closed', 'counting'].includes(state),
     })),
 )

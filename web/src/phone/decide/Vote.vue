@@ -45,6 +45,11 @@ const answering = shallowRef<EntitlementView | null>(null)
 const answer = (entitlement: string): void =>
   void (answering.value = mine.answer.value!.items.find(each => each.entitlement_id === entitlement)!)
 const unused = computed(() => mine.answer.value?.items.find(each => !each.participated && !isKept(each.entitlement_id)))
+const ownMandates = computed(() => mine.answer.value?.mandates ?? [])
+/** Below a ballot, only a mandate of one's own household matters. */
+const showsMandates = computed(
+  () => vote.value?.subject !== 'question' && !isPublished.value && (!isOpen.value || !unused.value || ownMandates.value.length > 0),
+)
 
 async function look() {
   kept.value = await keptBallots(of)
@@ -114,9 +119,9 @@ onScopeDispose(() => clearInterval(timer))
           <p class="text">{{ vote.text }}</p>
           <DoubtedSubjects v-if="vote.doubted_subjects?.length" :codes="vote.doubted_subjects" />
           <Objection v-if="may('resident')" :vote="vote" />
-          <Mandates v-if="vote.subject !== 'question' && !isPublished" :vote="vote" />
           <a v-if="isPublished" class="button" :href="`/recount/${of}`">{{ t.seeAll }}</a>
         </template>
+        <Mandates v-if="showsMandates" :vote="vote" :own="ownMandates" @changed="mine.refresh" />
       </article>
     </Listing>
   </Frame>

@@ -1,0 +1,120 @@
+"""A director holds an election on screen, from its first form to the list of those elected."""
+
+import secrets
+from collections.abc import Iterator
+from datetime import datetime, timedelta
+from typing import Any
+from uuid import uuid4
+
+import pytest
+from playwright.sync_api import Locator, Page, expect
+
+from tests.e2e.conftest import SitDown
+from tests.e2e.desk import check, picture
+from tests.e2e.district import Person
+from tests.e2e.neighbours import all_signed_in, heads_of, seeded
+from tests.e2e.test_desk_votes import ENOUGH, come_later, take
+from tests.e2e.test_kindergarten import CLERK, COMMITTEE, GRID, Neighbourhood, made, state_when
+from tests.support import clock
+
+pytestmark = pytest.mark.slow
+
+TITLE = "第二网格居民代表选举"
+
+
+@pytest.fixture
+def people(district: Any) -> Iterator[Neighbourhood]:
+    yield Neighbourhood(district, all_signed_in(district, heads_of(GRID, at_most=ENOUGH)))
+    clock.reset(district)
+
+
+def heads_without_namesakes() -> list[str]:
+    """The names of those who vote in this test and share their name with nobody."""
+    everybody = [each.person for home in seeded() for each in home.residents]
+    phones = heads_of(GRID, at_most=ENOUGH)
+    return [
+        each.name
+        for each in everybody
+        if each.phone in phones and sum(each.name in other.name for other in everybody) == 1
+    ]
+
+
+def pick(within: Page | Locator, label: str, name: str) -> None:
+    within.get_by_label(label, exact=True).fill(name)
+    within.get_by_label(label, exact=True).press("Enter")
+    within.get_by_role("button", name="年生").click()
+    expect(within.get_by_role("button", name="年生")).to_have_count(0)
+
+
+def cast_all(voters: list[Person], vote: str, choice: str) -> None:
+    for voter in voters:
+        for each in voter.get(f"{vote}/entitlements").json()["items"]:
+            if not each["participated"]:
+                ballot = {"ballot_id": str(uuid4()), "choice": [choice], "nonce": secrets.token_hex(32)}
+                made(voter, f"{vote}/ballots", {**ballot, "entitlement_id": each["entitlement_id"]})
+
+
+def test_a_director_holds_an_election_by_names_alone(people: Neighbourhood, sit_down: SitDown) -> None:
+    *candidates, giver, holder = heads_without_namesakes()[:6]
+    page = sit_down(COMMITTEE, "/desk/decisions")
+    page.on("dialog", lambda dialog: dialog.accept())
+    page.get_by_role("button", name="发起选举").click()
+    page.get_by_label("居民代表", exact=True).check()
+    page.get_by_label("居民小组").select_option(GRID)
+    page.get_by_label("选举名称").fill(TITLE)
+    page.get_by_label("应选人数").fill("2")
+    page.get_by_label("每户一票").check()
+    expect(page.get_by_role("list", name="日程")).to_contain_text("最早确认结果")
+    check(page)
+    picture(page, "election-form")
+    page.get_by_role("button", name="发起选举并公布名册").click()
+    page.get_by_role("region", name="下一步").get_by_role("heading", name="锁定名册").wait_for()
+    vote = f"/votes/{page.evaluate('() => location.hash.slice(1)')}"
+    come_later(people, page, 5.1)
+    take(page, "锁定名册")
+
+    page.get_by_role("button", name="公布候选人").click()
+    expect(page.get_by_role("alert")).to_contain_text("请至少提名3人")
+    for name in candidates:
+        pick(page, "添加候选人", name)
+    check(page)
+    picture(page, "election-nomination")
+    page.get_by_role("button", name="公布候选人").click()
+    take(page, "发布公告")
+    standing = page.get_by_role("region", name="候选人")
+    standing.get_by_role("listitem").filter(has_text=candidates[-1]).get_by_role("button").click()
+    expect(standing.get_by_role("listitem")).to_have_count(3)
+
+    window = sit_down(CLERK, "/desk/papers")
+    window.get_by_role("button", name=TITLE).click()
+    pick(window, "委托人", giver)
+    pick(window, "受托人", holder)
+    window.get_by_role("button", name="登记委托").click()
+    window.get_by_text(f"{giver}委托{holder}").wait_for()
+    check(window)
+
+    announced = people.committee.get(vote).json()
+    people.pass_days(days_until(people, announced["opens_at"]) + 0.01)
+    state_when(people, vote, "open")
+    first, second, _ = announced["options"]
+    cast_all(people.residents[:-3], vote, first)
+    cast_all(people.residents[-3:], vote, second)
+    come_later(people, page, 3)
+    for step in ("开始计票", "完成计票", "公示结果"):
+        take(page, step)
+    state_when(people, vote, "published")
+    come_later(people, page, 15.1)
+    take(page, "确认结果")
+    members = page.get_by_role("region", name="当选名单").get_by_role("listitem")
+    expect(members).to_have_count(1)
+    expect(members).to_contain_text(candidates[0])
+    check(page)
+    picture(page, "election-members")
+
+    page.get_by_role("button", name="发起另行选举").click()
+    page.get_by_role("heading", name=f"{TITLE}（另行选举）").wait_for()
+    page.get_by_role("region", name="下一步").get_by_role("heading", name="锁定名册").wait_for()
+
+
+def days_until(people: Neighbourhood, moment: str) -> float:
+    return (datetime.fromisoformat(moment) - clock.now(people.district)) / timedelta(days=1)

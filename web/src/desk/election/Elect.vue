@@ -1,0 +1,83 @@
+<script setup lang="ts">
+import { computed, ref, watch } from 'vue'
+import { read } from '../../api/answers'
+import { attempt } from '../../api/attempt'
+import { account, isOffered, places } from '../../shell/session'
+import { nameOf } from '../../words/words'
+import { date } from '../times'
+import { beginner, DAY_MS, dayIn, ELECTION_RULE } from './begin'
+import './election.css'
+import { t } from './words'
+
+/** The first form of an election of the committee or of representatives, with the days that the law sets. */
+const props = defineProps<{ matter?: { title: string; text: string; places: string[] } }>()
+const emit = defineEmits<{ done: [id: string] }>()
+
+const [USUAL_SEATS, USUAL_DAYS, MOST_DAYS] = [5, 30, 90]
+const MOST_SEATS = { committee: 9, representatives: 40 }
+const community = account.value!.community!
+const groups = computed(() => places.value.filter(each => each.parent === community && isOffered(each)))
+const office = ref<keyof typeof MOST_SEATS>(/代表|representative/i.test(props.matter?.title ?? '') ? 'representatives' : 'committee')
+const group = ref(groups.value.find(({ code }) => props.matter?.places.includes(code))?.code ?? community)
+const title = ref(props.matter?.title || t.titles[office.value])
+const text = ref(props.matter?.text || t.texts[office.value])
+watch(office, (chosen, before) => {
+  if (title.value === t.titles[before]) title.value = t.titles[chosen]
+  if (text.value === t.texts[before]) text.value = t.texts[chosen]
+})
+const seats = ref(USUAL_SEATS)
+const kind = ref<'adults' | 'households'>('adults')
+const day = ref(dayIn(USUAL_DAYS))
+const sending = attempt()
+const begin = beginner()
+
+const rules = read(() => '/decision-rules' as const).answer
+const rule = computed(() => rules.value?.items.find(each => each.rule.code === ELECTION_RULE)?.rule)
+const dates = computed(() => {
+  if (!rule.value || !day.value) return []
+  const { objection_days, publication_days } = rule.value
+  return [
+    [t.dates.roll, dayIn(0)],
+    [t.dates.candidates, dayIn(objection_days)],
+    [t.dates.voting, day.value],
+    [t.dates.final, new Date(Date.parse(day.value) + publication_days * DAY_MS).toISOString()],
+  ] as const
+})
+
+const submit = () =>
+  sending.run(async () => {
+    const place = office.value === 'committee' ? community : group.value
+    const about = { place, office: office.value, title: title.value, text: text.value }
+    const draft = { ...about, subject: 'election', seats: seats.value, roll_kind: kind.value } as const
+    emit('done', await begin(draft, ELECTION_RULE, day.value))
+  })
+</script>
+
+<template>
+  <form class="election" @submit.prevent="submit">
+    <fieldset class="beside">
+      <legend>{{ t.whoIsElected }}</legend>
+      <label v-for="(name, each) in t.offices" :key="each"><input v-model="office" type="radio" name="office" :value="each"> {{ name }}</label>
+    </fieldset>
+    <label v-if="office === 'representatives'" class="asked">{{ t.group }}
+      <select v-model="group" class="input">
+        <option :value="community">{{ t.wholeCommunity }}</option>
+        <option v-for="each in groups" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
+      </select>
+    </label>
+    <label class="asked">{{ t.title }}<input v-model.trim="title" class="input" minlength="2" maxlength="200" required></label>
+    <label class="asked">{{ t.text }}<textarea v-model.trim="text" class="input" minlength="2" maxlength="5000" required /></label>
+    <label class="asked">{{ t.seats }}<input v-model.number="seats" class="input" type="number" min="1" :max="MOST_SEATS[office]" required></label>
+    <fieldset class="beside">
+      <legend>{{ t.whoVotes }}</legend>
+      <label v-for="(name, each) in t.kinds" :key="each"><input v-model="kind" type="radio" name="kind" :value="each"> {{ name }}</label>
+    </fieldset>
+    <label class="asked">{{ t.day }}<input v-model="day" class="input" type="date" :min="dayIn((rule?.roll_days ?? 0) + 1)" :max="dayIn(MOST_DAYS)" required></label>
+    <p v-if="rule" class="soft">{{ t.byLaw(rule.roll_days, rule.objection_days, rule.publication_days) }}</p>
+    <ol class="people" :aria-label="t.timetable">
+      <li v-for="[name, at] in dates" :key="name"><div class="beside"><span>{{ name }}</span><strong class="last">{{ date(at) }}</strong></div></li>
+    </ol>
+    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <div><button class="button main" :disabled="sending.busy">{{ t.begin }}</button></div>
+  </form>
+</template>

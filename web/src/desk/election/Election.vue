@@ -1,0 +1,65 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { attempt } from '../../api/attempt'
+import { url } from '../../api/routes'
+import type { CandidateView, DecisionAction, VoteView } from '../../api/types'
+import { may } from '../../shell/session'
+import Again from './Again.vue'
+import './election.css'
+import Mandates from './Mandates.vue'
+import Members from './Members.vue'
+import Nomination from './Nomination.vue'
+import { sender } from './steps'
+import { t } from './words'
+
+/** What an election adds to the page of a vote: candidates, mandates, the members, and the run-off. */
+const props = defineProps<{ vote: VoteView; actions: DecisionAction[] }>()
+const emit = defineEmits<{ changed: [] }>()
+
+const offers = (step: string): boolean => props.actions.some(each => each.step === step && !each.lacks?.length)
+const isFinal = computed(() => ['certified', 'rejected'].includes(props.vote.state))
+const goesOn = computed(() => (isFinal.value ? !!props.vote.run_off : props.vote.state === 'failed_quorum' && props.vote.subject !== 'recall'))
+const isCorrecting = ref(false)
+const sending = attempt()
+const send = sender()
+
+function named() {
+  isCorrecting.value = false
+  emit('changed')
+}
+
+const withdraw = ({ code, name }: CandidateView) =>
+  confirm(t.reallyWithdraw(name)) &&
+  sending.run(async () => {
+    await send(url('/votes/{vote_id}/candidates/withdrawals', props.vote), { candidate: code })
+    emit('changed')
+  })
+</script>
+
+<template>
+  <div class="election">
+    <section v-if="vote.subject !== 'recall' && offers('name_candidates') && (isCorrecting || !vote.candidates.length)" class="next">
+      <h3>{{ t.nominate }}</h3>
+      <Nomination :vote="vote" @done="named" />
+    </section>
+    <Members v-if="isFinal" :vote="vote" />
+    <Again v-if="goesOn && may('committee')" :vote="vote" @begun="emit('changed')" />
+    <section v-if="vote.candidates.length && !isFinal" class="election" :aria-label="t.candidates">
+      <h3>{{ t.candidatesFor(vote.seats) }}</h3>
+      <ol class="people">
+        <li v-for="each in vote.candidates" :key="each.code">
+          <div class="beside">
+            <strong>{{ each.name }}</strong><span class="soft">{{ each.withdrawn ? t.withdrawn : t.nominatedBy[each.nominated_by] }}</span>
+            <button v-if="offers('withdraw_candidate') && !each.withdrawn" type="button" class="button plain last" :disabled="sending.busy" @click="withdraw(each)">{{ t.withdraw }}</button>
+          </div>
+        </li>
+      </ol>
+      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <div v-if="offers('name_candidates') && !isCorrecting && vote.subject === 'election'"><button type="button" class="button" @click="isCorrecting = true">{{ t.correct }}</button></div>
+    </section>
+    <details v-if="offers('give_mandate') || (vote.opens_at && offers('revoke_mandate'))">
+      <summary>{{ t.mandates }}</summary>
+      <Mandates :vote="vote" @changed="emit('changed')" />
+    </details>
+  </div>
+</template>

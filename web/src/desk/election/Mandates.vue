@@ -1,0 +1,78 @@
+<script setup lang="ts">
+import { computed, reactive, ref } from 'vue'
+import { read } from '../../api/answers'
+import { attempt } from '../../api/attempt'
+import { url } from '../../api/routes'
+import type { VoteView } from '../../api/types'
+import { hashOf } from '../papers/scans'
+import './election.css'
+import ElectorField from './ElectorField.vue'
+import type { Elector } from './electors'
+import { takesMandates } from './mandates'
+import { sender } from './steps'
+import { t } from './words'
+
+/** 委托投票: the list, and the forms that record a written mandate and take one back. */
+const props = defineProps<{ vote: VoteView }>()
+const emit = defineEmits<{ changed: [] }>()
+
+const SIDES = ['giver', 'holder'] as const
+const found = read(() => url('/votes/{vote_id}/mandates', { vote_id: props.vote.vote_id }))
+const mayGive = computed(() => takesMandates(props.vote))
+const picked = reactive<Record<(typeof SIDES)[number], Elector | null>>({ giver: null, holder: null })
+const scan = ref<HTMLInputElement>()
+const sending = attempt()
+const send = sender()
+
+async function changed() {
+  await found.refresh()
+  emit('changed')
+}
+
+function give() {
+  const { giver, holder } = picked
+  if (!giver || !holder) return void (sending.fault = t.pickBoth)
+  void sending.run(async () => {
+    const file = scan.value!.files?.[0]
+    await send(url('/votes/{vote_id}/mandates', props.vote), {
+      giver: giver.account,
+      holder: holder.account,
+      giver_name: giver.name,
+      holder_name: holder.name,
+      ...(file && { sha256: await hashOf(file) }),
+    })
+    ;[picked.giver, picked.holder, scan.value!.value] = [null, null, '']
+    await changed()
+  })
+}
+
+const revoke = ({ account, name }: Elector) =>
+  confirm(t.reallyRevoke(name)) &&
+  sending.run(async () => {
+    await send(url('/votes/{vote_id}/mandates/revocations', props.vote), { giver: account })
+    await changed()
+  })
+</script>
+
+<template>
+  <section class="election" :aria-label="t.mandates">
+    <ul v-if="found.answer.value?.items.length" class="people">
+      <li v-for="({ giver, holder }, place) in found.answer.value.items" :key="place">{{ t.mandate(giver, holder) }}</li>
+    </ul>
+    <p v-else class="soft">{{ t.noMandates }}</p>
+    <form v-if="mayGive" class="election" novalidate @submit.prevent="give">
+      <p class="soft">{{ t.mandateHow }}</p>
+      <template v-for="side in SIDES" :key="side">
+        <p v-if="picked[side]" class="beside">
+          <span>{{ t.sides[side] }}</span><strong>{{ picked[side].name }}</strong><span class="soft">{{ picked[side].home }}</span>
+          <button type="button" class="button plain last" @click="picked[side] = null">{{ t.pickAgain }}</button>
+        </p>
+        <ElectorField v-else :roll-id="vote.roll!.roll_id" :label="t.sides[side]" :reason="t.reasons.mandate" @pick="picked[side] = $event" />
+      </template>
+      <label class="asked">{{ t.scan }}<input ref="scan" type="file"></label>
+      <div><button class="button" :disabled="sending.busy">{{ t.give }}</button></div>
+    </form>
+    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <ElectorField v-if="found.answer.value?.items.length" :roll-id="vote.roll!.roll_id" :label="t.revoke" @pick="revoke" />
+  </section>
+</template>
