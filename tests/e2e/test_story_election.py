@@ -100,8 +100,6 @@ def test_a_director_holds_an_election_by_names_alone(people: Neighbourhood, sit_
     cast_all(people.residents[:-3], vote, first)
     cast_all(people.residents[-3:], vote, second)
     come_later(people, page, 3)
-    for step in ("开始计票", "完成计票", "公示结果"):
-        take(page, step)
     state_when(people, vote, "published")
     come_later(people, page, 15.1)
     take(page, "确认结果")

@@ -20,7 +20,7 @@ export const dayIn = (days: number): string => minuteOf(now() + days * DAY_MS).s
 export function beginner(): (draft: ElectionDraft, rule: string, day: string) => Promise<string> {
   const send = sender()
   return async (draft, rule, day) => {
-    const vote = (await send('/votes', { ...draft, mode: 'secret' })) as VoteReceipt
+    const vote = (await send('/votes', { ...draft, mode: 'secret', automatic: true })) as VoteReceipt
     await send(url('/votes/{vote_id}/rule', vote), { rule })
       .then(() => send(url('/votes/{vote_id}/roll', vote), { as_of: day }))
       .catch(() => undefined)
