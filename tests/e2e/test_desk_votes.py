@@ -7,6 +7,7 @@ from typing import Any
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
+from tests.e2e.committee import begin
 from tests.e2e.conftest import SitDown
 from tests.e2e.deciding import CLERKS, drafted, entered, listed
 from tests.e2e.desk import check, picture
@@ -66,8 +67,7 @@ def test_a_committee_leads_a_vote_by_one_page(
     people: Neighbourhood, sit_down: SitDown, tmp_path: Path
 ) -> None:
     page = sit_down(COMMITTEE, "/desk/decisions")
-    page.get_by_role("button", name="草拟表决").click()
-    page.get_by_label("标题", exact=True).fill("增设晾衣架")
+    begin(page, "增设晾衣架", "other", by="分步草拟表决")
     page.get_by_label("表决的问题").fill("是否在小区空地增设晾衣架?")
     page.get_by_text("段南沟第二网格").click()
     page.get_by_role("button", name="草拟表决").last.click()

@@ -9,8 +9,9 @@ from uuid import uuid4
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
+from tests.e2e.committee import assert_plain, begin
 from tests.e2e.conftest import SitDown
-from tests.e2e.desk import check, picture
+from tests.e2e.desk import check
 from tests.e2e.district import Person
 from tests.e2e.neighbours import all_signed_in, heads_of, seeded
 from tests.e2e.test_desk_votes import ENOUGH, come_later, take
@@ -58,15 +59,13 @@ def test_a_director_holds_an_election_by_names_alone(people: Neighbourhood, sit_
     *candidates, giver, holder = heads_without_namesakes()[:6]
     page = sit_down(COMMITTEE, "/desk/decisions")
     page.on("dialog", lambda dialog: dialog.accept())
-    page.get_by_role("button", name="发起选举").click()
+    begin(page, TITLE, "election")
     page.get_by_label("居民代表", exact=True).check()
     page.get_by_label("居民小组").select_option(GRID)
-    page.get_by_label("选举名称").fill(TITLE)
     page.get_by_label("应选人数").fill("2")
     page.get_by_label("每户一票").check()
     expect(page.get_by_role("list", name="日程")).to_contain_text("最早确认结果")
     check(page)
-    picture(page, "election-form")
     page.get_by_role("button", name="发起选举并公布名册").click()
     page.get_by_role("region", name="下一步").get_by_role("heading", name="锁定名册").wait_for()
     vote = f"/votes/{page.evaluate('() => location.hash.slice(1)')}"
@@ -78,7 +77,7 @@ def test_a_director_holds_an_election_by_names_alone(people: Neighbourhood, sit_
     for name in candidates:
         pick(page, "添加候选人", name)
     check(page)
-    picture(page, "election-nomination")
+    assert_plain(page)
     page.get_by_role("button", name="公布候选人").click()
     take(page, "发布公告")
     standing = page.get_by_role("region", name="候选人")
@@ -107,7 +106,7 @@ def test_a_director_holds_an_election_by_names_alone(people: Neighbourhood, sit_
     expect(members).to_have_count(1)
     expect(members).to_contain_text(candidates[0])
     check(page)
-    picture(page, "election-members")
+    assert_plain(page)
 
     page.get_by_role("button", name="发起另行选举").click()
     page.get_by_role("heading", name=f"{TITLE}（另行选举）").wait_for()

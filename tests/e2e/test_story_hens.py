@@ -6,6 +6,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Page, expect
 
+from tests.e2e.committee import assert_plain, begin, pick, printed
 from tests.e2e.conftest import District, SitDown
 from tests.e2e.desk import check
 from tests.e2e.district import eventually
@@ -25,12 +26,6 @@ def people(district: District) -> Iterator[Neighbourhood]:
     clock.reset(district)
 
 
-def pick(page: Page, field: str, choice: str) -> None:
-    page.get_by_role("button", name=field, exact=True).click()
-    page.get_by_role("combobox").fill(choice)
-    page.get_by_role("option").first.click()
-
-
 def publish(page: Page, **answers: str) -> None:
     for label, text in answers.items():
         page.get_by_label(label).fill(text)
@@ -38,24 +33,13 @@ def publish(page: Page, **answers: str) -> None:
     page.get_by_role("button", name="发布", exact=True).click()
 
 
-def printed(page: Page, button: str, file: Path) -> str:
-    """Print a sheet to a file, and return the text that is on paper."""
-    page.get_by_role("button", name=button).click()
-    page.emulate_media(media="print")
-    page.pdf(path=file, format="A4")
-    text = page.locator("body").inner_text()
-    page.emulate_media(media="null")
-    return text
-
-
 def test_the_hens_take_three_forms(
     people: Neighbourhood, sit_down: SitDown, phone: Handset, tmp_path: Path
 ) -> None:
-    page, forms = sit_down(COMMITTEE, "/desk/courtyard"), []
+    page, forms = sit_down(COMMITTEE, "/desk/decisions"), []
     page.on("request", lambda sent: forms.append(sent.url) if sent.method == "POST" else None)
-    page.get_by_role("button", name="发起楼院议事").click()
-    pick(page, "范围", BUILDING)
-    publish(page, 什么事="院里还能养鸡吗", 选项="圈起来养\n不再养")
+    begin(page, "院里还能养鸡吗", "animals", building=BUILDING, by="楼院议事")
+    publish(page, 选项="圈起来养\n不再养")
     path = f"/courtyard/{page.get_by_label('发给居民的链接').input_value().rpartition('/')[2]}"
     poster = printed(page, "打印海报", tmp_path / "poster.pdf")
     assert "不是法定表决" in poster
@@ -66,6 +50,7 @@ def test_the_hens_take_three_forms(
     own.locator("form").get_by_text("不再养").click()
     own.get_by_role("button", name="提交").click()
     expect(own.get_by_text("1户，占100%")).to_be_visible()
+    assert_plain(own)
     worker = sit_down(f"worker-{GRID}", "/desk/checks")
     worker.goto(people.district.base + path)
     # Not the flat of the resident who has answered.
@@ -86,6 +71,7 @@ def test_the_hens_take_three_forms(
     pick(page, "类别", "0306")
     publish(page, 到场人数="14", 大家的意见="清晨鸡叫扰民。", 商定的办法="月底前把鸡送走。", 要办的事=WORK)
     assert "月底前把鸡送走。" in printed(page, "打印结果", tmp_path / "result.pdf")
+    assert_plain(page)
     assert len(forms) == 3
 
     hearing = f"/small-hearings/{link.rpartition('/')[2]}"

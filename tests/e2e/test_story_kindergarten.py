@@ -7,6 +7,7 @@ from typing import Any
 import pytest
 from playwright.sync_api import Page, expect
 
+from tests.e2e.committee import assert_plain
 from tests.e2e.conftest import SitDown
 from tests.e2e.desk import check
 from tests.e2e.district import eventually
@@ -43,9 +44,9 @@ def test_an_assembly_is_held_on_screen_and_its_resolution_reaches_the_bureau(
 ) -> None:
     topic = people.raised()
     people.heard(topic)
-    page = sit_down(COMMITTEE, "/desk/decisions")
-    press(page, "召集会议")
-    page.get_by_label("第1项对应的议题").select_option(topic.rpartition("/")[2])
+    page = sit_down(COMMITTEE, f"/desk/decisions#topic-{topic.rpartition('/')[2]}")
+    expect(page.get_by_role("radio", name="居民会议或代表会议")).to_be_checked()
+    page.get_by_role("button", name="下一步").click()
     page.get_by_label("第1项议程").fill("是否在锅炉房旧址兴办幼儿园？")
     press(page, "发布会议通知", 会议名称=TITLE, 地点="活动室", 居民代表人数="45", 居委会成员人数="5")
     page.get_by_label("实到人数").fill("33")
@@ -57,6 +58,7 @@ def test_an_assembly_is_held_on_screen_and_its_resolution_reaches_the_bureau(
     hands = {"赞成人数": "13", "反对人数": "6", "弃权人数": "3"}
     press(page, "登记举手表决", **hands, 决议内容=RESOLUTION, 办完日期=people.at(days=60)[:10])
     page.get_by_text("赞成13人，占到会人数的32.5%，未过半数，未通过。").wait_for()
+    assert_plain(page)
     press(page, "闭会并公示结果")
     page.get_by_text("此后可以确认结果").wait_for()
 

@@ -3,23 +3,24 @@ import { computed, defineAsyncComponent, ref, watchEffect } from 'vue'
 import { readList } from '../../api/answers'
 import { url } from '../../api/routes'
 import { now } from '../../api/time'
-import type { HearingReceipt, TopicView, VoteReceipt } from '../../api/types'
+import type { HearingReceipt, TopicView } from '../../api/types'
 import { account, may } from '../../shell/session'
+import { go } from '../../shell/router'
 import Listing from '../../ui/Listing.vue'
 import SearchField from '../../ui/SearchField.vue'
 import { t as ofAssemblies } from '../assembly/words'
 import { useChoice } from '../choice'
-import ActionForm from '../forms/ActionForm.vue'
 import Panes from '../Panes.vue'
 import { readNames } from '../queue/names'
 import Rows, { type Row } from '../Rows.vue'
+import type { Procedure } from '../start/matter'
 import { date } from '../times'
 import Topic from './Topic.vue'
 import Vote from './Vote.vue'
 import { t } from './words'
 
 const Assembly = defineAsyncComponent(() => import('../assembly/Assembly.vue'))
-const Convene = defineAsyncComponent(() => import('../assembly/Convene.vue'))
+const Start = defineAsyncComponent(() => import('../start/Start.vue'))
 const Hearing = defineAsyncComponent(() => import('./Hearing.vue'))
 
 /** 议事: the topics, hearings and votes of a community, those first that wait for its committee. */
@@ -40,7 +41,6 @@ all.forEach(each => watchEffect(() => void (search.value && each.hasMore() && ea
 void readNames()
 
 const ASSEMBLY = 'assembly-'
-const CONVENE = 'convene'
 const HEARING = 'hearing-'
 const TOPIC = 'topic-'
 /** In these states, a time, another part of the system or residents bring the next step. */
@@ -136,9 +136,11 @@ async function openHearing(receipt: unknown) {
   choose(HEARING + (receipt as HearingReceipt).hearing_id)
 }
 
-async function open(receipt: unknown) {
+const PREFIXES: Partial<Record<Procedure, string>> = { assembly: ASSEMBLY, hearing: TOPIC, topic: TOPIC }
+async function open(procedure: Procedure, id: string) {
+  if (procedure === 'consultation' || procedure === 'small_hearing') return go(`/desk/courtyard#${id}`)
   await refresh()
-  choose((receipt as VoteReceipt).vote_id)
+  choose((PREFIXES[procedure] ?? '') + id)
 }
 </script>
 
@@ -146,17 +148,16 @@ async function open(receipt: unknown) {
   <Panes :title="t.title" :chosen="!!chosen" @back="choose('')">
     <template #list>
       <div class="tools">
-        <button v-if="may('committee')" type="button" class="button" @click="choose(NEW)">{{ t.draft }}</button>
-        <button v-if="may('committee')" type="button" class="button" @click="choose(CONVENE)">{{ ofAssemblies.convene }}</button>
+        <button v-if="may('committee')" type="button" class="button" @click="choose(NEW)">{{ t.start }}</button>
+        <a v-if="may('committee')" class="button plain" href="/desk/courtyard">{{ t.courtyards }}</a>
         <SearchField v-model="search" :label="t.search" />
       </div>
       <Listing :reading="{ ...votes, hasMore, more }" :empty="!rows.length" :nothing="search ? t.notFound : t.nothing"><Rows v-if="rows.length" :rows="rows" :chosen="chosen" @choose="choose" /></Listing>
     </template>
-    <div v-if="chosen === NEW" class="new"><ActionForm :view="{ given: { place: own ?? '', mode: 'secret', roll_kind: 'households' } }" step="draft" @done="open" @cancel="choose('')" /></div>
-    <div v-else-if="chosen === CONVENE" class="new"><Convene @done="id => refresh().then(() => choose(ASSEMBLY + id))" /></div>
+    <Start v-if="may('committee') && (!chosen || chosen === NEW)" class="new" @begun="open" />
     <Assembly v-else-if="chosen.startsWith(ASSEMBLY)" :key="chosen" :assembly-id="chosen.slice(ASSEMBLY.length)" @changed="refresh" />
-    <Topic v-else-if="topic" :key="chosen" :topic="topic" @changed="refresh" @drafted="openHearing" />
-    <Hearing v-else-if="chosen.startsWith(HEARING)" :key="chosen" :hearing-id="chosen.slice(HEARING.length)" @changed="refresh" />
+    <Topic v-else-if="topic" :key="chosen" :topic="topic" @changed="refresh" @drafted="openHearing" @begun="open" />
+    <Hearing v-else-if="chosen.startsWith(HEARING)" :key="chosen" :hearing-id="chosen.slice(HEARING.length)" @changed="refresh" @topic="choose(TOPIC + $event)" />
     <Vote v-else-if="chosen && !chosen.startsWith(TOPIC)" :key="chosen" :vote-id="chosen" @changed="refresh" />
     <p v-else class="aside">{{ t.choose }}</p>
   </Panes>

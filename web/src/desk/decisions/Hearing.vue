@@ -19,7 +19,7 @@ import { t } from './words'
 
 /** One hearing as a path, from its draft to the work that it has led to. */
 const props = defineProps<{ hearingId: string }>()
-const emit = defineEmits<{ changed: [] }>()
+const emit = defineEmits<{ changed: []; topic: [id: string] }>()
 
 const found = read(() => url('/hearings/{hearing_id}/actions', { hearing_id: props.hearingId }))
 const offered = found.answer
@@ -71,6 +71,7 @@ async function refresh() {
       </section>
       <Signatures v-if="offered.state === 'closed' && offered.next === 'complete_minutes'" :hearing-id="hearingId" :people="people" @signed="refresh" />
       <Opinions v-if="hearing && (hearing.opinions.length || ['open', 'closed', 'minutes_signed'].includes(hearing.state))" :hearing="hearing" :people="people" @answered="refresh" />
+      <p v-if="hearing?.led_to === 'to_assembly'"><button type="button" class="button" @click="emit('topic', hearing.topic_id)">{{ t.toTopic }}</button></p>
       <section v-if="hearing?.work.length">
         <h3>{{ t.work }}</h3>
         <ul><li v-for="each in hearing.work" :key="each.case_id"><a :href="`/cases/${each.case_id}`">{{ each.text }}</a></li></ul>

@@ -1,17 +1,21 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, defineAsyncComponent, ref } from 'vue'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { TopicView } from '../../api/types'
+import { may } from '../../shell/session'
 import { moment } from '../../words/time'
 import ActionForm from '../forms/ActionForm.vue'
 import Actions from '../forms/Actions.vue'
+import type { Procedure } from '../start/matter'
 import './decisions.css'
 import { t } from './words'
 
-/** A topic: the committee admits it or not, and then prepares its hearing. */
+const Start = defineAsyncComponent(() => import('../start/Start.vue'))
+
+/** A topic: the committee admits it or not, prepares its hearing, and chooses how it is decided. */
 const props = defineProps<{ topic: TopicView }>()
-const emit = defineEmits<{ changed: []; drafted: [receipt: unknown] }>()
+const emit = defineEmits<{ changed: []; drafted: [receipt: unknown]; begun: [procedure: Procedure, id: string] }>()
 const chosen = ref('')
 const offered = read(() => url('/topics/{topic_id}/actions', props.topic))
 const steps = computed(() => offered.answer.value?.actions.map(({ step }) => step) ?? [])
@@ -38,6 +42,10 @@ async function refresh() {
         <h3>{{ isToBeHeard ? t.prepare : t.judge }}</h3>
         <ActionForm v-if="isToBeHeard" :view="{ topic_id: topic.topic_id, given: { topic_id: topic.topic_id, title: t.hearingOn(topic.title), seats: 12 } }" step="hearing.draft" is-fixed @done="receipt => emit('drafted', receipt)" />
         <Actions v-else v-model="chosen" :view="{ topic_id: topic.topic_id, actions: answers }" @done="refresh" />
+      </section>
+      <section v-else-if="topic.may_be_decided && may('committee')" class="next" :aria-label="t.next">
+        <h3>{{ t.decide }}</h3>
+        <Start :topic="topic" @begun="(procedure, id) => emit('begun', procedure, id)" />
       </section>
     </div>
   </article>

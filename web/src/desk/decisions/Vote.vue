@@ -22,6 +22,7 @@ import { t } from './words'
 const props = defineProps<{ voteId: string }>()
 const emit = defineEmits<{ changed: [] }>()
 
+const Prints = defineAsyncComponent(() => import('../vote/Prints.vue'))
 // Few votes need it, and it brings the phone's texts along.
 const DoubtedSubjects = defineAsyncComponent(() => import('../../phone/decide/DoubtedSubjects.vue'))
 const Election = defineAsyncComponent(() => import('../election/Election.vue'))
@@ -96,6 +97,7 @@ async function refresh() {
         <p v-if="until" class="day">{{ t.until(moment(until)) }}</p>
         <p v-if="vote.roll?.count && vote.opens_at" class="tally"><strong>{{ vote.participated }}</strong>/{{ vote.roll.count }} {{ t.participated }}</p>
       </section>
+      <Prints v-if="vote.roll?.count && !vote.outcome && !isOver" :vote="vote" />
       <Papers v-if="vote.participated" :vote-id="voteId" />
       <Result v-if="vote.outcome" :vote="vote" />
       <Election v-if="vote.subject !== 'question'" :vote="vote" :actions="offered.answer.value?.actions ?? []" @changed="refresh" />

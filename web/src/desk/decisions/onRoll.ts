@@ -39,19 +39,34 @@ function row(
 
 const named = (homes: HomeView[]): Map<string, HomeView> => new Map(homes.map(each => [each.code, each]))
 
-/** Return all that a roll has in a building, in the order of its flats. */
-export async function inBuilding(rollId: string, building: string): Promise<OnRoll[]> {
-  const homes = named((await homesAt(building)).items)
+async function entriesOf(rollId: string, place: string | null): Promise<RollEntryView[]> {
   const found: RollEntryView[] = []
   let cursor: string | null = ''
   while (cursor !== null) {
     const page: RollEntryPage = await api.get(
-      url('/rolls/{roll_id}/entries', { roll_id: rollId }, { place: building, limit: AT_ONCE, cursor: cursor || null }),
+      url('/rolls/{roll_id}/entries', { roll_id: rollId }, { place, limit: AT_ONCE, cursor: cursor || null }),
     )
     found.push(...page.items)
     cursor = page.next_cursor
   }
-  return found.map(each => row(each, homes))
+  return found
+}
+
+/** Return all that a roll has in a building, in the order of its flats. */
+export async function inBuilding(rollId: string, building: string): Promise<OnRoll[]> {
+  const homes = named((await homesAt(building)).items)
+  return (await entriesOf(rollId, building)).map(each => row(each, homes))
+}
+
+/** Return a whole roll, in the order of its flats. */
+export async function wholeRoll({ roll }: Pick<VoteView, 'roll'>): Promise<OnRoll[]> {
+  const entries = await entriesOf(roll!.roll_id, null)
+  const buildings = new Set(entries.flatMap(each => each.places.flatMap(code => buildingOf(code)?.code ?? [])))
+  const homes: HomeView[] = []
+  for (const building of buildings) homes.push(...(await homesAt(building)).items)
+  const names = named(homes)
+  const order = new Intl.Collator('zh', { numeric: true })
+  return entries.map(each => row(each, names)).sort((one, other) => order.compare(one.name, other.name))
 }
 
 /** Return whether a building or a home is where a vote is held: in its community, or in its grid. After their end, in one's own. */

@@ -17,7 +17,9 @@ const [USUAL_SEATS, USUAL_DAYS, MOST_DAYS] = [5, 30, 90]
 const MOST_SEATS = { committee: 9, representatives: 40 }
 const community = account.value!.community!
 const groups = computed(() => places.value.filter(each => each.parent === community && isOffered(each)))
-const office = ref<keyof typeof MOST_SEATS>(/代表|representative/i.test(props.matter?.title ?? '') ? 'representatives' : 'committee')
+const office = ref<keyof typeof MOST_SEATS>(
+  /代表|representative/i.test(props.matter?.title ?? '') ? 'representatives' : 'committee',
+)
 const group = ref(groups.value.find(({ code }) => props.matter?.places.includes(code))?.code ?? community)
 const title = ref(props.matter?.title || t.titles[office.value])
 const text = ref(props.matter?.text || t.texts[office.value])

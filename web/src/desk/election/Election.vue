@@ -18,7 +18,9 @@ const emit = defineEmits<{ changed: [] }>()
 
 const offers = (step: string): boolean => props.actions.some(each => each.step === step && !each.lacks?.length)
 const isFinal = computed(() => ['certified', 'rejected'].includes(props.vote.state))
-const goesOn = computed(() => (isFinal.value ? !!props.vote.run_off : props.vote.state === 'failed_quorum' && props.vote.subject !== 'recall'))
+const goesOn = computed(() =>
+  isFinal.value ? !!props.vote.run_off : props.vote.state === 'failed_quorum' && props.vote.subject !== 'recall',
+)
 const isCorrecting = ref(false)
 const sending = attempt()
 const send = sender()

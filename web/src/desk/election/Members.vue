@@ -19,7 +19,8 @@ const electedIn = ({ elected, candidates, totals }: VoteView) =>
 
 void loading.run(async () => {
   const rounds = [props.vote]
-  while (rounds[0]!.run_off_of) rounds.unshift(await api.get(url('/votes/{vote_id}', { vote_id: rounds[0]!.run_off_of })))
+  while (rounds[0]!.run_off_of)
+    rounds.unshift(await api.get(url('/votes/{vote_id}', { vote_id: rounds[0]!.run_off_of })))
   members.value = rounds.flatMap(electedIn)
 })
 </script>

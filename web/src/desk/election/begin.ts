@@ -5,7 +5,10 @@ import { minuteOf } from '../forms/form'
 import { sender } from './steps'
 
 export type ElectionDraft = Pick<VoteView, 'place' | 'roll_kind' | 'title' | 'text'> &
-  ({ subject: 'election'; seats: number; office: NonNullable<VoteView['office']>; repeats?: string } | { subject: 'run_off'; run_off_of: string })
+  (
+    | { subject: 'election'; seats: number; office: NonNullable<VoteView['office']>; repeats?: string }
+    | { subject: 'run_off'; run_off_of: string }
+  )
 
 export const ELECTION_RULE = 'CN-2026.election'
 export const DAY_MS = 86_400_000

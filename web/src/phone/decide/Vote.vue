@@ -48,7 +48,10 @@ const unused = computed(() => mine.answer.value?.items.find(each => !each.partic
 const ownMandates = computed(() => mine.answer.value?.mandates ?? [])
 /** Below a ballot, only a mandate of one's own household matters. */
 const showsMandates = computed(
-  () => vote.value?.subject !== 'question' && !isPublished.value && (!isOpen.value || !unused.value || ownMandates.value.length > 0),
+  () =>
+    vote.value?.subject !== 'question' &&
+    !isPublished.value &&
+    (!isOpen.value || !unused.value || ownMandates.value.length > 0),
 )
 
 async function look() {

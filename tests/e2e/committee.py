@@ -1,0 +1,60 @@
+"""What the director of a residents' committee does and sees at the desk."""
+
+import re
+from collections.abc import Iterable
+from pathlib import Path
+
+from playwright.sync_api import Page
+
+from tests.e2e.desk import check
+
+FOR_PROGRAMS = re.compile(
+    r"[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}"  # a UUID
+    r"|\bc\d+(?:-[gs]\d+)*\b"  # a place or a candidate
+    r"|\b(?:yes|no|abstain)\b|CN-\w+\.\w+"  # an option or a rule
+    r"|\b\d*[A-Za-z]+\s*(?:[<>]=?|[≥≤])\s*\d*[A-Za-z]+\b",  # a formula
+    re.ASCII,
+)
+
+
+def assert_plain(page: Page) -> None:
+    """Fail if a Chinese page shows an id, a code or a formula. What is folded away does not count."""
+    assert FOR_PROGRAMS.findall(page.locator("body").inner_text()) == []
+
+
+def pick(page: Page, field: str, choice: str) -> None:
+    page.get_by_role("button", name=field, exact=True).click()
+    page.get_by_role("dialog").get_by_role("combobox").fill(choice)
+    page.get_by_role("dialog").get_by_role("option").first.click()
+
+
+def begin(
+    page: Page, title: str, subject: str, *, building: str = "", doorways: Iterable[str] = (), by: str = ""
+) -> None:
+    """Say what a matter is about, and go on with the proposed procedure unless `by` names another."""
+    page.get_by_role("button", name="发起议事").click()
+    form = page.get_by_role("form", name="发起议事")
+    form.get_by_label("要议什么事").fill(title)
+    form.get_by_label("属于哪一类").select_option(subject)
+    if building:
+        form.get_by_label("部分楼院").check()
+        pick(page, "网格、小区或楼栋", building)
+    for each in doorways:
+        form.get_by_label(each, exact=True).check()
+    if by:
+        form.get_by_role("radio", name=by).check()
+    check(page)
+    assert_plain(page)
+    form.get_by_role("button", name="下一步").click()
+
+
+def printed(page: Page, button: str, file: Path) -> str:
+    """Print a sheet to a file, and return the text that is on paper."""
+    page.evaluate("() => { window.isPrinted = false; window.print = () => { window.isPrinted = true } }")
+    page.get_by_role("button", name=button).click()
+    page.wait_for_function("() => window.isPrinted")
+    page.emulate_media(media="print")
+    page.pdf(path=file, format="A4")
+    text = page.locator("body").inner_text()
+    page.emulate_media(media="null")
+    return text

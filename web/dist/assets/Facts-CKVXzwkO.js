@@ -1,1 +1,0 @@
-import{Cr as e,Jn as t,Rn as n,Vn as r,Wn as i,ir as a,n as o,nr as s}from"./index-_1hCMrBs.js";var c=o(t({__name:`Facts`,props:{items:{}},setup(t){return(o,c)=>(s(),i(`dl`,null,[(s(!0),i(n,null,a(t.items.filter(e=>e[1]),([t,n])=>(s(),i(`div`,{key:t},[r(`dt`,null,e(t),1),r(`dd`,null,e(n),1)]))),128))]))}}),[[`__scopeId`,`data-v-ef15c4ad`]]);export{c as t};

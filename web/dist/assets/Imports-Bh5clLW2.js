@@ -1,1 +1,0 @@
-import{Hn as e,Jn as t,Kn as n,br as r,dr as i,n as a,nr as o}from"./index-_1hCMrBs.js";import{t as s}from"./Frame-CbCcOXHA.js";import{r as c,t as l}from"./Import-CM0TEgDB.js";var u=a(t({__name:`Imports`,setup(t){return(t,a)=>(o(),e(s,{title:r(c).title},{default:i(()=>[n(l,{class:`import`})]),_:1},8,[`title`]))}}),[[`__scopeId`,`data-v-a665fa9e`]]);export{u as default};

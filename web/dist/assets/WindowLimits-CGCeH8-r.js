@@ -1,1 +1,0 @@
-import{Cr as e,Jn as t,Wn as n,Zt as r,br as i,nr as a}from"./index-_1hCMrBs.js";import{t as o}from"./words-BeGf_hRF.js";var s={class:`soft`},c=t({__name:`WindowLimits`,setup(t){let c=r(()=>`/sessions/code-delivery`);return(t,r)=>{var l;return a(),n(`p`,s,e((l=i(c).answer.value)!=null&&l.by_phone?i(o).limits:i(o).limitsWithoutCodes),1)}}});export{c as default};

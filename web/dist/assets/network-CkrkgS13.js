@@ -1,1 +1,0 @@
-import{vr as e}from"./index-_1hCMrBs.js";var t=e(!navigator.onLine);for(let e of[`online`,`offline`])addEventListener(e,()=>t.value=!navigator.onLine);export{t};

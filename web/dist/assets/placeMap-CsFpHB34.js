@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/PlaceMap-BPLfbJfn.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index-_1hCMrBs.js","assets/index-B-Uddt3n.css","assets/source-D3Nt47SG.js","assets/source-ltrEmLwk.css","assets/shapes-J2UzirAO.js","assets/PlaceMap-D5HHPIeG.css"])))=>i.map(i=>d[i]);
-import{On as e,kn as t,qn as n}from"./index-_1hCMrBs.js";var r=n({loader:()=>t(()=>import(`./PlaceMap-BPLfbJfn.js`),__vite__mapDeps([0,1,2,3,4,5,6,7])),errorComponent:()=>e.noMapNow});export{r as t};

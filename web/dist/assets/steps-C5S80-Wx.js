@@ -1,1 +1,0 @@
-import{Ht as e,hn as t,lt as n,pn as r}from"./index-_1hCMrBs.js";function i(i){let a=n({concurrent:!0});async function o(n,o){let s;return await a.run(()=>t(n,{body:o,key:e()}),e=>s=e instanceof r?e.code:`unreachable`),i(),s}return{act:o,sending:a}}export{i as t};

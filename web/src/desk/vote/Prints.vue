@@ -1,0 +1,68 @@
+<script setup lang="ts">
+import { computed, shallowRef } from 'vue'
+import type { VoteView } from '../../api/types'
+import Letterhead from '../../district/Letterhead.vue'
+import QrCode from '../../ui/QrCode.vue'
+import { wholeRoll, type OnRoll } from '../decisions/onRoll'
+import { optionName } from '../papers/choices'
+import PrintOut from '../print/PrintOut.vue'
+import { clock, date } from '../times'
+import { t } from './words'
+
+/** What a vote needs on paper: notice, roll and ballots. Named ballots are printed for each entry of the roll. */
+const props = defineProps<{ vote: VoteView }>()
+const roll = shallowRef<OnRoll[]>([])
+const readRoll = async () => void (roll.value = await wholeRoll(props.vote))
+const isNamed = computed(() => props.vote.mode === 'open')
+const ballots = computed(() => (isNamed.value ? roll.value : [null]))
+const when = (at: string): string => `${date(at)} ${clock(at)}`
+const period = computed(() => t.period(when(props.vote.opens_at!), when(props.vote.closes_at!)))
+</script>
+
+<template>
+  <div class="prints">
+    <PrintOut v-if="vote.opens_at" :label="t.printNotice">
+      <section>
+        <Letterhead />
+        <h1>{{ t.noticeOf(vote.title) }}</h1>
+        <p>{{ vote.text }}</p>
+        <p v-if="vote.candidates.length">{{ t.candidates(vote.candidates.filter(each => !each.withdrawn).map(each => each.name)) }}</p>
+        <p>{{ period }}</p>
+        <p>{{ t.onRoll(vote.roll!.count ?? 0) }} {{ isNamed ? t.isNamed : t.isSecret }}</p>
+        <p>{{ t.howToVote }}</p>
+        <QrCode :to="`/public/votes/${vote.vote_id}`" />
+      </section>
+    </PrintOut>
+    <PrintOut :label="t.printRoll" :prepare="readRoll">
+      <section>
+        <Letterhead />
+        <h1>{{ t.rollOf(vote.title) }}</h1>
+        <p>{{ t.asOf(date(vote.roll!.as_of)) }} {{ t.onRoll(roll.length) }}</p>
+        <table>
+          <thead><tr><th>{{ t.number }}</th><th>{{ t.flat }}</th><th>{{ t.electors }}</th></tr></thead>
+          <tbody><tr v-for="(each, at) in roll" :key="each.id"><td>{{ at + 1 }}</td><td>{{ each.name }}</td><td>{{ each.electors }}</td></tr></tbody>
+        </table>
+      </section>
+    </PrintOut>
+    <PrintOut v-if="vote.opens_at" :label="t.printBallots" :prepare="isNamed ? readRoll : undefined">
+      <section v-for="each in ballots" :key="each?.id ?? ''">
+        <Letterhead />
+        <h1>{{ t.ballotOf(vote.title) }}</h1>
+        <p v-if="each"><strong>{{ each.name }}</strong></p>
+        <p>{{ vote.text }}</p>
+        <p>{{ t.tick(Math.max(1, vote.seats)) }}</p>
+        <p v-for="(option, at) in vote.options" :key="option">{{ `□ ${at + 1}. ${optionName(vote, option)}` }}</p>
+        <p>{{ each ? t.signHere : t.doNotSign }}</p>
+        <p>{{ period }}</p>
+      </section>
+    </PrintOut>
+  </div>
+</template>
+
+<style scoped>
+.prints {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--gap-2);
+}
+</style>
