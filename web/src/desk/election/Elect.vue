@@ -2,6 +2,7 @@
 import { computed, ref, watch } from 'vue'
 import { read } from '../../api/answers'
 import { attempt } from '../../api/attempt'
+import { DraftVoteLimits } from '../../api/lengths'
 import { account, isOffered, places } from '../../shell/session'
 import { nameOf } from '../../words/words'
 import { date } from '../times'
@@ -67,8 +68,8 @@ const submit = () =>
         <option v-for="each in groups" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
       </select>
     </label>
-    <label class="asked">{{ t.title }}<input v-model.trim="title" class="input" minlength="2" maxlength="200" required></label>
-    <label class="asked">{{ t.text }}<textarea v-model.trim="text" class="input" minlength="2" maxlength="5000" required /></label>
+    <label class="asked">{{ t.title }}<input v-model.trim="title" class="input" v-bind="DraftVoteLimits.title" required></label>
+    <label class="asked">{{ t.text }}<textarea v-model.trim="text" class="input" v-bind="DraftVoteLimits.text" required /></label>
     <label class="asked">{{ t.seats }}<input v-model.number="seats" class="input" type="number" min="1" :max="MOST_SEATS[office]" required></label>
     <fieldset class="beside">
       <legend>{{ t.whoVotes }}</legend>

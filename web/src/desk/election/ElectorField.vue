@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { ref, useId } from 'vue'
 import { attempt } from '../../api/attempt'
+import { PersonSearchLimits as limits } from '../../api/lengths'
 import { findElectors, revealed, type Elector, type FoundElectors } from './electors'
 import { t } from './words'
 
@@ -11,11 +12,10 @@ const id = useId()
 const typed = ref('')
 const found = ref<FoundElectors | null>(null)
 const asking = attempt()
-const SHORTEST_NAME = 2
 
 function search() {
   found.value = null
-  if (typed.value.trim().length < SHORTEST_NAME) asking.fault = t.typeName
+  if (typed.value.trim().length < limits.name.minlength) asking.fault = t.typeName
   else void asking.run(async () => (found.value = await findElectors(props.rollId, typed.value.trim())))
 }
 
@@ -37,7 +37,7 @@ function enter(event: KeyboardEvent) {
   <div class="asked">
     <label :for="id">{{ label }}</label>
     <div class="search">
-      <input :id="id" v-model="typed" class="input" type="search" maxlength="64" autocomplete="off" :placeholder="t.name" @keydown.enter="enter">
+      <input :id="id" v-model="typed" class="input" type="search" :maxlength="limits.name.maxlength" autocomplete="off" :placeholder="t.name" @keydown.enter="enter">
       <button type="button" class="button" :disabled="asking.busy" @click="search">{{ t.find }}</button>
     </div>
     <p v-if="asking.fault" class="fault" role="alert">{{ asking.fault }}</p>

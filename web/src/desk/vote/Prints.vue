@@ -51,7 +51,7 @@ const period = computed(() => t.period(when(props.vote.opens_at!), when(props.vo
         <p v-if="each"><strong>{{ each.name }}</strong></p>
         <p>{{ vote.text }}</p>
         <p>{{ t.tick(Math.max(1, vote.seats)) }}</p>
-        <p v-for="(option, at) in vote.options" :key="option">{{ `□ ${at + 1}. ${optionName(vote, option)}` }}</p>
+        <p v-for="(option, at) in vote.options" :key="option">{{ t.box(at + 1, optionName(vote, option)) }}</p>
         <p>{{ each ? t.signHere : t.doNotSign }}</p>
         <p>{{ period }}</p>
       </section>

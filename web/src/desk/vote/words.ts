@@ -44,6 +44,7 @@ const zh = {
   flat: '门牌',
   electors: '可以投票的人',
   tick: (most: number): string => `请在方框内打“√”，最多选${most}项，多选无效。`,
+  box: (n: number, option: string): string => `□ ${n}．${option}`,
   signHere: '签名：＿＿＿＿＿＿＿＿　日期：＿＿＿＿＿＿＿＿',
   doNotSign: '请勿署名。填好后装入信封，交到社区服务中心。',
 }
@@ -92,6 +93,7 @@ const en: typeof zh = {
   flat: 'Flat',
   electors: 'Who can vote',
   tick: most => `Tick at most ${most}. More ticks make the ballot invalid.`,
+  box: (n, option) => `□ ${n}. ${option}`,
   signHere: 'Signature: ________________  Date: ________________',
   doNotSign: 'Do not sign. Hand it in at the service centre, in its envelope.',
 }

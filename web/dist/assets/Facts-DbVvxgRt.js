@@ -1,1 +1,0 @@
-import{$n as e,Kn as t,Or as n,Un as r,Yn as i,lr as a,n as o,sr as s}from"./index-O40x3X6i.js";var c=o(e({__name:`Facts`,props:{items:{}},setup(e){return(o,c)=>(s(),i(`dl`,null,[(s(!0),i(r,null,a(e.items.filter(e=>e[1]),([e,r])=>(s(),i(`div`,{key:e},[t(`dt`,null,n(e),1),t(`dd`,null,n(r),1)]))),128))]))}}),[[`__scopeId`,`data-v-ef15c4ad`]]);export{c as t};

@@ -1,1 +1,0 @@
-import{$n as e,Tr as t,Zn as n,gr as r,n as i,qn as a,sr as o}from"./index-O40x3X6i.js";import{t as s}from"./Frame-qk-1ARmf.js";import{r as c,t as l}from"./Import-DrI35C5a.js";var u=i(e({__name:`Imports`,setup(e){return(e,i)=>(o(),a(s,{title:t(c).title},{default:r(()=>[n(l,{class:`import`})]),_:1},8,[`title`]))}}),[[`__scopeId`,`data-v-a665fa9e`]]);export{u as default};

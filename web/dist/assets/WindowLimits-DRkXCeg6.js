@@ -1,1 +1,0 @@
-import{$n as e,Or as t,Tr as n,Yn as r,nn as i,sr as a}from"./index-O40x3X6i.js";import{t as o}from"./words-CbdtiFpi.js";var s={class:`soft`},c=e({__name:`WindowLimits`,setup(e){let c=i(()=>`/sessions/code-delivery`);return(e,i)=>{var l;return a(),r(`p`,s,t((l=n(c).answer.value)!=null&&l.by_phone?n(o).limits:n(o).limitsWithoutCodes),1)}}});export{c as default};

@@ -1,1 +1,0 @@
-import{Cr as e,Qt as t,Xt as n}from"./index-O40x3X6i.js";var r=e(null),i;function a(){return i??=t.get(`/district`).then(e=>r.value=e).finally(()=>i=void 0)}var o=e=>e!=null&&e.emblem?`${n(`/district/emblem`)}?v=${e.emblem}`:``;export{o as n,a as r,r as t};

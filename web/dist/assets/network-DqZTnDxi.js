@@ -1,1 +1,0 @@
-import{Cr as e}from"./index-O40x3X6i.js";var t=e(!navigator.onLine);for(let e of[`online`,`offline`])addEventListener(e,()=>t.value=!navigator.onLine);export{t};

@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/PlaceMap-srbb1G7y.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index-O40x3X6i.js","assets/index-B-Uddt3n.css","assets/source-Cnk5y-9f.js","assets/source-ltrEmLwk.css","assets/shapes-J2UzirAO.js","assets/PlaceMap-D5HHPIeG.css"])))=>i.map(i=>d[i]);
-import{Nn as e,Pn as t,Qn as n}from"./index-O40x3X6i.js";var r=n({loader:()=>t(()=>import(`./PlaceMap-srbb1G7y.js`),__vite__mapDeps([0,1,2,3,4,5,6,7])),errorComponent:()=>e.noMapNow});export{r as t};

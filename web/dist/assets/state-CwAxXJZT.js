@@ -1,1 +1,0 @@
-import{Nn as e,bt as t}from"./index-O40x3X6i.js";var n=({state:e,waits_for:n})=>e===`classified`&&!!n&&!t(`resident`),r=t=>n(t)?e.awaitsRedirect:e.states[t.state]??t.state;export{r as n,n as t};

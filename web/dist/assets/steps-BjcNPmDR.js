@@ -1,1 +1,0 @@
-import{bn as e,mt as t,qt as n,vn as r}from"./index-O40x3X6i.js";function i(i){let a=t({concurrent:!0});async function o(t,o){let s;return await a.run(()=>e(t,{body:o,key:n()}),e=>s=e instanceof r?e.code:`unreachable`),i(),s}return{act:o,sending:a}}export{i as t};
