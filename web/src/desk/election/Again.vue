@@ -2,7 +2,7 @@
 import { ref } from 'vue'
 import { attempt } from '../../api/attempt'
 import type { VoteView } from '../../api/types'
-import { beginner, dayIn } from './begin'
+import { begin, dayIn } from './begin'
 import { t } from './words'
 
 /** Begins the run-off for the seats that an election has left, or else holds the election again. */
@@ -11,7 +11,6 @@ const emit = defineEmits<{ begun: [] }>()
 const [SOONEST_DAYS, MOST_DAYS] = [props.vote.rule_data!.roll_days + 1, 90]
 const day = ref(dayIn(SOONEST_DAYS))
 const sending = attempt()
-const begin = beginner()
 
 const submit = () =>
   sending.run(async () => {

@@ -6,7 +6,7 @@ import { DraftVoteLimits } from '../../api/lengths'
 import { account, isOffered, places } from '../../shell/session'
 import { nameOf } from '../../words/words'
 import { date } from '../times'
-import { beginner, DAY_MS, dayIn, ELECTION_RULE } from './begin'
+import { begin, DAY_MS, dayIn, ELECTION_RULE } from './begin'
 import './election.css'
 import { t } from './words'
 
@@ -32,7 +32,6 @@ const seats = ref(USUAL_SEATS)
 const kind = ref<'adults' | 'households'>('adults')
 const day = ref(dayIn(USUAL_DAYS))
 const sending = attempt()
-const begin = beginner()
 
 const rules = read(() => '/decision-rules' as const).answer
 const rule = computed(() => rules.value?.items.find(each => each.rule.code === ELECTION_RULE)?.rule)

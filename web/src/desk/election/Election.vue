@@ -9,7 +9,7 @@ import './election.css'
 import Mandates from './Mandates.vue'
 import Members from './Members.vue'
 import Nomination from './Nomination.vue'
-import { sender } from './steps'
+import { take } from '../queue/step'
 import { t } from './words'
 
 /** What an election adds to the page of a vote: candidates, mandates, the members, and the run-off. */
@@ -23,7 +23,6 @@ const goesOn = computed(() =>
 )
 const isCorrecting = ref(false)
 const sending = attempt()
-const send = sender()
 
 function named() {
   isCorrecting.value = false
@@ -33,7 +32,7 @@ function named() {
 const withdraw = ({ code, name }: CandidateView) =>
   confirm(t.reallyWithdraw(name)) &&
   sending.run(async () => {
-    await send(url('/votes/{vote_id}/candidates/withdrawals', props.vote), { candidate: code })
+    await take(url('/votes/{vote_id}/candidates/withdrawals', props.vote), { candidate: code })
     emit('changed')
   })
 </script>

@@ -9,7 +9,7 @@ import './election.css'
 import ElectorField from './ElectorField.vue'
 import type { Elector } from './electors'
 import { takesMandates } from './mandates'
-import { sender } from './steps'
+import { take } from '../queue/step'
 import { t } from './words'
 
 /** 委托投票: the list, and the forms that record a written mandate and take one back. */
@@ -22,7 +22,6 @@ const mayGive = computed(() => takesMandates(props.vote))
 const picked = reactive<Record<(typeof SIDES)[number], Elector | null>>({ giver: null, holder: null })
 const scan = ref<HTMLInputElement>()
 const sending = attempt()
-const send = sender()
 
 async function changed() {
   await found.refresh()
@@ -34,7 +33,7 @@ function give() {
   if (!giver || !holder) return void (sending.fault = t.pickBoth)
   void sending.run(async () => {
     const file = scan.value!.files?.[0]
-    await send(url('/votes/{vote_id}/mandates', props.vote), {
+    await take(url('/votes/{vote_id}/mandates', props.vote), {
       giver: giver.account,
       holder: holder.account,
       giver_name: giver.name,
@@ -49,7 +48,7 @@ function give() {
 const revoke = ({ account, name }: Elector) =>
   confirm(t.reallyRevoke(name)) &&
   sending.run(async () => {
-    await send(url('/votes/{vote_id}/mandates/revocations', props.vote), { giver: account })
+    await take(url('/votes/{vote_id}/mandates/revocations', props.vote), { giver: account })
     await changed()
   })
 </script>

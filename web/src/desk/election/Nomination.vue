@@ -7,7 +7,7 @@ import type { VoteView } from '../../api/types'
 import { draft } from '../../outbox/draft'
 import ElectorField from './ElectorField.vue'
 import type { Elector } from './electors'
-import { sender } from './steps'
+import { take } from '../queue/step'
 import { t } from './words'
 
 /** 提名: the list of candidates. It stays on this device after it is published, so that it can be corrected. */
@@ -24,7 +24,6 @@ const { fields } = draft<{ nominees: Nominee[] }>(`candidates ${props.vote.vote_
 const nominees = computed(() => fields.value.nominees)
 const isRunOff = props.vote.subject === 'run_off'
 const sending = attempt()
-const send = sender()
 const twice = ref('')
 
 function add<Some extends Elector>(list: Some[], one: Some) {
@@ -55,7 +54,7 @@ function submit() {
   if (sending.fault) return
   void sending.run(
     async () => {
-      await send(url('/votes/{vote_id}/candidates', props.vote), { candidates: candidates() })
+      await take(url('/votes/{vote_id}/candidates', props.vote), { candidates: candidates() })
       emit('done')
     },
     error => {

@@ -1,8 +1,8 @@
 import { url } from '../../api/routes'
 import { now } from '../../api/time'
-import type { VoteReceipt, VoteView } from '../../api/types'
+import type { VoteView } from '../../api/types'
 import { minuteOf } from '../forms/form'
-import { sender } from './steps'
+import { take } from '../queue/step'
 
 export type ElectionDraft = Pick<VoteView, 'place' | 'roll_kind' | 'title' | 'text'> &
   (
@@ -17,16 +17,13 @@ const DATE = 10
 export const dayIn = (days: number): string => minuteOf(now() + days * DAY_MS).slice(0, DATE)
 
 /**
- * Return a function that drafts an election, binds its rule and asks for its roll as of the day of voting, and returns
- * its id. Once there is a draft, its page offers whichever of these steps is still missing.
+ * Draft an election, bind its rule, ask for its roll as of the day of voting, and return its id. Once there is a draft,
+ * its page offers whichever of these steps is still missing.
  */
-export function beginner(): (draft: ElectionDraft, rule: string, day: string) => Promise<string> {
-  const send = sender()
-  return async (draft, rule, day) => {
-    const vote = (await send('/votes', { ...draft, mode: 'secret', automatic: true })) as VoteReceipt
-    await send(url('/votes/{vote_id}/rule', vote), { rule })
-      .then(() => send(url('/votes/{vote_id}/roll', vote), { as_of: day }))
-      .catch(() => undefined)
-    return vote.vote_id
-  }
+export async function begin(draft: ElectionDraft, rule: string, day: string): Promise<string> {
+  const vote = await take('/votes', { ...draft, mode: 'secret', automatic: true })
+  await take(url('/votes/{vote_id}/rule', vote), { rule })
+    .then(() => take(url('/votes/{vote_id}/roll', vote), { as_of: day }))
+    .catch(() => undefined)
+  return vote.vote_id
 }
