@@ -60,6 +60,8 @@ def test_a_dispatcher_classifies_a_case_on_its_page_by_keyboard_alone(
     check(page)
     page.get_by_role("button", name="分类派遣").focus()
     page.keyboard.press("Enter")
+    # The form's script is fetched only now.
+    page.locator("form [aria-haspopup]:focus").wait_for()
     page.keyboard.press("Enter")
     page.get_by_role("combobox").press_sequentially("0202")
     page.keyboard.press("Enter")
