@@ -19,7 +19,9 @@ FOR_PROGRAMS = re.compile(
 
 def assert_plain(page: Page) -> None:
     """Fail if a Chinese page shows an id, a code or a formula. What is folded away does not count."""
-    assert FOR_PROGRAMS.findall(page.locator("body").inner_text()) == []
+    shown = page.locator("body").inner_text().splitlines()
+    wrong = [line for line in shown if FOR_PROGRAMS.search(line)]
+    assert not wrong, wrong
 
 
 def pick(page: Page, field: str, choice: str) -> None:

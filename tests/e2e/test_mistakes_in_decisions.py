@@ -11,7 +11,7 @@ from tests.e2e import deciding
 from tests.e2e.deciding import QUESTION
 from tests.e2e.district import Person, eventually
 from tests.e2e.neighbours import heads_of, signed_in
-from tests.e2e.test_kindergarten import COMMITTEE, COMMUNITY, GRID, WAIT_S, Neighbourhood, made, refused
+from tests.e2e.test_kindergarten import COMMITTEE, GRID, WAIT_S, Neighbourhood, made, refused
 from tests.support import clock
 
 pytestmark = pytest.mark.slow
@@ -50,7 +50,7 @@ def test_hands_that_were_mistyped_are_corrected_once_the_objection_is_upheld(peo
     committee, (resident,) = people.district.person(COMMITTEE), people.residents
     convening = {
         "rule": "CN-2026.residents",
-        "title": f"{COMMUNITY}居民会议",
+        "title": "段南沟居民会议",
         "venue": "社区活动室",
         "held_at": people.at(days=11),
         "counts": {"n": 500},
