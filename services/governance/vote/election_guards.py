@@ -26,7 +26,7 @@ def seats_valid(facts: GuardInput) -> None:
     if facts.subject is Subject.ELECTION:
         most = MOST_REPRESENTATIVES if facts.office is Office.REPRESENTATIVES else MOST_SEATS
         if facts.seats is None or not 1 <= facts.seats <= most:
-            raise TooManySeats(field="seats", at_most=most)
+            raise TooManySeats(field="seats", reason="out_of_range", at_most=most)
     elif facts.seats is not None:
         raise NoElection(field="seats")
 

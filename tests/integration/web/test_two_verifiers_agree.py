@@ -91,6 +91,16 @@ def test_an_untouched_bundle_agrees(recount: Recount, made: Callable[[], Object]
     assert agree(recount, made()) == set()
 
 
+def test_both_fill_the_forty_seats_of_representatives_and_find_one_too_many(recount: Recount) -> None:
+    codes = tuple(f"c{number:02}" for number in range(1, 46))
+    ballots = [codes[:40]] * 7 + [codes[5:]] * 4
+    content = a_bundle(an_election(*ballots, candidates=codes, seats=40, eligible=12))
+    assert sorted(content["outcome"]["elected"]) == list(codes[:40])
+    assert agree(recount, content) == set()
+    content["outcome"]["elected"].append(codes[-1])
+    assert agree(recount, signed_again(content)) == {"outcome"}
+
+
 @pytest.mark.parametrize("signed", [False, True], ids=["unsigned", "signed"])
 @pytest.mark.parametrize("name", CHANGES)
 def test_both_find_a_change(recount: Recount, name: str, *, signed: bool) -> None:
