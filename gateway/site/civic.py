@@ -19,9 +19,10 @@ from contracts.governance.queries import (
     ListTopics,
     ListVotes,
 )
-from contracts.governance.views.courtyard import ConsultationView, SmallHearingView
+from contracts.governance.views.courtyard import ConcernedPlace, ConsultationView, SmallHearingView
 from contracts.rpc import Query
 from gateway.app_services import send_query
+from gateway.concerned import with_concerned
 from gateway.site import results
 from gateway.site.pages import page
 from gateway.site.words import Words
@@ -77,8 +78,11 @@ def small_hearing(words: Words, small_hearing_id: UUID) -> dict[str, Any]:
 
 
 def _courtyard(words: Words, kind: str, found: ConsultationView | SmallHearingView) -> dict[str, Any]:
-    names = (each.name_zh if words.is_chinese else each.name_en for each in found.places)
-    return {"kind": kind, "found": found, "concerned": " / ".join(names)}
+    return {"kind": kind, "found": found, "concerned": _names_of(words, found.places)}
+
+
+def _names_of(words: Words, places: tuple[ConcernedPlace, ...]) -> str:
+    return " / ".join(each.name_zh if words.is_chinese else each.name_en for each in places)
 
 
 @page("/hearings/<uuid:hearing_id>", "hearing.html")
@@ -98,13 +102,15 @@ def assembly(words: Words, assembly_id: UUID) -> dict[str, Any]:
 @page("/votes/<uuid:vote_id>", "vote.html")
 def vote(words: Words, vote_id: UUID) -> dict[str, Any]:
     """Show a vote with its result and the work that followed."""
-    found = send_query(GetVote(vote_id=vote_id))
+    found = with_concerned(send_query(GetVote(vote_id=vote_id)))
     return {
         "found": found,
         "doubt": _subject_warning(words, found.doubted_subjects),
         "elected": results.verdict_of_election(words, found),
         "sentences": results.sentences(words, found),
         "lines": results.lines(words, found),
+        "replaced": results.replaced(words, found),
+        "concerned": _names_of(words, found.concerned),
     }
 
 

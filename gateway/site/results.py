@@ -1,11 +1,14 @@
 """The result of a vote in words: "同意8户，占参加投票的72.7%，未达四分之三"."""
 
 import re
+from datetime import datetime
 from fractions import Fraction
 from typing import NamedTuple
 
+from msgspec.structs import replace
+
 from contracts.governance.views.rules import Judged
-from contracts.governance.views.votes import VoteView
+from contracts.governance.views.votes import EarlierCount, VoteView
 from contracts.vocabulary import RollKind
 from gateway.site.words import Words
 
@@ -27,6 +30,36 @@ class Line(NamedTuple):
     ballots: int
     area_hundredths_m2: int
     mark: str
+
+
+class Replaced(NamedTuple):
+    """A count that a correction has replaced, in one sentence."""
+
+    at: datetime
+    reason: str | None
+    sentence: str
+
+
+def replaced(words: Words, vote: VoteView) -> list[Replaced]:
+    """Return the earlier counts of a vote, oldest first."""
+    return [
+        Replaced(each.decided_at or each.count.counted_at, each.reason, _earlier(words, vote, each.count))
+        for each in vote.corrections
+        if each.count is not None
+    ]
+
+
+def _earlier(words: Words, vote: VoteView, count: EarlierCount) -> str:
+    if count.totals is None or count.outcome is None:
+        return words("changed_by_nobody")
+    then = replace(vote, totals=count.totals, outcome=count.outcome, elected=count.elected)
+    verdict = "invalid" if not count.outcome.valid else "passed" if count.outcome.passed else "rejected"
+    ballots = (words("ballots_for", name=each.name, number=each.ballots) for each in lines(words, then))
+    return words(
+        "count_before",
+        ballots=("，" if words.is_chinese else ", ").join(ballots),
+        verdict=verdict_of_election(words, then) or words(verdict),
+    )
 
 
 def sentences(words: Words, vote: VoteView) -> list[str]:

@@ -125,6 +125,12 @@ elected: { zh: "当选", en: "Elected" }
 elected_are: { zh: "{names}当选", en: "Elected: {names}" }
 nobody_elected: { zh: "无人当选", en: "Nobody was elected" }
 tied: { zh: "票数相同，须再次投票", en: "Tied; another vote decides" }
+spoiled: { zh: "废票", en: "Invalid" }
+result_is_void: { zh: "本次表决已宣告无效，以下计票结果不生效。", en: "This vote was declared void. The count below has no effect." }
+corrections: { zh: "更正记录", en: "Corrections" }
+ballots_for: { zh: "{name}{number}票", en: "{name} {number}" }
+count_before: { zh: "更正前：{ballots}；{verdict}。", en: "Before the correction: {ballots}. {verdict}." }
+changed_by_nobody: { zh: "选票有过改动，但没有人作出决定。", en: "Ballots were changed although nobody decided so." }
 rule: { zh: "规则", en: "Rule" }
 closes: { zh: "截止", en: "Closes" }
 opens: { zh: "开始", en: "Opens" }

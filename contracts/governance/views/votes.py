@@ -7,6 +7,7 @@ from uuid import UUID
 import msgspec
 
 from contracts.governance.views.actions import DecisionAction
+from contracts.governance.views.courtyard import ConcernedPlace
 from contracts.governance.views.elections import CandidateView, Elected, Office, OwnMandate, RunOff
 from contracts.governance.views.rules import DecisionRule, Outcome, Subject
 from contracts.vocabulary import RollKind
@@ -215,8 +216,8 @@ class VoteView(VoteSummary, frozen=True, kw_only=True):
     For an election, `elected` is the outcome and `run_off` is the run-off that follows from it.
     `roll_objections_until` is the deadline for objections to the published roll. `doubted_subjects` lists the
     subjects that the wording of the question suggests, although the committee has named a different subject
-    or none. `places` are the parts of `place` that vote, if not all of it does. An `automatic` vote is
-    counted and published without a further command.
+    or none. `places` are the parts of `place` that vote, if not all of it does; the gateway names them in
+    `concerned`. An `automatic` vote is counted and published without a further command.
     """
 
     text: str
@@ -246,7 +247,16 @@ class VoteView(VoteSummary, frozen=True, kw_only=True):
     doubted_subjects: tuple[str, ...] = ()
     roll_objections_until: datetime | None = None
     places: tuple[str, ...] = ()
+    concerned: tuple[ConcernedPlace, ...] = ()
     automatic: bool = False
+
+
+class PreliminaryResult(msgspec.Struct, frozen=True, kw_only=True):
+    """A count that has ended and is not published yet."""
+
+    totals: Totals
+    outcome: Outcome
+    elected: Elected | None
 
 
 class VoteActions(msgspec.Struct, frozen=True, kw_only=True):
@@ -259,6 +269,7 @@ class VoteActions(msgspec.Struct, frozen=True, kw_only=True):
     version: int
     next: str | None
     actions: tuple[DecisionAction, ...]
+    preliminary: PreliminaryResult | None = None
 
 
 class VotePage(msgspec.Struct, frozen=True, kw_only=True):

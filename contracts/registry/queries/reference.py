@@ -57,6 +57,13 @@ class FindGrid(RegistryQuery[GridFound]):
     building: Code | None = None
 
 
+class NamePlaces(RegistryQuery[tuple[PlacePath, ...]]):
+    """The full names of places, for anybody. Unknown codes are left out."""
+
+    method: ClassVar[str] = "name_places"
+    codes: tuple[Code, ...]
+
+
 class LocatePlaces(RegistryQuery[tuple[PlacePath, ...]]):
     """Where places lie in the tree; without codes, the caller's home. Unknown codes are left out."""
 

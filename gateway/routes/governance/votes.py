@@ -6,6 +6,7 @@ from contracts.governance.commands import votes
 from contracts.governance.queries import GetVote, ListVoteActions, ListVotes, ListVotesForCaller
 from contracts.vocabulary import Role
 from gateway.auth.access import COMMITTEE, PUBLIC, RESIDENT, only
+from gateway.concerned import with_concerned
 from gateway.routes.common import WORDS
 from gateway.routes.open_data import Row, csv_route
 from gateway.routing.routes import Routes
@@ -51,7 +52,7 @@ routes.query("/me/votes", ListVotesForCaller, RESIDENT, problems=("malformed_cur
 csv_route(
     routes, "/votes/csv", ListVotes, (*_SAME, *_COUNTED, *_OPTIONS, *_DECIDED), name="votes", row=_csv_row
 )
-routes.query(VOTE, GetVote, PUBLIC, problems=("not_found",))
+routes.query(VOTE, GetVote, PUBLIC, finish=with_concerned, problems=("not_found",))
 routes.query(f"{VOTE}/actions", ListVoteActions, _LEADERS, problems=("not_found",))
 _CONTENT = (*WORDS, "rule_unfit", "unknown_place", "unknown_subject", "not_repeatable", "no_run_off")
 _DRAFT = {

@@ -28,6 +28,7 @@ from contracts.governance.views.votes import (
     About,
     Entitlements,
     Objections,
+    PreliminaryResult,
     RollView,
     VoteActions,
     VoteItem,
@@ -130,7 +131,18 @@ def vote_actions(database: Database, principal: Principal, query: ListVoteAction
         version=vote.version,
         next=next_step(vote, context),
         actions=actions_of(vote, context, principal, now=now),
+        preliminary=_preliminary(vote, principal),
     )
+
+
+def _preliminary(vote: Vote, principal: Principal) -> PreliminaryResult | None:
+    """Return a result that is not published yet to the vote's own committee and to the guidance centre."""
+    at_home = principal.has(Role.COMMITTEE) and principal.scope.get("community") == vote.community
+    if vote.state is not State.PRELIMINARY or not (at_home or principal.has(Role.DISPATCHER)):
+        return None
+    assert vote.totals is not None, "it has been counted"
+    assert vote.outcome is not None, "it has been counted"
+    return PreliminaryResult(totals=vote.totals, outcome=vote.outcome, elected=vote.elected)
 
 
 def _topic_of(connection: sa.Connection, vote: Vote) -> Topic | None:
@@ -183,8 +195,7 @@ def _require_vote(connection: sa.Connection, vote_id: UUID) -> Vote:
 
 
 def _vote_view(connection: sa.Connection, vote: Vote) -> VoteView:
-    # What was counted is told once it is published, and never of a vote that is void before that.
-    shown = vote.published_at is not None or vote.state is State.FAILED_QUORUM
+    shown = vote.result_is_public
     items = work_reads.for_decisions(connection, [vote.id])
     roll = None if vote.roll_id is None else reads.roll(connection, vote.roll_id)
     return VoteView(

@@ -22,13 +22,14 @@ from services.governance.vote.repository import Votes
 from services.governance.vote.results import ObjectionCounts
 from services.governance.vote.vote import Vote
 
-_SUMMARIES = """
+_IS_PUBLIC = "published_at IS NOT NULL OR state IN ('failed_quorum', 'voided')"
+_SUMMARIES = f"""
 SELECT id AS vote_id, place, community, subject, roll_kind, mode, title, state, rule ->> 'code' AS rule,
        drafted_at, opens_at, closes_at, published_at,
-       CASE WHEN published_at IS NOT NULL OR state = 'failed_quorum' THEN totals END AS totals,
-       CASE WHEN published_at IS NOT NULL OR state = 'failed_quorum' THEN outcome END AS outcome
+       CASE WHEN {_IS_PUBLIC} THEN totals END AS totals,
+       CASE WHEN {_IS_PUBLIC} THEN outcome END AS outcome
 FROM vote
-"""
+"""  # noqa: S608 - nothing that is given is written into it
 _PAGE = f"{_SUMMARIES} WHERE (%(state)s::text IS NULL OR state = %(state)s) AND {page_clause('drafted_at')}"
 _PAGE_FOR = f"""
 {_SUMMARIES} WHERE (community = %(home)s::text OR roll_id = ANY(ARRAY(

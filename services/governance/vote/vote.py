@@ -87,6 +87,12 @@ class Vote(msgspec.Struct, frozen=True, kw_only=True):
         """Whether the vote is an election, so that its options are candidates."""
         return self.subject in ELECTING
 
+    @property
+    def result_is_public(self) -> bool:
+        """Whether anybody may read the count. Voiding cannot hide a result that the committee knows."""
+        is_over = self.state in (State.FAILED_QUORUM, State.VOIDED)
+        return self.published_at is not None or (is_over and self.counted_at is not None)
+
 
 class ObjectionStatus(NamedTuple):
     """The number of unanswered objections to a roll or result, and when the last was upheld."""

@@ -6,9 +6,9 @@ from sqlalchemy import Connection
 
 from chassis.data.engine import Database
 from chassis.principal import Principal
-from chassis.processing.queries import answer
+from chassis.processing.queries import answer, answer_anyone
 from contracts.registry.events import Tier
-from contracts.registry.queries.reference import FindGrid, LocatePlaces
+from contracts.registry.queries.reference import FindGrid, LocatePlaces, NamePlaces
 from contracts.registry.views.reference import GridFound, PlacePath
 from contracts.vocabulary import Building, ChosenPlace, Point, Role
 from services.distance import distance_m
@@ -46,6 +46,12 @@ def locate_places(database: Database, principal: Principal, query: LocatePlaces)
     with database.reading() as connection:
         codes = query.codes or repository.households_of(connection, principal.account)
         return tuple(filter(None, (_path_of(connection, code) for code in codes)))
+
+
+def name_places(database: Database, query: NamePlaces) -> tuple[PlacePath, ...]:
+    """Return places with their full names."""
+    with database.reading() as connection:
+        return tuple(filter(None, (_path_of(connection, code) for code in query.codes)))
 
 
 def _path_of(connection: Connection, code: str) -> PlacePath | None:
@@ -104,4 +110,8 @@ def _position(place: Place) -> Point | None:
     return Point(longitude_deg=place.longitude_deg, latitude_deg=place.latitude_deg)
 
 
-QUERIES = (answer(FindGrid, find_grid), answer(LocatePlaces, locate_places))
+QUERIES = (
+    answer(FindGrid, find_grid),
+    answer(LocatePlaces, locate_places),
+    answer_anyone(NamePlaces, name_places),
+)

@@ -9,7 +9,9 @@ from msgspec.structs import replace
 from contracts.governance.queries import GetVote
 from contracts.governance.views.elections import CandidateView, NominatedBy
 from contracts.governance.views.rules import Counts
-from contracts.governance.views.votes import Totals
+from contracts.governance.views.votes import EarlierCount, Totals, VoteCorrection
+from contracts.registry.queries.reference import NamePlaces
+from contracts.registry.views.reference import PlacePath
 from contracts.vocabulary import RollKind
 from services.governance.rule.deciding import decide
 from services.governance.rule.rules import RULES
@@ -92,3 +94,25 @@ def test_an_election_names_its_candidates_and_who_was_elected(cell, ballots, sea
     )
     assert [each for each in said if escape(each, quote=False) not in text] == []
     assert not re.search(r"\bc\d\b|2p|面积", text)
+
+
+def test_a_corrected_result_says_what_it_replaced(cell):
+    count = EarlierCount(
+        counted_at=_VIEW.drafted_at,
+        totals=replace(_VIEW.totals, options={"yes": 8, "no": 8, "abstain": 0}),
+        outcome=decide(RULE["CN-2026.residents"], Counts(n=30, p=16, y=8)),
+    )
+    text = shown(cell, corrections=(VoteCorrection(reason="一张纸质选票录错", count=count),))
+    assert "一张纸质选票录错 更正前：赞成8票，反对8票，弃权0票；未通过。" in text
+
+
+def test_the_count_of_a_void_vote_is_said_to_have_no_effect(cell):
+    text = shown(cell, state="voided", void_reason="名册有误")
+    assert "以下计票结果不生效" in text
+    assert "名册有误" in text
+
+
+def test_the_staircase_that_votes_is_named(cell):
+    doorway = PlacePath(code="d1", tier="doorway", name_zh="3号楼1单元", name_en="", grid=None, within=())
+    cell.rpc.tell("registry", NamePlaces.method, (doorway,))
+    assert "范围 3号楼1单元" in shown(cell, places=("d1",))

@@ -4,7 +4,7 @@ from typing import Any
 
 from contracts.governance import queries
 from contracts.governance.commands import courtyard
-from contracts.registry.queries.reference import LocatePlaces
+from contracts.registry.queries.reference import LocatePlaces, NamePlaces
 from contracts.registry.views.reference import PlacePath
 from tests.contract.samples.civic import ACTION
 from tests.contract.samples.common import COMMAND, LATER, an_id
@@ -31,6 +31,7 @@ COMMANDS = (
 )
 QUERIES = (
     LocatePlaces(codes=("c01-g03",)),
+    NamePlaces(codes=("c01-g03",)),
     queries.ListConsultations(community="c01", cursor="abc", limit=5),
     queries.GetConsultation(consultation_id=CONSULTATION),
     queries.ListConsultationAnswers(consultation_id=CONSULTATION),

@@ -11,7 +11,13 @@ from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.refusal import Invalid
 from contracts.governance.commands import votes as asks
-from contracts.governance.queries import ListEntitlements, ListOwnVotes, ListVotes, ListVotesForCaller
+from contracts.governance.queries import (
+    ListEntitlements,
+    ListOwnVotes,
+    ListVoteActions,
+    ListVotes,
+    ListVotesForCaller,
+)
 from contracts.governance.views.topics import TopicState
 from contracts.governance.views.votes import BallotMode
 from contracts.vocabulary import RollKind
@@ -36,6 +42,7 @@ from tests.support.voting import (
     view,
 )
 from tests.unit.governance.a_vote import (
+    COMMITTEE,
     DAY,
     ROLL,
     VOTE,
@@ -305,6 +312,27 @@ def test_the_committee_takes_back_its_vote_until_it_opens_and_then_the_centre_al
     ask(database, drafting(vote_id=an_id("another")))
     withdrawal = asks.VoidVote(command_id=an_id("void"), vote_id=an_id("another"), reason=REASON)
     assert ask(database, withdrawal)[0]["state"] == "voided"
+
+
+def test_a_count_is_seen_by_its_committee_at_once_and_by_all_if_it_is_voided(database: Database) -> None:
+    def seen_by(who):
+        return queries.vote_actions(database, who, ListVoteActions(vote_id=VOTE)).preliminary
+
+    open_vote(database)
+    for number in range(9):
+        cast(database, number, "no")
+    pass_time(database, 2 * DAY)
+    timers.run_all(database)
+    step(database, asks.BeginCount)
+    assert seen_by(COMMITTEE) is None
+    step(database, asks.FinishCount)
+    assert seen_by(COMMITTEE).totals.options["no"] == 9
+    assert seen_by(msgspec.structs.replace(COMMITTEE, scope={"community": "c99"})) is None
+    assert view(database).totals is None
+    step(database, asks.VoidVote, by=DISPATCHER, reason=REASON)
+    assert view(database).totals.options["no"] == 9
+    (listed,) = queries.list_votes(database, ListVotes()).items
+    assert listed.outcome.passed is False
 
 
 def test_a_vote_that_cannot_be_closed_keeps_no_other_from_its_time(database: Database) -> None:

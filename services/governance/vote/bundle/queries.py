@@ -14,7 +14,6 @@ from services.governance.authority import account_of
 from services.governance.vote import reads
 from services.governance.vote.bundle import repository
 from services.governance.vote.errors import UnknownVote
-from services.governance.vote.lifecycle import State
 from services.governance.vote.vote import Vote
 
 _EVERYWHERE = (Role.DISPATCHER, Role.INSPECTOR)
@@ -46,8 +45,7 @@ def _authorized_view(
         connection, context.required(), vote
     ):
         raise Forbidden("only its electors can see the ballots of an open vote")
-    published = vote.published_at is not None or vote.state is State.FAILED_QUORUM
-    found = repository.view(connection, vote.id, query.audience) if published else None
+    found = repository.view(connection, vote.id, query.audience) if vote.result_is_public else None
     if found is None:
         raise NotFound("there is no bundle yet")
     return found
