@@ -3,13 +3,14 @@
 import secrets
 from collections.abc import Iterator
 from datetime import datetime, timedelta
+from pathlib import Path
 from typing import Any
 from uuid import uuid4
 
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
-from tests.e2e.committee import assert_plain, begin
+from tests.e2e.committee import assert_plain, begin, printed
 from tests.e2e.conftest import SitDown
 from tests.e2e.desk import check
 from tests.e2e.district import Person
@@ -55,7 +56,19 @@ def cast_all(voters: list[Person], vote: str, choice: str) -> None:
                 made(voter, f"{vote}/ballots", {**ballot, "entitlement_id": each["entitlement_id"]})
 
 
-def test_a_director_holds_an_election_by_names_alone(people: Neighbourhood, sit_down: SitDown) -> None:
+def record_mandate(window: Page, giver: str, holder: str, file: Path) -> None:
+    window.get_by_role("button", name=TITLE).click()
+    pick(window, "委托人", giver)
+    pick(window, "受托人", holder)
+    assert holder in printed(window, "打印委托书", file)
+    window.get_by_role("button", name="登记委托").click()
+    window.get_by_text(f"{giver}委托{holder}").wait_for()
+    check(window)
+
+
+def test_a_director_holds_an_election_by_names_alone(
+    people: Neighbourhood, sit_down: SitDown, tmp_path: Path
+) -> None:
     *candidates, giver, holder = heads_without_namesakes()[:6]
     page = sit_down(COMMITTEE, "/desk/decisions")
     page.on("dialog", lambda dialog: dialog.accept())
@@ -84,15 +97,10 @@ def test_a_director_holds_an_election_by_names_alone(people: Neighbourhood, sit_
     standing.get_by_role("listitem").filter(has_text=candidates[-1]).get_by_role("button").click()
     expect(standing.get_by_role("listitem")).to_have_count(3)
 
-    window = sit_down(CLERK, "/desk/papers")
-    window.get_by_role("button", name=TITLE).click()
-    pick(window, "委托人", giver)
-    pick(window, "受托人", holder)
-    window.get_by_role("button", name="登记委托").click()
-    window.get_by_text(f"{giver}委托{holder}").wait_for()
-    check(window)
-
+    record_mandate(sit_down(CLERK, "/desk/papers"), giver, holder, tmp_path / "mandate.pdf")
     announced = people.committee.get(vote).json()
+    assert announced["opens_at"].startswith(announced["roll"]["as_of"])
+    assert candidates[1] in printed(page, "打印选票", tmp_path / "ballot.pdf")
     people.pass_days(days_until(people, announced["opens_at"]) + 0.01)
     state_when(people, vote, "open")
     first, second, _ = announced["options"]
@@ -107,6 +115,7 @@ def test_a_director_holds_an_election_by_names_alone(people: Neighbourhood, sit_
     expect(members).to_contain_text(candidates[0])
     check(page)
     assert_plain(page)
+    assert f"{candidates[0]}当选" in printed(page, "打印结果", tmp_path / "result.pdf")
 
     page.get_by_role("button", name="发起另行选举").click()
     page.get_by_role("heading", name=f"{TITLE}（另行选举）").wait_for()

@@ -109,5 +109,11 @@ def test_the_owners_of_a_staircase_decide_on_a_lift(
     page.get_by_role("region", name="下一步").get_by_text("已通过").wait_for()
     assert people.committee.get(vote).json()["totals"]["options"]["yes"] == roll["count"]
     assert_plain(page)
+    said = f"同意{roll['count']}人，占参加投票的100.0%，达到四分之三。"
+    result = printed(page, "打印结果", tmp_path / "result.pdf")
+    assert all(
+        each in result for each in (said, "1单元", "更正前", "有业主反映选票录错了。", "社区居民委员会")
+    )
     page.goto(f"{people.district.base}/public{vote}")
     assert_plain(page)
+    expect(page.locator("main")).to_contain_text(said)

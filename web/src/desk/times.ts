@@ -10,7 +10,7 @@ const UNITS = [
 ] as const
 
 const language = (): string => (inChinese() ? 'zh-CN' : 'en')
-const shown = (at: string, how: Intl.DateTimeFormatOptions): string =>
+const shown = (at: string | number, how: Intl.DateTimeFormatOptions): string =>
   new Intl.DateTimeFormat(language(), { timeZone: DISTRICT, ...how }).format(new Date(at))
 
 /** `3天`, `2 hours`: how long something takes, or took. */
@@ -27,6 +27,7 @@ const yearOf = (at: string | number): string =>
 /** A day of the district; with its year unless that is the present one. */
 export const date = (at: string): string =>
   shown(at, { month: 'long', day: 'numeric', ...(yearOf(at) !== yearOf(now()) && { year: 'numeric' }) })
+export const fullDate = (at: string | number): string => shown(at, { dateStyle: 'long' })
 export const weekday = (at: string): string => shown(at, { weekday: 'short' })
 export const exactly = (at: string): string =>
   shown(at, { hour: '2-digit', minute: '2-digit', second: '2-digit', hourCycle: 'h23' })

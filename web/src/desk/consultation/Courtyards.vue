@@ -29,7 +29,7 @@ watchEffect(() => void (chosen.value && !isNew.value && !matter.value && reading
 </script>
 
 <template>
-  <Panes :class="{ unprinted: matter }" :title="shared.title" :chosen="!!chosen" @back="choose('')">
+  <Panes :title="shared.title" :chosen="!!chosen" @back="choose('')">
     <template #list>
       <div class="tools">
         <button type="button" class="button" @click="choose('ask')">{{ t.ask }}</button>

@@ -1,12 +1,13 @@
 <script setup lang="ts">
-import { computed, nextTick, ref } from 'vue'
+import { computed, ref } from 'vue'
 import type { ConsultationView, SmallHearingView } from '../../api/types'
+import Letterhead from '../../district/Letterhead.vue'
 import Door from '../../phone/courtyard/Door.vue'
 import Summary from '../../phone/courtyard/Summary.vue'
 import { t as shared } from '../../phone/courtyard/words'
-import { places } from '../../shell/session'
 import QrCode from '../../ui/QrCode.vue'
-import { nameOf } from '../../words/words'
+import Issuer from '../print/Issuer.vue'
+import PrintOut from '../print/PrintOut.vue'
 import Correct from './Correct.vue'
 import Record from './Record.vue'
 import { isConsultation } from '../../phone/courtyard/matters'
@@ -17,7 +18,6 @@ const props = defineProps<{ id: string; matter: ConsultationView | SmallHearingV
 const emit = defineEmits<{ changed: [] }>()
 type Step = 'record' | 'door' | 'correct' | 'end' | 'cancel'
 const step = ref<Step | ''>('')
-const isPoster = ref(false)
 const steps = computed(
   (): Partial<{ [Name in Step]: string }> =>
     ({
@@ -28,19 +28,15 @@ const steps = computed(
       cancelled: {},
     })[props.matter.state],
 )
-const path = computed(() => `/courtyard/${props.id}`)
 /** A passer-by reads the public page without signing in; only an answer needs an account. */
-const printed = computed(() => {
-  if (!isConsultation(props.matter)) return `/public/small-hearings/${props.id}`
-  return isPoster.value ? path.value : `/public/consultations/${props.id}`
-})
-const link = computed(() => location.origin + (isConsultation(props.matter) ? path.value : printed.value))
+const page = computed(() => `/public/${isConsultation(props.matter) ? 'consultations' : 'small-hearings'}/${props.id}`)
+const path = computed(() => (isConsultation(props.matter) ? `/courtyard/${props.id}` : page.value))
+const link = computed(() => location.origin + path.value)
+const sheets = computed(() => [
+  ...(['open', 'announced'].includes(props.matter.state) ? [{ label: t.printNotice, isPoster: true }] : []),
+  ...(props.matter.state === 'announced' ? [] : [{ label: t.printResult, isPoster: false }]),
+])
 
-async function printOut(poster: boolean) {
-  isPoster.value = poster
-  await nextTick()
-  print()
-}
 function finish() {
   step.value = ''
   emit('changed')
@@ -52,20 +48,20 @@ function finish() {
     <Summary :matter="matter" />
     <label class="field"><span class="label">{{ t.link }}</span><input class="input" readonly :value="link" @focus="($event.target as HTMLInputElement).select()"></label>
     <div class="buttons">
-      <button v-if="['open', 'announced'].includes(matter.state)" type="button" class="button" @click="printOut(true)">{{ t.printNotice }}</button>
-      <button v-if="matter.state !== 'announced'" type="button" class="button" @click="printOut(false)">{{ t.printResult }}</button>
+      <PrintOut v-for="{ label, isPoster } in sheets" :key="label" :label="label">
+        <section>
+          <Letterhead />
+          <Summary :matter="matter" :is-poster="isPoster" />
+          <p>{{ isPoster && isConsultation(matter) ? t.scan : t.follow }}</p>
+          <QrCode :to="isPoster ? path : page" />
+          <Issuer :community="matter.community" />
+        </section>
+      </PrintOut>
       <button v-for="(name, each) in steps" :key="each" type="button" class="button" :aria-expanded="step === each" @click="step = step === each ? '' : each">{{ name }}</button>
     </div>
     <Record v-if="step === 'record' && !isConsultation(matter)" :hearing="matter" @done="finish" />
     <Door v-else-if="step === 'door' && isConsultation(matter)" :consultation="matter" @entered="emit('changed')" />
     <Correct v-else-if="step === 'correct' || step === 'end' || step === 'cancel'" :key="step" :matter="matter" :step="step" @done="finish" />
-    <Teleport to="body">
-      <div class="courtyard-sheet">
-        <Summary :matter="matter" :is-poster="isPoster" />
-        <figure><QrCode :to="printed" /><figcaption>{{ isPoster && isConsultation(matter) ? t.scan : t.follow }}</figcaption></figure>
-        <p>{{ t.by(nameOf(places.find(({ code }) => code === matter.community))) }}</p>
-      </div>
-    </Teleport>
   </article>
 </template>
 
@@ -74,28 +70,5 @@ function finish() {
   display: flex;
   flex-wrap: wrap;
   gap: var(--gap-2);
-}
-.courtyard-sheet {
-  display: none;
-}
-@media print {
-  .courtyard-sheet {
-    display: block;
-    padding: 10mm;
-    font-size: 15pt;
-  }
-  figure {
-    margin: 10mm 0;
-    text-align: center;
-    break-inside: avoid;
-  }
-  svg {
-    display: block;
-    width: 55mm;
-    margin: 0 auto 6mm;
-  }
-  .courtyard-sheet > p {
-    text-align: right;
-  }
 }
 </style>

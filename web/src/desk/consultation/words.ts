@@ -27,7 +27,6 @@ const zh = {
   printResult: '打印结果',
   scan: '用手机扫码参加。不用手机的，请告诉网格员。',
   follow: '用手机扫码查看进展。',
-  by: (community: string): string => `${community}居民委员会`,
 }
 
 const en: typeof zh = {
@@ -57,7 +56,6 @@ const en: typeof zh = {
   printResult: 'Print the result',
   scan: 'Scan the code to take part. Without a phone, tell your grid worker.',
   follow: 'Scan the code to follow it.',
-  by: community => `Residents’ committee of ${community}`,
 }
 
 /** The texts of the committee’s forms for small matters. */

@@ -1,38 +1,45 @@
 <script setup lang="ts">
 import type { VoteView } from '../../api/types'
+import Letterhead from '../../district/Letterhead.vue'
+import Concerns from '../../result/Concerns.vue'
+import VoteResult from '../../result/VoteResult.vue'
+import type { Count } from '../../result/wording'
+import QrCode from '../../ui/QrCode.vue'
+import Issuer from '../print/Issuer.vue'
+import PrintOut from '../print/PrintOut.vue'
 import { t } from './words'
 
-/** What was counted, and the way to the public result, which says why in words. */
-defineProps<{ vote: VoteView }>()
+/** What was counted. Once it is public, it can be printed for the notice board. */
+defineProps<{ vote: VoteView; count: Count }>()
 </script>
 
 <template>
-  <section>
-    <h3>{{ !vote.outcome!.valid ? t.noQuorum : vote.elected ? t.electionResult : vote.outcome!.passed ? t.passed : t.notPassed }}</h3>
-    <dl v-if="vote.totals">
-      <div v-for="(number, option) in vote.totals.options" :key="option"><dt>{{ t.options[option] ?? vote.candidates.find(({ code }) => code === option)?.name ?? option }} <b v-if="vote.elected?.elected.includes(String(option))">{{ t.elected }}</b></dt><dd>{{ number }}</dd></div>
-    </dl>
-    <p><a :href="`/public/votes/${vote.vote_id}`" target="_blank">{{ t.publicResult }}</a></p>
+  <section class="stack" :aria-label="t.result">
+    <VoteResult :vote="vote" :count="count" />
+    <p v-if="!vote.outcome" class="soft">{{ t.notPublicYet }}</p>
+    <div v-else class="ways">
+      <PrintOut :label="t.printResult">
+        <section>
+          <Letterhead />
+          <h1>{{ t.resultOf(vote.title) }}</h1>
+          <p v-if="vote.text !== vote.title">{{ vote.text }}</p>
+          <Concerns :vote="vote" />
+          <VoteResult :vote="vote" :count="count" />
+          <p>{{ vote.state === 'published' ? t.mayObject(vote.rule_data!.publication_days) : t.scanResult }}</p>
+          <QrCode :to="`/public/votes/${vote.vote_id}`" />
+          <Issuer :community="vote.community" />
+        </section>
+      </PrintOut>
+      <a :href="`/public/votes/${vote.vote_id}`" target="_blank">{{ t.publicResult }}</a>
+    </div>
   </section>
 </template>
 
 <style scoped>
-h3 {
-  margin: 0 0 var(--gap-2);
-  font-size: var(--size-l);
-}
-dl {
+.ways {
   display: flex;
   flex-wrap: wrap;
-  gap: var(--gap-6);
-}
-dd {
-  margin: 0;
-  font-size: var(--size-xl);
-  font-weight: 700;
-  font-variant-numeric: tabular-nums;
-}
-dt {
-  color: var(--ink-soft);
+  align-items: center;
+  gap: var(--gap-4);
 }
 </style>

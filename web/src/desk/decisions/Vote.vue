@@ -3,6 +3,8 @@ import { computed, defineAsyncComponent, onScopeDispose, ref } from 'vue'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { DecisionAction } from '../../api/types'
+import Concerns from '../../result/Concerns.vue'
+import { countOf } from '../../result/wording'
 import { moment } from '../../words/time'
 import Listing from '../../ui/Listing.vue'
 import Actions from '../forms/Actions.vue'
@@ -33,21 +35,25 @@ const vote = found.answer
 const other = ref('')
 const isOver = computed(() => ['voided', 'failed_quorum'].includes(vote.value!.state))
 
+const count = computed(() => countOf(vote.value) ?? countOf(offered.answer.value?.preliminary))
 const action = computed(() => offered.answer.value?.actions.find(({ step }) => step === offered.answer.value!.next))
 /** The desk drafts questions alone: a draft that says more would lose it here. */
 const isOffered = ({ step, lacks, not_before }: DecisionAction) =>
   !lacks?.length &&
   (!not_before || step === 'correct_notice') &&
-  (step !== 'edit' || (vote.value!.subject === 'question' && !vote.value!.repeats && !vote.value!.places?.length))
+  (step !== 'edit' || (vote.value!.subject === 'question' && !vote.value!.repeats))
 const view = computed<View>(() => ({
   vote_id: props.voteId,
   version: offered.answer.value?.version,
   rules: action.value?.rules,
-  given: action.value && givenFor(action.value),
+  given: action.value && givenFor(action.value, vote.value),
 }))
+/** An edit replaces the whole draft, so it repeats what its form does not ask for. */
+const keptByEdit = computed(() => ({ places: vote.value!.places ?? [], automatic: !!vote.value!.automatic }))
 const others = computed<View>(() => ({
   ...view.value,
   given: givenToCorrect(other.value, vote.value!),
+  ...(other.value === 'edit' && { fixed: keptByEdit.value }),
   actions: offered.answer.value?.actions.filter(isOffered),
 }))
 /** A draft whose words leave its subject open is edited first, so that the committee names the subject. */
@@ -83,13 +89,15 @@ async function refresh() {
     <header>
       <p class="soft">{{ t.vote }} · {{ t.states[vote.state] }}</p>
       <h2>{{ vote.title }}</h2>
-      <p>{{ vote.text }}</p>
+      <p v-if="vote.text !== vote.title">{{ vote.text }}</p>
+      <Concerns :vote="vote" />
+      <p v-if="vote.void_reason && !count" class="fault">{{ vote.void_reason }}</p>
       <DoubtedSubjects v-if="vote.doubted_subjects?.length" :codes="vote.doubted_subjects" />
     </header>
     <div class="now">
       <template v-if="clarification">
         <p>{{ t.nameSubject }}</p>
-        <Next :action="clarification" form="edit" :view="{ ...view, given: givenToCorrect('edit', vote) }" @done="refresh" />
+        <Next :action="clarification" form="edit" :view="{ ...view, given: givenToCorrect('edit', vote), fixed: keptByEdit }" @done="refresh" />
       </template>
       <Next v-else-if="action && formOf(action.step)" :action="action" :form="action.step" :view="view" @done="refresh" />
       <section v-else-if="action?.step !== 'name_candidates'" class="next" :aria-label="t.next">
@@ -97,9 +105,9 @@ async function refresh() {
         <p v-if="until" class="day">{{ t.until(moment(until)) }}</p>
         <p v-if="vote.roll?.count && vote.opens_at" class="tally"><strong>{{ vote.participated }}</strong>/{{ vote.roll.count }} {{ t.participated }}</p>
       </section>
-      <Prints v-if="vote.roll?.count && !vote.outcome && !isOver" :vote="vote" />
+      <Prints v-if="vote.roll?.count && !count && !isOver" :vote="vote" />
       <Papers v-if="vote.participated" :vote-id="voteId" />
-      <Result v-if="vote.outcome" :vote="vote" />
+      <Result v-if="count" :vote="vote" :count="count" />
       <Election v-if="vote.subject !== 'question'" :vote="vote" :actions="offered.answer.value?.actions ?? []" @changed="refresh" />
       <Objections v-if="vote.objections.length" :vote="vote" :version="offered.answer.value?.version" @answered="refresh" />
       <details v-if="vote.roll?.count" @toggle="rollIsOpen = ($event.target as HTMLDetailsElement).open">

@@ -7,13 +7,17 @@ const DAYS_OPEN = 2
 const DATE = 10
 
 /** Return what the form of a step begins with: today, the only rule that fits, the first days that the law allows. */
-export function givenFor({ step, not_before, rules = [] }: DecisionAction): Answers {
+export function givenFor({ step, not_before, rules = [] }: DecisionAction, vote?: VoteView | null): Answers {
   const today = thisMinute().slice(0, DATE)
   if (step === 'record_study') return { studied_on: today }
   if (step === 'request_roll') return { as_of: today }
   if (step === 'bind_rule' && rules.length === 1) return { rule: rules[0]! }
   if (step !== 'give_notice') return {}
-  const first = Math.max(not_before ? Date.parse(not_before) : 0, now()) + DAY_MS
+  const earliest = Math.max(not_before ? Date.parse(not_before) : 0, now())
+  // The roll of an election is made for the day that was chosen for it.
+  const day = vote?.subject !== 'question' && vote?.roll?.as_of
+  if (day && `${day}T08:00` > minuteOf(earliest)) return { opens_at: `${day}T08:00`, closes_at: `${day}T18:00` }
+  const first = earliest + DAY_MS
   return {
     opens_at: `${minuteOf(first).slice(0, DATE)}T08:00`,
     closes_at: `${minuteOf(first + DAYS_OPEN * DAY_MS).slice(0, DATE)}T18:00`,

@@ -4,7 +4,9 @@ import { read } from '../../api/answers'
 import { attempt } from '../../api/attempt'
 import { url } from '../../api/routes'
 import type { VoteView } from '../../api/types'
+import Letterhead from '../../district/Letterhead.vue'
 import { hashOf } from '../papers/scans'
+import PrintOut from '../print/PrintOut.vue'
 import './election.css'
 import ElectorField from './ElectorField.vue'
 import type { Elector } from './electors'
@@ -69,9 +71,30 @@ const revoke = ({ account, name }: Elector) =>
         <ElectorField v-else :roll-id="vote.roll!.roll_id" :label="t.sides[side]" :reason="t.reasons.mandate" @pick="picked[side] = $event" />
       </template>
       <label class="asked">{{ t.scan }}<input ref="scan" type="file"></label>
-      <div><button class="button" :disabled="sending.busy">{{ t.give }}</button></div>
+      <div class="beside">
+        <button class="button" :disabled="sending.busy">{{ t.give }}</button>
+        <PrintOut :label="t.printMandate">
+          <section>
+            <Letterhead />
+            <h1>{{ t.mandateForm }}</h1>
+            <p>{{ t.mandateText(vote.title) }}</p>
+            <table>
+              <thead><tr><td /><th v-for="each in t.mandateColumns" :key="each">{{ each }}</th></tr></thead>
+              <tbody><tr v-for="side in SIDES" :key="side" class="signed"><th>{{ t.sides[side] }}</th><td>{{ picked[side]?.name }}</td><td>{{ picked[side]?.home }}</td><td /></tr></tbody>
+            </table>
+            <p>{{ t.mandateRules }}</p>
+          </section>
+        </PrintOut>
+      </div>
     </form>
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
     <ElectorField v-if="found.answer.value?.items.length" :roll-id="vote.roll!.roll_id" :label="t.revoke" @pick="revoke" />
   </section>
 </template>
+
+<style scoped>
+.signed td {
+  width: 28%;
+  height: 20mm;
+}
+</style>

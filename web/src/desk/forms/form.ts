@@ -43,7 +43,7 @@ export interface Field {
 export interface Form {
   path: string
   /** What the body always has. */
-  fixed?: Record<string, string | boolean>
+  fixed?: Record<string, string | boolean | string[]>
   fields: Field[]
 }
 
@@ -69,7 +69,7 @@ interface OfVote {
   /** What the form begins with. */
   given: Answers
   /** What the form does not ask, because it was chosen on the page. */
-  fixed: Record<string, string | boolean>
+  fixed: Record<string, string | boolean | string[]>
 }
 
 export type Answer = string | string[] | number | boolean | Point | WorkItem[] | null

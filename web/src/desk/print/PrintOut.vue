@@ -1,6 +1,8 @@
 <script setup lang="ts">
 import { computed, nextTick, onScopeDispose, watch } from 'vue'
 import { attempt } from '../../api/attempt'
+import { district, readDistrict } from '../../district/district'
+import { readNames } from '../queue/names'
 import { mounted } from './sheet'
 
 /** A button that prints its content on A4, after `prepare` has loaded what it needs. Each `section` begins a page. */
@@ -11,7 +13,8 @@ const loading = attempt()
 
 const printOut = () =>
   loading.run(async () => {
-    await props.prepare?.()
+    // The sheet is printed as soon as it is drawn, so its letterhead and its issuer have to be known by then.
+    await Promise.all([props.prepare?.(), readNames(), district.value ?? readDistrict()])
     mounted.value = own
     await nextTick()
     print()

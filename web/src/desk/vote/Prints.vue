@@ -2,9 +2,11 @@
 import { computed, shallowRef } from 'vue'
 import type { VoteView } from '../../api/types'
 import Letterhead from '../../district/Letterhead.vue'
+import Concerns from '../../result/Concerns.vue'
 import QrCode from '../../ui/QrCode.vue'
 import { wholeRoll, type OnRoll } from '../decisions/onRoll'
 import { optionName } from '../papers/choices'
+import Issuer from '../print/Issuer.vue'
 import PrintOut from '../print/PrintOut.vue'
 import { clock, date } from '../times'
 import { t } from './words'
@@ -25,12 +27,14 @@ const period = computed(() => t.period(when(props.vote.opens_at!), when(props.vo
       <section>
         <Letterhead />
         <h1>{{ t.noticeOf(vote.title) }}</h1>
-        <p>{{ vote.text }}</p>
+        <p v-if="vote.text !== vote.title">{{ vote.text }}</p>
+        <Concerns :vote="vote" />
         <p v-if="vote.candidates.length">{{ t.candidates(vote.candidates.filter(each => !each.withdrawn).map(each => each.name)) }}</p>
         <p>{{ period }}</p>
         <p>{{ t.onRoll(vote.roll!.count ?? 0) }} {{ isNamed ? t.isNamed : t.isSecret }}</p>
         <p>{{ t.howToVote }}</p>
         <QrCode :to="`/public/votes/${vote.vote_id}`" />
+        <Issuer :community="vote.community" />
       </section>
     </PrintOut>
     <PrintOut :label="t.printRoll" :prepare="readRoll">
@@ -49,7 +53,7 @@ const period = computed(() => t.period(when(props.vote.opens_at!), when(props.vo
         <Letterhead />
         <h1>{{ t.ballotOf(vote.title) }}</h1>
         <p v-if="each"><strong>{{ each.name }}</strong></p>
-        <p>{{ vote.text }}</p>
+        <p v-if="vote.text !== vote.title">{{ vote.text }}</p>
         <p>{{ t.tick(Math.max(1, vote.seats)) }}</p>
         <p v-for="(option, at) in vote.options" :key="option">{{ t.box(at + 1, optionName(vote, option)) }}</p>
         <p>{{ each ? t.signHere : t.doNotSign }}</p>

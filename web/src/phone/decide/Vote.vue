@@ -3,6 +3,9 @@ import { computed, onScopeDispose, shallowRef } from 'vue'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { EntitlementView } from '../../api/types'
+import Concerns from '../../result/Concerns.vue'
+import VoteResult from '../../result/VoteResult.vue'
+import { countOf } from '../../result/wording'
 import { id } from '../../shell/router'
 import { account, may, renewing } from '../../shell/session'
 import Listing from '../../ui/Listing.vue'
@@ -28,6 +31,7 @@ const hasCast = shallowRef(false)
 const vote = found.answer
 const isOpen = computed(() => ['open', 'extended'].includes(vote.value?.state ?? ''))
 const isPublished = computed(() => !!vote.value?.totals)
+const count = computed(() => countOf(vote.value))
 const isUnproven = computed(() => !!account.value?.shared_phone)
 const isKept = (entitlement: string): boolean => !!kept.value?.some(each => each.entitlement === entitlement)
 const coOwnerOf = (entitlement: string) =>
@@ -119,7 +123,10 @@ onScopeDispose(() => clearInterval(timer))
             <h2>{{ t.readAs(each.read_as!.map(option => t.options[option]).join()) }}</h2>
             <p>{{ t.misread }}</p>
           </section>
+          <VoteResult v-if="count" class="card" :vote="vote" :count="count" />
+          <p v-else-if="vote.void_reason" class="fault">{{ vote.void_reason }}</p>
           <p class="text">{{ vote.text }}</p>
+          <Concerns :vote="vote" />
           <DoubtedSubjects v-if="vote.doubted_subjects?.length" :codes="vote.doubted_subjects" />
           <Objection v-if="may('resident')" :vote="vote" />
           <a v-if="isPublished" class="button" :href="`/recount/${of}`">{{ t.seeAll }}</a>

@@ -1,0 +1,64 @@
+/** A vote's count in words. The public site says the same in `gateway/site/results.py`. */
+import type { PreliminaryResult, VoteView } from '../api/types'
+import { t } from './words'
+
+export type Count = PreliminaryResult
+type Vote = Pick<VoteView, 'candidates' | 'roll_kind'>
+
+export interface Line {
+  name: string
+  ballots: number
+  /** What became of a candidate. */
+  mark: string
+}
+
+/** A rule compares a part with its whole: `4Y_heads >= 3P_heads`. */
+const SHARE = /^(\d*)([pyPY])(_area|_heads)? (>=?) (\d*)\w+$/
+
+/** Return a count, or nothing if it is not known. */
+export const countOf = (of?: { [Part in keyof Count]?: Count[Part] | null } | null): Count | undefined =>
+  of?.totals && of.outcome ? { totals: of.totals, outcome: of.outcome, elected: of.elected ?? null } : undefined
+
+const nameIn = ({ candidates }: Vote, code: string): string =>
+  candidates.find(each => each.code === code)?.name ?? t.options[code] ?? code
+
+export function verdict(vote: Vote, { outcome, elected }: Count): string {
+  if (!outcome.valid) return t.noQuorum
+  if (elected) return t.electedAre(elected.elected.map(code => nameIn(vote, code)))
+  return outcome.passed ? t.passed : t.notPassed
+}
+
+/** Return one sentence for each share that the rule demands. */
+export function sentences({ roll_kind }: Vote, { outcome }: Count): string[] {
+  return outcome.inequalities.flatMap(({ inequality, left, right, holds }) => {
+    const [, below, letter, of, sign, above] = SHARE.exec(inequality) ?? []
+    if (!letter) return []
+    const [part, whole] = [left / Number(below || 1), right / Number(above || 1)]
+    const amount =
+      of === '_area'
+        ? t.area((part / 100).toFixed(2))
+        : t[roll_kind === 'households' ? 'households' : 'people'](String(part))
+    // Rounded down, or 74.96% would be "75.0%, less than three quarters".
+    const percent = (whole ? Math.floor((1000 * part) / whole) / 10 : 0).toFixed(1)
+    const fraction = `${above || 1}/${below || 1}`
+    const bar = t[sign === '>' ? 'above' : 'atLeast'](holds, t.shares[fraction] ?? fraction)
+    return t[letter.toLowerCase() === 'p' ? 'tookPart' : 'agreed'](amount, percent, bar)
+  })
+}
+
+/** Return the options with their ballots; of candidates, those with most come first. */
+export function lines(vote: Vote, { totals, elected }: Count): Line[] {
+  const markOf = (code: string): string => {
+    if (elected?.elected.includes(code)) return t.elected
+    if (elected?.tied.includes(code)) return t.tied
+    return vote.candidates.some(each => each.code === code && each.withdrawn) ? t.withdrawn : ''
+  }
+  const codes = vote.candidates.length ? Object.keys(totals.options) : Object.keys(t.options)
+  const found = codes.map(code => ({
+    name: nameIn(vote, code),
+    ballots: totals.options[code] ?? 0,
+    mark: markOf(code),
+  }))
+  if (vote.candidates.length) found.sort((one, other) => other.ballots - one.ballots)
+  return totals.invalid ? [...found, { name: t.spoiled, ballots: totals.invalid, mark: '' }] : found
+}
