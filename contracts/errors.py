@@ -530,6 +530,9 @@ CODES: dict[str, Problem] = {
     "floor_not_asked": Problem(409, "This person has not asked to speak", "该代表没有申请发言"),
     "other_side_waits": Problem(409, "It is the other side's turn to speak", "请先让另一方代表发言"),
     "minutes_missing": Problem(409, "The minutes are not written yet", "笔录还没有制作"),
+    "minutes_changed": Problem(
+        409, "The minutes have been changed; read them again before signing", "笔录已经修改，请重新看过再签署"
+    ),
     "signs_themselves": Problem(
         409,
         "This person has to sign with their own account; if they do not, record that with the reason",

@@ -79,6 +79,16 @@ state: { zh: "进度", en: "Progress" }
 present: { zh: "到会", en: "Present" }
 seats: { zh: "代表席位", en: "Seats" }
 registered: { zh: "报名", en: "Registered" }
+hearing_register_by: { zh: "报名截止", en: "Register by" }
+hearing_register: { zh: "用手机报名，也可到社区服务中心或居委会报名", en: "Register here, or in person at the service centre or the committee" }
+hearing_all_seated: { zh: "报名的人都是代表，没有抽签。", en: "Everybody who registered has a seat; there was no draw." }
+hearing_drawn: { zh: "代表由抽签确定，依据：{source}", en: "The panel is drawn by lot, using: {source}" }
+hearing_draw_if: { zh: "报名人数超过席位时才抽签，依据：{source}", en: "Lots are drawn only if more register than there are seats, using: {source}" }
+hearing_added: { zh: "签署笔录后补记", en: "Added after the minutes were signed" }
+hearing_answer_adopted: { zh: "采纳", en: "Adopted" }
+hearing_answer_partly: { zh: "部分采纳", en: "Partly adopted" }
+hearing_answer_no: { zh: "不采纳", en: "Not adopted" }
+hearing_signatures: { zh: "{signed}人签署，{refused}人拒签，{absent}人签署时不在场。", en: "{signed} signed, {refused} refused, {absent} had left." }
 opinions: { zh: "意见和答复", en: "Opinions and their answers" }
 opinion: { zh: "意见", en: "Opinion" }
 answer: { zh: "答复", en: "Answer" }

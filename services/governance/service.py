@@ -31,6 +31,7 @@ from services.governance.funds import queries as fund_queries
 from services.governance.hearing import handlers as hearing_handlers
 from services.governance.hearing import people_handlers
 from services.governance.hearing import queries as hearing_queries
+from services.governance.hearing import timers as hearing_timers
 from services.governance.meeting import handlers as meeting_handlers
 from services.governance.meeting import queries
 from services.governance.reference import handlers as reference_handlers
@@ -143,6 +144,11 @@ class GovernanceService:
     def run_votes(self) -> None:
         """Open, extend and close votes at their announced times."""
         vote_timers.run_all(self.database)
+
+    @when_due
+    def run_hearings(self) -> None:
+        """Seat the panels of automatic hearings and begin their check-in."""
+        hearing_timers.run_all(self.database)
 
     @every(seconds=60.0)
     def remind_of_counts(self) -> None:

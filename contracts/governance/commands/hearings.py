@@ -85,6 +85,25 @@ class NoticeHearing(HearingCommand):
     ]
 
 
+class AnnounceHearing(HearingCommand):
+    """发布听证公告: draft and announce a hearing on an admitted topic at once.
+
+    Registration opens now. If there is a seat for everybody who registers, all are seated without a draw.
+    Check-in begins on the day, the minutes are complete once all have signed, and the follow-up begins with
+    the outcome.
+    """
+
+    method: ClassVar[str] = "announce_hearing"
+    topic_id: UUID
+    title: _Title
+    seats: _Seats
+    speech_minutes: _SpeechMinutes = 5
+    held_at: datetime
+    venue: Annotated[str, words(2, 200)]
+    registration_until: datetime
+    draw_source: Annotated[str, words(2, 5_000, more=": the public value for a draw, should one be needed")]
+
+
 class MoveHearing(HearingCommand):
     """Advance a hearing to its next stage; none can be skipped.
 
@@ -97,9 +116,9 @@ class MoveHearing(HearingCommand):
 
 
 class RegisterForHearing(HearingRequest[RegistrationReceipt]):
-    """报名: register for a hearing, once; the code in the answer is needed to check in.
+    """报名: register for a hearing, once; the code in the answer can be used to check in.
 
-    A clerk registers others by `name`.
+    A clerk or the committee registers a resident by `person_id`, and anybody else by `name`.
     """
 
     method: ClassVar[str] = "register_for_hearing"
@@ -107,6 +126,7 @@ class RegisterForHearing(HearingRequest[RegistrationReceipt]):
     capacity: Capacity
     side: Side
     name: Annotated[str, limited(maxLength=64)] = ""
+    person_id: UUID | None = None
 
 
 class WithdrawRegistration(HearingCommand):
@@ -124,10 +144,18 @@ class LockSeats(HearingCommand):
 
 
 class CheckIn(HearingCommand):
-    """签到: check somebody in by the code of the registration, on the day of the hearing."""
+    """签到: check somebody in by `registration_id` or by `code`, on the day of the hearing."""
 
     method: ClassVar[str] = "check_in"
-    code: Annotated[str, limited(minLength=1, maxLength=16)]
+    code: Annotated[str, limited(minLength=1, maxLength=16)] = ""
+    registration_id: UUID | None = None
+
+
+class UndoCheckIn(HearingCommand):
+    """撤销签到: take back a check-in that was a mistake, before the hearing opens."""
+
+    method: ClassVar[str] = "undo_check_in"
+    registration_id: UUID
 
 
 class AskFloor(HearingCommand):
@@ -177,13 +205,19 @@ class SignMinutes(HearingCommand):
     """签署笔录: sign the minutes, or refuse to sign and give a reason; the refusal is recorded.
 
     A clerk signs on behalf of participants who registered at the service window, and can record any
-    participant's refusal.
+    participant's refusal, signature on paper, or absence. The last two can be replaced until the minutes are
+    complete.
     """
 
     method: ClassVar[str] = "sign_minutes"
     registration_id: UUID
     signs: bool
     reason: Annotated[str, words(2, 5_000, more=", where one is needed")] = ""
+    on_paper: Annotated[bool, described("For staff, with `signs`: the printed minutes were signed.")] = False
+    absent: Annotated[bool, described("For staff, without `signs`: the person is not there to sign.")] = False
+    minutes_sha256: Annotated[
+        str | None, described("Of the minutes that were read; refused if they have changed since.")
+    ] = None
 
 
 class AnswerOpinion(HearingCommand):

@@ -89,7 +89,7 @@ class SpeechView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class OpinionView(msgspec.Struct, frozen=True, kw_only=True):
-    """A panel member's opinion, and its answer."""
+    """A panel member's opinion, and its answer. `after_signing`: it was added after signing had begun."""
 
     opinion_id: UUID
     seat: int
@@ -97,6 +97,7 @@ class OpinionView(msgspec.Struct, frozen=True, kw_only=True):
     text: str
     answer: Answered | None
     reason: str | None
+    after_signing: bool = False
 
 
 class FollowUpNote(msgspec.Struct, frozen=True, kw_only=True):
@@ -137,7 +138,8 @@ class HearingSummary(msgspec.Struct, frozen=True, kw_only=True):
 class HearingView(HearingSummary, frozen=True, kw_only=True):
     """A hearing as it is published. Minutes appear once they are signed, the report once it is published.
 
-    `signed_at_window` counts those for whom a clerk signed, because they had registered at the window.
+    `signed_at_window` counts those whose signature staff recorded, and `absent_at_signing` those who had
+    left. `automatic`: it was begun by `announce_hearing`. `without_draw`: all who registered were seated.
     """
 
     speech_minutes: int
@@ -146,6 +148,9 @@ class HearingView(HearingSummary, frozen=True, kw_only=True):
     signed: int
     refused_to_sign: int
     signed_at_window: int = 0
+    absent_at_signing: int = 0
+    automatic: bool = False
+    without_draw: bool = False
     speeches: tuple[SpeechView, ...]
     opinions: tuple[OpinionView, ...]
     evidence: tuple[Evidence, ...]
@@ -207,7 +212,8 @@ class DrawnRegistration(msgspec.Struct, frozen=True, kw_only=True):
 class Draw(msgspec.Struct, frozen=True, kw_only=True):
     """Everything that is needed to repeat the draw; `seed` and `panel` are there once it was drawn.
 
-    `seed` is in hex; `panel` lists the registrations in the order of their seats.
+    `seed` is in hex; `panel` lists the registrations in the order of their seats. A `panel` without a
+    `seed` means that everybody was seated without a draw.
     """
 
     hearing_id: UUID
@@ -224,8 +230,8 @@ class Draw(msgspec.Struct, frozen=True, kw_only=True):
 class RegistrationView(msgspec.Struct, frozen=True, kw_only=True):
     """A registration for a hearing, as the registered person or the organisers see it.
 
-    Only the registered person sees `code`. Only the organisers see `name`. Both see `refusal`, the person's
-    reason for refusing to sign the minutes.
+    Only the registered person sees `code`. Only the organisers see `name`, or a resident's `person_id`. Both
+    see `refusal`, the person's reason for refusing to sign the minutes. `absent`: not there to sign them.
     """
 
     registration_id: UUID
@@ -237,10 +243,18 @@ class RegistrationView(msgspec.Struct, frozen=True, kw_only=True):
     refusal: str | None = None
     name: str | None
     code: str | None
+    person_id: UUID | None = None
+    on_paper: bool = False
+    absent: bool = False
 
 
 class Registrations(msgspec.Struct, frozen=True, kw_only=True):
-    """The registrations of one hearing that the caller may see."""
+    """The registrations of one hearing that the caller may see.
+
+    The organisers and those who were present get the `minutes` as soon as they are written.
+    """
 
     hearing_id: UUID
     items: tuple[RegistrationView, ...]
+    minutes: str | None = None
+    minutes_sha256: str | None = None

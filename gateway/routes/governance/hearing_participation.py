@@ -17,7 +17,7 @@ routes.query(f"{HEARING}/registrations", ListRegistrations, _EVERYONE, problems=
 routes.command(
     f"{HEARING}/registrations",
     hearings.RegisterForHearing,
-    only(Role.RESIDENT, Role.CLERK),
+    _EVERYONE,
     makes="registration",
     status=201,
     problems=(*STEP, *WORDS, "registration_over", "registered_before"),
@@ -26,7 +26,7 @@ routes.command(
 routes.command(
     f"{HEARING}/registrations/<uuid:registration_id>/withdrawal",
     hearings.WithdrawRegistration,
-    only(Role.RESIDENT, Role.CLERK),
+    _EVERYONE,
     problems=(*STEP, "registration_over"),
 )
 routes.command(
@@ -35,6 +35,9 @@ routes.command(
     ORGANISERS,
     problems=(*STEP, "too_early"),
     example={"code": "K7QX2MRA"},
+)
+routes.command(
+    f"{HEARING}/check-ins/withdrawal", hearings.UndoCheckIn, ORGANISERS, problems=STEP, example=_REGISTRATION
 )
 routes.command(
     f"{HEARING}/floor/requests",
@@ -76,6 +79,14 @@ routes.command(
     f"{HEARING}/signatures",
     hearings.SignMinutes,
     _EVERYONE,
-    problems=(*STEP, *WORDS, "not_present", "signs_themselves", "minutes_missing", "signed_before"),
+    problems=(
+        *STEP,
+        *WORDS,
+        "not_present",
+        "signs_themselves",
+        "minutes_missing",
+        "minutes_changed",
+        "signed_before",
+    ),
     example={**_REGISTRATION, "signs": False, "reason": "笔录未写明本人关于消防通道的意见。"},
 )

@@ -35,6 +35,17 @@ _COLUMNS = (
     "venue",
     "registration_until",
 )
+_DRAFT = {
+    "topic_id": "0b9f7f0e-6f0e-5b0c-8f3e-0d6a1f0f7c11",
+    "title": "阳光小区兴办幼儿园听证会",
+    "seats": 40,
+}
+_NOTICE = {
+    "held_at": "2026-03-20T09:00:00+08:00",
+    "venue": "社区活动室",
+    "registration_until": "2026-03-16T18:00:00+08:00",
+    "draw_source": "2026年3月17日公布的福利彩票双色球开奖号码",
+}
 
 routes.query("/hearings", ListHearings, PUBLIC, problems=("malformed_cursor",))
 csv_route(routes, "/hearings/csv", ListHearings, _COLUMNS, name="hearings")
@@ -50,11 +61,17 @@ routes.command(
     status=201,
     location="/hearings/{hearing_id}",
     problems=(*STEP, *WORDS, "conflict"),
-    example={
-        "topic_id": "0b9f7f0e-6f0e-5b0c-8f3e-0d6a1f0f7c11",
-        "title": "阳光小区兴办幼儿园听证会",
-        "seats": 40,
-    },
+    example=_DRAFT,
+)
+routes.command(
+    "/hearings/announcements",
+    hearings.AnnounceHearing,
+    COMMITTEE,
+    makes="hearing",
+    status=201,
+    location="/hearings/{hearing_id}",
+    problems=(*STEP, *WORDS, "conflict", "notice_too_short"),
+    example={**_DRAFT, **_NOTICE},
 )
 routes.command(
     f"{HEARING}/draft",
@@ -68,12 +85,7 @@ routes.command(
     hearings.NoticeHearing,
     COMMITTEE,
     problems=(*STEP, *WORDS, "notice_too_short"),
-    example={
-        "held_at": "2026-03-20T09:00:00+08:00",
-        "venue": "社区活动室",
-        "registration_until": "2026-03-16T18:00:00+08:00",
-        "draw_source": "2026年3月17日公布的福利彩票双色球开奖号码",
-    },
+    example=_NOTICE,
 )
 routes.command(
     f"{HEARING}/steps",

@@ -43,6 +43,7 @@ _OF_ONE_PERSON = frozenset(
         Step.REGISTER,
         Step.WITHDRAW,
         Step.CHECK_IN,
+        Step.UNDO_CHECK_IN,
         Step.ASK_FLOOR,
         Step.GIVE_FLOOR,
         Step.PAUSE_SPEECH,
@@ -129,7 +130,10 @@ def _unmet_requirement(refusal: Refusal, facts: GuardInput) -> DecisionLack:
         panel = sum(each.seat is not None for each in people)
         there, needed = present, -(-2 * panel // 3)
     elif isinstance(refusal, SignaturesMissing):
-        there, needed = sum(each.present and each.signed is not None for each in people), present
+        there, needed = (
+            sum(each.present and (each.signed is not None or each.absent) for each in people),
+            present,
+        )
     elif isinstance(refusal, OpinionsUnanswered):
         opinions = facts.existing.opinions
         there, needed = sum(each.answer is not None for each in opinions), len(opinions)

@@ -32,7 +32,7 @@ class RegistrationNotOver(Refusal):
 
 
 class SignsThemselves(Refusal):
-    """A participant with an account must sign personally; a clerk can only record their refusal."""
+    """A participant with an account must sign personally, on the phone or on paper."""
 
     code = "signs_themselves"
 
@@ -89,6 +89,12 @@ class MinutesMissing(Refusal):
     """The minutes have not been written yet."""
 
     code = "minutes_missing"
+
+
+class MinutesChanged(Refusal):
+    """The minutes are no longer those that the signer has read."""
+
+    code = "minutes_changed"
 
 
 class SignedBefore(Refusal):

@@ -7,7 +7,7 @@ import msgspec
 
 from chassis.local_time import first_moment, local_day
 from chassis.refusal import IllegalTransition, Invalid
-from contracts.governance.commands.hearings import NoticeHearing
+from contracts.governance.commands.hearings import NoticeHearing, SignMinutes
 from contracts.governance.views.hearings import Side
 from contracts.governance.views.topics import TopicState
 from contracts.vocabulary import Role
@@ -17,6 +17,7 @@ from services.governance.hearing.errors import (
     FloorFree,
     FloorTaken,
     HearingExists,
+    MinutesChanged,
     MinutesMissing,
     NotAsked,
     NotPresent,
@@ -43,7 +44,7 @@ class GuardInput(msgspec.Struct, frozen=True, kw_only=True):
     """The values that guards inspect; each handler fills in only the fields that its step needs.
 
     `person` is the registration that the step concerns. `registered` is true if the caller has already
-    registered. `signs` is true if the person signs the minutes, and false if they refuse. `under_way` is true
+    registered. `public_value` is None if everybody is seated without a draw. `under_way` is true
     if the topic has another open hearing. `work_open` is the number of unfinished work items.
     """
 
@@ -53,11 +54,11 @@ class GuardInput(msgspec.Struct, frozen=True, kw_only=True):
     topic: Topic | None = None
     under_way: bool = False
     notice: NoticeHearing | None = None
-    public_value: str = ""
+    public_value: str | None = ""
     registrations: Sequence[Registration] = ()
     person: Registration | None = None
     registered: bool = False
-    signs: bool = False
+    signing: SignMinutes | None = None
     work_open: int = 0
 
     @property
@@ -65,6 +66,11 @@ class GuardInput(msgspec.Struct, frozen=True, kw_only=True):
         """The hearing, which exists for every step but the first."""
         assert self.hearing is not None, "only the first step has no hearing"
         return self.hearing
+
+
+def is_automatic(facts: GuardInput) -> bool:
+    """The hearing was drafted and announced at once."""
+    return facts.existing.automatic
 
 
 def no_other_under_way(facts: GuardInput) -> None:
@@ -117,6 +123,8 @@ def registration_over(facts: GuardInput) -> None:
 
 def public_value_on_one_line(facts: GuardInput) -> None:
     """The public value is a single line, since it forms one line of the seed's input. Raises: Invalid."""
+    if facts.public_value is None:
+        return
     value = facts.public_value.strip()
     if not value or len(value) > LONGEST_VALUE or not value.isprintable():
         raise Invalid("one line of 1 to 200 characters", field="public_value")
@@ -136,7 +144,7 @@ def third_represents_the_public(facts: GuardInput) -> None:
 
 
 def has_a_seat(facts: GuardInput) -> None:
-    """The check-in code belongs to a panel member. Raises: UnknownRegistration."""
+    """The person is a panel member. Raises: UnknownRegistration."""
     if facts.person is None:
         raise UnknownRegistration
 
@@ -213,12 +221,13 @@ def minutes_may_change(facts: GuardInput) -> None:
 
 
 def signs_themselves(facts: GuardInput) -> None:
-    """A clerk signs only for people who registered at the counter, without an account.
+    """Staff record the signature of somebody with an account only if it is on paper.
 
     Raises: SignsThemselves.
     """
     has_account = facts.person is not None and facts.person.account_id is not None
-    if facts.signs and has_account and facts.by is not Role.RESIDENT:
+    assert facts.signing is not None, "somebody signs or refuses"
+    if facts.signing.signs and not facts.signing.on_paper and has_account and facts.by is not Role.RESIDENT:
         raise SignsThemselves
 
 
@@ -228,15 +237,25 @@ def minutes_written(facts: GuardInput) -> None:
         raise MinutesMissing
 
 
+def minutes_unchanged(facts: GuardInput) -> None:
+    """The minutes are those that the signer has read. Raises: MinutesChanged."""
+    assert facts.signing is not None, "somebody signs or refuses"
+    if facts.signing.minutes_sha256 not in (None, facts.existing.minutes_sha256):
+        raise MinutesChanged
+
+
 def not_signed_before(facts: GuardInput) -> None:
-    """The person has neither signed nor refused to sign yet. Raises: SignedBefore."""
-    if facts.person is not None and facts.person.signed is not None:
+    """The person has neither signed nor refused yet; a record of paper can be replaced.
+
+    Raises: SignedBefore.
+    """
+    if facts.person is not None and facts.person.signed is not None and not facts.person.on_paper:
         raise SignedBefore
 
 
 def everybody_signed_or_refused(facts: GuardInput) -> None:
-    """Everybody who was present has signed the minutes or refused to. Raises: SignaturesMissing."""
-    missing = sum(each.present and each.signed is None for each in facts.registrations)
+    """Everybody who was present has signed the minutes, refused to, or left. Raises: SignaturesMissing."""
+    missing = sum(each.present and each.signed is None and not each.absent for each in facts.registrations)
     if missing:
         raise SignaturesMissing(missing=missing)
 

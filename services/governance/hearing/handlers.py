@@ -4,6 +4,8 @@ from operator import attrgetter
 from typing import Any
 from uuid import UUID
 
+import msgspec
+
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.commands import CommandRoute, command
 from contracts.governance.commands import hearings as commands
@@ -14,7 +16,7 @@ from services.governance.authority import Actor, actor, authorize
 from services.governance.decided_work.handlers import commission_all
 from services.governance.decided_work.repository import WorkItems
 from services.governance.decided_work.work import Origin, Source
-from services.governance.hearing import stages
+from services.governance.hearing import automatic, stages
 from services.governance.hearing.errors import HearingExists, UnknownHearing, UnknownRegistration
 from services.governance.hearing.guards import GuardInput
 from services.governance.hearing.hearing import Hearing, Registration
@@ -27,12 +29,32 @@ from services.governance.topic.errors import UnknownTopic
 from services.governance.topic.repository import Topics
 from services.governance.topic.topic import record_hearing
 
+_SYSTEM = "system"
+
 
 def draft_hearing(message: commands.DraftHearing, uow: UnitOfWork) -> HearingReceipt:
     """拟定: draft a hearing.
 
     Raises: Forbidden, UnknownTopic, HearingExists, IllegalTransition, Invalid, TextTooShort, TextTooLong.
     """
+    hearing, by = _drafted(message, uow)
+    return save(hearing, uow, step=Step.DRAFT, by=by)
+
+
+def announce_hearing(message: commands.AnnounceHearing, uow: UnitOfWork) -> HearingReceipt:
+    """发布听证公告: draft an automatic hearing and give notice of it.
+
+    Raises: what `draft_hearing` and `notice_hearing` raise.
+    """
+    drafted, by = _drafted(msgspec.convert(message, commands.DraftHearing, from_attributes=True), uow)
+    drafted = msgspec.structs.replace(drafted, automatic=True)
+    notice = msgspec.convert(message, commands.NoticeHearing, from_attributes=True)
+    noticed = stages.notice(drafted, notice, guard_input(drafted, by, uow, notice=notice))
+    save(drafted, uow, step=Step.DRAFT, by=by)
+    return save(noticed.hearing, uow, step=Step.NOTICE, by=by)
+
+
+def _drafted(message: commands.DraftHearing, uow: UnitOfWork) -> tuple[Hearing, Actor]:
     topic = uow.store(Topics).get(message.topic_id)
     if topic is None:
         raise UnknownTopic
@@ -40,8 +62,7 @@ def draft_hearing(message: commands.DraftHearing, uow: UnitOfWork) -> HearingRec
     if uow.store(Hearings).get(message.hearing_id) is not None:
         raise HearingExists
     under_way = uow.store(Hearings).under_way(topic.id)
-    hearing = stages.draft(message, topic, under_way=under_way, by=by, now=uow.now)
-    return save(hearing, uow, step=Step.DRAFT, by=by)
+    return stages.draft(message, topic, under_way=under_way, by=by, now=uow.now), by
 
 
 def edit_hearing(message: commands.EditHearing, uow: UnitOfWork) -> HearingReceipt:
@@ -170,15 +191,30 @@ def registration_of(hearing: Hearing, registration_id: UUID, uow: UnitOfWork) ->
 
 
 def save(hearing: Hearing, uow: UnitOfWork, *, step: Step, by: Actor) -> HearingReceipt:
-    """Save a hearing and log the step in the civic record."""
+    """Save a hearing, log the step in the civic record, and take the automatic steps that follow."""
+    _store(hearing, uow, step=step, role=by.role, by=by.account_id)
+    hearing = take_automatic_steps(hearing, uow)
+    return HearingReceipt(hearing_id=hearing.id, state=hearing.state, version=hearing.version)
+
+
+def take_automatic_steps(hearing: Hearing, uow: UnitOfWork) -> Hearing:
+    """Take and save the steps of a locked hearing that are due; the record names the system."""
+    while hearing.automatic:
+        due = automatic.next_step(hearing, uow.store(Registrations).of(hearing.id), now=uow.now)
+        if due is None:
+            break
+        step, (hearing, registrations) = due
+        _save_registrations(registrations, uow)
+        _store(hearing, uow, step=step, role=_SYSTEM, by=hearing.drafted_by)
+    return hearing
+
+
+def _store(hearing: Hearing, uow: UnitOfWork, *, step: Step, role: str, by: UUID) -> None:
     uow.store(Hearings).put(hearing.id, hearing)
-    line = RecordEntry(
-        about=hearing.id, at=uow.now, step=step, state=hearing.state, role=by.role, by=by.account_id
-    )
+    line = RecordEntry(about=hearing.id, at=uow.now, step=step, state=hearing.state, role=role, by=by)
     uow.store(Record).append(line)
     notify_pages(hearing.id, uow, community=hearing.community, version=hearing.version)
     uow.after_commit(metrics.CIVIC.labels("hearing", step.value).inc)
-    return HearingReceipt(hearing_id=hearing.id, state=hearing.state, version=hearing.version)
 
 
 def _save_registrations(registrations: tuple[Registration, ...], uow: UnitOfWork) -> None:
@@ -200,6 +236,7 @@ HEARING = (Hearings, attrgetter("hearing_id"))
 
 COMMANDS: tuple[CommandRoute, ...] = (
     command(commands.DraftHearing, draft_hearing, loads=((Topics, attrgetter("topic_id")), HEARING)),
+    command(commands.AnnounceHearing, announce_hearing, loads=((Topics, attrgetter("topic_id")), HEARING)),
     command(commands.EditHearing, edit_hearing, loads=(HEARING,)),
     command(commands.NoticeHearing, notice_hearing, loads=(HEARING,)),
     command(commands.LockSeats, lock_seats, loads=(HEARING,)),

@@ -18,10 +18,11 @@ REPRESENTING = frozenset({Capacity.INTERESTED, Capacity.PUBLIC})
 
 
 class Registration(msgspec.Struct, frozen=True, kw_only=True):
-    """A person's registration for a hearing: by account, or by name if a clerk entered it.
+    """A person's registration for a hearing: by account, or by name if staff entered one.
 
     `seat` starts at 1 and is None for people who were not drawn. `signed` is False if the person refused to
-    sign. A withdrawn registration is ignored, and the person may register again.
+    sign, and stays None if they were `absent` by then. A withdrawn registration is ignored, and
+    the person may register again.
     """
 
     id: UUID
@@ -38,6 +39,8 @@ class Registration(msgspec.Struct, frozen=True, kw_only=True):
     signed_at: datetime | None = None
     refusal: str | None = None
     withdrawn_at: datetime | None = None
+    on_paper: bool = False
+    absent: bool = False
 
 
 class Minutes(msgspec.Struct, frozen=True, kw_only=True):
@@ -89,6 +92,7 @@ class Hearing(msgspec.Struct, frozen=True, kw_only=True):
 
     `sitting` is the number of the current sitting: it starts at 1 and increases with each further notice. A
     hearing decides nothing. `led_to` records its result: cases, a question for an assembly, or no action.
+    An `automatic` hearing takes the steps that ask nothing by itself.
     """
 
     id: UUID
@@ -121,6 +125,7 @@ class Hearing(msgspec.Struct, frozen=True, kw_only=True):
     opinions: tuple[Opinion, ...] = ()
     evidence: tuple[Evidence, ...] = ()
     notes: tuple[Note, ...] = ()
+    automatic: bool = False
     version: int = 1
 
     @property

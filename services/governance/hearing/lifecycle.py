@@ -28,6 +28,7 @@ class Step(StrEnum):
     LOCK_SEATS = "lock_seats"  # 确定代表
     BEGIN_CHECK_IN = "begin_check_in"  # 开始签到
     CHECK_IN = "check_in"  # 签到
+    UNDO_CHECK_IN = "undo_check_in"  # 撤销签到
     OPEN = "open"  # 开会
     ADJOURN = "adjourn"  # 改期
     ASK_FLOOR = "ask_floor"  # 申请发言
@@ -57,7 +58,6 @@ command = partial(Row, Trigger.COMMAND)
 
 _COMMITTEE = frozenset({Role.COMMITTEE})
 _STAFF = frozenset({Role.COMMITTEE, Role.CLERK})
-_REGISTERING = frozenset({Role.RESIDENT, Role.CLERK})
 _ANYBODY = frozenset({Role.RESIDENT, Role.CLERK, Role.COMMITTEE})
 _NOTICE = (guards.announced_in_time, guards.registration_before_the_hearing)
 
@@ -70,9 +70,9 @@ TABLE: tuple[Row, ...] = (
     command(State.DRAFT, Step.NOTICE, State.NOTICED, _COMMITTEE, guard=_NOTICE),
     command(State.ADJOURNED, Step.NOTICE, State.NOTICED, _COMMITTEE, guard=_NOTICE),
     command(State.NOTICED, Step.OPEN_REGISTRATION, State.REGISTRATION, _COMMITTEE),
-    command(State.REGISTRATION, Step.REGISTER, State.REGISTRATION, _REGISTERING,
+    command(State.REGISTRATION, Step.REGISTER, State.REGISTRATION, _ANYBODY,
             guard=(guards.registration_open, guards.not_registered)),
-    command(State.REGISTRATION, Step.WITHDRAW, State.REGISTRATION, _REGISTERING,
+    command(State.REGISTRATION, Step.WITHDRAW, State.REGISTRATION, _ANYBODY,
             guard=(guards.registration_open,)),
     command(State.REGISTRATION, Step.LOCK_SEATS, State.SEATS_LOCKED, _COMMITTEE,
             guard=(guards.registration_over,),
@@ -80,7 +80,11 @@ TABLE: tuple[Row, ...] = (
     command(State.SEATS_LOCKED, Step.BEGIN_CHECK_IN, State.CHECK_IN, _STAFF),
     command(State.CHECK_IN, Step.CHECK_IN, State.CHECK_IN, _STAFF, guard=(guards.on_its_day,),
             evidence=(guards.has_a_seat,)),
+    command(State.CHECK_IN, Step.UNDO_CHECK_IN, State.CHECK_IN, _STAFF),
     command(State.CHECK_IN, Step.ADJOURN, State.ADJOURNED, _COMMITTEE),
+    # It had no draft to correct, and reaches the check-in only on its day.
+    *list[Row](command(state, Step.ADJOURN, State.ADJOURNED, _COMMITTEE, when=guards.is_automatic)
+               for state in (State.REGISTRATION, State.SEATS_LOCKED)),
     # The hearing 会中
     command(State.CHECK_IN, Step.OPEN, State.OPEN, _COMMITTEE,
             guard=(guards.not_before_its_time, guards.quorum)),
@@ -99,7 +103,7 @@ TABLE: tuple[Row, ...] = (
     command(State.CLOSED, Step.WRITE_MINUTES, State.CLOSED, _STAFF, guard=(guards.minutes_may_change,)),
     command(State.CLOSED, Step.SIGN_MINUTES, State.CLOSED, _ANYBODY,
             guard=(guards.present, guards.signs_themselves, guards.minutes_written,
-                   guards.not_signed_before)),
+                   guards.minutes_unchanged, guards.not_signed_before)),
     command(State.CLOSED, Step.COMPLETE_MINUTES, State.MINUTES_SIGNED, _COMMITTEE,
             guard=(guards.minutes_written, guards.everybody_signed_or_refused)),
     command(State.MINUTES_SIGNED, Step.ANSWER_OPINION, State.MINUTES_SIGNED, _COMMITTEE),

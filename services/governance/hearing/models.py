@@ -39,6 +39,7 @@ hearing = sa.Table(
     sa.Column("opinions", JSONB, nullable=False),
     sa.Column("evidence", JSONB, nullable=False),
     sa.Column("notes", JSONB, nullable=False),
+    sa.Column("automatic", sa.Boolean, nullable=False, server_default=sa.false()),
     sa.Column("version", sa.BigInteger, nullable=False),
     # A topic has at most one open hearing.
     sa.Index(
@@ -68,6 +69,8 @@ hearing_registration = sa.Table(
     sa.Column("signed_at", _TIME),
     sa.Column("refusal", sa.Text),
     sa.Column("withdrawn_at", _TIME),
+    sa.Column("on_paper", sa.Boolean, nullable=False, server_default=sa.false()),
+    sa.Column("absent", sa.Boolean, nullable=False, server_default=sa.false()),
     sa.UniqueConstraint("hearing_id", "code", name="hearing_registration_code"),
     sa.CheckConstraint("(account_id IS NULL) = (name <> '')", name="hearing_registration_by_one_of_two"),
     sa.Index(

@@ -27,7 +27,7 @@ def register_for_hearing(message: commands.RegisterForHearing, uow: UnitOfWork) 
     Raises: Forbidden, UnknownHearing, IllegalTransition, RegistrationOver, RegisteredBefore.
     """
     hearing, by = load_for_step(message.hearing_id, Step.REGISTER, uow)
-    account = by.account_id if by.role is Role.RESIDENT else None
+    account = by.account_id if by.role is Role.RESIDENT else message.person_id
     others = uow.store(Registrations).of(hearing.id)
     registered = account is not None and any(each.account_id == account for each in others)
     code = "".join(secrets.choice(_LETTERS) for _ in range(_CODE_LENGTH))
@@ -59,9 +59,22 @@ def check_in(message: commands.CheckIn, uow: UnitOfWork) -> HearingReceipt:
     Raises: Forbidden, UnknownHearing, IllegalTransition, UnknownRegistration.
     """
     hearing, by = load_for_step(message.hearing_id, Step.CHECK_IN, uow)
-    attended = taking_part.check_in(hearing, message.code, guard_input(hearing, by, uow))
+    person = registration_of(hearing, message.registration_id, uow) if message.registration_id else None
+    attended = taking_part.check_in(hearing, message.code, guard_input(hearing, by, uow, person=person))
     uow.store(Registrations).put(attended.registration.id, attended.registration)
     return save(attended.hearing, uow, step=Step.CHECK_IN, by=by)
+
+
+def undo_check_in(message: commands.UndoCheckIn, uow: UnitOfWork) -> HearingReceipt:
+    """撤销签到: take back a check-in.
+
+    Raises: Forbidden, UnknownHearing, IllegalTransition, UnknownRegistration.
+    """
+    hearing, by = load_for_step(message.hearing_id, Step.UNDO_CHECK_IN, uow)
+    person = registration_of(hearing, message.registration_id, uow)
+    undone = taking_part.undo_check_in(hearing, guard_input(hearing, by, uow, person=person))
+    uow.store(Registrations).put(undone.registration.id, undone.registration)
+    return save(undone.hearing, uow, step=Step.UNDO_CHECK_IN, by=by)
 
 
 def ask_floor(message: commands.AskFloor, uow: UnitOfWork) -> HearingReceipt:
@@ -116,8 +129,7 @@ def sign_minutes(message: commands.SignMinutes, uow: UnitOfWork) -> HearingRecei
     """
     hearing, by = load_for_step(message.hearing_id, Step.SIGN_MINUTES, uow)
     person = _check_ownership(registration_of(hearing, message.registration_id, uow), by)
-    at = guard_input(hearing, by, uow, person=person, signs=message.signs)
-    attended = taking_part.sign(hearing, message, at)
+    attended = taking_part.sign(hearing, message, guard_input(hearing, by, uow, person=person))
     uow.store(Registrations).put(attended.registration.id, attended.registration)
     return save(attended.hearing, uow, step=Step.SIGN_MINUTES, by=by)
 
@@ -143,6 +155,7 @@ COMMANDS: tuple[CommandRoute, ...] = (
     command(commands.RegisterForHearing, register_for_hearing, loads=(HEARING,)),
     command(commands.WithdrawRegistration, withdraw_registration, loads=(HEARING, _REGISTRATION)),
     command(commands.CheckIn, check_in, loads=(HEARING,)),
+    command(commands.UndoCheckIn, undo_check_in, loads=(HEARING, _REGISTRATION)),
     command(commands.AskFloor, ask_floor, loads=(HEARING, _REGISTRATION)),
     command(commands.GiveFloor, give_floor, loads=(HEARING, _REGISTRATION)),
     command(commands.SubmitEvidence, submit_evidence, loads=(HEARING,)),

@@ -1,5 +1,7 @@
 """Query handlers for hearings, with their permission checks."""
 
+from uuid import UUID
+
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.principal import Principal
@@ -91,7 +93,7 @@ def registrations(database: Database, principal: Principal, query: ListRegistrat
     """Return the registrations for a hearing.
 
     Staff get all registrations, with names. A resident gets only their own registration, with its check-in
-    code. Raises: UnknownHearing, Forbidden.
+    code, and the minutes if they were present. Raises: UnknownHearing, Forbidden.
     """
     hearing_id = query.hearing_id
     with database.reading() as connection:
@@ -99,11 +101,17 @@ def registrations(database: Database, principal: Principal, query: ListRegistrat
         people = reads.registrations(connection, hearing_id)
     role = authorize(principal, hearing.community, Role.COMMITTEE, Role.CLERK, Role.RESIDENT)
     if role is not Role.RESIDENT:
-        items = tuple(_registration_view(each, name=each.name or None) for each in people)
+        items = tuple(
+            _registration_view(each, name=each.name or None, person_id=each.account_id) for each in people
+        )
     else:
         own = account_of(principal)
         items = tuple(_registration_view(each, code=each.code) for each in people if each.account_id == own)
-    return Registrations(hearing_id=hearing_id, items=items)
+        if not any(each.present for each in items):
+            return Registrations(hearing_id=hearing_id, items=items)
+    return Registrations(
+        hearing_id=hearing_id, items=items, minutes=hearing.minutes, minutes_sha256=hearing.minutes_sha256
+    )
 
 
 def _require_announced(hearing: Hearing | None) -> Hearing:
@@ -113,7 +121,7 @@ def _require_announced(hearing: Hearing | None) -> Hearing:
 
 
 def _registration_view(
-    each: Registration, *, name: str | None = None, code: str | None = None
+    each: Registration, *, name: str | None = None, code: str | None = None, person_id: UUID | None = None
 ) -> RegistrationView:
     return RegistrationView(
         registration_id=each.id,
@@ -125,6 +133,9 @@ def _registration_view(
         refusal=each.refusal,
         name=name,
         code=code,
+        person_id=person_id,
+        on_paper=each.on_paper,
+        absent=each.absent,
     )
 
 

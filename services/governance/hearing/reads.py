@@ -44,6 +44,7 @@ _ALIKE = (
     "report",
     "reason",
     "led_to",
+    "automatic",
 )
 _LINE = """
 SELECT h.id AS hearing_id, h.topic_id, h.community, h.title, h.state, h.sitting, h.seats, h.noticed_at,
@@ -86,6 +87,7 @@ def view(connection: Connection, hearing: Hearing) -> views.HearingView:
     people = registrations(connection, hearing.id)
     seats = {each.id: each.seat or 0 for each in people}
     final = hearing.state in _AFTER_SIGNING
+    signing_began = min((each.signed_at for each in people if each.signed_at), default=None)
     return views.HearingView(
         hearing_id=hearing.id,
         registered=len(people),
@@ -93,7 +95,11 @@ def view(connection: Connection, hearing: Hearing) -> views.HearingView:
         panel=sum(each.seat is not None for each in people),
         signed=sum(each.signed is True for each in people),
         refused_to_sign=sum(each.signed is False for each in people),
-        signed_at_window=sum(each.signed is True and each.account_id is None for each in people),
+        signed_at_window=sum(
+            each.signed is True and (each.on_paper or each.account_id is None) for each in people
+        ),
+        absent_at_signing=sum(each.absent for each in people),
+        without_draw=hearing.seed is None and any(seats.values()),
         speeches=tuple(
             views.SpeechView(
                 seat=seats[each.registration_id],
@@ -114,6 +120,7 @@ def view(connection: Connection, hearing: Hearing) -> views.HearingView:
                 text=each.text,
                 answer=each.answer,
                 reason=each.reason,
+                after_signing=signing_began is not None and each.recorded_at > signing_began,
             )
             for each in hearing.opinions
         ),

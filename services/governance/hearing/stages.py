@@ -96,12 +96,25 @@ def notice(hearing: Hearing, command: NoticeHearing, facts: GuardInput) -> Stage
     return StageOutcome(noticed, tuple(free))
 
 
+def seat_everybody(hearing: Hearing, facts: GuardInput) -> StageOutcome:
+    """确定代表: seat all who registered, in the order in which they did; there are seats enough.
+
+    Raises: IllegalTransition, RegistrationNotOver, TooFewRepresentatives.
+    """
+    assert len(facts.registrations) <= hearing.seats, "otherwise the seats are drawn"
+    row = transition(hearing.state, Step.LOCK_SEATS, facts)
+    order = sorted(facts.registrations, key=lambda each: (each.registered_at, each.id))
+    seated = (msgspec.structs.replace(each, seat=seat) for seat, each in enumerate(order, start=1))
+    return StageOutcome(apply_row(hearing, row), tuple(seated))
+
+
 def lock_seats(hearing: Hearing, facts: GuardInput) -> StageOutcome:
     """确定代表: draw the panel.
 
     Raises: IllegalTransition, RegistrationNotOver, Invalid, TooFewRepresentatives.
     """
     row = transition(hearing.state, Step.LOCK_SEATS, facts)
+    assert facts.public_value is not None, "a draw has a value"
     drawn = draw(hearing.id, facts.registrations, seats=hearing.seats, value=facts.public_value)
     seats = {registration: seat for seat, registration in enumerate(drawn.panel, start=1)}
     seated = (msgspec.structs.replace(each, seat=seats.get(each.id)) for each in facts.registrations)
@@ -151,7 +164,11 @@ def write_minutes(hearing: Hearing, text: str, facts: GuardInput) -> StageOutcom
         minutes_sha256=sha256(minutes.encode()).hexdigest(),
         earlier_minutes=earlier,
     )
-    unsigned = (msgspec.structs.replace(each, signed=None, signed_at=None, refusal=None) for each in answered)
+    unsigned = (
+        msgspec.structs.replace(each, signed=None, signed_at=None, refusal=None, on_paper=False, absent=False)
+        for each in facts.registrations
+        if each.signed is not None or each.absent
+    )
     return StageOutcome(written, tuple(unsigned))
 
 

@@ -7,7 +7,7 @@ import msgspec
 
 from chassis.refusal import Invalid
 from contracts.governance.commands.hearings import RecordOpinion, RegisterForHearing, SignMinutes
-from contracts.vocabulary import Evidence
+from contracts.vocabulary import Evidence, Role
 from services.governance.hearing.errors import RegisteredBefore
 from services.governance.hearing.guards import GuardInput
 from services.governance.hearing.hearing import (
@@ -36,7 +36,7 @@ class ParticipantOutcome(NamedTuple):
 def register(
     hearing: Hearing, command: RegisterForHearing, facts: GuardInput, *, account_id: UUID | None, code: str
 ) -> ParticipantOutcome:
-    """报名: register a participant by account, or by name if a clerk does it.
+    """报名: register a participant by account, or by name if there is none.
 
     Raises: IllegalTransition, RegistrationOver, RegisteredBefore, TextTooShort, TextTooLong.
     """
@@ -69,8 +69,11 @@ def withdraw(hearing: Hearing, facts: GuardInput) -> ParticipantOutcome:
 
 
 def check_in(hearing: Hearing, code: str, facts: GuardInput) -> ParticipantOutcome:
-    """签到: check in a panel member by code. Raises: IllegalTransition, TooEarly, UnknownRegistration."""
-    sought = code.strip().upper()
+    """签到: check in a panel member: `facts.person`, or else whoever has the code.
+
+    Raises: IllegalTransition, TooEarly, UnknownRegistration.
+    """
+    sought = facts.person.code if facts.person else code.strip().upper()
     seated = (each for each in facts.registrations if each.seat is not None)
     facts = msgspec.structs.replace(
         facts, person=next((each for each in seated if each.code == sought), None)
@@ -78,6 +81,14 @@ def check_in(hearing: Hearing, code: str, facts: GuardInput) -> ParticipantOutco
     row = transition(hearing.state, Step.CHECK_IN, facts)
     return ParticipantOutcome(
         apply_row(hearing, row), msgspec.structs.replace(_participant_registration(facts), present=True)
+    )
+
+
+def undo_check_in(hearing: Hearing, facts: GuardInput) -> ParticipantOutcome:
+    """撤销签到: take back a check-in. Raises: IllegalTransition."""
+    row = transition(hearing.state, Step.UNDO_CHECK_IN, facts)
+    return ParticipantOutcome(
+        apply_row(hearing, row), msgspec.structs.replace(_participant_registration(facts), present=False)
     )
 
 
@@ -137,17 +148,24 @@ def record_opinion(hearing: Hearing, command: RecordOpinion, facts: GuardInput) 
 
 
 def sign(hearing: Hearing, command: SignMinutes, facts: GuardInput) -> ParticipantOutcome:
-    """签署笔录, 拒绝签署: sign the minutes, or refuse with a reason.
+    """签署笔录, 拒绝签署: sign the minutes, refuse with a reason, or be recorded as absent.
 
-    Raises: IllegalTransition, NotPresent, SignsThemselves, MinutesMissing, SignedBefore, TextTooShort,
-    TextTooLong.
+    Raises: IllegalTransition, NotPresent, SignsThemselves, MinutesMissing, MinutesChanged, SignedBefore,
+    TextTooShort, TextTooLong.
     """
-    row = transition(hearing.state, Step.SIGN_MINUTES, facts)
+    row = transition(hearing.state, Step.SIGN_MINUTES, msgspec.structs.replace(facts, signing=command))
+    person, by_staff = _participant_registration(facts), facts.by is not Role.RESIDENT
+    absent = by_staff and command.absent and not command.signs
     refusal = None
-    if not command.signs:
+    if not command.signs and not absent:
         refusal = fit_text(command.reason, "reason", SHORTEST_REASON, LONGEST_REASON)
     signed = msgspec.structs.replace(
-        _participant_registration(facts), signed=command.signs, signed_at=facts.now, refusal=refusal
+        person,
+        signed=None if absent else command.signs,
+        signed_at=person.signed_at or facts.now,
+        refusal=refusal,
+        on_paper=by_staff and command.on_paper and command.signs,
+        absent=absent,
     )
     return ParticipantOutcome(apply_row(hearing, row), signed)
 

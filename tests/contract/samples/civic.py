@@ -21,6 +21,16 @@ ACTION = Action(grid="c01-g03", category="1101", text="请教育局三十日内�
 
 COMMANDS = (
     hearings.DraftHearing(**_IT, topic_id=TOPIC, title="兴办幼儿园听证会", seats=40),
+    hearings.AnnounceHearing(
+        **_IT,
+        topic_id=TOPIC,
+        title="兴办幼儿园听证会",
+        seats=40,
+        held_at=LATER,
+        venue="社区活动室",
+        registration_until=AT,
+        draw_source="双色球开奖号码",
+    ),
     hearings.EditHearing(**_IT, title="兴办幼儿园听证会", seats=30, speech_minutes=3),
     hearings.NoticeHearing(
         **_IT,
@@ -40,6 +50,7 @@ COMMANDS = (
     hearings.WithdrawRegistration(**_IT, registration_id=REGISTRATION),
     hearings.LockSeats(**_IT, public_value="03 08 17 21 25 32 + 05"),
     hearings.CheckIn(**_IT, code="K7QX2MRA"),
+    hearings.UndoCheckIn(**_IT, registration_id=REGISTRATION),
     hearings.AskFloor(**_IT, registration_id=REGISTRATION),
     hearings.GiveFloor(**_IT, registration_id=REGISTRATION),
     hearings.SubmitEvidence(**_IT, evidence=EVIDENCE),

@@ -39,6 +39,7 @@ COMMANDS: dict[Step, Any] = {
     Step.WITHDRAW: asks.WithdrawRegistration(**OF_PERSON),
     Step.LOCK_SEATS: asks.LockSeats(**IT, public_value=VALUE),
     Step.CHECK_IN: asks.CheckIn(**IT, code=PERSON.code),
+    Step.UNDO_CHECK_IN: asks.UndoCheckIn(**OF_PERSON),
     Step.ASK_FLOOR: asks.AskFloor(**OF_PERSON),
     Step.GIVE_FLOOR: asks.GiveFloor(**OF_PERSON),
     Step.SUBMIT_EVIDENCE: asks.SubmitEvidence(**IT, evidence=()),
@@ -57,7 +58,11 @@ COMMANDS: dict[Step, Any] = {
 @pytest.mark.parametrize("row", TABLE, ids=lambda row: f"{row.source}-{row.step}")
 def test_the_table_says_who_takes_a_step(row: Any, monkeypatch: pytest.MonkeyPatch) -> None:
     command = COMMANDS.get(row.step) or moving(PlainStep(row.step), "事出有因")
-    known = [] if row.source is None else [a_hearing(row.source, opinions=(OPINION,))]
+    known = (
+        []
+        if row.source is None
+        else [a_hearing(row.source, opinions=(OPINION,), automatic=row.step is Step.ADJOURN)]
+    )
 
     def attempt(principal: Principal) -> None:
         tables = {Hearings: known, Registrations: [PERSON], Topics: [a_topic(TopicState.ADMITTED)]}

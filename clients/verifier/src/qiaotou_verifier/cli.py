@@ -102,6 +102,8 @@ def draw(file: TextIO, *, as_json: bool) -> None:
         sys.exit(TROUBLE)
     if as_json:
         click.echo(json.dumps({"holds": again.holds, "seed": again.seed, "panel": again.panel}))
+    elif not again.seed:
+        click.echo("✓ Everybody was seated; no draw was needed." if again.holds else "✗ A draw is missing.")
     else:
         mark = "✓ The draw was repeated and agrees." if again.holds else "✗ The draw gives another panel."
         click.echo("\n".join([f"seed {again.seed}", *again.panel, mark]))

@@ -27,6 +27,8 @@ def redraw(draw: Mapping[str, Any]) -> Redrawn:
     Raises: KeyError, TypeError, ValueError where that cannot be read or nothing was drawn yet.
     """
     value = draw["public_value"]
+    if value is None and draw["seed"] is None and draw["panel"]:
+        return _without_draw(draw)
     if value is None:
         raise ValueError("nothing was drawn yet")
     capacity = {str(each["id"]): each["capacity"] for each in draw["registrations"]}
@@ -37,3 +39,9 @@ def redraw(draw: Mapping[str, Any]) -> Redrawn:
     third = [each for each in order if capacity[each] in REPRESENTING][: (size + 2) // 3]
     panel = (third + [each for each in order if each not in third])[:size]
     return Redrawn(seed, panel, str(draw["seed"]), [str(each) for each in draw["panel"]])
+
+
+def _without_draw(draw: Mapping[str, Any]) -> Redrawn:
+    """Check a panel that was not drawn: it is everybody who registered, and there are seats enough."""
+    ids = sorted(str(each["id"]) for each in draw["registrations"])
+    return Redrawn("", ids if len(ids) <= int(draw["seats"]) else [], "", sorted(map(str, draw["panel"])))

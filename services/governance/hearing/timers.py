@@ -1,0 +1,32 @@
+"""The timer of automatic hearings: seating when registration ends, and the check-in on their day."""
+
+from chassis.context import Context
+from chassis.data.clock import cell_now
+from chassis.data.engine import Database
+from chassis.principal import the_system
+from contracts.envelope import uuid7
+from services.governance.hearing import automatic, reads
+from services.governance.hearing.handlers import take_automatic_steps
+from services.governance.hearing.repository import Hearings
+
+_MAY_BE_DUE = """
+WHERE automatic AND (state = 'registration' AND registration_until <= %(now)s
+                     OR state = 'seats_locked' AND held_at - interval '1 day' <= %(now)s)
+ORDER BY id
+"""
+
+
+def run_all(database: Database) -> None:
+    """Take the steps that are due, each hearing in a transaction of its own."""
+    with database.reading() as connection:
+        now = cell_now(connection)
+        due = [
+            each.id
+            for each in Hearings.read(connection, _MAY_BE_DUE, {"now": now})
+            if automatic.next_step(each, reads.registrations(connection, each.id), now=now)
+        ]
+    for hearing_id in due:
+        with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
+            hearing = uow.store(Hearings).get(hearing_id)
+            assert hearing is not None, "hearings are never deleted"
+            take_automatic_steps(hearing, uow)
