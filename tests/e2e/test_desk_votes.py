@@ -145,12 +145,15 @@ def test_a_correction_stays_open_while_the_page_refreshes(district: Any, sit_dow
     assert page.get_by_label("结束投票").count() == 1
 
 
-def test_a_committee_leads_a_hearing_by_one_page(district: Any, sit_down: SitDown) -> None:
+def test_a_committee_leads_a_hearing_that_a_program_has_drafted_step_by_step(
+    district: Any, sit_down: SitDown
+) -> None:
     people = Neighbourhood(district, [])
     topic = made(people.committee, "/topics", TOPIC)["topic_id"]
     made(people.committee, f"/topics/{topic}/admission", {"reason": "属居民公共事务, 予以受理。"})
-    page = sit_down(COMMITTEE, f"/desk/decisions#topic-{topic}")
-    page.get_by_role("button", name="拟定听证会").click()
+    draft = made(people.committee, "/hearings", {"topic_id": topic, "title": "托儿所听证会", "seats": 12})
+    hearing = f"/hearings/{draft['hearing_id']}"
+    page = sit_down(COMMITTEE, f"/desk/decisions#hearing-{draft['hearing_id']}")
     page.get_by_text("其他操作").click()
     page.get_by_role("button", name="修改草案").click()
     page.get_by_label("代表席位").fill("3")
@@ -158,7 +161,6 @@ def test_a_committee_leads_a_hearing_by_one_page(district: Any, sit_down: SitDow
     take(page, "发布公告", 地点="社区活动室", 用什么公开号码抽签="次日公布的双色球开奖号码")
     take(page, "开始报名")
     page.get_by_text("已报名").wait_for()
-    hearing = f"/hearings/{page.evaluate('() => location.hash.slice(1)').removeprefix('hearing-')}"
     codes = registered(people, hearing)
     come_later(people, page, 9)
     take(page, "确定代表", 公布的号码="03 08 17 21 25 32 + 05")
@@ -166,13 +168,12 @@ def test_a_committee_leads_a_hearing_by_one_page(district: Any, sit_down: SitDow
     people.pass_days(3)
     made(people.clerk, f"{hearing}/check-ins", {"code": codes[0]})
     page.reload()
-    page.get_by_label("签到码").fill(codes[1])
-    page.get_by_role("button", name="签到", exact=True).click()
+    page.get_by_role("button", name="李桂芳 签到").click()
     take(page, "开会")
     speak(page)
     take(page, "闭会")
     take(page, "制作笔录", 笔录="到会代表二人, 一人发言。")
-    unsigned = page.get_by_role("button", name="已签署")
+    unsigned = page.get_by_role("button", name="已在纸上签名")
     for left in range(len(codes), 0, -1):
         expect(unsigned).to_have_count(left)
         unsigned.first.click()
@@ -203,7 +204,7 @@ def speak(page: Page) -> None:
     people = page.get_by_label("谁的意见")
     page.get_by_role("button", name="记录意见").click()
     seat = people.locator("option").first.inner_text().split("号")[0]
-    floor.get_by_label("登记举手的代表").fill(seat)
+    floor.get_by_label("登记举手的代表").select_option(seat)
     floor.get_by_role("button", name="列入名单").click()
     floor.get_by_role("button", name=f"请{seat}号代表发言").first.click()
     with page.expect_popup() as opened:

@@ -90,7 +90,8 @@ def heard(people: Estate, topic: str) -> None:
         page.get_by_text(("赞成", "反对")[number % 2], exact=True).click()
     has_no_barriers(pages[0])
     press(pages, "报名")
-    codes = [page.locator(".code").inner_text() for page in pages]
+    for page in pages:
+        page.get_by_text("到会时报姓名签到").wait_for()
     people.pass_days(1.1)
     made(committee, f"{path}/seats", {"public_value": "03 08 17 21 25 32 + 05"})
     drawn = [number for number, page in enumerate(pages) if is_drawn(page)]
@@ -98,7 +99,8 @@ def heard(people: Estate, topic: str) -> None:
     people.step(path, "begin_check_in")
     people.pass_days(9)
     for number in drawn:
-        made(people.clerk, f"{path}/check-ins", {"code": codes[number]})
+        (own,) = people.residents[number].get(f"{path}/registrations").json()["items"]
+        made(people.clerk, f"{path}/check-ins", {"code": own["code"]})
     people.step(path, "open")
 
     speaker, page = people.residents[drawn[0]], pages[drawn[0]]
@@ -113,6 +115,8 @@ def heard(people: Estate, topic: str) -> None:
     people.step(path, "close")
     made(people.clerk, f"{path}/minutes", {"text": "听证会笔录: 到会代表三人。"})
     signing = [pages[number] for number in drawn]
+    for each in signing:
+        each.get_by_text("听证会笔录: 到会代表三人。").wait_for()
     press(signing, "属实，签署")
     for each in signing:
         each.get_by_text("您已签署笔录").wait_for()

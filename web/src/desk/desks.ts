@@ -107,6 +107,8 @@ const DESKS: readonly Desk[] = [
   { name: 'reference', to: '/desk/danger-rules', roles: [], page: () => import('./danger/Rules.vue') },
   // Reached from the decisions.
   { name: 'decisions', to: '/desk/courtyard', roles: [], page: () => import('./consultation/Courtyards.vue') },
+  // Reached from the window.
+  { name: 'window', to: '/desk/hearings', roles: [], page: () => import('./hearing/Hearings.vue') },
   // On a projector, without tabs.
   { name: 'decisions', to: '/desk/floor', roles: [], page: () => import('./hearing/Screen.vue') },
   // On a wall, without tabs.

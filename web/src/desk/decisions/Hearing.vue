@@ -5,10 +5,12 @@ import { url } from '../../api/routes'
 import { moment } from '../../words/time'
 import Listing from '../../ui/Listing.vue'
 import Actions from '../forms/Actions.vue'
-import ActionForm from '../forms/ActionForm.vue'
-import type { View } from '../forms/form'
+import type { Answers, View } from '../forms/form'
+import Attendance from '../hearing/Attendance.vue'
 import Floor from '../hearing/Floor.vue'
-import Signatures from '../hearing/Signatures.vue'
+import { readParticipants } from '../hearing/participants'
+import Prints from '../hearing/Prints.vue'
+import { dayAndTime, t as ofHearings } from '../hearing/words'
 import './decisions.css'
 import { givenForHearing } from './defaults'
 import Next from './Next.vue'
@@ -27,24 +29,47 @@ const offered = found.answer
 const published = read(() => url('/hearings/{hearing_id}', { hearing_id: props.hearingId }))
 const hearing = published.answer
 /** Only those who run a hearing see who takes part. */
-const registered = read(() => url('/hearings/{hearing_id}/registrations', { hearing_id: props.hearingId }))
-const people = computed(() => registered.answer.value?.items ?? [])
+const { people, reveal, refresh: readPeople } = readParticipants(props.hearingId, () => hearing.value?.state)
 const other = ref('')
 
 const action = computed(() => offered.value?.actions.find(({ step }) => step === offered.value!.next))
+/** What comes next happens by itself, unless lots have to be drawn. */
+const waiting = computed(() => {
+  if (!hearing.value?.automatic || !action.value) return null
+  const { registered, seats, registration_until: until, held_at: held } = hearing.value
+  const { step, not_before: notBefore, lacks } = action.value
+  if (step === 'begin_check_in')
+    return { title: ofHearings.waitsForItsDay, lines: [ofHearings.meets(dayAndTime(held!))] }
+  if (step !== 'lock_seats' || (!notBefore && !lacks?.length && registered > seats)) return null
+  return {
+    title: notBefore ? ofHearings.waitsForRegistrations : ofHearings.registrationEnded,
+    lines: [
+      ofHearings.closes(dayAndTime(until!)),
+      lacks?.length ? ofHearings.tooFew : '',
+      ofHearings.seating(seats),
+    ].filter(Boolean),
+  }
+})
+/** A correction, or the notice of a further sitting, begins with what was written before. */
+function written(step: string): Answers {
+  if (step === 'hearing.edit') return { title: offered.value!.title, ...offered.value!.draft }
+  if (step === 'hearing.write_minutes') return { text: people.value.minutes?.text ?? '' }
+  const { venue = '', draw_source = '' } = hearing.value ?? {}
+  return step === 'hearing.notice' ? { venue, draw_source } : {}
+}
 const view = computed<View>(() => ({
   hearing_id: props.hearingId,
-  given: action.value && givenForHearing(action.value),
+  given: action.value && { ...written(`hearing.${action.value.step}`), ...givenForHearing(action.value) },
 }))
 const others = computed<View>(() => ({
   hearing_id: props.hearingId,
-  given: other.value === 'hearing.edit' ? { title: offered.value!.title, ...offered.value!.draft } : {},
+  given: written(other.value),
   actions: offered.value?.actions
     .filter(({ step, lacks, not_before }) => step !== offered.value!.next && !lacks?.length && !not_before)
     .map(({ step }) => ({ step: `hearing.${step}` })),
 }))
 
-const readAgain = () => Promise.all([found.refresh(), published.refresh(), registered.refresh()])
+const readAgain = () => Promise.all([found.refresh(), published.refresh(), readPeople()])
 async function refresh() {
   other.value = ''
   await readAgain()
@@ -61,17 +86,15 @@ async function refresh() {
       <p v-if="hearing?.held_at">{{ moment(hearing.held_at) }} · {{ hearing.venue }}</p>
     </header>
     <div class="now">
-      <Floor v-if="offered.state === 'open'" :hearing-id="hearingId" @changed="readAgain" />
-      <Next v-if="action" :key="action.step" :action="action" :form="`hearing.${action.step}`" :view="view" @done="refresh" />
+      <Floor v-if="offered.state === 'open'" :hearing-id="hearingId" :panel="people.panel" @changed="readAgain" />
+      <section v-if="waiting" class="next" :aria-label="t.next"><h3>{{ waiting.title }}</h3><p v-for="line in waiting.lines" :key="line">{{ line }}</p></section>
+      <Next v-else-if="action" :key="action.step" :action="action" :form="`hearing.${action.step}`" :view="view" @done="refresh" />
       <section v-else class="next" :aria-label="t.next"><h3>{{ t.hearingStates[offered.state] }}</h3></section>
-      <p v-if="hearing && offered.state === 'registration'" class="tally"><strong>{{ hearing.registered }}</strong>/{{ hearing.seats }} {{ t.registered }}</p>
-      <section v-if="offered.state === 'check_in'">
-        <p v-if="hearing" class="tally"><strong>{{ hearing.present }}</strong>/{{ hearing.panel }} {{ t.present }}</p>
-        <ActionForm :key="hearing?.present ?? 0" :view="{ hearing_id: hearingId }" step="hearing.check_in" is-fixed @done="refresh" />
-      </section>
-      <Signatures v-if="offered.state === 'closed' && offered.next === 'complete_minutes'" :hearing-id="hearingId" :people="people" @signed="refresh" />
-      <Opinions v-if="hearing && (hearing.opinions.length || ['open', 'closed', 'minutes_signed'].includes(hearing.state))" :hearing="hearing" :people="people" @answered="refresh" />
-      <p v-if="hearing?.led_to === 'to_assembly'"><button type="button" class="button" @click="emit('topic', hearing.topic_id)">{{ t.toTopic }}</button></p>
+      <p v-if="hearing && action?.step === 'lock_seats' && !waiting">{{ ofHearings.drawnBy(hearing.draw_source) }}</p>
+      <Prints v-if="hearing" :hearing="hearing" :people="people" :reveal="reveal" />
+      <Attendance v-if="hearing" :hearing="hearing" :people="people" @changed="readAgain" />
+      <Opinions v-if="hearing && (hearing.opinions.length || ['open', 'closed', 'minutes_signed'].includes(hearing.state))" :hearing="hearing" :people="people.panel" @answered="refresh" />
+      <p v-if="hearing?.report && hearing.led_to !== 'no_action'"><button type="button" class="button" @click="emit('topic', hearing.topic_id)">{{ t.toTopic }}</button></p>
       <section v-if="hearing?.work.length">
         <h3>{{ t.work }}</h3>
         <ul><li v-for="each in hearing.work" :key="each.case_id"><a :href="`/cases/${each.case_id}`">{{ each.text }}</a></li></ul>

@@ -3,6 +3,7 @@ import { computed, ref } from 'vue'
 import type { HearingView, RegistrationView } from '../../api/types'
 import ActionForm from '../forms/ActionForm.vue'
 import { t as ofForms } from '../forms/words'
+import { t as ofHearings } from '../hearing/words'
 import { t } from './words'
 
 /** What was said at a hearing, seat by seat, each with its answer. Opinions are recorded and answered until the report. */
@@ -37,11 +38,10 @@ function finish() {
     <h3>{{ t.opinions }}</h3>
     <ul>
       <li v-for="each in hearing.opinions" :key="each.opinion_id">
-        <p>{{ each.text }}</p>
-        <p class="soft">{{ t.seat(each.seat) }}</p>
+        <p><span class="soft">{{ ofHearings.opinionOf(each.seat, !!each.after_signing) }}</span>{{ each.text }}</p>
         <p v-if="each.answer">{{ ofForms.values.answer![each.answer] }} · {{ each.reason }}</p>
-        <ActionForm v-else-if="open === each.opinion_id" :view="{ hearing_id: hearing.hearing_id, opinion_id: each.opinion_id }" :step="ANSWER" @done="finish" @cancel="open = ''" />
-        <button v-else-if="hearing.state === 'minutes_signed'" type="button" class="button" @click="open = each.opinion_id">{{ ofForms.steps[ANSWER] }}</button>
+        <ActionForm v-if="open === each.opinion_id" :view="{ hearing_id: hearing.hearing_id, opinion_id: each.opinion_id }" :step="ANSWER" @done="finish" @cancel="open = ''" />
+        <button v-else-if="hearing.state === 'minutes_signed'" type="button" class="button" @click="open = each.opinion_id">{{ each.answer ? ofHearings.changeAnswer : ofForms.steps[ANSWER] }}</button>
       </li>
     </ul>
     <template v-if="isRecorded">

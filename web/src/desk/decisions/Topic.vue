@@ -5,12 +5,12 @@ import { url } from '../../api/routes'
 import type { TopicView } from '../../api/types'
 import { may } from '../../shell/session'
 import { moment } from '../../words/time'
-import ActionForm from '../forms/ActionForm.vue'
 import Actions from '../forms/Actions.vue'
 import type { Procedure } from '../start/matter'
 import './decisions.css'
 import { t } from './words'
 
+const NewHearing = defineAsyncComponent(() => import('../hearing/NewHearing.vue'))
 const Start = defineAsyncComponent(() => import('../start/Start.vue'))
 
 /** A topic: the committee admits it or not, prepares its hearing, and chooses how it is decided. */
@@ -40,7 +40,7 @@ async function refresh() {
       <section v-if="steps.length" class="next" :aria-label="t.next">
         <p class="soft">{{ t.next }}</p>
         <h3>{{ isToBeHeard ? t.prepare : t.judge }}</h3>
-        <ActionForm v-if="isToBeHeard" :view="{ topic_id: topic.topic_id, given: { topic_id: topic.topic_id, title: t.hearingOn(topic.title), seats: 12 } }" step="hearing.draft" is-fixed @done="receipt => emit('drafted', receipt)" />
+        <NewHearing v-if="isToBeHeard" :topic="topic" @done="receipt => emit('drafted', receipt)" />
         <Actions v-else v-model="chosen" :view="{ topic_id: topic.topic_id, actions: answers }" @done="refresh" />
       </section>
       <section v-else-if="topic.may_be_decided && may('committee')" class="next" :aria-label="t.next">

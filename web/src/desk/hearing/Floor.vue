@@ -1,28 +1,28 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
-import { read } from '../../api/answers'
 import { attempt } from '../../api/attempt'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { MoveHearing, SpeechView } from '../../api/types'
 import { uuid } from '../../outbox/ids'
-import ActionForm from '../forms/ActionForm.vue'
 import { minutesAndSeconds } from './floor'
 import { followHearing } from './liveHearing'
+import type { Participant } from './participants'
 import { t } from './words'
 
 /** The chair leads the speeches: one button for whoever is next, the clock, and a line for a raised hand. */
-const props = defineProps<{ hearingId: string }>()
+const props = defineProps<{ hearingId: string; panel: Participant[] }>()
 const emit = defineEmits<{ changed: [] }>()
 const { reading, floor, left } = followHearing(() => props.hearingId)
-const people = read(() => url('/hearings/{hearing_id}/registrations', { hearing_id: props.hearingId }))
 const seat = ref('')
 const sending = attempt()
 
 const ids = computed(() => ({ hearing_id: props.hearingId }))
 const speaking = computed(() => floor.value.speaking)
 const next = computed(() => floor.value.waiting[0])
-const nameOf = ({ seat: number, side }: SpeechView) => `${t.seat(number)} · ${t.sides[side]}`
+const onSeat = (number: number) => props.panel.find(each => each.seat === number)
+const nameOf = ({ seat: number, side }: SpeechView) =>
+  `${t.seat(number)} ${onSeat(number)?.name ?? ''} · ${t.sides[side]}`
 
 /** Take a step, and show how the hearing stands afterwards, also after a refusal. */
 const chair = (action: () => Promise<unknown>) =>
@@ -31,11 +31,7 @@ const chair = (action: () => Promise<unknown>) =>
 const move = (step: MoveHearing['step']) =>
   api.post(url('/hearings/{hearing_id}/steps', ids.value), { key: uuid(), body: { step } })
 const step = (name: MoveHearing['step']) => chair(() => move(name))
-const personOn = (number: number) => {
-  const found = people.answer.value?.items.find(each => each.seat === number && each.present)
-  if (!found) throw new Error(t.noSeat)
-  return { registration_id: found.registration_id }
-}
+const personOn = (number: number) => ({ registration_id: onSeat(number)!.registration_id })
 
 const give = ({ seat: number }: SpeechView) =>
   chair(async () => {
@@ -44,17 +40,12 @@ const give = ({ seat: number }: SpeechView) =>
   })
 const ask = () =>
   chair(async () => {
-    await people.refresh()
     await api.post(url('/hearings/{hearing_id}/floor/requests', ids.value), {
       key: uuid(),
       body: personOn(Number(seat.value)),
     })
     seat.value = ''
   })
-async function arrived() {
-  await people.refresh()
-  emit('changed')
-}
 /** Once a speaker's time is up, the hearing can be closed. */
 watch(
   () => left.value > 0,
@@ -90,14 +81,10 @@ watch(
       <p v-else class="soft">{{ t.nobodyWaits }}</p>
       <form @submit.prevent="ask">
         <label for="seat">{{ t.ask }}</label>
-        <input id="seat" v-model="seat" class="input" inputmode="numeric" pattern="[0-9]+" autocomplete="off" required :placeholder="t.askHow">
+        <select id="seat" v-model="seat" class="input" required><option v-for="each in panel.filter(({ present }) => present)" :key="each.registration_id" :value="each.seat">{{ t.seat(each.seat!) }} {{ each.name }}</option></select>
         <button class="button" :disabled="sending.busy">{{ t.add }}</button>
       </form>
     </div>
-    <details>
-      <summary>{{ t.late }}</summary>
-      <ActionForm :key="reading.answer.value?.present ?? 0" :view="{ hearing_id: hearingId }" step="hearing.check_in" is-fixed @done="arrived" />
-    </details>
     <p><a :href="`/desk/floor#${hearingId}`" target="_blank" class="button">{{ t.openScreen }}</a> <span class="soft">{{ t.openScreenHow }}</span></p>
   </section>
 </template>
@@ -150,6 +137,6 @@ form {
   gap: var(--gap-2);
   padding-top: var(--gap-3);
   border-top: 1px solid var(--line);
-  grid-template-columns: 1fr 5rem auto;
+  grid-template-columns: auto minmax(0, 1fr) auto;
 }
 </style>

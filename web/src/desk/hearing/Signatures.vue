@@ -1,48 +1,52 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { attempt } from '../../api/attempt'
-import { api } from '../../api/client'
 import { SignMinutesLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
-import type { RegistrationView } from '../../api/types'
-import { uuid } from '../../outbox/ids'
-import { t } from './words'
+import type { HearingView, SignMinutes } from '../../api/types'
+import { take } from '../queue/step'
+import type { Participant, Participants } from './participants'
+import { signatureOf, t } from './words'
 
-/** Who still has to sign the minutes. The window's own registrations are signed for here, as the law has it on paper. */
-const props = defineProps<{ hearingId: string; people: RegistrationView[] }>()
-const emit = defineEmits<{ signed: [] }>()
+/** The minutes, and who has signed them. Staff record a signature on paper, a refusal, or that somebody has left. */
+const props = defineProps<{
+  hearing: HearingView
+  panel: Participant[]
+  minutes: NonNullable<Participants['minutes']>
+}>()
+const emit = defineEmits<{ changed: [] }>()
 const refusing = ref('')
 const reason = ref('')
-const sending = attempt()
-const left = computed(() =>
-  props.people
-    .filter(({ present, signed }) => present && signed === null)
-    .sort((one, other) => one.seat! - other.seat!),
-)
+const sending = attempt({ concurrent: true })
+const present = computed(() => props.panel.filter(each => each.present))
 
-async function sign({ registration_id }: RegistrationView, signs: boolean) {
-  await sending.run(async () => {
-    await api.post(url('/hearings/{hearing_id}/signatures', { hearing_id: props.hearingId }), {
-      key: uuid(),
-      body: { registration_id, signs, ...(!signs && { reason: reason.value }) },
-    })
-    refusing.value = reason.value = ''
-    emit('signed')
+const record = ({ registration_id }: Participant, answer: Omit<SignMinutes, 'registration_id'>) =>
+  sending.run(async () => {
+    const body = { ...answer, registration_id, minutes_sha256: props.minutes.sha256 }
+    await take(url('/hearings/{hearing_id}/signatures', props.hearing), body).finally(() => emit('changed'))
+    if (refusing.value === registration_id) refusing.value = reason.value = ''
   })
+function sign(one: Participant) {
+  const isLast = props.hearing.automatic && present.value.every(each => each.signed || each === one)
+  if (!isLast || confirm(t.lastSignature)) void record(one, { signs: true, on_paper: true })
 }
 </script>
 
 <template>
-  <section v-if="left.length" :aria-label="t.signatures">
+  <section class="participants" :aria-label="t.signatures">
     <h3>{{ t.signatures }}</h3>
+    <p class="card text">{{ minutes.text }}</p>
     <p class="soft">{{ t.signaturesHow }}</p>
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
     <ul>
-      <li v-for="each in left" :key="each.registration_id">
-        <span>{{ t.seat(each.seat!) }} <span class="soft">{{ each.name ?? t.onPhone }}</span></span>
-        <button v-if="each.name" type="button" class="button" :disabled="sending.busy" :aria-label="`${t.seat(each.seat!)} ${t.signs}`" @click="sign(each, true)">{{ t.signs }}</button>
-        <button type="button" class="button plain" :aria-expanded="refusing === each.registration_id" :aria-label="`${t.seat(each.seat!)} ${t.refuses}`" @click="refusing = each.registration_id">{{ t.refuses }}</button>
-        <form v-if="refusing === each.registration_id" @submit.prevent="sign(each, false)">
+      <li v-for="each in present" :key="each.registration_id">
+        <span>{{ each.name }} <span class="soft">{{ t.seat(each.seat!) }}</span> <strong>{{ signatureOf(each) }}</strong></span>
+        <template v-if="each.signed === null || each.on_paper">
+          <button v-if="!each.signed" type="button" class="button" :aria-label="`${each.name} ${t.signs}`" @click="sign(each)">{{ t.signs }}</button>
+          <button v-if="!each.absent" type="button" class="button plain" :aria-label="`${each.name} ${t.hasLeft}`" @click="record(each, { signs: false, absent: true })">{{ t.hasLeft }}</button>
+          <button type="button" class="button plain" :aria-expanded="refusing === each.registration_id" :aria-label="`${each.name} ${t.refuses}`" @click="refusing = each.registration_id">{{ t.refuses }}</button>
+        </template>
+        <form v-if="refusing === each.registration_id" class="line" @submit.prevent="record(each, { signs: false, reason })">
           <input v-model="reason" class="input" :aria-label="t.why" :placeholder="t.why" v-bind="SignMinutesLimits.reason" required>
           <button class="button" :disabled="sending.busy">{{ t.refuses }}</button>
         </form>
@@ -50,31 +54,3 @@ async function sign({ registration_id }: RegistrationView, signs: boolean) {
     </ul>
   </section>
 </template>
-
-<style scoped>
-section {
-  display: grid;
-  gap: var(--gap-2);
-}
-h3 {
-  margin: 0;
-  font-size: var(--size-l);
-}
-li {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: center;
-  gap: var(--gap-2);
-  padding: var(--gap-2) 0;
-  border-top: 1px solid var(--line);
-}
-li > span {
-  flex: 1;
-}
-form {
-  display: grid;
-  gap: var(--gap-2);
-  width: 100%;
-  grid-template-columns: 1fr auto;
-}
-</style>

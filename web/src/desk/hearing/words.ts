@@ -1,4 +1,5 @@
-import { bilingual } from '../../words/words'
+import type { RegistrationView } from '../../api/types'
+import { bilingual, inChinese } from '../../words/words'
 
 const zh = {
   screen: '发言屏',
@@ -27,15 +28,88 @@ const zh = {
   ask: '登记举手的代表',
   askHow: '席号',
   add: '列入名单',
-  noSeat: '这个席号没有到会的代表。',
   late: '迟到的代表签到',
 
+  announce: '发布听证公告',
+  hearingOn: (title: string): string => `${title}听证会`,
+  title: '听证会名称',
+  venue: '地点',
+  heldAt: '开会时间（公告满十天后）',
+  until: '报名截止',
+  seats: '代表席位',
+  speechMinutes: '每次发言几分钟',
+  source: '如需抽签，用什么公开号码',
+  usualSource: '报名截止后第一期福利彩票双色球的开奖号码',
+  preview: '日程',
+  today: '今天发布公告，随即开始报名。',
+  closes: (at: string): string => `${at}报名截止。`,
+  seating: (n: number): string => `报名不超过${n}人时都是代表，不抽签；超过时公开抽签。`,
+  drawing: (n: number): string => `公开抽签确定${n}名代表。`,
+  drawnBy: (source: string): string => `抽签依据：${source}`,
+  meets: (at: string): string => `${at}开会，当天按姓名签到。`,
+  waitsForRegistrations: '正在报名',
+  registrationEnded: '报名已截止',
+  waitsForItsDay: '等待开会',
+  tooFew:
+    '至少要有三人报名，其中利害关系人和公众代表不少于三分之一。到期不够的，在“其他操作”中改期，已报名的仍然有效。',
+
+  nothing: '社区还没有听证会。',
+  registration: '报名',
+  registered: (n: number, seats: number): string => `已报名${n}人，共${seats}席`,
+  whoRegisters: '报名人姓名',
+  find: '查找',
+  whichOne: '是哪一位',
+  found: (name: string, home: string, year: number): string => `${name}，${home}，${year}年生`,
+  outsider: (name: string): string => `${name}（不在本社区居民档案中）`,
+  moreOfName: '同名的还有更多，请写全名。',
+  capacity: '身份',
+  side: '态度',
+  register: '登记报名',
+  registeredBefore: '此人已经报过名。如果是同名的另一位，请在姓名后注明单位。',
+  withdraw: '取消报名',
+  reallyWithdraw: (name: string): string => `取消${name}的报名？`,
+  notDrawn: '未抽中',
+  resident: '居民',
+  revealReason: '听证会签到和签署笔录',
+  checkIn: '签到',
+  findName: '查找姓名',
+  notOnPanel: '待签到的代表中没有这个姓名。',
+  isHere: '已到',
+  undo: '撤销',
+
   signatures: '签署笔录',
-  signaturesHow: '用手机报名的代表在手机上签署，在窗口报名的由这里登记。',
-  signs: '已签署',
+  signaturesHow: '代表看过笔录后，在手机上或打印的笔录上签名。纸上签的在这里登记；已经离开的登记为不在场，不算拒签。',
+  signs: '已在纸上签名',
+  signedOnPhone: '已在手机上签署',
+  hasLeft: '不在场',
   refuses: '拒绝签署',
-  onPhone: '在手机上签署',
+  refused: (why: string): string => `拒绝签署：${why}`,
   why: '拒绝的原因',
+  lastSignature: '这是最后一位。登记后笔录即公开，不能再改。各位都签过了吗？',
+  changeAnswer: '更改答复',
+
+  printNotice: '打印公告',
+  printSheet: '打印签到表',
+  printMinutes: '打印笔录',
+  printReport: '打印报告',
+  noticeOf: (title: string): string => `${title}公告`,
+  sheetOf: (title: string): string => `${title}签到表`,
+  minutesOf: (title: string): string => `${title}笔录`,
+  reportOf: (title: string): string => `${title}报告`,
+  whenAndWhere: (at: string, venue: string): string => `时间：${at}。地点：${venue}。`,
+  howToRegister: '可以扫码报名，也可以到社区服务中心或居委会报名，不需要手机。',
+  speechLimit: (n: number): string => `代表到会报姓名签到，每次发言不超过${n}分钟。每条意见都会得到公开答复。`,
+  noticedOn: (at: string): string => `居民委员会 ${at}发布`,
+  name: '姓名',
+  signature: '签名',
+  attendance: (n: number, panel: number): string => `代表${panel}人，到会${n}人。`,
+  opinionOf: (seat: number, isAdded: boolean): string => `${seat}号代表${isAdded ? '（签署笔录后补记）' : ''}：`,
+  readFirst: '请看过以上笔录再签名。认为有错漏的，可以不签，并说明原因。',
+  signedBy: (signed: number, refused: number, left: number): string =>
+    `笔录${signed}人签署，${refused}人拒签，${left}人签署时不在场。`,
+  opinion: '意见',
+  answer: '答复',
+  scan: '扫码查看笔录和落实情况。',
 }
 
 const en: typeof zh = {
@@ -65,16 +139,106 @@ const en: typeof zh = {
   ask: 'Somebody raises a hand',
   askHow: 'Seat',
   add: 'Add to the list',
-  noSeat: 'Nobody is present on this seat.',
   late: 'Somebody comes late',
 
+  announce: 'Announce the hearing',
+  hearingOn: title => `Hearing on: ${title}`,
+  title: 'Title',
+  venue: 'Place',
+  heldAt: 'Time of the hearing (after ten days of notice)',
+  until: 'End of registration',
+  seats: 'Seats',
+  speechMinutes: 'Minutes for each speech',
+  source: 'Public number for a draw, should one be needed',
+  usualSource: 'The first Double Colour Ball lottery numbers after registration ends',
+  preview: 'Dates',
+  today: 'The notice goes out today, and registration opens with it.',
+  closes: at => `Registration ends on ${at}.`,
+  seating: n => `If up to ${n} register, all have a seat; if more do, lots are drawn in public.`,
+  drawing: n => `${n} seats are drawn by lot in public.`,
+  drawnBy: source => `The draw uses: ${source}`,
+  meets: at => `The hearing is on ${at}. People check in by name on that day.`,
+  waitsForRegistrations: 'Registration is open',
+  registrationEnded: 'Registration has ended',
+  waitsForItsDay: 'Waiting for the day',
+  tooFew:
+    'At least three have to register, a third of them concerned themselves or from the public. If too few do, adjourn under “Other steps”; registrations remain.',
+
+  nothing: 'The community has had no hearing yet.',
+  registration: 'Registration',
+  registered: (n, seats) => `${n} registered for ${seats} seats`,
+  whoRegisters: 'Name of the person who registers',
+  find: 'Find',
+  whichOne: 'Which one',
+  found: (name, home, year) => `${name}, ${home}, born ${year}`,
+  outsider: name => `${name} (not among the community’s residents)`,
+  moreOfName: 'There are more of this name. Type it in full.',
+  capacity: 'Capacity',
+  side: 'View',
+  register: 'Register',
+  registeredBefore:
+    'This person has registered already. For somebody else of the same name, add their organisation to it.',
+  withdraw: 'Withdraw',
+  reallyWithdraw: name => `Withdraw the registration of ${name}?`,
+  notDrawn: 'Not drawn',
+  resident: 'A resident',
+  revealReason: 'Check-in and signing of the minutes at a hearing',
+  checkIn: 'Check in',
+  findName: 'Find a name',
+  notOnPanel: 'Nobody of this name is expected.',
+  isHere: 'Present',
+  undo: 'Undo',
+
   signatures: 'Signatures',
-  signaturesHow: 'Whoever registered by phone signs there. Record here who registered at the window.',
-  signs: 'Has signed',
+  signaturesHow:
+    'People read the minutes, and sign on their phone or on the print-out. Record signatures on paper here. Somebody who has left has not refused.',
+  signs: 'Signed on paper',
+  signedOnPhone: 'Signed on the phone',
+  hasLeft: 'Has left',
   refuses: 'Refuses to sign',
-  onPhone: 'signs on the phone',
+  refused: why => `Refused to sign: ${why}`,
   why: 'Why not',
+  lastSignature: 'This is the last one. The minutes will be public and final. Has everybody signed?',
+  changeAnswer: 'Change the answer',
+
+  printNotice: 'Print the notice',
+  printSheet: 'Print the sign-in sheet',
+  printMinutes: 'Print the minutes',
+  printReport: 'Print the report',
+  noticeOf: title => `Notice: ${title}`,
+  sheetOf: title => `Sign-in sheet: ${title}`,
+  minutesOf: title => `Minutes: ${title}`,
+  reportOf: title => `Report: ${title}`,
+  whenAndWhere: (at, venue) => `Time: ${at}. Place: ${venue}.`,
+  howToRegister: 'Scan the code, or register in person at the service centre or the committee. No phone is needed.',
+  speechLimit: n =>
+    `The panel checks in by name. A speech may take ${n} minutes, and every opinion is answered in public.`,
+  noticedOn: at => `Published by the residents’ committee on ${at}`,
+  name: 'Name',
+  signature: 'Signature',
+  attendance: (n, panel) => `${n} of a panel of ${panel} were present.`,
+  opinionOf: (seat, isAdded) => `Seat ${seat}${isAdded ? ' (added after the minutes were signed)' : ''}: `,
+  readFirst: 'Read the minutes before you sign. If something is wrong or missing, you may refuse and say why.',
+  signedBy: (signed, refused, left) => `${signed} signed the minutes, ${refused} refused, and ${left} had left.`,
+  opinion: 'Opinion',
+  answer: 'Answer',
+  scan: 'Scan for the minutes and for what became of it.',
 }
 
-/** The texts of a hearing while it is held. */
+/** The texts of a hearing, from its notice to its report. */
 export const t = bilingual(zh, en)
+
+/** A moment of the district, with its weekday; on paper, with its year. */
+export const dayAndTime = (at: string, withYear = false): string =>
+  new Intl.DateTimeFormat(inChinese() ? 'zh-CN' : 'en', {
+    timeZone: 'Asia/Shanghai',
+    ...(withYear && { year: 'numeric' }),
+    ...{ month: 'long', day: 'numeric', weekday: 'short', hour: '2-digit', minute: '2-digit', hourCycle: 'h23' },
+  }).format(new Date(at))
+
+/** Return what somebody has done about the minutes; nothing if that is still open. */
+export function signatureOf({ signed, absent, on_paper, person_id, refusal }: RegistrationView): string {
+  if (signed === null) return absent ? t.hasLeft : ''
+  if (!signed) return t.refused(refusal ?? '')
+  return on_paper || !person_id ? t.signs : t.signedOnPhone
+}

@@ -103,6 +103,7 @@ const print = () => window.print()
           <a class="button" href="/errands/new">{{ ofRound.authorisation }}</a>
           <a class="button" href="/watches/new">{{ care.agree }}</a>
           <a class="button" href="/volunteers">{{ care.volunteers }}</a>
+          <a class="button" href="/desk/hearings">{{ t.hearings }}</a>
           <button type="button" class="button plain" @click="print">{{ t.printForms }}</button>
         </div>
       </section>

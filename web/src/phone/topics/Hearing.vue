@@ -42,9 +42,9 @@ const own = computed(() => people.answer.value?.items[0] ?? null)
             <dt>{{ t.registerBy }}</dt><dd>{{ moment(hearing.registration_until) }}</dd>
           </div>
         </dl>
-        <Part v-if="may('resident') && people.answer.value" :hearing="hearing" :own="own" @acted="found.refresh" />
+        <Part v-if="may('resident') && people.answer.value" :hearing="hearing" :own="own" :minutes="people.answer.value" @acted="found.refresh" />
         <Opinions v-if="hearing.opinions.length" :opinions="hearing.opinions" :seat="own?.seat ?? null" />
-        <section v-if="hearing.minutes" class="card"><h2>{{ t.minutes }}</h2><p class="text">{{ hearing.minutes }}</p></section>
+        <section v-if="hearing.minutes" class="card"><h2>{{ t.minutes }}</h2><p class="text">{{ hearing.minutes }}</p><p class="soft">{{ t.signedBy(hearing.signed, hearing.refused_to_sign, hearing.absent_at_signing ?? 0) }}</p></section>
         <section v-if="hearing.report" class="card"><h2>{{ t.report }}</h2><p class="text">{{ hearing.report }}</p></section>
         <section v-if="hearing.reason" class="card"><h2>{{ t.outcome }}</h2><p class="text">{{ hearing.reason }}</p></section>
       </article>

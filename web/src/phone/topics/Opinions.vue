@@ -13,6 +13,7 @@ defineProps<{ opinions: OpinionView[]; seat: number | null }>()
       <li v-for="each in opinions" :key="each.opinion_id">
         <p class="soft">{{ t.opinionOf(each.seat, t.sides[each.side]) }}<strong v-if="each.seat === seat"> · {{ t.own }}</strong></p>
         <p class="text">{{ each.text }}</p>
+        <p v-if="each.after_signing" class="soft">{{ t.added }}</p>
         <p class="answer"><strong>{{ each.answer ? t.answers[each.answer] : t.unanswered }}</strong> {{ each.reason }}</p>
       </li>
     </ul>

@@ -2,13 +2,17 @@
 import { computed, ref } from 'vue'
 import { SignMinutesLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
-import type { HearingView, RegisterForHearing, RegistrationView } from '../../api/types'
+import type { HearingView, RegisterForHearing, Registrations, RegistrationView } from '../../api/types'
 import { useSteps } from './steps'
 import Material from './Material.vue'
 import { t } from './words'
 
 /** What a resident can do at a hearing now: sign up, come, speak, hand something in, sign. */
-const props = defineProps<{ hearing: HearingView; own: RegistrationView | null }>()
+const props = defineProps<{
+  hearing: HearingView
+  own: RegistrationView | null
+  minutes: Pick<Registrations, 'minutes' | 'minutes_sha256'>
+}>()
 const emit = defineEmits<{ acted: [] }>()
 const capacity = ref<RegisterForHearing['capacity']>()
 const side = ref<RegisterForHearing['side']>()
@@ -16,6 +20,7 @@ const reason = ref('')
 const { act, sending } = useSteps(() => emit('acted'))
 
 const me = computed(() => ({ registration_id: props.own!.registration_id }))
+const signing = computed(() => ({ ...me.value, minutes_sha256: props.minutes.minutes_sha256 ?? null }))
 const waiting = computed(() =>
   props.hearing.speeches.filter(({ ended_at: ended, started_at: started }) => !ended && !started),
 )
@@ -31,7 +36,7 @@ const isDrawn = computed(() => props.hearing.panel > 0)
 <template>
   <form v-if="!own && hearing.state === 'registration'" class="card" @submit.prevent="act(url('/hearings/{hearing_id}/registrations', hearing), { capacity: capacity!, side: side! })">
     <h2>{{ t.register }}</h2>
-    <p>{{ t.registerHow }}</p>
+    <p>{{ hearing.automatic ? t.registerAll : t.registerHow }} {{ t.nameIsSeen }}</p>
     <p class="soft">{{ t.registered(hearing.registered, hearing.seats) }}</p>
     <fieldset>
       <legend class="label">{{ t.capacity }}</legend>
@@ -50,7 +55,7 @@ const isDrawn = computed(() => props.hearing.panel > 0)
   </form>
   <section v-else-if="own" class="card" aria-live="polite">
     <h2>{{ own.seat ? t.seat(own.seat) : isDrawn ? t.notDrawn : t.isRegistered }}</h2>
-    <p v-if="own.code && !own.present && (own.seat || !isDrawn)">{{ t.code }} <strong class="code">{{ own.code }}</strong> {{ t.codeHow }}</p>
+    <p v-if="!own.present && (own.seat || !isDrawn)">{{ t.checkInHow }}</p>
     <button v-if="hearing.state === 'registration'" type="button" class="button" :disabled="sending.busy" @click="act(url('/hearings/{hearing_id}/registrations/{registration_id}/withdrawal', { hearing_id: hearing.hearing_id, registration_id: own.registration_id }), {})">{{ t.withdraw }}</button>
     <template v-if="own.present && hearing.state === 'open'">
       <p v-if="speaks"><strong>{{ t.speaks }}</strong></p>
@@ -58,11 +63,14 @@ const isDrawn = computed(() => props.hearing.panel > 0)
       <button v-else type="button" class="button main" :disabled="sending.busy" @click="act(url('/hearings/{hearing_id}/floor/requests', hearing), me)">{{ t.askFloor }}</button>
       <Material :hearing="hearing" />
     </template>
-    <p v-if="own.signed !== null">{{ own.signed ? t.signed : t.refused }}</p>
-    <template v-else-if="own.present && hearing.state === 'closed'">
-      <p>{{ t.signHow }}</p>
-      <button type="button" class="button main" :disabled="sending.busy" @click="act(url('/hearings/{hearing_id}/signatures', hearing), { ...me, signs: true })">{{ t.sign }}</button>
-      <form class="field" @submit.prevent="act(url('/hearings/{hearing_id}/signatures', hearing), { ...me, signs: false, reason })">
+    <p v-if="own.signed !== null">{{ own.on_paper ? t.signedOnPaper : own.signed ? t.signed : t.refused }}</p>
+    <template v-if="own.present && hearing.state === 'closed'">
+      <p v-if="own.signed === null">{{ minutes.minutes ? t.signHow : t.noMinutes }}</p>
+      <section v-if="minutes.minutes"><h3>{{ t.minutes }}</h3><p class="text">{{ minutes.minutes }}</p></section>
+    </template>
+    <template v-if="minutes.minutes && hearing.state === 'closed' && (own.signed === null || own.on_paper)">
+      <button type="button" class="button main" :disabled="sending.busy" @click="act(url('/hearings/{hearing_id}/signatures', hearing), { ...signing, signs: true })">{{ t.sign }}</button>
+      <form class="field" @submit.prevent="act(url('/hearings/{hearing_id}/signatures', hearing), { ...signing, signs: false, reason })">
         <label for="reason">{{ t.refuse }}</label>
         <textarea id="reason" v-model="reason" class="input" required v-bind="SignMinutesLimits.reason" :placeholder="t.refuseHow" />
         <button class="button" :disabled="sending.busy">{{ t.hand }}</button>
@@ -79,8 +87,8 @@ const isDrawn = computed(() => props.hearing.panel > 0)
 .three {
   grid-template-columns: repeat(3, 1fr);
 }
-.code {
-  font-size: var(--size-l);
-  letter-spacing: 0.1em;
+.text {
+  white-space: pre-wrap;
+  overflow-wrap: anywhere;
 }
 </style>

@@ -1,0 +1,150 @@
+"""A formal hearing on screen, from its one form to its report. The API plays the resident with a phone."""
+
+import re
+from pathlib import Path
+
+from playwright.sync_api import Page, expect
+
+from tests.e2e.committee import assert_plain, printed
+from tests.e2e.desk import check
+from tests.e2e.district import Person
+from tests.e2e.neighbours import seeded
+from tests.e2e.test_kindergarten import GRID, Neighbourhood, made
+
+SPECIALIST, ORGANISER = "欧阳园长", "司马经理"
+OPINION, ADDED = "赞成兴办，但须保证居民通行。", "接送车辆不得占用消防通道。"
+MINUTES, REPORT = "到会代表四人，多数赞成在锅炉房旧址办园。", "多数代表赞成兴办，建议提交居民代表会议。"
+
+
+def hear(people: Neighbourhood, page: Page, folder: Path, *, window: Page | None = None) -> str:
+    """Hold the hearing of the admitted topic that the committee's `page` shows, and return its path.
+
+    `people.residents[0]` takes part by phone. A clerk's `window`, open at /desk/window, registers the
+    others; without one the committee does. Twelve days pass, the print-outs go to `folder`, and `page` ends
+    on the topic, which can now be decided.
+    """
+    hearing = _announce(page, folder)
+    resident, neighbour = people.residents[0], _a_neighbour()
+    own = made(resident, f"{hearing}/registrations", {"capacity": "public", "side": "for"})["registration_id"]
+    if window:
+        window.get_by_role("link", name="听证会报名").click()
+        window.get_by_role("button", name=page.get_by_role("heading", level=2).inner_text()).first.click()
+    _register(window or page, neighbour)
+    people.pass_days(12)
+    _check_in(page, neighbour, folder)
+    _speak(page, neighbour)
+    _sign(page, neighbour, folder, resident=resident, hearing=hearing, own=own)
+    _report(page, folder)
+    page.get_by_role("button", name="回到议题").click()
+    return hearing
+
+
+def _a_neighbour() -> str:
+    """Return the name of somebody old who heads no household; a long one finds nobody else."""
+    others = [
+        each.person for home in seeded() if home.unit.place.startswith(GRID) for each in home.residents[1:]
+    ]
+    return max(others, key=lambda one: (len(one.name), -one.birthday.toordinal())).name
+
+
+def _take(page: Page, step: str, **answers: str) -> None:
+    section = page.get_by_role("region", name="下一步")
+    section.get_by_role("heading", name=step, exact=True).wait_for()
+    for label, text in answers.items():
+        section.get_by_label(label).fill(text)
+    assert_plain(page)
+    section.get_by_role("button", name=step, exact=True).click()
+
+
+def _announce(page: Page, folder: Path) -> str:
+    form = page.get_by_role("form", name="发布听证公告")
+    form.get_by_label("地点").fill("社区活动室")
+    expect(form.get_by_role("region", name="日程")).to_contain_text(re.compile("报名截止.*不抽签.*开会"))
+    check(page)
+    assert_plain(page)
+    form.get_by_role("button", name="发布听证公告").click()
+    page.get_by_role("heading", name="正在报名").wait_for()
+    assert "地点：社区活动室" in printed(page, "打印公告", folder / "hearing-notice.pdf")
+    return "/hearings/" + page.url.partition("#hearing-")[2]
+
+
+def _register(page: Page, neighbour: str) -> None:
+    section = page.get_by_role("region", name="报名", exact=True)
+    others = (neighbour, "利害关系人"), (SPECIALIST, "专业人士"), (ORGANISER, "单位代表")
+    for count, (name, capacity) in enumerate(others, start=2):
+        section.get_by_label("报名人姓名").fill(name)
+        section.get_by_role("button", name="查找").click()
+        section.get_by_role("group", name="是哪一位").get_by_role("radio").first.check()
+        section.get_by_label("身份").select_option(label=capacity)
+        section.get_by_role("radio", name="赞成").check()
+        assert_plain(page)
+        section.get_by_role("button", name="登记报名").click()
+        section.get_by_role("heading", name=f"已报名{count}人").wait_for()
+        expect(section.get_by_label("报名人姓名")).to_be_empty()
+    check(page)
+
+
+def _check_in(page: Page, neighbour: str, folder: Path) -> None:
+    """Nobody has drawn lots or begun the check-in."""
+    page.reload()
+    section = page.get_by_role("region", name="签到", exact=True)
+    section.get_by_role("button", name=f"{neighbour} 签到").wait_for()
+    assert neighbour in printed(page, "打印签到表", folder / "hearing-sheet.pdf")
+    for present in range(1, 5):
+        section.get_by_role("button", name="签到").first.click()
+        expect(section.get_by_role("button", name="撤销")).to_have_count(present)
+    check(page)
+    _take(page, "开会")
+
+
+def _record(page: Page, opinion: str) -> None:
+    page.get_by_role("button", name="记录意见").click()
+    page.get_by_label("谁的意见").select_option(index=1)
+    page.get_by_label("意见", exact=True).fill(opinion)
+    page.get_by_role("button", name="记录意见").click()
+    page.get_by_role("listitem").filter(has_text=opinion).wait_for()
+
+
+def _speak(page: Page, neighbour: str) -> None:
+    floor = page.get_by_role("region", name="发言", exact=True)
+    floor.get_by_label("登记举手的代表").select_option(label=f"2号代表 {neighbour}")
+    floor.get_by_role("button", name="列入名单").click()
+    floor.get_by_role("button", name="请2号代表发言").first.click()
+    floor.get_by_role("heading", name=neighbour).wait_for()
+    _record(page, OPINION)
+    floor.get_by_role("button", name="结束发言").click()
+    _take(page, "闭会")
+
+
+def _sign(page: Page, neighbour: str, folder: Path, *, resident: Person, hearing: str, own: str) -> None:
+    """One signs by phone, two on paper, and one has left."""
+    _take(page, "制作笔录", 笔录=MINUTES)
+    on_paper = printed(page, "打印笔录", folder / "hearing-minutes.pdf")
+    assert all(each in on_paper for each in (MINUTES, OPINION, neighbour))
+    shown = resident.get(f"{hearing}/registrations").json()
+    assert shown["minutes"] == MINUTES
+    signature = {"registration_id": own, "signs": True, "minutes_sha256": shown["minutes_sha256"]}
+    made(resident, f"{hearing}/signatures", signature)
+    for each in (f"{neighbour} 已在纸上签名", f"{SPECIALIST} 已在纸上签名", f"{ORGANISER} 不在场"):
+        page.get_by_role("button", name=each).click()
+        expect(page.get_by_role("button", name=each)).to_have_count(0)
+    check(page)
+    _take(page, "笔录签署完毕")
+    page.get_by_role("heading", name="公布报告").wait_for()
+    _record(page, ADDED)
+
+
+def _report(page: Page, folder: Path) -> None:
+    for opinion in (OPINION, ADDED):
+        line = page.get_by_role("listitem").filter(has_text=opinion)
+        line.get_by_role("button", name="答复意见").click()
+        line.get_by_text("采纳", exact=True).click()
+        line.get_by_label("原因").fill("写入办园方案。")
+        line.get_by_role("button", name="答复意见").click()
+        line.get_by_role("button", name="更改答复").wait_for()
+    _take(page, "公布报告", 报告=REPORT)
+    on_paper = printed(page, "打印报告", folder / "hearing-report.pdf")
+    assert "3人签署，0人拒签，1人签署时不在场" in on_paper
+    assert f"号代表：{OPINION}" in on_paper
+    assert f"（签署笔录后补记）：{ADDED}" in on_paper
+    assert_plain(page)
