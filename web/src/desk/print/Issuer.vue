@@ -15,5 +15,6 @@ defineProps<{ community: string }>()
 <style scoped>
 p {
   text-align: right;
+  break-before: avoid;
 }
 </style>

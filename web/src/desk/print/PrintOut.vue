@@ -59,6 +59,7 @@ onScopeDispose(() => {
     margin: 8mm 0;
     font-size: 22pt;
     text-align: center;
+    text-wrap: balance;
   }
   .print-out section > p {
     margin: 4mm 0;

@@ -13,6 +13,7 @@ import { t } from './words'
 
 /** What a vote needs on paper: notice, roll and ballots. Named ballots are printed for each entry of the roll. */
 const props = defineProps<{ vote: VoteView }>()
+const IN_ONE_COLUMN = 10
 const roll = shallowRef<OnRoll[]>([])
 const readRoll = async () => void (roll.value = await wholeRoll(props.vote))
 const isNamed = computed(() => props.vote.mode === 'open')
@@ -55,7 +56,9 @@ const period = computed(() => t.period(when(props.vote.opens_at!), when(props.vo
         <p v-if="each"><strong>{{ each.name }}</strong></p>
         <p v-if="vote.text !== vote.title">{{ vote.text }}</p>
         <p>{{ t.tick(Math.max(1, vote.seats)) }}</p>
-        <p v-for="(option, at) in vote.options" :key="option">{{ t.box(at + 1, optionName(vote, option)) }}</p>
+        <ol class="boxes" :class="{ many: vote.options.length > IN_ONE_COLUMN }">
+          <li v-for="(option, at) in vote.options" :key="option">{{ t.box(at + 1, optionName(vote, option)) }}</li>
+        </ol>
         <p>{{ each ? t.signHere : t.doNotSign }}</p>
         <p>{{ period }}</p>
       </section>
@@ -68,5 +71,14 @@ const period = computed(() => t.period(when(props.vote.opens_at!), when(props.vo
   display: flex;
   flex-wrap: wrap;
   gap: var(--gap-2);
+}
+.boxes li {
+  padding: 2mm 0;
+  break-inside: avoid;
+}
+.many {
+  font-size: 12pt;
+  line-height: 1.2;
+  columns: 3;
 }
 </style>
