@@ -197,6 +197,8 @@ SENTENCES = {
     "this household has answered by itself, and can change its answer on its phone": (
         "这一户已经自己答过，要改请住户在手机上改"
     ),
+    "this task is reported as done; reopen it if that is wrong": "这件事已报告办完；如有误，请点“还没办完”",
+    "this task is still open; there is no report to take back": "这件事还在办理中，不需要退回",
     "this was cancelled; begin a new one": "已经取消，请重新发起",
     "this home is not on record; ask the service centre to enter it": (
         "没有这一户的居住登记，请到社区服务中心登记"

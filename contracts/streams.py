@@ -6,17 +6,25 @@ from functools import cache
 # The streams that each service subscribes to. They are whole: an event of an unknown type only advances the
 # cursor.
 STREAMS: dict[str, tuple[str, ...]] = {
-    "registry": ("governance.roll.#", "notify.notices.#"),
+    "registry": ("governance.roll.#", "governance.courtyard.#", "notify.notices.#"),
     "intake": ("registry.#", "dispatch.work_order.#", "governance.resolution.#"),
     "dispatch": ("registry.#", "intake.case.#"),
     "governance": ("registry.#", "intake.case.#"),
-    "notify": ("registry.#", "intake.case.#", "intake.week.#", "dispatch.work_order.#", "governance.vote.#"),
+    "notify": (
+        "registry.#",
+        "intake.case.#",
+        "intake.week.#",
+        "dispatch.work_order.#",
+        "governance.vote.#",
+        "governance.topic.#",
+        "governance.task.#",
+    ),
 }
 
 # Sources whose events are never deleted: a later service has to know every place, department and calendar.
 KEPT_SOURCES = frozenset({"registry"})
 # Except those whose type begins so: they only tell somebody of something.
-PASSING_TYPES = ("registry.announcement.", "registry.watch.")
+PASSING_TYPES = ("registry.announcement.", "registry.courtyard.", "registry.watch.")
 
 
 @cache

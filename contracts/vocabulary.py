@@ -45,6 +45,15 @@ class Role(StrEnum):
     OPERATOR = "operator"  # 运维
 
 
+class CourtyardNews(StrEnum):
+    """What the households concerned hear of a consultation or a small hearing."""
+
+    ASKED = "asked"
+    INVITED = "invited"
+    MOVED = "moved"
+    CANCELLED = "cancelled"
+
+
 class RollKind(StrEnum):
     """The kind of a roll's entries: adults, households or owners."""
 

@@ -5,13 +5,14 @@ roll, both are the roll's id. All events about a vote have the vote's id as thei
 """
 
 from datetime import date, datetime
+from enum import StrEnum
 from typing import ClassVar
 from uuid import UUID
 
 import msgspec
 
 from contracts.governance.views.votes import About
-from contracts.vocabulary import RollKind
+from contracts.vocabulary import CourtyardNews, RollKind
 
 
 class ResolutionAdopted(msgspec.Struct, frozen=True, kw_only=True):
@@ -142,6 +143,64 @@ class DecisionMoved(msgspec.Struct, frozen=True, kw_only=True):
     at: datetime
 
 
+class TopicNews(StrEnum):
+    """What has become of a topic."""
+
+    ADMITTED = "admitted"
+    DECLINED = "declined"
+    CONSULTED = "consulted"
+    HEARING_ANNOUNCED = "hearing_announced"
+    HEARING_CANCELLED = "hearing_cancelled"
+    HEARD = "heard"
+    HANDED_ON = "handed_on"
+    NO_ACTION = "no_action"
+    ADOPTED = "adopted"
+    REJECTED = "rejected"
+    COMPLETED = "completed"
+    # No work is left, but some of it was refused, cancelled or merged into another case.
+    WORK_ENDED = "work_ended"
+
+
+class TopicAdvanced(msgspec.Struct, frozen=True, kw_only=True):
+    """A topic has news for `persons`, who have raised or supported it."""
+
+    type: ClassVar[str] = "governance.topic.advanced.v1"
+    topic_id: UUID
+    news: TopicNews
+    persons: tuple[UUID, ...]
+    at: datetime
+
+
+class CourtyardChanged(msgspec.Struct, frozen=True, kw_only=True):
+    """A consultation or a small hearing has news for those who live in `places`."""
+
+    type: ClassVar[str] = "governance.courtyard.changed.v1"
+    matter_id: UUID
+    news: CourtyardNews
+    places: tuple[str, ...]
+    at: datetime
+
+
+class TaskNews(StrEnum):
+    """What has become of a task."""
+
+    GIVEN = "given"
+    DONE = "done"
+    REOPENED = "reopened"
+
+
+class TaskChanged(msgspec.Struct, frozen=True, kw_only=True):
+    """The account `by` has given a task to a committee, reported it done, or reopened it."""
+
+    type: ClassVar[str] = "governance.task.changed.v1"
+    task_id: UUID
+    news: TaskNews
+    community: str
+    department: str
+    by: UUID
+    at: datetime
+
+
 ALL = (
     ResolutionAdopted,
     ResolutionDeclined,
@@ -155,4 +214,7 @@ ALL = (
     VoteVoided,
     VoteResultPublished,
     DecisionMoved,
+    TopicAdvanced,
+    CourtyardChanged,
+    TaskChanged,
 )

@@ -19,10 +19,17 @@ from contracts.governance.views.elections import Mandates
 from contracts.governance.views.funds import Accounts, Balances, CivicEffects
 from contracts.governance.views.hearings import Draw, HearingActions, HearingPage, HearingView, Registrations
 from contracts.governance.views.paper import Slips
-from contracts.governance.views.privacy import OwnStatements, OwnVotes
+from contracts.governance.views.privacy import OwnHome, OwnStatements, OwnVotes
 from contracts.governance.views.rules import Counts, DecisionRules, Verdict
-from contracts.governance.views.tasks import EntryList, TaskPage
-from contracts.governance.views.topics import Subjects, TopicActions, TopicPage, TopicView
+from contracts.governance.views.tasks import EntryList, OwnTasks, TaskPage
+from contracts.governance.views.topics import (
+    MatterTitles,
+    Subjects,
+    TopicActions,
+    TopicCourse,
+    TopicPage,
+    TopicView,
+)
 from contracts.governance.views.votes import (
     Audience,
     BundlePart,
@@ -83,6 +90,20 @@ class GetTopic(GovernanceQuery[TopicView]):
 
     method: ClassVar[str] = "topic"
     topic_id: UUID
+
+
+class GetTopicCourse(GovernanceQuery[TopicCourse]):
+    """The published proceedings on a topic, and the work that they have led to."""
+
+    method: ClassVar[str] = "topic_course"
+    topic_id: UUID
+
+
+class GetMatterTitles(GovernanceQuery[MatterTitles]):
+    """The titles of matters other than votes. The gateway takes their ids from the caller's messages."""
+
+    method: ClassVar[str] = "matter_titles"
+    ids: tuple[UUID, ...]
 
 
 class ListTopicActions(GovernanceQuery[TopicActions]):
@@ -202,6 +223,12 @@ class ListTasks(CommunityList[TaskPage]):
     department: Code | None = None
 
 
+class ListOwnTasks(GovernanceQuery[OwnTasks]):
+    """The tasks of your department or community with their reports: open ones by due date, then the rest."""
+
+    method: ClassVar[str] = "own_tasks"
+
+
 class ListDecidedWork(CommunityList[WorkPage]):
     """The work assigned as a result of decisions."""
 
@@ -262,9 +289,13 @@ class ListOwnVotes(GovernanceQuery[OwnVotes]):
 
 
 class ListOwnStatements(GovernanceQuery[OwnStatements]):
-    """The topics, opinions at hearings and objections that the caller has written."""
+    """The topics, opinions at hearings and objections that the caller has written, and their answers.
+
+    The gateway adds the caller's `homes`, for the answers that were given at the door.
+    """
 
     method: ClassVar[str] = "own_statements"
+    homes: tuple[OwnHome, ...] = ()
 
 
 class GetVote(GovernanceQuery[VoteView]):

@@ -33,7 +33,8 @@ class MessageView(msgspec.Struct, frozen=True, kw_only=True):
     """An in-app message 站内信. `template` names its text in the client's catalogue.
 
     A message that is not about a case has no `number`, and its `case_id` names what it is about.
-    If `danger` is true, the message says that a life may be in danger.
+    If `danger` is true, the message says that a life may be in danger. `path` is the page of the
+    topic, consultation, small hearing, task or joint conference that it is about.
     """
 
     message_id: UUID
@@ -46,6 +47,7 @@ class MessageView(msgspec.Struct, frozen=True, kw_only=True):
     read: bool
     vote_id: UUID | None = None
     danger: bool = False
+    path: str | None = None
 
 
 class MessagePage(msgspec.Struct, frozen=True, kw_only=True):

@@ -12,7 +12,7 @@ from uuid import UUID
 
 import msgspec
 
-from contracts.vocabulary import DeliveryChannel, Kind, Role, Urgency
+from contracts.vocabulary import CourtyardNews, DeliveryChannel, Kind, Role, Urgency
 
 
 class Tier(StrEnum):
@@ -189,6 +189,16 @@ class AnnouncementTold(msgspec.Struct, frozen=True, kw_only=True):
     at: datetime
 
 
+class CourtyardTold(msgspec.Struct, frozen=True, kw_only=True):
+    """The people to notify of a consultation or a small hearing where they live."""
+
+    type: ClassVar[str] = "registry.courtyard.told.v1"
+    matter_id: UUID
+    news: CourtyardNews
+    persons: tuple[UUID, ...]
+    at: datetime
+
+
 class WatchEvent(msgspec.Struct, frozen=True, kw_only=True):
     """The fields of every event of a neighbour watch. The person and their address stay in registry."""
 
@@ -311,6 +321,7 @@ ALL = (
     RollAnswered,
     ReachChanged,
     AnnouncementTold,
+    CourtyardTold,
     WatchMissed,
     WatchWorkerCalled,
     WatchEscalated,

@@ -9,7 +9,7 @@ import msgspec
 
 from chassis.principal import Principal
 from contracts.governance.queries import ListOwnStatements, ListOwnVotes
-from contracts.governance.views.privacy import OwnStatement, OwnVote
+from contracts.governance.views.privacy import OwnHome, OwnStatement, OwnVote
 from contracts.intake.queries import ListOwnReports
 from contracts.intake.views.cases import JoinedReport, OwnReport
 from contracts.notify.queries import ListMessages
@@ -91,13 +91,16 @@ def _collect_own_data(record: PersonRecord, run_query: Ask) -> OwnData:
     messages = _fetch_all_pages(
         lambda cursor: run_query(ListMessages(cursor=cursor, limit=_LARGEST_PAGE, everything=True))
     )
+    homes = tuple(
+        OwnHome(household=each.household, since=each.since, until=each.until) for each in record.homes
+    )
     return OwnData(
         at=system_time(),
         record=record,
         reports=tuple(each for page in pages for each in page.items),
         joined=pages[0].joined,
         votes=run_query(ListOwnVotes()).items,
-        statements=run_query(ListOwnStatements()).items,
+        statements=run_query(ListOwnStatements(homes=homes)).items,
         messages=tuple(each for page in messages for each in page.items),
     )
 

@@ -1,4 +1,4 @@
-"""Adds governance's words, which stay off the bus, to decided work and to messages about votes."""
+"""Adds governance's words, which stay off the bus, to decided work and to messages."""
 
 from collections.abc import Iterable
 from typing import TypeVar
@@ -7,7 +7,7 @@ from uuid import UUID
 from msgspec.structs import replace
 
 from chassis.rpc_client import NoAnswer, RemoteRefusal, ServiceUnavailable
-from contracts.governance.queries import GetVoteTitles, GetWorkOfCases
+from contracts.governance.queries import GetMatterTitles, GetVoteTitles, GetWorkOfCases
 from contracts.governance.views.assemblies import WorkOfCases
 from contracts.intake.views.cases import DECIDED_WORK, CaseDecision, CaseExcerpt, CaseSummary, CaseView
 from contracts.limits import EXCERPT_CHARACTERS
@@ -50,17 +50,19 @@ def excerpts(items: Iterable[Listed]) -> tuple[Listed, ...]:
 
 
 def messages(page: MessagePage) -> MessagePage:
-    """Return a page of messages in which those about a vote begin with its title."""
-    ids = tuple({each.vote_id for each in page.items if each.vote_id is not None})
-    found = _ask(GetVoteTitles(vote_ids=ids)) if ids else None
-    if found is None:
-        return page
-    items = (_titled(each, found.titles) for each in page.items)
-    return replace(page, items=tuple(items))
+    """Return a page of messages in which those about a vote or another matter begin with its title."""
+    votes = tuple({each.vote_id for each in page.items if each.vote_id is not None})
+    matters = tuple({each.case_id for each in page.items if each.path is not None})
+    found = (
+        _ask(GetVoteTitles(vote_ids=votes)) if votes else None,
+        _ask(GetMatterTitles(ids=matters)) if matters else None,
+    )
+    titles = {key: title for each in found if each is not None for key, title in each.titles.items()}
+    return replace(page, items=tuple(_titled(each, titles) for each in page.items))
 
 
 def _titled(message: MessageView, titles: dict[UUID, str]) -> MessageView:
-    title = None if message.vote_id is None else titles.get(message.vote_id)
+    title = titles.get(message.vote_id or message.case_id)
     if title is None:
         return message
     return replace(message, text_zh=f"“{title}”：{message.text_zh}", text_en=f"“{title}”: {message.text_en}")

@@ -2,9 +2,11 @@
 
 from collections.abc import Sequence
 
+from msgspec.structs import replace
+
 from chassis.refusal import Invalid
 from contracts.governance.views.courtyard import ConcernedPlace
-from contracts.registry.events import Tier
+from contracts.registry.events import ReorganisationInForce, Tier
 from contracts.registry.views.reference import PlacePath
 
 
@@ -14,10 +16,29 @@ def concerned(codes: Sequence[str], found: Sequence[PlacePath], community: str) 
     A single household cannot be named, because its answer would be public.
     """
     known = {
-        each.code: ConcernedPlace(code=each.code, name_zh=each.name_zh, name_en=each.name_en)
+        each.code: ConcernedPlace(code=each.code, name_zh=each.name_zh, name_en=each.name_en, grid=each.grid)
         for each in found
         if community in each.within and each.tier != Tier.HOUSEHOLD
     }
     if not codes or not known.keys() >= set(codes):
         raise Invalid("choose doorways, buildings or grids of your own community", field="places")
     return tuple(known[code] for code in dict.fromkeys(codes))
+
+
+def codes_of(places: Sequence[ConcernedPlace]) -> tuple[str, ...]:
+    """Return the codes under which the places are found now."""
+    return tuple(dict.fromkeys(code for each in places for code in each.successors or (each.code,)))
+
+
+def reorganised(place: ConcernedPlace, event: ReorganisationInForce) -> ConcernedPlace:
+    """Return a place after a reorganisation.
+
+    A grid that ends gives way to its successor. A community keeps the grids that it had, wherever they go.
+    """
+    before = codes_of([place])
+    grids = {each.grid: each.successor for each in event.grids}
+    ended = {each.community for each in event.ended}
+    left = [each.successor for each in event.grids if each.community_before in before]
+    after = tuple(dict.fromkeys([*(grids.get(code, code) for code in before if code not in ended), *left]))
+    successors = place.successors if after == before else after
+    return replace(place, grid=grids.get(place.grid or "", place.grid), successors=successors)

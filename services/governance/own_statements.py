@@ -1,4 +1,6 @@
-"""The query for the caller's own topics, opinions and objections."""
+"""The query for the caller's own topics, opinions, objections and answers."""
+
+import msgspec
 
 from chassis.data import direct
 from chassis.data.engine import Database
@@ -20,13 +22,21 @@ WHERE o.raised_by = %(account)s
 UNION ALL
 SELECT 'objection', a.id, a.title, each ->> 'text', CAST(each ->> 'at' AS timestamptz)
 FROM assembly a, jsonb_array_elements(a.objections) AS each WHERE each ->> 'by' = CAST(%(account)s AS text)
+UNION ALL
+SELECT CASE WHEN at_door THEN 'door_answer' ELSE 'answer' END, c.id, c.title, c.options ->> a.option, a.at
+FROM consultation_answer a JOIN consultation c ON c.id = a.consultation_id
+WHERE a.option IS NOT NULL AND CASE WHEN at_door THEN EXISTS (
+    SELECT FROM jsonb_to_recordset(%(homes)s::jsonb) AS home (household text, since date, until date)
+    WHERE home.household = a.household
+    AND daterange(since, until) @> CAST(a.at AT TIME ZONE 'Asia/Shanghai' AS date)
+) ELSE a.by = %(account)s END
 ORDER BY at DESC, about
 """
 
 
-def own_statements(database: Database, principal: Principal, _query: ListOwnStatements) -> OwnStatements:
-    """Return the caller's topics, opinions at hearings and objections. Raises: Forbidden."""
-    given = {"account": account_of(principal)}
+def own_statements(database: Database, principal: Principal, query: ListOwnStatements) -> OwnStatements:
+    """Return the caller's topics, opinions, objections and answers to consultations. Raises: Forbidden."""
+    given = {"account": account_of(principal), "homes": msgspec.json.encode(query.homes).decode()}
     with database.reading() as connection:
         return OwnStatements(items=tuple(direct.values(connection, OwnStatement, _STATEMENTS, given)))
 

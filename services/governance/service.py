@@ -17,7 +17,7 @@ from chassis.processing.commands import CommandProcessor
 from chassis.processing.events import EventProcessor
 from chassis.processing.queries import QueryProcessor
 from services import parked, traces
-from services.governance import metrics, own_statements
+from services.governance import metrics, own_statements, titles
 from services.governance.assembly import handlers as assembly_handlers
 from services.governance.assembly import queries as assembly_queries
 from services.governance.consultation import handlers as consultation_handlers
@@ -43,6 +43,7 @@ from services.governance.small_hearing import queries as small_hearing_queries
 from services.governance.task import handlers as task_handlers
 from services.governance.task import queries as task_queries
 from services.governance.topic import handlers as topic_handlers
+from services.governance.topic import news as topic_news
 from services.governance.topic import queries as topic_queries
 from services.governance.vote import casting_handlers, paper_handlers, paper_queries, result_handlers
 from services.governance.vote import handlers as vote_handlers
@@ -78,6 +79,7 @@ EVENTS = EventProcessor(
         *meeting_handlers.EVENTS,
         *reference_handlers.EVENTS,
         *work_handlers.EVENTS,
+        *topic_news.EVENTS,
         *vote_handlers.EVENTS,
         *reorganisation_handlers.EVENTS,
     ),
@@ -97,6 +99,7 @@ QUERIES = QueryProcessor(
         *vote_queries.QUERIES,
         *bundle_queries.QUERIES,
         *own_statements.QUERIES,
+        *titles.QUERIES,
         *paper_queries.QUERIES,
         *election_queries.QUERIES,
         *reference_queries.QUERIES,

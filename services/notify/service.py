@@ -17,7 +17,7 @@ from chassis.processing.queries import QueryProcessor
 from services import parked, retention, traces
 from services.notify.delivery import handlers as delivery_handlers
 from services.notify.delivery import preferences
-from services.notify.message import community_handlers, queries, vote_handlers
+from services.notify.message import community_handlers, matter_handlers, queries, vote_handlers
 from services.notify.message import handlers as message_handlers
 from services.notify.reference import handlers as reference_handlers
 from services.notify.reference import queries as reference_queries
@@ -30,6 +30,7 @@ EVENTS = EventProcessor(
         *message_handlers.EVENTS,
         *vote_handlers.EVENTS,
         *community_handlers.EVENTS,
+        *matter_handlers.EVENTS,
         *reference_handlers.EVENTS,
         *delivery_handlers.EVENTS,
     ),

@@ -116,7 +116,7 @@ COMMANDS = CommandProcessor(
         *parked.COMMANDS,
     ),
 )
-EVENTS = EventProcessor(NAME, (*roll.EVENTS, *notices.EVENTS))
+EVENTS = EventProcessor(NAME, (*roll.EVENTS, *announcements.EVENTS, *notices.EVENTS))
 QUERIES = QueryProcessor(
     NAME,
     (

@@ -12,7 +12,7 @@ from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from contracts import envelope
-from contracts.governance.events import DecisionMoved
+from contracts.governance.events import DecisionMoved, TopicAdvanced
 from contracts.notify.events import MessagesStored
 
 _ids = count(1)
@@ -49,22 +49,32 @@ def answer_of(body: bytes) -> dict[str, Any]:
 def sent(database: Database, *, to: str | None = None) -> list[envelope.CloudEvent]:
     """Return the outbox's events for everybody, or for one department, in order.
 
-    What open pages are told with every step of a decision is left out: see `told_to_pages`.
+    What open pages are told with every step of a decision is left out: see `told_to_pages`. So is
+    what the followers of a topic are told: see `sent_of`.
     """
     query = sa.text("SELECT body FROM outbox WHERE destination = :destination ORDER BY position")
     destination = "events" if to is None else f"department.{to}"
     with database.reading() as connection:
         rows = connection.scalars(query, {"destination": destination}).all()
     events = [envelope.decode(bytes(row)) for row in rows]
-    return [each for each in events if each.type not in (DecisionMoved.type, MessagesStored.type)]
+    return [
+        each
+        for each in events
+        if each.type not in (DecisionMoved.type, TopicAdvanced.type, MessagesStored.type)
+    ]
 
 
 def told_to_pages(database: Database) -> list[str]:
     """Return the ids of decisions whose pages were told of a step, in order."""
+    return [str(each["decision_id"]) for each in sent_of(database, DecisionMoved)]
+
+
+def sent_of(database: Database, kind: type[envelope.Payload]) -> list[dict[str, Any]]:
+    """Return the data of the outbox's events of one type, in order."""
     query = sa.text("SELECT body FROM outbox WHERE type = :type ORDER BY position")
     with database.reading() as connection:
-        rows = connection.scalars(query, {"type": DecisionMoved.type}).all()
-    return [str(data_of(envelope.decode(bytes(row)))["decision_id"]) for row in rows]
+        rows = connection.scalars(query, {"type": kind.type}).all()
+    return [data_of(envelope.decode(bytes(row))) for row in rows]
 
 
 def data_of(event: envelope.CloudEvent) -> dict[str, Any]:

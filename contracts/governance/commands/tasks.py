@@ -28,3 +28,21 @@ class ProposeTask(GovernanceCommand[TaskReceipt]):
     due_on: date
     funding_fen: Annotated[int, limited(minimum=0, maximum=10**12)] = 0
     funding_on: _FundingOn | UnsetType | None = UNSET
+
+
+class ReportTaskDone(GovernanceCommand[TaskReceipt]):
+    """Report a task of your community as done. The day is public; the text is for the department."""
+
+    method: ClassVar[str] = "report_task_done"
+    command_id: UUID
+    task_id: UUID
+    text: Annotated[str, words(0, 5_000)] = ""
+
+
+class ReopenTask(GovernanceCommand[TaskReceipt]):
+    """Say why a task is not done after all, as its committee or its department. Earlier reports stay."""
+
+    method: ClassVar[str] = "reopen_task"
+    command_id: UUID
+    task_id: UUID
+    reason: Annotated[str, words(2, 5_000)]

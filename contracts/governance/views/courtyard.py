@@ -26,11 +26,17 @@ class SmallHearingState(StrEnum):
 
 
 class ConcernedPlace(msgspec.Struct, frozen=True, kw_only=True):
-    """A place whose residents are concerned, by the name that it had then."""
+    """A place whose residents are concerned, by the name that it had then.
+
+    `grid` is the grid that it lies in. If a reorganisation has ended or divided it, `successors` are the
+    places that stand for it now.
+    """
 
     code: str
     name_zh: str
     name_en: str
+    grid: str | None = None
+    successors: tuple[str, ...] = ()
 
 
 class Amendment(msgspec.Struct, frozen=True, kw_only=True):

@@ -117,8 +117,9 @@ class FundsChange(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class UnderWay(msgspec.Struct, frozen=True, kw_only=True):
-    """A pending `topic`, `hearing`, `assembly` or `vote` that another community's committee must finish.
+    """A pending matter that another community's committee must finish.
 
+    `kind` is `topic`, `consultation`, `small_hearing`, `hearing`, `assembly` or `vote`.
     `heir` is the community that takes over.
     """
 

@@ -1,6 +1,6 @@
 """Views of the votes and statements of one person, for that person."""
 
-from datetime import datetime
+from datetime import date, datetime
 from uuid import UUID
 
 import msgspec
@@ -25,10 +25,19 @@ class OwnVote(msgspec.Struct, frozen=True, kw_only=True):
     choice: tuple[str, ...] | None
 
 
+class OwnHome(msgspec.Struct, frozen=True, kw_only=True):
+    """A household in which a person lives or lived, up to, not including, the day `until`."""
+
+    household: str
+    since: date
+    until: date | None
+
+
 class OwnStatement(msgspec.Struct, frozen=True, kw_only=True):
     """A text that a person has written: a `topic`, an `opinion` at a hearing, or an `objection`.
 
-    `about` is the topic, the hearing, the vote or the assembly, whose title is `title`.
+    An `answer` is the option that they chose in a consultation, and a `door_answer` one that staff entered
+    for their household. `about` is the id of the matter, and `title` its title.
     """
 
     kind: str

@@ -40,6 +40,28 @@ class TaskView(msgspec.Struct, frozen=True, kw_only=True):
     funding_fen: int
     proposed_at: datetime
     paused: bool = False
+    done_at: datetime | None = None
+
+
+class TaskReport(msgspec.Struct, frozen=True, kw_only=True):
+    """A report that a task is done, or the reason why it is not; `role` is that of its writer."""
+
+    at: datetime
+    done: bool
+    role: str
+    text: str
+
+
+class OwnTask(TaskView, frozen=True, kw_only=True):
+    """A task with its reports, oldest first, which only the community and the department read."""
+
+    reports: tuple[TaskReport, ...]
+
+
+class OwnTasks(msgspec.Struct, frozen=True, kw_only=True):
+    """The open tasks, the most pressing first, and then those done last; at most 500."""
+
+    items: tuple[OwnTask, ...]
 
 
 class TaskPage(msgspec.Struct, frozen=True, kw_only=True):

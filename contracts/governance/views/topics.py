@@ -7,6 +7,7 @@ from uuid import UUID
 import msgspec
 
 from contracts.governance.views.actions import DecisionAction
+from contracts.governance.views.assemblies import WorkView
 
 
 class TopicState(StrEnum):
@@ -85,3 +86,29 @@ class Subjects(msgspec.Struct, frozen=True, kw_only=True):
     """All subjects, in the order of the official list."""
 
     items: tuple[SubjectView, ...]
+
+
+class Proceeding(msgspec.Struct, frozen=True, kw_only=True):
+    """A published `consultation`, `small_hearing`, `hearing`, `assembly` or `vote` on a topic.
+
+    `adopted` is null unless an assembly or a vote has decided, and its result is certified.
+    """
+
+    kind: str
+    about: UUID
+    title: str
+    cancelled: bool
+    adopted: bool | None
+
+
+class TopicCourse(msgspec.Struct, frozen=True, kw_only=True):
+    """What has become of a topic: its proceedings from the lightest to the most formal, and their work."""
+
+    proceedings: tuple[Proceeding, ...]
+    work: tuple[WorkView, ...]
+
+
+class MatterTitles(msgspec.Struct, frozen=True, kw_only=True):
+    """The titles of topics, consultations, small hearings, tasks and joint conferences by their ids."""
+
+    titles: dict[UUID, str]

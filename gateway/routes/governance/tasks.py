@@ -1,8 +1,9 @@
 """The tasks that departments give to residents' committees 准入清单."""
 
-from contracts.governance.commands.tasks import ProposeTask
-from contracts.governance.queries import GetEntryList, ListTasks
-from gateway.auth.access import DEPARTMENT, PUBLIC
+from contracts.governance.commands.tasks import ProposeTask, ReopenTask, ReportTaskDone
+from contracts.governance.queries import GetEntryList, ListOwnTasks, ListTasks
+from contracts.vocabulary import Role
+from gateway.auth.access import COMMITTEE, DEPARTMENT, HANDLERS, PUBLIC, only
 from gateway.routes.common import WORDS
 from gateway.routing.routes import Routes
 
@@ -10,6 +11,7 @@ routes = Routes("tasks", "The tasks that departments give to residents' committe
 
 routes.query("/tasks/entry-list", GetEntryList, PUBLIC)
 routes.query("/tasks", ListTasks, PUBLIC, problems=("malformed_cursor",))
+routes.query("/tasks/own", ListOwnTasks, HANDLERS)
 routes.command(
     "/tasks",
     ProposeTask,
@@ -24,4 +26,18 @@ routes.command(
         "due_on": "2026-04-30",
         "funding_fen": 50000,
     },
+)
+routes.command(
+    "/tasks/<uuid:task_id>/completion",
+    ReportTaskDone,
+    COMMITTEE,
+    problems=(*WORDS, "not_found", "conflict"),
+    example={"text": "已在全部楼道张贴。"},
+)
+routes.command(
+    "/tasks/<uuid:task_id>/reopening",
+    ReopenTask,
+    only(Role.COMMITTEE, Role.DEPARTMENT),
+    problems=(*WORDS, "not_found", "conflict"),
+    example={"reason": "3号楼还没有张贴。"},
 )

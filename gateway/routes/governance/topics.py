@@ -3,6 +3,7 @@
 from contracts.governance.commands import topics
 from contracts.governance.queries import (
     GetTopic,
+    GetTopicCourse,
     ListDecidedWork,
     ListSubjects,
     ListTopicActions,
@@ -62,6 +63,7 @@ routes.query("/topics", ListTopics, PUBLIC, problems=("malformed_cursor",))
 csv_route(routes, "/topics/csv", ListTopics, _COLUMNS, name="topics")
 routes.query("/topics/raised", ListTopicsOfCommunity, _READERS, problems=("malformed_cursor",))
 routes.query(_TOPIC, GetTopic, PUBLIC, problems=("not_found",))
+routes.query(f"{_TOPIC}/course", GetTopicCourse, PUBLIC)
 routes.query(f"{_TOPIC}/actions", ListTopicActions, COMMITTEE, problems=("not_found",))
 routes.command(
     "/topics",

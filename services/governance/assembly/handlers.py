@@ -25,6 +25,7 @@ from services.governance.record import Record, RecordEntry
 from services.governance.reference.reorganisations import has_representatives, refuse_if_ended
 from services.governance.rule.rules import rule_of
 from services.governance.topic import lifecycle as topic_lifecycle
+from services.governance.topic.news import tell_outcome
 from services.governance.topic.repository import Topics
 from services.governance.topic.topic import decide, may_be_decided, require_decidable
 
@@ -175,6 +176,7 @@ def _decide_topics(assembly: Assembly, uow: UnitOfWork) -> None:
                 *topic_lifecycle.roles_of(topic_lifecycle.Step.DECIDE, topic.state),
             )
             uow.store(Topics).put(topic.id, decide(topic, by=by))
+            tell_outcome(topic.id, uow, adopted=bool(point.passed))
 
 
 _ASSEMBLY = (Assemblies, attrgetter("assembly_id"))

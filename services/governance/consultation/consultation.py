@@ -11,7 +11,7 @@ from contracts.governance.commands.courtyard import CorrectConsultation, OpenCon
 from contracts.governance.views.courtyard import Amendment, ConcernedPlace
 from contracts.governance.views.courtyard import ConsultationState as State
 from contracts.registry.views.reference import PlacePath
-from services.governance.concerned import concerned
+from services.governance.concerned import codes_of, concerned
 from services.wording import fit_text
 
 LONGEST = timedelta(days=30)
@@ -77,7 +77,7 @@ def check_answer(consultation: Consultation, home: PlacePath, new: Answer, earli
     """Refuse an answer that may not count. Raises: Conflict, Forbidden, Invalid."""
     if consultation.state_at(new.at) is not State.OPEN:
         raise Conflict("this consultation has ended; tell the residents' committee what you think")
-    if not any(each.code in home.within for each in consultation.places):
+    if set(codes_of(consultation.places)).isdisjoint(home.within):
         raise Forbidden("this consultation asks other households; you can follow its result")
     if new.option is not None and not 0 <= new.option < len(consultation.options):
         raise Invalid("choose one of the options", field="option")

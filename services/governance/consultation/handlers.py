@@ -9,17 +9,20 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.commands import CommandRoute, command
 from chassis.refusal import Conflict, Forbidden, NotFound
 from contracts.governance.commands import courtyard as commands
+from contracts.governance.events import CourtyardChanged, TopicNews
 from contracts.governance.views.courtyard import ConsultationReceipt
 from contracts.registry.events import Tier
-from contracts.vocabulary import Role
+from contracts.vocabulary import CourtyardNews, Role
 from services.governance import metrics
 from services.governance.authority import Actor, actor
+from services.governance.concerned import codes_of
 from services.governance.consultation import consultation as steps
 from services.governance.consultation.consultation import Answer, Consultation
 from services.governance.consultation.repository import Answers, Consultations
-from services.governance.live_notices import notify_pages
+from services.governance.live_notices import notify_pages, publish_news
 from services.governance.record import Record, RecordEntry
 from services.governance.reference.reorganisations import refuse_if_ended
+from services.governance.topic.news import tell
 from services.governance.topic.repository import Topics
 from services.governance.topic.topic import require_in_community
 
@@ -33,6 +36,11 @@ def open_consultation(message: commands.OpenConsultation, uow: UnitOfWork) -> Co
     if message.topic_id is not None:
         require_in_community(uow.store(Topics).get(message.topic_id), by.community)
     opened = steps.open_consultation(message, community=by.community, now=uow.now)
+    news = CourtyardChanged(
+        matter_id=opened.id, news=CourtyardNews.ASKED, places=codes_of(opened.places), at=uow.now
+    )
+    publish_news(news, opened.id, uow)
+    tell(opened.topic_id, TopicNews.CONSULTED, uow, by=by.account_id)
     return _save_step(opened, uow, step="open", by=by)
 
 
@@ -68,10 +76,15 @@ def _load(consultation_id: UUID, uow: UnitOfWork, *roles: Role) -> tuple[Consult
 def _save_answer(
     message: commands.AnswerConsultation | commands.EnterDoorAnswer, uow: UnitOfWork, *roles: Role
 ) -> ConsultationReceipt:
-    found, by = _load(message.consultation_id, uow, *roles)
+    # After a reorganisation, some of the households asked may belong to another community.
+    found, by = uow.store(Consultations).get(message.consultation_id), actor(uow.principal, *roles)
+    if found is None:
+        raise NotFound
     home = next((each for each in message.found_places if each.tier == Tier.HOUSEHOLD), None)
     if home is None:
         raise NotFound("this home is not on record; ask the service centre to enter it")
+    if set(uow.principal.communities).isdisjoint(home.within):
+        raise Forbidden("you may not do this in this community")
     if by.role is Role.GRID_WORKER and home.grid not in uow.principal.grids:
         raise Forbidden("this household is in another grid; its own grid worker enters the answer")
     key = (found.id, home.code)

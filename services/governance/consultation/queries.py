@@ -52,7 +52,9 @@ def list_answers(
     with database.reading() as connection:
         found = _find(connection, query.consultation_id)
         roles = (Role.COMMITTEE, Role.CLERK, Role.GRID_WORKER, Role.RESIDENT)
-        by = actor(principal, *roles, community=found.community)
+        # Residents and grid workers see only their own, which a reorganisation may have moved elsewhere.
+        sees_all = principal.has(Role.COMMITTEE, Role.CLERK)
+        by = actor(principal, *roles, community=found.community if sees_all else None)
         answers = Answers.read(connection, _ANSWERS, {"id": found.id})
     if by.role is Role.RESIDENT:
         answers = [each for each in answers if each.by == by.account_id]

@@ -12,7 +12,14 @@ from contracts.governance.commands.assemblies import Action
 from contracts.governance.commands.conference import CertifyResolution
 from contracts.intake.events import CaseEscalated, CaseEvent, CaseMoved, CaseReported, CaseSettled
 from services.governance.decided_work.repository import ReportedCase, ReportedCases, WorkItems
-from services.governance.decided_work.work import STATE_AFTER, Source, WorkItem, commission, with_case_event
+from services.governance.decided_work.work import (
+    ENDINGS,
+    STATE_AFTER,
+    Source,
+    WorkItem,
+    commission,
+    with_case_event,
+)
 from services.governance.reference.repository import Categories, Grid, Grids
 from services.refusals import UnknownCategory, UnknownGrid
 
@@ -79,7 +86,7 @@ def case_moved(event: CaseMoved, uow: UnitOfWork) -> None:
 
 
 _OF_CASE = (WorkItems, attrgetter("case_id"))
-_HANDLED_ELSEWHERE = (CaseReported, CaseEscalated)
+_HANDLED_ELSEWHERE = (CaseReported, CaseEscalated, *ENDINGS)
 
 EVENTS: tuple[EventRoute, ...] = (
     on(CaseReported, case_reported, loads=(_OF_CASE,)),

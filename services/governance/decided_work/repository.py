@@ -1,5 +1,6 @@
 """Work items, and copies of reported cases, in PostgreSQL."""
 
+from collections.abc import Collection
 from uuid import UUID
 
 import msgspec
@@ -49,6 +50,12 @@ class WorkItems(TableStore[UUID, WorkItem], table=work_item, lock="UPDATE"):
         """Return the work items of one decision, without this unit of work's changes."""
         clause = "WHERE origin_id = %(origin)s ORDER BY case_id"
         return self.read(self.connection, clause, {"origin": origin_id})
+
+    def of_all(self, origins: Collection[UUID]) -> list[WorkItem]:
+        """Return the work items of several decisions, unlocked and with this unit of work's changes."""
+        stored = self.read(self.connection, "WHERE origin_id = ANY(%(origins)s)", {"origins": list(origins)})
+        items = {each.case_id: each for each in stored} | self._kept | self._staged
+        return [each for each in items.values() if each.origin_id in origins]
 
 
 class ReportedCase(msgspec.Struct, frozen=True):

@@ -49,7 +49,9 @@ STATE_AFTER: dict[type[CaseEvent], str] = {
     events.CaseClosed: "closed",
     events.CaseArchived: "archived",
 }
-DONE = frozenset({"closed", "archived", "merged", "refused", "cancelled"})
+CARRIED_OUT = frozenset({"closed", "archived"})
+DONE = CARRIED_OUT | {"merged", "refused", "cancelled"}
+ENDINGS = tuple(event for event, state in STATE_AFTER.items() if state in DONE)
 
 
 class WorkItem(msgspec.Struct, frozen=True, kw_only=True):

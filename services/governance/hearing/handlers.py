@@ -26,6 +26,7 @@ from services.governance.live_notices import notify_pages
 from services.governance.record import Record, RecordEntry
 from services.governance.topic import lifecycle as topic_lifecycle
 from services.governance.topic.errors import UnknownTopic
+from services.governance.topic.news import tell_of_hearing
 from services.governance.topic.repository import Topics
 from services.governance.topic.topic import record_hearing
 
@@ -210,6 +211,8 @@ def take_automatic_steps(hearing: Hearing, uow: UnitOfWork) -> Hearing:
 
 
 def _store(hearing: Hearing, uow: UnitOfWork, *, step: Step, role: str, by: UUID) -> None:
+    before = uow.store(Hearings).get(hearing.id)
+    tell_of_hearing(hearing.topic_id, before.state if before else HearingState.DRAFT, hearing.state, uow)
     uow.store(Hearings).put(hearing.id, hearing)
     line = RecordEntry(about=hearing.id, at=uow.now, step=step, state=hearing.state, role=role, by=by)
     uow.store(Record).append(line)

@@ -13,14 +13,23 @@ from sqlalchemy import Connection
 from chassis.data import direct
 from chassis.data.table_store import TableStore
 from chassis.data.unit_of_work import UnitOfWork
+from chassis.local_time import first_moment
 from chassis.refusal import Forbidden
 from contracts.governance.views.funds import UnderWay
 from contracts.registry.events import ReorganisationInForce
 
 _HEIR = "%(heirs)s::jsonb ->> community"
+# Whoever takes over every grid in which the places lie, or else the heir.
+_WITH_PLACES = f"""coalesce((
+    SELECT min(taker) FROM jsonb_to_recordset(places) AS place (grid text),
+        LATERAL (SELECT %(grids)s::jsonb ->> place.grid AS taker) AS moved
+    HAVING count(taker) = count(*) AND count(DISTINCT taker) = 1
+), {_HEIR})"""  # noqa: S608 - a constant
 # By table: what has not ended yet, and who finishes it. The vote of a grid goes with the grid.
 _UNDER_WAY = {
     "topic": ("state IN ('raised', 'admitted')", _HEIR),
+    "consultation": ("reason IS NULL AND closes_at > %(since)s", _WITH_PLACES),
+    "small_hearing": ("state = 'announced'", _WITH_PLACES),
     "hearing": ("state NOT IN ('archived', 'cancelled')", _HEIR),
     "assembly": ("state NOT IN ('certified', 'cancelled')", _HEIR),
     "vote": (
@@ -39,6 +48,7 @@ _FOLLOWING = (
         for table, (is_open, heir) in _UNDER_WAY.items()
     ),
     f"UPDATE committee_task SET community = {_HEIR} WHERE {_HEIR} IS NOT NULL",  # noqa: S608
+    "UPDATE consultation_answer SET grid = %(successors)s::jsonb ->> grid WHERE %(successors)s::jsonb ? grid",
     """INSERT INTO reorganised_community (code, has_ended, has_representatives)
        SELECT code, %(heirs)s::jsonb ? code, code <> ALL(%(unrepresented)s) AND NOT %(heirs)s::jsonb ? code
        FROM unnest(%(codes)s::text[]) AS code ON CONFLICT (code)
@@ -148,6 +158,8 @@ def _sql_parameters(event: ReorganisationInForce) -> dict[str, object]:
     return {
         "heirs": json.dumps(heirs),
         "grids": json.dumps({each.grid: each.community_after for each in event.grids}),
+        "successors": json.dumps({each.grid: each.successor for each in event.grids}),
+        "since": first_moment(event.on),
         "codes": [*event.founded, *heirs],
         "unrepresented": list(event.without_representatives),
     }

@@ -1,11 +1,16 @@
 """Event handlers for reorganisations, and the query that previews their effects."""
 
 from collections import Counter
+from typing import Any
+from uuid import UUID
 
+from msgspec.structs import replace
 from sqlalchemy import Connection
 
 from chassis.data.engine import Database
+from chassis.data.table_store import TableStore
 from chassis.data.unit_of_work import UnitOfWork
+from chassis.local_time import first_moment
 from chassis.principal import Principal
 from chassis.processing.events import EventRoute, on
 from chassis.processing.queries import answer
@@ -14,11 +19,14 @@ from contracts.governance.queries import GetCivicEffects
 from contracts.governance.views.funds import CivicEffects, FundsChange
 from contracts.registry.events import ReorganisationInForce, RepresentativesElected
 from contracts.vocabulary import Role
+from services.governance.concerned import reorganised
+from services.governance.consultation.repository import Consultations
 from services.governance.ledger import repository as ledger_repository
 from services.governance.ledger.ledger import Transfer, apply_transfers
 from services.governance.ledger.repository import Ledger
 from services.governance.reference import reorganisations
 from services.governance.reorganisation.transfers import transfers_of
+from services.governance.small_hearing.repository import SmallHearings
 
 
 def apply_reorganisation(event: ReorganisationInForce, uow: UnitOfWork) -> None:
@@ -31,6 +39,21 @@ def apply_reorganisation(event: ReorganisationInForce, uow: UnitOfWork) -> None:
     for each in transfers_of(event, ledger.balances(_affected_holders(event, undone)), undone=undone):
         ledger.append(each)
     reorganisations.move_to_heirs(uow.connection, event)
+    _follow_places(event, uow)
+
+
+def _follow_places(event: ReorganisationInForce, uow: UnitOfWork) -> None:
+    """Keep consultations and small hearings that are not over with the households that they concern."""
+    since = {"since": first_moment(event.on)}
+    kinds: tuple[tuple[TableStore[UUID, Any], str], ...] = (
+        (uow.store(Consultations), "closes_at > %(since)s"),
+        (uow.store(SmallHearings), "state = 'announced'"),
+    )
+    for store, is_open in kinds:
+        for locked in store.lock_where(f"WHERE {is_open} ORDER BY id FOR UPDATE", since):
+            matter = store.get(locked.id) or locked
+            places = tuple(reorganised(each, event) for each in matter.places)
+            store.put(matter.id, replace(matter, places=places))
 
 
 def representatives_elected(event: RepresentativesElected, uow: UnitOfWork) -> None:

@@ -9,18 +9,21 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.commands import CommandRoute, command
 from chassis.refusal import Conflict, NotFound
 from contracts.governance.commands import courtyard as commands
+from contracts.governance.events import CourtyardChanged, TopicNews
 from contracts.governance.views.courtyard import SmallHearingReceipt
-from contracts.vocabulary import Role
+from contracts.vocabulary import CourtyardNews, Role
 from services.governance import metrics
 from services.governance.authority import Actor, actor
+from services.governance.concerned import codes_of
 from services.governance.decided_work.handlers import commission_all
 from services.governance.decided_work.work import Origin, Source
-from services.governance.live_notices import notify_pages
+from services.governance.live_notices import notify_pages, publish_news
 from services.governance.record import Record, RecordEntry
 from services.governance.reference.reorganisations import refuse_if_ended
 from services.governance.small_hearing import small_hearing as steps
 from services.governance.small_hearing.repository import SmallHearings
 from services.governance.small_hearing.small_hearing import SmallHearing
+from services.governance.topic.news import tell
 from services.governance.topic.repository import Topics
 from services.governance.topic.topic import require_in_community
 
@@ -33,13 +36,19 @@ def announce(message: commands.AnnounceSmallHearing, uow: UnitOfWork) -> SmallHe
         raise Conflict
     if message.topic_id is not None:
         require_in_community(uow.store(Topics).get(message.topic_id), by.community)
-    return _save(steps.announce(message, community=by.community, now=uow.now), uow, step="announce", by=by)
+    announced = steps.announce(message, community=by.community, now=uow.now)
+    _tell_households(announced, CourtyardNews.INVITED, uow)
+    tell(announced.topic_id, TopicNews.HEARING_ANNOUNCED, uow, by=by.account_id)
+    return _save(announced, uow, step="announce", by=by)
 
 
 def correct(message: commands.CorrectSmallHearing, uow: UnitOfWork) -> SmallHearingReceipt:
     """更正通知. Raises: NotFound, Forbidden, Conflict, Invalid, TextTooShort, TextTooLong."""
     found, by = _load(message.small_hearing_id, uow)
-    return _save(steps.correct(found, message, now=uow.now), uow, step="correct", by=by)
+    corrected = steps.correct(found, message, now=uow.now)
+    if (corrected.held_at, corrected.venue) != (found.held_at, found.venue) and corrected.held_at > uow.now:
+        _tell_households(corrected, CourtyardNews.MOVED, uow)
+    return _save(corrected, uow, step="correct", by=by)
 
 
 def record(message: commands.RecordSmallHearing, uow: UnitOfWork) -> SmallHearingReceipt:
@@ -48,13 +57,24 @@ def record(message: commands.RecordSmallHearing, uow: UnitOfWork) -> SmallHearin
     recorded = steps.record(found, message, now=uow.now)
     source = Source(Origin.SMALL_HEARING, found.id, found.community, by.account_id, uow.now)
     commission_all(message.actions, source, uow, added_by=message.command_id)
+    if found.state is not recorded.state:
+        tell(found.topic_id, TopicNews.HEARD, uow, by=by.account_id)
     return _save(recorded, uow, step="record", by=by)
 
 
 def cancel(message: commands.CancelSmallHearing, uow: UnitOfWork) -> SmallHearingReceipt:
     """取消. Raises: NotFound, Forbidden, Conflict, TextTooShort, TextTooLong."""
     found, by = _load(message.small_hearing_id, uow)
-    return _save(steps.cancel(found, message.reason), uow, step="cancel", by=by)
+    cancelled = steps.cancel(found, message.reason)
+    if found.held_at > uow.now:
+        _tell_households(found, CourtyardNews.CANCELLED, uow)
+    tell(found.topic_id, TopicNews.HEARING_CANCELLED, uow, by=by.account_id)
+    return _save(cancelled, uow, step="cancel", by=by)
+
+
+def _tell_households(hearing: SmallHearing, news: CourtyardNews, uow: UnitOfWork) -> None:
+    event = CourtyardChanged(matter_id=hearing.id, news=news, places=codes_of(hearing.places), at=uow.now)
+    publish_news(event, hearing.id, uow)
 
 
 def _load(small_hearing_id: UUID, uow: UnitOfWork) -> tuple[SmallHearing, Actor]:

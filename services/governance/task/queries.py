@@ -1,19 +1,28 @@
-"""Public queries on tasks and the entry list."""
+"""Queries on tasks and the entry list."""
 
 from chassis.data import direct
 from chassis.data.engine import Database
-from chassis.processing.queries import answer_anyone
-from contracts.governance.queries import GetEntryList, ListTasks
-from contracts.governance.views.tasks import EntryList, EntryView, TaskPage, TaskView
+from chassis.principal import Principal
+from chassis.processing.queries import answer, answer_anyone
+from contracts.governance.queries import GetEntryList, ListOwnTasks, ListTasks
+from contracts.governance.views.tasks import EntryList, EntryView, OwnTask, OwnTasks, TaskPage, TaskView
+from contracts.vocabulary import Role
 from services.governance import paging
+from services.governance.authority import community_of
 from services.governance.paging import CURSORS, Cursor, page_clause, parameters
 from services.governance.task.task import ENTRY_LIST
 
 _PAGE = f"""
-SELECT id AS task_id, department, community, item, text, due_on, funding_fen, proposed_at, paused
+SELECT id AS task_id, department, community, item, text, due_on, funding_fen, proposed_at, paused, done_at
 FROM committee_task WHERE (%(department)s::text IS NULL OR department = %(department)s)
 AND {page_clause("proposed_at")}
 """  # noqa: S608 - nothing that is given is written into it
+_OWN = """
+SELECT id AS task_id, department, community, item, text, due_on, funding_fen, proposed_at, paused, done_at,
+    reports
+FROM committee_task WHERE department = %(department)s OR community = %(community)s
+ORDER BY done_at DESC NULLS FIRST, due_on, id LIMIT 500
+"""
 
 
 def entry_list(_database: Database, _query: GetEntryList) -> EntryList:
@@ -42,4 +51,17 @@ def tasks(database: Database, query: ListTasks) -> TaskPage:
     return TaskPage(items=items, next_cursor=next_cursor)
 
 
-QUERIES = (answer_anyone(GetEntryList, entry_list), answer_anyone(ListTasks, tasks))
+def own_tasks(database: Database, principal: Principal, _query: ListOwnTasks) -> OwnTasks:
+    """Return the tasks of the caller's department or community. Raises: Forbidden."""
+    department = principal.scope.get("department") if principal.has(Role.DEPARTMENT) else None
+    community = None if department else community_of(principal, Role.COMMITTEE, Role.CLERK)
+    given = {"department": department, "community": community}
+    with database.reading() as connection:
+        return OwnTasks(items=tuple(direct.values(connection, OwnTask, _OWN, given)))
+
+
+QUERIES = (
+    answer(ListOwnTasks, own_tasks),
+    answer_anyone(GetEntryList, entry_list),
+    answer_anyone(ListTasks, tasks),
+)

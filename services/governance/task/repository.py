@@ -3,7 +3,7 @@
 from uuid import UUID
 
 import sqlalchemy as sa
-from sqlalchemy.dialects.postgresql import TIMESTAMP
+from sqlalchemy.dialects.postgresql import JSONB, TIMESTAMP
 
 from chassis.data.table_store import TableStore
 from services.governance.task.task import Task
@@ -24,6 +24,8 @@ committee_task = sa.Table(
     sa.Column("proposed_by", sa.UUID, nullable=False),
     sa.Column("funding_on", sa.Date),
     sa.Column("paused", sa.Boolean, nullable=False),
+    sa.Column("done_at", TIMESTAMP(timezone=True)),
+    sa.Column("reports", JSONB, nullable=False, server_default=sa.text("'[]'")),
     sa.Index("committee_task_newest", sa.text("proposed_at DESC"), sa.text("id DESC")),
 )
 

@@ -9,8 +9,10 @@ from uuid import UUID
 import msgspec
 
 from chassis.local_time import local_day
-from chassis.refusal import Invalid
+from chassis.refusal import Conflict, Invalid
 from contracts.governance.commands.tasks import ProposeTask
+from contracts.governance.views.tasks import TaskReport
+from contracts.vocabulary import Role
 from services.governance.task.errors import NotOnEntryList
 from services.wording import fit_text
 
@@ -46,6 +48,8 @@ class Task(msgspec.Struct, frozen=True, kw_only=True):
     proposed_by: UUID
     funding_on: date | None = None
     paused: bool = False
+    done_at: datetime | None = None
+    reports: tuple[TaskReport, ...] = ()
 
     @property
     def money_due_on(self) -> date:
@@ -84,6 +88,23 @@ def propose(command: ProposeTask, *, department: str, by: UUID, now: datetime) -
         proposed_by=by,
         funding_on=funding_on,
     )
+
+
+def report_done(task: Task, text: str, *, now: datetime) -> Task:
+    """办结: report a task as done. Raises: Conflict, TextTooLong."""
+    if task.done_at is not None:
+        raise Conflict("this task is reported as done; reopen it if that is wrong")
+    report = TaskReport(at=now, done=True, role=Role.COMMITTEE, text=fit_text(text, "text", 0, LONGEST_TEXT))
+    return msgspec.structs.replace(task, done_at=now, reports=(*task.reports, report))
+
+
+def reopen(task: Task, reason: str, *, by: Role, now: datetime) -> Task:
+    """重新办理: take back the report that a task is done. Raises: Conflict, TextTooShort, TextTooLong."""
+    if task.done_at is None:
+        raise Conflict("this task is still open; there is no report to take back")
+    text = fit_text(reason, "reason", SHORTEST_TEXT, LONGEST_TEXT)
+    report = TaskReport(at=now, done=False, role=by, text=text)
+    return msgspec.structs.replace(task, done_at=None, reports=(*task.reports, report))
 
 
 def _load_entry_list() -> dict[str, Entry]:

@@ -14,6 +14,7 @@ from contracts.governance.commands.topics import (
     SupportTopic,
     WithdrawTopic,
 )
+from contracts.governance.events import TopicNews
 from contracts.governance.views.topics import TopicReceipt
 from contracts.vocabulary import Role
 from services.governance import metrics
@@ -25,6 +26,7 @@ from services.governance.reference.reorganisations import refuse_if_ended
 from services.governance.topic import topic as topic_steps
 from services.governance.topic.errors import TopicExists, UnknownTopic
 from services.governance.topic.lifecycle import Step, roles_of
+from services.governance.topic.news import tell
 from services.governance.topic.repository import Supports, Topics
 from services.governance.topic.topic import Topic
 
@@ -75,6 +77,7 @@ def admit_topic(message: AdmitTopic, uow: UnitOfWork) -> TopicReceipt:
     TextTooLong.
     """
     topic, by = _load_for_step(message.topic_id, Step.ADMIT, uow)
+    tell(topic.id, TopicNews.ADMITTED, uow, by=by.account_id)
     return save(topic_steps.admit(topic, message, by=by), uow, step=Step.ADMIT, by=by)
 
 
@@ -84,6 +87,7 @@ def decline_topic(message: DeclineTopic, uow: UnitOfWork) -> TopicReceipt:
     Raises: Forbidden, UnknownTopic, IllegalTransition, TextTooShort, TextTooLong.
     """
     topic, by = _load_for_step(message.topic_id, Step.DECLINE, uow)
+    tell(topic.id, TopicNews.DECLINED, uow, by=by.account_id)
     return save(topic_steps.decline(topic, message, by=by), uow, step=Step.DECLINE, by=by)
 
 

@@ -6,6 +6,7 @@ from chassis.processing.queries import answer, answer_anyone
 from chassis.refusal import Forbidden
 from contracts.governance.queries import (
     GetTopic,
+    GetTopicCourse,
     ListSubjects,
     ListTopicActions,
     ListTopics,
@@ -15,13 +16,14 @@ from contracts.governance.views.topics import (
     Subjects,
     SubjectView,
     TopicActions,
+    TopicCourse,
     TopicPage,
     TopicState,
     TopicView,
 )
 from services.governance import paging
 from services.governance.authority import may_see_unpublished
-from services.governance.topic import reads
+from services.governance.topic import course, reads
 from services.governance.topic.actions import actions_of
 from services.governance.topic.errors import UnknownTopic
 from services.governance.topic.subjects import SUBJECTS
@@ -62,6 +64,12 @@ def get_topic(database: Database, query: GetTopic) -> TopicView:
     return reads.view_of(topic)
 
 
+def topic_course(database: Database, query: GetTopicCourse) -> TopicCourse:
+    """Return what is public of a topic's course; it is empty for an unknown topic."""
+    with database.reading() as connection:
+        return course.course_of(connection, query.topic_id)
+
+
 def topic_actions(database: Database, principal: Principal, query: ListTopicActions) -> TopicActions:
     """Return the steps that the caller may take on a topic. Raises: UnknownTopic."""
     with database.reading() as connection:
@@ -92,6 +100,7 @@ QUERIES = (
     answer_anyone(ListSubjects, subjects),
     answer_anyone(ListTopics, list_topics),
     answer_anyone(GetTopic, get_topic),
+    answer_anyone(GetTopicCourse, topic_course),
     answer(ListTopicActions, topic_actions),
     answer(ListTopicsOfCommunity, list_community_topics),
 )

@@ -29,6 +29,7 @@ topic = sa.Table(
     sa.Column("hearing_id", sa.UUID),
     sa.Column("reason", sa.Text),
     sa.Column("supporters", sa.Integer, nullable=False),
+    sa.Column("completed_at", _TIME),
     sa.Column("version", sa.BigInteger, nullable=False),
     # Enforced here as well: a topic with a listed subject cannot be decided without a hearing.
     sa.CheckConstraint(
@@ -55,3 +56,9 @@ class Topics(TableStore[UUID, Topic], table=topic, lock="UPDATE"):
 
 class Supports(TableStore[tuple[UUID, UUID], Support], table=topic_support):
     """The signatures by topic and account, protected by the lock on the topic."""
+
+    def supporters(self, topic_id: UUID) -> set[UUID]:
+        """Return the accounts whose signatures stand, including this unit of work's changes."""
+        stored = self.read(self.connection, "WHERE topic_id = %(id)s", {"id": topic_id})
+        signatures = {(each.topic_id, each.account_id): each for each in stored} | self._kept
+        return {each.account_id for each in signatures.values() if each.topic_id == topic_id and each.stands}

@@ -39,6 +39,7 @@ class Topic(msgspec.Struct, frozen=True, kw_only=True):
     hearing_id: UUID | None = None
     reason: str | None = None
     supporters: int = 0
+    completed_at: datetime | None = None
     version: int = 1
 
 

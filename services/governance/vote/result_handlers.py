@@ -16,6 +16,7 @@ from services.governance.reference.repository import Categories, Grids
 from services.governance.topic.errors import UnknownTopic
 from services.governance.topic.handlers import save as save_topic
 from services.governance.topic.lifecycle import Step, roles_of
+from services.governance.topic.news import tell_outcome
 from services.governance.topic.repository import Topics
 from services.governance.topic.topic import decide
 from services.governance.vote import counting, paper, paper_repository, results
@@ -27,7 +28,7 @@ from services.governance.vote.ballots import (
     ballots_of,
 )
 from services.governance.vote.bundle import repository
-from services.governance.vote.lifecycle import By
+from services.governance.vote.lifecycle import By, State
 from services.governance.vote.persistence import load_for_command, roll_if_any, save
 from services.governance.vote.repository import Correction, Corrections, ObjectionStore, Votes, count_of
 from services.governance.vote.vote import StepOutcome, Vote
@@ -109,6 +110,7 @@ def certify_vote(command: commands.CertifyVote, uow: UnitOfWork) -> CertifiedVot
     step = results.certify(vote, command, uow.principal, objections=objections, to_roll=to_roll, now=uow.now)
     if vote.topic_id is not None:
         _decide_topic(vote.topic_id, vote.community, uow)
+        tell_outcome(vote.topic_id, uow, adopted=step.vote.state is State.CERTIFIED)
     return _save_and_create_cases(step, command.items, uow)
 
 

@@ -23,6 +23,7 @@ from services.notify.message.timing import channels_for, sent_at
 from services.notify.reference.repository import Category, names
 from services.notify.texts.community import PATHS, CommunityTemplate
 from services.notify.texts.keys import AnyTemplate, template_of
+from services.notify.texts.matters import MatterTemplate, path_of
 from services.notify.texts.rendering import name_of_case, text_of
 from services.notify.texts.subject import CaseSubject
 
@@ -128,6 +129,8 @@ def _link_path(due: DueDelivery, template: AnyTemplate) -> str:
     """Return the client page that a message links to."""
     if isinstance(template, CommunityTemplate):
         return PATHS[template.partition(".")[0]]
+    if isinstance(template, MatterTemplate):
+        return path_of(template, due.case_id)
     if due.vote_id is not None:
         return f"/votes/{due.vote_id}"
     return "/orders" if template.startswith("order.") else f"/cases/{due.case_id}"

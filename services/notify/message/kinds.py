@@ -8,6 +8,7 @@ from enum import StrEnum
 
 from services.notify.texts.community import CommunityTemplate
 from services.notify.texts.keys import AnyTemplate
+from services.notify.texts.matters import MatterTemplate
 from services.notify.texts.templates import Template
 from services.notify.texts.votes import VoteTemplate
 
@@ -20,6 +21,7 @@ class Kind(StrEnum):
     OPTIONAL = "optional"
 
 
+_TO_ACT_ON = (MatterTemplate.TASK_GIVEN, MatterTemplate.TASK_REOPENED)
 KINDS: dict[AnyTemplate, Kind] = {
     Template.DANGER: Kind.URGENT,
     Template.DANGER_ORDER: Kind.URGENT,
@@ -74,6 +76,7 @@ KINDS: dict[AnyTemplate, Kind] = {
     Template.PART_EXCUSED: Kind.OPTIONAL,
     CommunityTemplate.WEEK: Kind.OPTIONAL,
     VoteTemplate.RESULT_PUBLISHED: Kind.OPTIONAL,
+    **{each: Kind.MANDATORY if each in _TO_ACT_ON else Kind.OPTIONAL for each in MatterTemplate},
 }
 
 # They say that a life may be in danger.

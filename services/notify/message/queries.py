@@ -18,6 +18,7 @@ from services.notify.message.message import UnfitNumber, reader_of
 from services.notify.message.repository import CURSORS, About, Cursor, MessageRow
 from services.notify.reference.repository import Category, names
 from services.notify.texts.keys import TEMPLATES
+from services.notify.texts.matters import MatterTemplate, path_of
 from services.notify.texts.rendering import name_of_case, text_of
 from services.notify.texts.subject import CaseSubject
 
@@ -97,6 +98,7 @@ def view(line: MessageRow, subject: CaseSubject | None, category: Category | Non
         read=line.read_at is not None,
         vote_id=line.vote_id,
         danger=line.template in DANGERS,
+        path=path_of(line.template, line.case_id) if isinstance(line.template, MatterTemplate) else None,
     )
 
 

@@ -6,6 +6,7 @@ from contracts.vocabulary import WRONGDOING
 from services.notify.reference.repository import Category
 from services.notify.texts.community import COMMUNITY_TEXTS, CommunityTemplate
 from services.notify.texts.keys import AnyTemplate
+from services.notify.texts.matters import MATTER_TEXTS, MatterTemplate
 from services.notify.texts.subject import CaseSubject
 from services.notify.texts.templates import Template, Text
 from services.notify.texts.variants import moment, render
@@ -89,6 +90,8 @@ def text_of(
         return Text._make(
             each.format_map({} if figures is None else figures) for each in COMMUNITY_TEXTS[template]
         )
+    if isinstance(template, MatterTemplate):
+        return MATTER_TEXTS[template]
     if isinstance(template, VoteTemplate):
         return VOTE_TEXTS[template]
     subject = Text(number, number) if name is None else Text(f"“{name.zh}”", f"“{name.en}”")

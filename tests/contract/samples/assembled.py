@@ -2,7 +2,7 @@
 
 from contracts.governance.commands import assemblies
 from contracts.governance.commands.assemblies import PlainAssemblyStep, Point
-from contracts.governance.commands.tasks import ProposeTask
+from contracts.governance.commands.tasks import ProposeTask, ReopenTask, ReportTaskDone
 from contracts.governance.views import tasks
 from contracts.governance.views.assemblies import (
     AssemblyObjectionView,
@@ -58,6 +58,8 @@ COMMANDS = (
     ),
     assemblies.AnswerAssemblyObjection(**_IT, objection_id=OBJECTION, answer="已与签到册核对"),
     assemblies.DispatchPoint(**_IT, point_id=POINT, actions=(ACTION,)),
+    ReportTaskDone(command_id=COMMAND, task_id=TASK, text="已张贴"),
+    ReopenTask(command_id=COMMAND, task_id=TASK, reason="漏了3号楼"),
     ProposeTask(
         command_id=COMMAND,
         task_id=TASK,

@@ -12,6 +12,7 @@ from contracts.notify import events as notify
 from contracts.registry import events as registry
 from contracts.vocabulary import (
     Card,
+    CourtyardNews,
     DeliveryChannel,
     Kind,
     LawfulChannel,
@@ -217,6 +218,12 @@ GOVERNANCE: tuple[Payload, ...] = (
     governance.VoteNoticeVoided(vote_id=VOTE, roll_id=ROLL, at=AT),
     governance.VoteVoided(vote_id=VOTE, roll_id=ROLL, at=AT),
     governance.VoteResultPublished(vote_id=VOTE, roll_id=ROLL, at=AT),
+    governance.TopicAdvanced(topic_id=VOTE, news=governance.TopicNews.ADMITTED, persons=(CASE,), at=AT),
+    governance.CourtyardChanged(matter_id=VOTE, news=CourtyardNews.ASKED, places=("c01-g03",), at=AT),
+    registry.CourtyardTold(matter_id=VOTE, news=CourtyardNews.ASKED, persons=(CASE,), at=AT),
+    governance.TaskChanged(
+        task_id=VOTE, news=governance.TaskNews.DONE, community="c01", department="CGJ", by=CASE, at=AT
+    ),
     governance.DecisionMoved(decision_id=VOTE, community="c01", at=AT),
 )
 

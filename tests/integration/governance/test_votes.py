@@ -11,6 +11,7 @@ from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.refusal import Invalid
 from contracts.governance.commands import votes as asks
+from contracts.governance.events import TopicAdvanced
 from contracts.governance.queries import (
     ListEntitlements,
     ListOwnVotes,
@@ -25,7 +26,7 @@ from services.governance.service import COMMANDS
 from services.governance.topic.repository import Topics
 from services.governance.topic.topic import Topic
 from services.governance.vote import queries, timers
-from tests.support.messages import data_of, rows, sent
+from tests.support.messages import data_of, rows, sent, sent_of
 from tests.support.voting import (
     RESIDENTS,
     ask,
@@ -407,6 +408,7 @@ def test_a_listed_topic_is_heard_before_its_rule_is_bound_and_decided_with_the_v
     pass_time(database, 15 * DAY + MINUTE)
     assert step(database, asks.CertifyVote)["state"] == "rejected"
     assert rows(database, "SELECT state FROM topic") == [("decided",)]
+    assert [each["news"] for each in sent_of(database, TopicAdvanced)] == ["rejected"]
 
 
 def know_topic(database: Database, topic: Topic) -> None:

@@ -1,19 +1,23 @@
 import json
-from datetime import date
+from datetime import UTC, date, datetime
 from uuid import UUID, uuid4
 
 import pytest
 import sqlalchemy as sa
 
 from chassis.principal import Principal
+from contracts.governance.events import CourtyardChanged
 from contracts.registry.commands.announcements import Announce, EndAnnouncement
+from contracts.registry.events import CourtyardTold
 from contracts.registry.queries.announcements import ListAnnouncements, PreviewAnnouncement
+from contracts.vocabulary import CourtyardNews
 from services.registry.messaging import sender as delivery
 from services.registry.messaging.announcements import handlers, queries
+from services.registry.service import EVENTS
 from tests.integration.registry.test_deliveries import let_time_pass, set_the_clock
 from tests.integration.registry.test_notices import SMS, a_notice, hear, provider, told
 from tests.integration.registry.test_people import CLERK, DISPATCHER, HOME, NEXT_DOOR, PHONE, do
-from tests.support.messages import data_of, rows, sent
+from tests.support.messages import an_event, data_of, rows, sent, sent_of
 from tests.support.sms_provider import ILLEGAL
 from tests.unit.registry.neighbours import moving, registering
 
@@ -53,6 +57,17 @@ def test_places_that_overlap_tell_each_person_once_and_the_text_stays_off_the_bu
     assert announce(town, DOORWAY, "c02-g01")["persons"] == 4
     assert recipients(town, over=False) == [MOTHER, SON, NEIGHBOUR, FAR]
     assert "停水".encode() not in b"".join(bytes(body) for (body,) in rows(town, "SELECT body FROM outbox"))
+
+
+def test_those_who_live_there_are_told_once_of_a_consultation(town):
+    asked = CourtyardChanged(
+        matter_id=ID, news=CourtyardNews.ASKED, places=(DOORWAY, "c02-g01"), at=datetime.now(UTC)
+    )
+    delivered = an_event(asked, subject="news", sequence=1, source="governance")
+    for _ in range(2):
+        EVENTS.process(town, [delivered])
+    (event,) = sent_of(town, CourtyardTold)
+    assert len(set(event["persons"])) == len(event["persons"]) == 4
 
 
 def test_the_end_is_told_once_to_those_who_heard_the_beginning_and_live(town):

@@ -21,11 +21,12 @@ function announced({ case_id, template }: MessageView): string | null | undefine
   return template.endsWith('over') ? found?.ending : found?.text
 }
 
-/** Reading a message leads to what it is about: a case, a department's order for it, or a vote's result. */
+/** Reading a message leads to what it is about: a case, a department's order for it, a vote or another matter. */
 async function open(message: MessageView) {
   const marked = message.read
     ? null
     : api.post(url('/messages/{message_id}/read', message), { body: {} }).catch(() => {})
+  if (message.path) return go(message.path)
   if (message.template === 'vote.result_published') {
     // Whoever has voted here looks for their ballot first.
     const receipts = await factsOf(`ballot ${callerId()} ${message.vote_id}`)

@@ -1,4 +1,4 @@
-"""Command handlers that make and end announcements."""
+"""Handlers that make and end announcements, and find whom a matter of a courtyard concerns."""
 
 from collections.abc import Sequence
 from uuid import UUID
@@ -9,9 +9,12 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import local_day
 from chassis.principal import Principal
 from chassis.processing.commands import CommandRoute, command
+from chassis.processing.events import EventRoute, on
 from chassis.refusal import Forbidden, IllegalTransition, NotFound
+from contracts.envelope import uuid7
+from contracts.governance.events import CourtyardChanged
 from contracts.registry.commands.announcements import Announce, EndAnnouncement
-from contracts.registry.events import AnnouncementTold
+from contracts.registry.events import AnnouncementTold, CourtyardTold
 from contracts.registry.views.announcements import LONGEST, SHORTEST, AnnouncementReceipt
 from contracts.vocabulary import Role
 from services.registry.messaging.announcements import repository
@@ -72,6 +75,15 @@ def end(command: EndAnnouncement, uow: UnitOfWork) -> AnnouncementReceipt:
     return _save_and_publish(ended, repository.recipient_ids(uow.connection, found.announcement_id), uow)
 
 
+def courtyard_changed(event: CourtyardChanged, uow: UnitOfWork) -> None:
+    """Pass news of a consultation or a small hearing on to those who live in its places."""
+    persons = repository.residents(uow.connection, event.places, on=local_day(uow.now))
+    for first in range(0, len(persons), AT_ONCE):
+        some = tuple(persons[first : first + AT_ONCE])
+        told = CourtyardTold(matter_id=event.matter_id, news=event.news, persons=some, at=event.at)
+        uow.outbox.event(told, subject=f"news:{uuid7()}", sequence=1, ordering_key=str(event.matter_id))
+
+
 def _save_and_publish(
     announcement: Announcement, persons: Sequence[UUID], uow: UnitOfWork
 ) -> AnnouncementReceipt:
@@ -91,4 +103,5 @@ def _save_and_publish(
     return AnnouncementReceipt(announcement_id=announcement.announcement_id, persons=len(persons))
 
 
+EVENTS: tuple[EventRoute, ...] = (on(CourtyardChanged, courtyard_changed),)
 COMMANDS: tuple[CommandRoute, ...] = (command(Announce, announce), command(EndAnnouncement, end))

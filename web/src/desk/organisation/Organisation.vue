@@ -20,7 +20,7 @@ import { t } from './words'
 /** The organisation in parts; the address names one, and after a slash what is chosen in it. */
 const PLANNERS = ['dispatcher', 'inspector', 'clerk', 'committee']
 const PARTS: Record<string, [Component, string[]]> = {
-  tasks: [Tasks, ['department']],
+  tasks: [Tasks, ['department', 'committee']],
   chart: [Chart, [...PLANNERS, 'department']],
   reorganisations: [Reorganisations, PLANNERS],
   funds: [Funds, PLANNERS],

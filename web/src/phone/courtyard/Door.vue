@@ -20,7 +20,7 @@ const home = shallowRef<Home | null>(null)
 const { act, sending } = useSteps(() => void answers.refresh().then(() => emit('entered')))
 
 watchEffect(() => {
-  const codes = props.consultation.places.map(({ code }) => code)
+  const codes = props.consultation.places.flatMap(({ code, successors = [] }) => [code, ...successors])
   building.value ||= buildings.value.find(each => codes.includes(each.code) || codes.includes(each.parent!))?.code ?? ''
 })
 const earlier = computed(() => answers.answer.value?.items.find(({ household }) => household === home.value?.code))

@@ -29,6 +29,7 @@ const places = computed(() =>
     .map(kind => ({ kind, items: data.value?.record[kind] ?? [] }))
     .filter(({ items }) => items.length),
 )
+const answers = computed(() => data.value?.statements.filter(({ kind }) => kind.endsWith('answer')) ?? [])
 
 const period = ({ since, until }: { since: string; until: string | null }) =>
   until ? t.between(dayOf(since), dayOf(until)) : t.since(dayOf(since))
@@ -99,11 +100,17 @@ void read()
         </ul>
         <p v-else class="nothing">{{ t.noVotes }}</p>
       </section>
+      <section v-if="answers.length">
+        <h2>{{ t.answers }}</h2>
+        <ul>
+          <li v-for="each in answers" :key="each.about + each.at"><a :href="`/courtyard/${each.about}`">{{ each.title }}</a><p>{{ each.text }}</p><p class="soft">{{ moment(each.at) }}<template v-if="each.kind === 'door_answer'"> · {{ t.atDoor }}</template></p></li>
+        </ul>
+      </section>
       <section>
         <h2>{{ t.more }}</h2>
         <ul>
           <li><a href="/records">{{ t.reports(data.reports.length) }}</a></li>
-          <li v-if="data.statements.length"><a href="/decide">{{ t.statements(data.statements.length) }}</a></li>
+          <li v-if="data.statements.length > answers.length"><a href="/decide">{{ t.statements(data.statements.length - answers.length) }}</a></li>
           <li><a href="/messages">{{ t.messages(data.messages.length) }}</a></li>
         </ul>
       </section>

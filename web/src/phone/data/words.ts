@@ -59,6 +59,8 @@ const zh = {
 
   more: '还有',
   reports: (n: number): string => `上报的事：${n}件`,
+  answers: '楼院议事中的答复',
+  atDoor: '工作人员上门代录',
   statements: (n: number): string => `议题、意见和异议：${n}条`,
   messages: (n: number): string => `消息：${n}条`,
 }
@@ -122,6 +124,8 @@ const en: typeof zh = {
 
   more: 'Besides',
   reports: n => `Reports: ${n}`,
+  answers: 'Answers in consultations',
+  atDoor: 'entered by staff at your door',
   statements: n => `Topics, opinions and objections: ${n}`,
   messages: n => `Messages: ${n}`,
 }

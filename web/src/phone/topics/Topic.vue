@@ -10,6 +10,7 @@ import Listing from '../../ui/Listing.vue'
 import { moment } from '../../words/time'
 import { nameOf } from '../../words/words'
 import Frame from '../Frame.vue'
+import Course from './Course.vue'
 import { useSteps } from './steps'
 import Propose from './Propose.vue'
 import { t } from './words'
@@ -61,7 +62,7 @@ const stateOf = ({ state, hearing_required: needsOne, hearing_id: hearing }: Top
           <h2>{{ t.reason }}</h2>
           <p>{{ topic.reason }}</p>
         </section>
-        <a v-if="topic.hearing_id" class="button" :href="`/hearings/${topic.hearing_id}`">{{ t.toHearing }}</a>
+        <Course :topic="topic.topic_id" />
         <section v-if="may('resident') && ['raised', 'admitted'].includes(topic.state)" class="card" aria-live="polite">
           <p><strong>{{ t.supporters(topic.supporters) }}</strong></p>
           <template v-if="supports">

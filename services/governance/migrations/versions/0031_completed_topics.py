@@ -1,0 +1,18 @@
+"""When the work of a topic was last completed."""
+
+from alembic import op
+
+from chassis.data import online
+
+revision = "0031"
+down_revision = "0030"
+branch_labels = None
+depends_on = None
+
+
+def upgrade() -> None:
+    online.add_column(op, "topic", "completed_at", "timestamptz")
+
+
+def downgrade() -> None:
+    op.execute("ALTER TABLE topic DROP COLUMN completed_at")

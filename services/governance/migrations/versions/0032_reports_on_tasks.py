@@ -1,0 +1,19 @@
+"""What was reported on a task, and when it was done."""
+
+from alembic import op
+
+from chassis.data import online
+
+revision = "0032"
+down_revision = "0031"
+branch_labels = None
+depends_on = None
+
+
+def upgrade() -> None:
+    online.add_column(op, "committee_task", "done_at", "timestamptz")
+    online.add_column(op, "committee_task", "reports", "jsonb NOT NULL DEFAULT '[]'")
+
+
+def downgrade() -> None:
+    op.execute("ALTER TABLE committee_task DROP COLUMN done_at, DROP COLUMN reports")

@@ -1,0 +1,52 @@
+"""The proceedings on a topic, read from the tables of their kinds."""
+
+from uuid import UUID
+
+from sqlalchemy import Connection
+
+from chassis.data import direct
+from contracts.governance.views.topics import Proceeding, TopicCourse
+from services.governance.decided_work import reads as work_reads
+
+# `origin` is the id under which a proceeding's work is kept.
+_PROCEEDINGS = """
+WITH proceeding (topic_id, rank, kind, about, origin, title, cancelled, adopted) AS (
+    SELECT topic_id, 1, 'consultation', id, id, title, reason IS NOT NULL, NULL::boolean FROM consultation
+    UNION ALL
+    SELECT topic_id, 2, 'small_hearing', id, id, title, state = 'cancelled', NULL FROM small_hearing
+    UNION ALL
+    SELECT topic_id, 3, 'hearing', id, id, title, state = 'cancelled', NULL FROM hearing
+    WHERE noticed_at IS NOT NULL
+    UNION ALL
+    SELECT point.topic_id, 4, 'assembly', assembly.id, point.id, title, state = 'cancelled',
+        CASE WHEN state = 'certified' THEN point.passed END
+    FROM assembly, jsonb_to_recordset(agenda) AS point (id uuid, topic_id uuid, passed boolean)
+    UNION ALL
+    SELECT topic_id, 5, 'vote', id, id, title, state = 'voided',
+        CASE state WHEN 'certified' THEN true WHEN 'rejected' THEN false END
+    FROM vote WHERE opens_at IS NOT NULL
+)
+"""
+_OF_TOPIC = f"""{_PROCEEDINGS}
+SELECT kind, about, title, cancelled, adopted FROM proceeding WHERE topic_id = %(id)s ORDER BY rank, about
+"""  # noqa: S608 - a constant
+_ORIGINS = f"{_PROCEEDINGS} SELECT origin FROM proceeding WHERE topic_id = %(id)s"  # noqa: S608 - a constant
+_TOPIC = f"{_PROCEEDINGS} SELECT topic_id FROM proceeding WHERE origin = %(id)s"  # noqa: S608 - a constant
+
+
+def course_of(connection: Connection, topic_id: UUID) -> TopicCourse:
+    """Return the published proceedings on a topic, and their work."""
+    return TopicCourse(
+        proceedings=tuple(direct.values(connection, Proceeding, _OF_TOPIC, {"id": topic_id})),
+        work=work_reads.for_decisions(connection, origins_of(connection, topic_id)),
+    )
+
+
+def origins_of(connection: Connection, topic_id: UUID) -> list[UUID]:
+    """Return the ids of the decisions on a topic that can lead to work."""
+    return [row[0] for row in direct.rows(connection, _ORIGINS, {"id": topic_id})]
+
+
+def topic_of(connection: Connection, origin_id: UUID) -> UUID | None:
+    """Return the id of the topic that a decision is about, if it has one."""
+    return next((row[0] for row in direct.rows(connection, _TOPIC, {"id": origin_id})), None)

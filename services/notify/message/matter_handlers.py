@@ -1,0 +1,47 @@
+"""Creates the messages about topics, courtyards, tasks and the joint conference."""
+
+from collections.abc import Iterable
+from datetime import datetime
+from uuid import UUID
+
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.processing.events import EventRoute, on
+from contracts.governance.events import TaskChanged, TaskNews, TopicAdvanced
+from contracts.registry.events import CourtyardTold
+from contracts.vocabulary import Role
+from services.notify.message.message import Note
+from services.notify.message.recording import save_messages
+from services.notify.reference.relations import Relation
+from services.notify.reference.repository import Addressees, committee_of
+from services.notify.texts.matters import MatterTemplate
+
+
+def topic_advanced(event: TopicAdvanced, uow: UnitOfWork) -> None:
+    """Notify those who raised or supported a topic."""
+    _notify(event.persons, f"topic.{event.news}", event.topic_id, event.at, uow)
+
+
+def courtyard_told(event: CourtyardTold, uow: UnitOfWork) -> None:
+    """Notify the residents whom a consultation or a small hearing concerns."""
+    _notify(event.persons, f"courtyard.{event.news}", event.matter_id, event.at, uow)
+
+
+def task_changed(event: TaskChanged, uow: UnitOfWork) -> None:
+    """Notify the committee of a new task, the department of its completion, and both if it is reopened."""
+    people = set[UUID]()
+    if event.news is not TaskNews.DONE:
+        people.update(committee_of(uow.connection, event.community))
+    if event.news is not TaskNews.GIVEN:
+        people.update(uow.store(Addressees).get(Relation(Role.DEPARTMENT, event.department)) or ())
+    _notify(sorted(people - {event.by}), f"task.{event.news}", event.task_id, event.at, uow)
+
+
+def _notify(people: Iterable[UUID], key: str, matter_id: UUID, at: datetime, uow: UnitOfWork) -> None:
+    save_messages([Note(each, MatterTemplate(key), matter_id, "", None, at) for each in people], uow)
+
+
+EVENTS: tuple[EventRoute, ...] = (
+    on(TopicAdvanced, topic_advanced),
+    on(CourtyardTold, courtyard_told),
+    on(TaskChanged, task_changed),
+)

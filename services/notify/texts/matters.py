@@ -1,0 +1,114 @@
+"""The texts about topics, courtyards, tasks and the joint conference, Chinese first. Pure.
+
+In the app, the gateway puts the title of the matter in front of them.
+"""
+
+from enum import StrEnum
+from uuid import UUID
+
+from services.notify.texts.templates import Text
+
+
+class MatterTemplate(StrEnum):
+    """The key of a text: the kind of matter, and the news as its event names it."""
+
+    TOPIC_ADMITTED = "topic.admitted"
+    TOPIC_DECLINED = "topic.declined"
+    TOPIC_CONSULTED = "topic.consulted"
+    TOPIC_HEARING_ANNOUNCED = "topic.hearing_announced"
+    TOPIC_HEARING_CANCELLED = "topic.hearing_cancelled"
+    TOPIC_HEARD = "topic.heard"
+    TOPIC_HANDED_ON = "topic.handed_on"
+    TOPIC_NO_ACTION = "topic.no_action"
+    TOPIC_ADOPTED = "topic.adopted"
+    TOPIC_REJECTED = "topic.rejected"
+    TOPIC_COMPLETED = "topic.completed"
+    TOPIC_WORK_ENDED = "topic.work_ended"
+    COURTYARD_ASKED = "courtyard.asked"
+    COURTYARD_INVITED = "courtyard.invited"
+    COURTYARD_MOVED = "courtyard.moved"
+    COURTYARD_CANCELLED = "courtyard.cancelled"
+    TASK_GIVEN = "task.given"
+    TASK_DONE = "task.done"
+    TASK_REOPENED = "task.reopened"
+
+
+MATTER_TEXTS: dict[MatterTemplate, Text] = {
+    MatterTemplate.TOPIC_ADMITTED: Text(
+        "居委会已受理您提出或附议的议题。", "The committee has admitted a topic that you raised or supported."
+    ),
+    MatterTemplate.TOPIC_DECLINED: Text(
+        "居委会没有受理您提出或附议的议题，请查看理由。",
+        "The committee has declined a topic that you raised or supported. See its reason.",
+    ),
+    MatterTemplate.TOPIC_CONSULTED: Text(
+        "您提出或附议的议题正在向相关住户征求意见。",
+        "The households concerned are being asked about a topic that you raised or supported.",
+    ),
+    MatterTemplate.TOPIC_HEARING_ANNOUNCED: Text(
+        "您提出或附议的议题要开听证会，请查看时间和地点。",
+        "There will be a hearing on a topic that you raised or supported. See when and where.",
+    ),
+    MatterTemplate.TOPIC_HEARING_CANCELLED: Text(
+        "您提出或附议的议题，原定的听证会已取消。",
+        "The hearing on a topic that you raised or supported was cancelled.",
+    ),
+    MatterTemplate.TOPIC_HEARD: Text(
+        "您提出或附议的议题已开过听证会，结果已公布。",
+        "A topic that you raised or supported has had its hearing. The result is published.",
+    ),
+    MatterTemplate.TOPIC_HANDED_ON: Text(
+        "您提出或附议的议题，听证后已交部门办理。",
+        "After its hearing, a topic that you raised or supported was handed on to be carried out.",
+    ),
+    MatterTemplate.TOPIC_NO_ACTION: Text(
+        "您提出或附议的议题，听证后决定不作处理，请查看理由。",
+        "After its hearing, no action is taken on a topic that you raised or supported. See why.",
+    ),
+    MatterTemplate.TOPIC_ADOPTED: Text(
+        "您提出或附议的议题已表决通过。", "A topic that you raised or supported was adopted."
+    ),
+    MatterTemplate.TOPIC_REJECTED: Text(
+        "您提出或附议的议题，表决未通过。", "A topic that you raised or supported was not adopted."
+    ),
+    MatterTemplate.TOPIC_COMPLETED: Text(
+        "您提出或附议的议题，交办的事已全部办结。",
+        "All the work on a topic that you raised or supported is completed.",
+    ),
+    MatterTemplate.TOPIC_WORK_ENDED: Text(
+        "您提出或附议的议题，交办的事已结束，其中有的未办理或已并入其他案件。",
+        "The work on a topic that you raised or supported has ended; some was dropped or merged.",
+    ),
+    MatterTemplate.COURTYARD_ASKED: Text(
+        "居委会有件事想听听您家的意见，请在截止前答复。",
+        "The committee has a question for your household. Please answer before it closes.",
+    ),
+    MatterTemplate.COURTYARD_INVITED: Text(
+        "居委会请您参加楼院听证，请查看时间和地点。",
+        "The committee invites you to a small hearing with your neighbours. See when and where.",
+    ),
+    MatterTemplate.COURTYARD_MOVED: Text(
+        "楼院听证的时间或地点改了，请重新查看。", "The time or place of the small hearing has changed."
+    ),
+    MatterTemplate.COURTYARD_CANCELLED: Text("原定的楼院听证已取消。", "The small hearing was cancelled."),
+    MatterTemplate.TASK_GIVEN: Text(
+        "有部门委托社区办一件事，请查看完成期限。",
+        "A department has given your community a task. See when it is due.",
+    ),
+    MatterTemplate.TASK_DONE: Text(
+        "社区报告，委托的事项已办完。", "The community reports that the task is done."
+    ),
+    MatterTemplate.TASK_REOPENED: Text(
+        "一件委托事项还没办完，请查看原因。", "A task is not done after all. See why."
+    ),
+}
+_PATHS = {
+    "topic": "/topics/{}",
+    "courtyard": "/courtyard/{}",
+    "task": "/desk/organisation#tasks",
+}
+
+
+def path_of(template: MatterTemplate, matter_id: UUID) -> str:
+    """Return the page of the matter that a message is about."""
+    return _PATHS[template.partition(".")[0]].format(matter_id)
