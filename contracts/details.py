@@ -199,6 +199,14 @@ SENTENCES = {
     ),
     "this task is reported as done; reopen it if that is wrong": "这件事已报告办完；如有误，请点“还没办完”",
     "this task is still open; there is no report to take back": "这件事还在办理中，不需要退回",
+    "this meeting is closed; bring the matter to the next one": "会议已经结束，请提交下次会议",
+    "your community is not invited; ask the district centre to invite it": (
+        "本次会议没有邀请您的社区，如需参加请联系区指导中心"
+    ),
+    "record the attendance first": "请先登记到会",
+    "the meeting has decided already, so more than half of the members must have been present": (
+        "会议已作出决议，实到人数必须过半，请核对人数"
+    ),
     "this was cancelled; begin a new one": "已经取消，请重新发起",
     "this home is not on record; ask the service centre to enter it": (
         "没有这一户的居住登记，请到社区服务中心登记"

@@ -18,6 +18,7 @@ STREAMS: dict[str, tuple[str, ...]] = {
         "governance.vote.#",
         "governance.topic.#",
         "governance.task.#",
+        "governance.meeting.#",
     ),
 }
 

@@ -61,6 +61,7 @@ _KINDS = {
     "suggested": "department",
     "co_handlers": "departments",
     "departments": "departments",
+    "communities": "communities",
     "grid": "grid",
     "building": "building",
     "master": "case",
@@ -86,7 +87,7 @@ _NEVER_SAID = {"meeting"}
 _ORDER = (
     *("registration_id", "opens_at", "closes_at", "extended_until", "studied_on", "place"),
     *("title", "seats", "held_at", "venue", "registration_until", "held_on", "members", "present"),
-    *("yes", "no", "abstain"),
+    *("yes", "no", "abstain", "attends", "departments", "communities"),
     *("category", "lead", "co_handlers", "department", "master", "resolved", "score", "days", "review_on"),
     "building",
     *("address", "grid", "reason", "text", "question", "legal_basis", "suggested", "evidence", "point"),

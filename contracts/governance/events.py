@@ -201,6 +201,26 @@ class TaskChanged(msgspec.Struct, frozen=True, kw_only=True):
     at: datetime
 
 
+class MeetingNews(StrEnum):
+    """What has become of a joint conference."""
+
+    CONVENED = "convened"
+    CORRECTED = "corrected"
+    REPLIED = "replied"
+    CLOSED = "closed"
+    CALLED_OFF = "called_off"
+
+
+class MeetingChanged(msgspec.Struct, frozen=True, kw_only=True):
+    """A joint conference has news for the committees of `communities`, or one of them has replied."""
+
+    type: ClassVar[str] = "governance.meeting.changed.v1"
+    meeting_id: UUID
+    news: MeetingNews
+    communities: tuple[str, ...]
+    at: datetime
+
+
 ALL = (
     ResolutionAdopted,
     ResolutionDeclined,
@@ -217,4 +237,5 @@ ALL = (
     TopicAdvanced,
     CourtyardChanged,
     TaskChanged,
+    MeetingChanged,
 )

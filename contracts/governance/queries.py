@@ -7,7 +7,7 @@ from uuid import UUID
 import msgspec
 
 from contracts.governance.views.assemblies import AssemblyPage, AssemblyView, WorkOfCases, WorkPage
-from contracts.governance.views.conference import Agenda, ResolutionTexts
+from contracts.governance.views.conference import Agenda, MeetingResults, ResolutionTexts
 from contracts.governance.views.courtyard import (
     ConsultationAnswers,
     ConsultationPage,
@@ -61,9 +61,18 @@ class CommunityList(GovernanceQuery[A]):
 
 
 class GetAgenda(GovernanceQuery[Agenda]):
-    """The items that wait for a joint conference, and the conferences."""
+    """The items that wait for a joint conference, and the conferences.
+
+    A committee gets the meetings that concern its community, with its own items and replies.
+    """
 
     method: ClassVar[str] = "agenda"
+
+
+class ListMeetingResults(GovernanceQuery[MeetingResults]):
+    """The published results of joint conferences."""
+
+    method: ClassVar[str] = "meeting_results"
 
 
 class GetResolutionTexts(GovernanceQuery[ResolutionTexts]):

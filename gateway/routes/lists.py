@@ -21,6 +21,7 @@ from contracts.intake.views.cases import (
 from contracts.intake.views.danger import OpenDangers
 from contracts.vocabulary import Name
 from gateway.app_services import app_services, principal, send_query
+from gateway.auth.access import DISTRICT
 from gateway.media.preview import data_url
 from gateway.routes import decided
 
@@ -79,7 +80,11 @@ def order(view: OrderView) -> OrderView:
 
 
 def agenda(found: Agenda) -> Agenda:
-    """Return an agenda with excerpts of the cases that it shows first."""
+    """Return an agenda with excerpts of the cases that it shows first.
+
+    A committee gets only the items whose cases intake lets it see.
+    """
+    sees_all = DISTRICT.allows(principal().roles)
     items = (*found.waiting, *(item for meeting in found.meetings for item in meeting.items))
     excerpts = _fetch_excerpts({each.case_id for each in items[:EXCERPTS_MAX]})
 
@@ -89,6 +94,7 @@ def agenda(found: Agenda) -> Agenda:
             if each.case_id in excerpts
             else each
             for each in listed
+            if sees_all or each.case_id in excerpts
         )
 
     meetings = tuple(

@@ -14,6 +14,7 @@ from contracts.governance.queries import (
     ListAssemblies,
     ListConsultations,
     ListHearings,
+    ListMeetingResults,
     ListSmallHearings,
     ListSubjects,
     ListTopics,
@@ -55,6 +56,12 @@ def listed(
 def topic(_words: Words, topic_id: UUID) -> dict[str, Any]:
     """Show a topic."""
     return {"found": send_query(GetTopic(topic_id=topic_id))}
+
+
+@page("/conferences", "conferences.html")
+def conferences(_words: Words) -> dict[str, Any]:
+    """Show the results of the latest joint conferences."""
+    return {"found": send_query(ListMeetingResults())}
 
 
 @page("/courtyards", "courtyards.html", asks=("community",))

@@ -46,6 +46,10 @@ half_year: { zh: "近半年", en: "The last half-year" }
 few: { zh: "案件少于{least}件的，比率说明不了什么。", en: "A rate of fewer than {least} cases says little." }
 provisional: { zh: "有一年的工作日历尚未公布，数字为暂定。", en: "The calendar of a year is not published yet, so the figures are provisional." }
 
+conferences: { zh: "联席会议", en: "Joint conferences" }
+conference_present: { zh: "应到{members}人，实到{present}人", en: "{present} of {members} members" }
+conference_cases: { zh: "上会案件", en: "Cases" }
+conference_outcomes: { zh: "交部门办理{adopted}件，不再办理{declined}件，留待下次会议{deferred}件", en: "{adopted} given to a department, {declined} ended, {deferred} left for the next meeting" }
 courtyards: { zh: "楼院里的事", en: "In the courtyards" }
 consultation: { zh: "楼院议事", en: "Consultation" }
 small_hearing: { zh: "楼院听证", en: "Small hearing" }

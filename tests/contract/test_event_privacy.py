@@ -16,6 +16,7 @@ CODES = {
     "channel",
     "co_handlers",
     "code",
+    "communities",
     "community",
     "community_after",
     "community_before",

@@ -12,7 +12,7 @@ from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from contracts import envelope
-from contracts.governance.events import DecisionMoved, TopicAdvanced
+from contracts.governance.events import DecisionMoved, MeetingChanged, TopicAdvanced
 from contracts.notify.events import MessagesStored
 
 _ids = count(1)
@@ -50,18 +50,15 @@ def sent(database: Database, *, to: str | None = None) -> list[envelope.CloudEve
     """Return the outbox's events for everybody, or for one department, in order.
 
     What open pages are told with every step of a decision is left out: see `told_to_pages`. So is
-    what the followers of a topic are told: see `sent_of`.
+    the news of topics and of the joint conference: see `sent_of`.
     """
     query = sa.text("SELECT body FROM outbox WHERE destination = :destination ORDER BY position")
     destination = "events" if to is None else f"department.{to}"
     with database.reading() as connection:
         rows = connection.scalars(query, {"destination": destination}).all()
     events = [envelope.decode(bytes(row)) for row in rows]
-    return [
-        each
-        for each in events
-        if each.type not in (DecisionMoved.type, TopicAdvanced.type, MessagesStored.type)
-    ]
+    left_out = (DecisionMoved.type, TopicAdvanced.type, MeetingChanged.type, MessagesStored.type)
+    return [each for each in events if each.type not in left_out]
 
 
 def told_to_pages(database: Database) -> list[str]:

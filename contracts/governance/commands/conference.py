@@ -15,16 +15,58 @@ from contracts.limits import Code, limited, words
 
 _Title = Annotated[str, words(2, 200)]
 _Text = Annotated[str, words(2, 5_000)]
+_Venue = Annotated[str, words(0, 200)]
+_Codes = Annotated[tuple[Code, ...], limited(maxItems=100)]
 
 
 class ConveneMeeting(GovernanceCommand[MeetingReceipt]):
-    """Convene a joint conference; the waiting items are put on its agenda."""
+    """Convene a joint conference; the waiting items are put on its agenda.
+
+    The committees of their communities are invited, and those of `communities`. `venue` says where and at
+    what hour it meets.
+    """
 
     method: ClassVar[str] = "convene_meeting"
     command_id: UUID
     meeting_id: UUID
     held_on: date
     title: _Title
+    venue: _Venue = ""
+    communities: _Codes = ()
+
+
+class CorrectMeeting(GovernanceCommand[MeetingReceipt]):
+    """更正通知: correct the notice of a meeting that is not closed; `communities` are invited as well."""
+
+    method: ClassVar[str] = "correct_meeting"
+    command_id: UUID
+    meeting_id: UUID
+    held_on: date
+    title: _Title
+    reason: _Text
+    venue: _Venue = ""
+    communities: _Codes = ()
+
+
+class ReplyToMeeting(GovernanceCommand[MeetingReceipt]):
+    """Say whether your committee attends, and what it thinks or wants to raise. The chair reads it."""
+
+    method: ClassVar[str] = "reply_to_meeting"
+    command_id: UUID
+    meeting_id: UUID
+    attends: bool
+    text: Annotated[str, words(0, 5_000)] = ""
+
+
+class CloseMeeting(GovernanceCommand[MeetingReceipt]):
+    """闭会: close a meeting and publish its result. Undecided items wait for the next meeting.
+
+    A meeting that is closed without attendance and decisions is called off, and is not published.
+    """
+
+    method: ClassVar[str] = "close_meeting"
+    command_id: UUID
+    meeting_id: UUID
 
 
 class TakeAttendance(GovernanceCommand[AttendanceReceipt]):
@@ -38,7 +80,21 @@ class TakeAttendance(GovernanceCommand[AttendanceReceipt]):
     meeting_id: UUID
     members: Annotated[int, limited(minimum=1, maximum=1_000)]
     present: Annotated[int, limited(minimum=0, maximum=1_000)]
-    departments: Annotated[tuple[Code, ...], limited(maxItems=100)] = ()
+    departments: _Codes = ()
+    communities: _Codes = ()
+
+
+class CorrectAttendance(GovernanceCommand[AttendanceReceipt]):
+    """更正到会情况: replace the attendance. The earlier numbers and the reason stay on the record."""
+
+    method: ClassVar[str] = "correct_attendance"
+    command_id: UUID
+    meeting_id: UUID
+    members: Annotated[int, limited(minimum=1, maximum=1_000)]
+    present: Annotated[int, limited(minimum=0, maximum=1_000)]
+    reason: _Text
+    departments: _Codes = ()
+    communities: _Codes = ()
 
 
 class AdoptResolution(GovernanceCommand[ResolutionReceipt]):

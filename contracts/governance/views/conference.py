@@ -5,9 +5,11 @@ from uuid import UUID
 
 import msgspec
 
+from contracts.governance.views.assemblies import WorkView
+
 
 class MeetingReceipt(msgspec.Struct, frozen=True, kw_only=True):
-    """The id of a new meeting, and those of the items on its agenda."""
+    """The id of a meeting, and those of the items on its agenda."""
 
     meeting_id: UUID
     items: tuple[UUID, ...]
@@ -68,10 +70,21 @@ class CertifiedView(msgspec.Struct, frozen=True, kw_only=True):
     due_on: date | None = None
 
 
+class MeetingNote(msgspec.Struct, frozen=True, kw_only=True):
+    """The reply of the committee of `community`, or else the reason for a correction and what it replaced."""
+
+    at: datetime
+    text: str
+    community: str | None = None
+    attends: bool | None = None
+    earlier: str | None = None
+
+
 class MeetingView(msgspec.Struct, frozen=True, kw_only=True):
     """A meeting with its agenda and its other certified resolutions, oldest first.
 
-    `members`, `present` and `quorum` are None until attendance is recorded.
+    `members`, `present` and `quorum` are None until attendance is recorded. `invited` are the communities
+    concerned, and `communities` those whose committees attended. `deferred` items were left undecided.
     """
 
     meeting_id: UUID
@@ -83,6 +96,34 @@ class MeetingView(msgspec.Struct, frozen=True, kw_only=True):
     present: int | None = None
     quorum: bool | None = None
     departments: tuple[str, ...] = ()
+    communities: tuple[str, ...] = ()
+    invited: tuple[str, ...] = ()
+    venue: str = ""
+    notes: tuple[MeetingNote, ...] = ()
+    closed_at: datetime | None = None
+    deferred: int = 0
+
+
+class MeetingResult(msgspec.Struct, frozen=True, kw_only=True):
+    """What is public of a closed meeting. Cases are only counted, since they are their reporters' own."""
+
+    meeting_id: UUID
+    held_on: date
+    title: str
+    members: int | None
+    present: int | None
+    departments: tuple[str, ...]
+    communities: tuple[str, ...]
+    adopted: int
+    declined: int
+    deferred: int
+    work: tuple[WorkView, ...]
+
+
+class MeetingResults(msgspec.Struct, frozen=True, kw_only=True):
+    """The results of the latest fifty meetings, newest first."""
+
+    items: tuple[MeetingResult, ...]
 
 
 class Agenda(msgspec.Struct, frozen=True, kw_only=True):

@@ -1,8 +1,9 @@
 """The joint conference 联席会议, for cases that three visits could not close."""
 
 from contracts.governance.commands import conference as commands
-from contracts.governance.queries import GetAgenda
-from gateway.auth.access import DISPATCHER, DISTRICT
+from contracts.governance.queries import GetAgenda, ListMeetingResults
+from contracts.vocabulary import Role
+from gateway.auth.access import COMMITTEE, DISPATCHER, PUBLIC, only
 from gateway.routes import lists
 from gateway.routes.common import WORDS
 from gateway.routing.routes import Routes
@@ -13,7 +14,11 @@ _MEETING = "/conference/meetings/<uuid:meeting_id>"
 _ITEM = f"{_MEETING}/items/<uuid:item_id>"
 _DECISION = (*WORDS, "not_found", "already_resolved", "key_reused", "quorum_missed")
 
-routes.query("/conference/agenda", GetAgenda, DISTRICT, finish=lists.agenda)
+_CHANGE = (*WORDS, "not_found", "conflict", "key_reused")
+_READERS = only(Role.DISPATCHER, Role.ARCHIVIST, Role.INSPECTOR, Role.OPERATOR, Role.COMMITTEE)
+
+routes.query("/conference/agenda", GetAgenda, _READERS, finish=lists.agenda)
+routes.query("/conference/results", ListMeetingResults, PUBLIC)
 routes.command(
     "/conference/meetings",
     commands.ConveneMeeting,
@@ -37,7 +42,7 @@ routes.command(
     makes="resolution",
     status=201,
     location="/cases/{case_id}",
-    problems=(*WORDS, "not_found", "key_reused", "quorum_missed", "unknown_grid", "unknown_category"),
+    problems=(*_CHANGE, "quorum_missed", "unknown_grid", "unknown_category"),
     example={"grid": "c01-g01", "category": "0204", "text": "在阳光小区南门外增设一处公交候车亭。"},
 )
 routes.command(
@@ -57,4 +62,28 @@ routes.command(
     status=201,
     problems=_DECISION,
     example={"reason": "属于产权人自行维护的设施, 已当面说明。"},
+)
+routes.command(
+    f"{_MEETING}/corrections",
+    commands.CorrectMeeting,
+    DISPATCHER,
+    problems=_CHANGE,
+    example={"held_on": "2026-03-21", "title": "三月联席会议", "reason": "与区里的会议冲突。"},
+)
+routes.command(
+    f"{_MEETING}/replies",
+    commands.ReplyToMeeting,
+    COMMITTEE,
+    problems=_CHANGE,
+    example={"attends": True, "text": "建议更换整条线路。"},
+)
+routes.command(
+    f"{_MEETING}/attendance/corrections",
+    commands.CorrectAttendance,
+    DISPATCHER,
+    problems=(*_CHANGE, "unknown_department"),
+    example={"members": 15, "present": 13, "reason": "漏记一人。"},
+)
+routes.command(
+    f"{_MEETING}/closing", commands.CloseMeeting, DISPATCHER, problems=("not_found", "conflict", "key_reused")
 )

@@ -5,7 +5,7 @@ from uuid import UUID
 
 import msgspec
 
-from contracts.governance.commands.conference import TakeAttendance
+from contracts.governance.commands.conference import CorrectAttendance, TakeAttendance
 from services.governance.errors import QuorumMissed
 from services.governance.meeting.errors import AttendanceUnfit, UnknownMeeting
 from services.governance.meeting.meeting import Meeting
@@ -14,7 +14,7 @@ MOST_MEMBERS = 1_000
 
 
 class Attendance(msgspec.Struct, frozen=True, kw_only=True):
-    """The number of members present at a meeting, and the departments represented."""
+    """The number of members present at a meeting, and the departments and committees represented."""
 
     meeting_id: UUID
     members: int
@@ -22,10 +22,11 @@ class Attendance(msgspec.Struct, frozen=True, kw_only=True):
     departments: tuple[str, ...]
     recorded_at: datetime
     recorded_by: str
+    communities: tuple[str, ...] = ()
 
 
 def take_attendance_of(
-    meeting: Meeting | None, command: TakeAttendance, *, by: str, now: datetime
+    meeting: Meeting | None, command: TakeAttendance | CorrectAttendance, *, by: str, now: datetime
 ) -> Attendance:
     """登记到会: record a meeting's attendance. Raises: UnknownMeeting, AttendanceUnfit."""
     if meeting is None:
@@ -41,6 +42,7 @@ def take_attendance_of(
         members=command.members,
         present=command.present,
         departments=command.departments,
+        communities=tuple(dict.fromkeys(command.communities)),
         recorded_at=now,
         recorded_by=by,
     )

@@ -1,19 +1,25 @@
 """Command and event handlers for the joint conference."""
 
+from collections.abc import Iterable
 from uuid import UUID
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.lifecycle import Trigger
 from chassis.processing.commands import CommandRoute, command
 from chassis.processing.events import EventRoute, on
-from chassis.refusal import Forbidden
+from chassis.refusal import Conflict, Forbidden, Invalid
 from contracts.governance.commands.conference import (
     AdoptResolution,
     CertifyResolution,
+    CloseMeeting,
     ConveneMeeting,
+    CorrectAttendance,
+    CorrectMeeting,
     DeclineItem,
+    ReplyToMeeting,
     TakeAttendance,
 )
+from contracts.governance.events import MeetingChanged, MeetingNews
 from contracts.governance.views.conference import (
     AttendanceReceipt,
     CertifiedReceipt,
@@ -21,25 +27,39 @@ from contracts.governance.views.conference import (
     ResolutionReceipt,
 )
 from contracts.intake.events import CaseEscalated
+from contracts.vocabulary import Role
 from services.governance import metrics
+from services.governance.authority import community_of
 from services.governance.decided_work.handlers import track_case, validate_action
 from services.governance.decided_work.repository import WorkItems
 from services.governance.decided_work.work import Origin, WorkItem
-from services.governance.meeting.attendance import check_quorum, has_quorum, take_attendance_of
+from services.governance.live_notices import publish_news
+from services.governance.meeting.attendance import Attendance, check_quorum, has_quorum, take_attendance_of
 from services.governance.meeting.certifying import Certification, certify
-from services.governance.meeting.errors import AttendanceTaken, MeetingExists, ResolutionExists
-from services.governance.meeting.lifecycle import By, Step, roles_of
+from services.governance.meeting.errors import (
+    AttendanceTaken,
+    MeetingExists,
+    ResolutionExists,
+    UnknownMeeting,
+)
+from services.governance.meeting.lifecycle import By, State, Step, roles_of
 from services.governance.meeting.meeting import (
     Chair,
     Item,
     Meeting,
     ResolutionOutcome,
     adopt,
+    close,
     convene,
+    correct,
     decline,
+    defer,
     escalate,
+    invite,
     item_id_of,
+    note_correction,
     put_on_agenda,
+    reply,
     require_on_agenda,
 )
 from services.governance.meeting.repository import (
@@ -51,6 +71,7 @@ from services.governance.meeting.repository import (
     Resolutions,
     Timeline,
 )
+from services.governance.reference.reorganisations import is_active
 from services.governance.reference.repository import Categories, Departments, Grids
 from services.refusals import UnknownDepartment
 
@@ -77,14 +98,49 @@ def convene_meeting(message: ConveneMeeting, uow: UnitOfWork) -> MeetingReceipt:
     if uow.store(Meetings).get(message.meeting_id) is not None:
         raise MeetingExists
     meeting = convene(message, by=by, now=uow.now)
-    uow.store(Meetings).put(meeting.id, meeting)
+    _check_communities(message.communities, uow)
     items = uow.store(Items)
     waiting = [put_on_agenda(item, meeting, by=by) for item in items.waiting()]
     for item in waiting:
         items.put(item.id, item)
         _log_step(item, uow, kind=Trigger.COMMAND, step=Step.CONVENE, by=by.account)
+    meeting = invite(meeting, (*message.communities, *(item.community for item in waiting)))
+    _save_meeting(meeting, MeetingNews.CONVENED, uow)
     uow.after_commit(metrics.MEETINGS.inc)
     return MeetingReceipt(meeting_id=meeting.id, items=tuple(item.id for item in waiting))
+
+
+def correct_meeting(message: CorrectMeeting, uow: UnitOfWork) -> MeetingReceipt:
+    """更正通知. Raises: Forbidden, UnknownMeeting, Conflict, Invalid, TextTooShort, TextTooLong."""
+    _authorize_chair(Step.CONVENE, uow)
+    meeting = correct(_load_meeting(message.meeting_id, uow), message, now=uow.now)
+    _check_communities(message.communities, uow)
+    _save_meeting(meeting, MeetingNews.CORRECTED, uow)
+    return _receipt(meeting, uow)
+
+
+def reply_to_meeting(message: ReplyToMeeting, uow: UnitOfWork) -> MeetingReceipt:
+    """回复. Raises: Forbidden, UnknownMeeting, Conflict, TextTooLong."""
+    community_of(uow.principal, Role.COMMITTEE)
+    own = tuple(uow.principal.communities)
+    meeting = reply(_load_meeting(message.meeting_id, uow), message, of=own, now=uow.now)
+    _save_meeting(meeting, MeetingNews.REPLIED, uow)
+    # A committee does not learn of other communities' items.
+    return MeetingReceipt(meeting_id=meeting.id, items=())
+
+
+def close_meeting(message: CloseMeeting, uow: UnitOfWork) -> MeetingReceipt:
+    """闭会: close a meeting; undecided items wait again. Raises: Forbidden, UnknownMeeting, Conflict."""
+    by = _authorize_chair(Step.CLOSE, uow)
+    meeting, items = _load_meeting(message.meeting_id, uow), uow.store(Items)
+    deferred = [defer(each, by=by) for each in items.of(meeting.id) if each.state is State.ON_AGENDA]
+    meeting = close(meeting, deferred=len(deferred), now=uow.now)
+    for item in deferred:
+        items.put(item.id, item)
+        _log_step(item, uow, kind=Trigger.COMMAND, step=Step.CLOSE, by=by.account)
+    was_held = uow.store(Attendances).get(meeting.id) is not None or _has_decided(meeting, uow)
+    _save_meeting(meeting, MeetingNews.CLOSED if was_held else MeetingNews.CALLED_OFF, uow)
+    return _receipt(meeting, uow)
 
 
 def take_attendance(message: TakeAttendance, uow: UnitOfWork) -> AttendanceReceipt:
@@ -96,7 +152,29 @@ def take_attendance(message: TakeAttendance, uow: UnitOfWork) -> AttendanceRecei
     if uow.store(Attendances).get(message.meeting_id) is not None:
         raise AttendanceTaken
     meeting = uow.store(Meetings).get(message.meeting_id)
+    return _save_attendance(take_attendance_of(meeting, message, by=by.account, now=uow.now), uow)
+
+
+def correct_attendance(message: CorrectAttendance, uow: UnitOfWork) -> AttendanceReceipt:
+    """更正到会情况: replace a meeting's attendance.
+
+    Raises: Forbidden, UnknownMeeting, Conflict, AttendanceUnfit, UnknownDepartment, TextTooShort.
+    """
+    by = _authorize_chair(Step.CONVENE, uow)
+    meeting = _load_meeting(message.meeting_id, uow)
+    earlier = _require_attendance(meeting, uow)
     attendance = take_attendance_of(meeting, message, by=by.account, now=uow.now)
+    if not has_quorum(attendance) and _has_decided(meeting, uow):
+        raise Conflict(
+            "the meeting has decided already, so more than half of the members must have been present"
+        )
+    noted = note_correction(meeting, message.reason, f"{earlier.present}/{earlier.members}", now=uow.now)
+    uow.store(Meetings).put(meeting.id, noted)
+    return _save_attendance(attendance, uow)
+
+
+def _save_attendance(attendance: Attendance, uow: UnitOfWork) -> AttendanceReceipt:
+    _check_communities(attendance.communities, uow)
     for code in attendance.departments:
         if uow.store(Departments).get(code) is None:
             raise UnknownDepartment(department=code)
@@ -141,12 +219,57 @@ def certify_resolution(message: CertifyResolution, uow: UnitOfWork) -> Certified
     certification, event = certify(meeting, message, by=by, now=uow.now)
     grid = validate_action(message, uow)
     certifications.put(certification.id, certification)
+    _involve(_load_meeting(message.meeting_id, uow), grid.community, uow)
     _add_work_item(certification, grid.community or "", uow)
     uow.outbox.event(
         event, subject=str(certification.id), sequence=1, ordering_key=str(certification.case_id)
     )
     uow.after_commit(metrics.CERTIFIED.inc)
     return CertifiedReceipt(resolution_id=certification.id, case_id=certification.case_id)
+
+
+def _involve(meeting: Meeting, community: str | None, uow: UnitOfWork) -> None:
+    """Let the committee of a resolution's grid see the meeting. Raises: Conflict if it was called off."""
+    if meeting.closed_at is not None and not _has_decided(meeting, uow):
+        _require_attendance(meeting, uow)
+    uow.store(Meetings).put(meeting.id, invite(meeting, filter(None, [community])))
+
+
+def _load_meeting(meeting_id: UUID, uow: UnitOfWork) -> Meeting:
+    meeting = uow.store(Meetings).get(meeting_id)
+    if meeting is None:
+        raise UnknownMeeting("there is no such meeting")
+    return meeting
+
+
+def _require_attendance(meeting: Meeting, uow: UnitOfWork) -> Attendance:
+    attendance = uow.store(Attendances).get(meeting.id)
+    if attendance is None:
+        raise Conflict("record the attendance first")
+    return attendance
+
+
+def _has_decided(meeting: Meeting, uow: UnitOfWork) -> bool:
+    decided = any(each.resolution_id for each in uow.store(Items).of(meeting.id))
+    return decided or bool(uow.store(WorkItems).of_all([meeting.id]))
+
+
+def _check_communities(codes: Iterable[str], uow: UnitOfWork) -> None:
+    if not all(is_active(uow.connection, each) for each in codes):
+        raise Invalid(field="communities")
+
+
+def _save_meeting(meeting: Meeting, news: MeetingNews, uow: UnitOfWork) -> None:
+    uow.store(Meetings).put(meeting.id, meeting)
+    if meeting.communities:
+        event = MeetingChanged(meeting_id=meeting.id, news=news, communities=meeting.communities, at=uow.now)
+        publish_news(event, meeting.id, uow)
+
+
+def _receipt(meeting: Meeting, uow: UnitOfWork) -> MeetingReceipt:
+    return MeetingReceipt(
+        meeting_id=meeting.id, items=tuple(each.id for each in uow.store(Items).of(meeting.id))
+    )
 
 
 def _add_work_item(certification: Certification, community: str, uow: UnitOfWork) -> None:
@@ -231,6 +354,10 @@ EVENTS: tuple[EventRoute, ...] = (
 
 COMMANDS: tuple[CommandRoute, ...] = (
     command(ConveneMeeting, convene_meeting, loads=((Meetings, lambda c: c.meeting_id),)),
+    command(CorrectMeeting, correct_meeting, loads=((Meetings, lambda c: c.meeting_id),)),
+    command(ReplyToMeeting, reply_to_meeting, loads=((Meetings, lambda c: c.meeting_id),)),
+    command(CloseMeeting, close_meeting, loads=((Meetings, lambda c: c.meeting_id),)),
+    command(CorrectAttendance, correct_attendance, loads=((Meetings, lambda c: c.meeting_id),)),
     command(
         TakeAttendance,
         take_attendance,

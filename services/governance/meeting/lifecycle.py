@@ -28,6 +28,7 @@ class Step(StrEnum):
     CONVENE = "convene"  # 召集会议
     ADOPT = "adopt"  # 作出决议
     DECLINE = "decline"  # 决定不再办理
+    CLOSE = "close"  # 闭会
 
 
 class By(StrEnum):
@@ -64,6 +65,7 @@ TABLE: tuple[Row, ...] = (
     command(State.ON_AGENDA, Step.ADOPT, State.ADOPTED, _DISPATCHER, guard=(due_after_the_meeting,),
             emits=ResolutionAdopted),
     command(State.ON_AGENDA, Step.DECLINE, State.DECLINED, _DISPATCHER, emits=ResolutionDeclined),
+    command(State.ON_AGENDA, Step.CLOSE, State.WAITING, _DISPATCHER),
 )
 # fmt: on
 

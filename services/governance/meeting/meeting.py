@@ -1,5 +1,6 @@
 """Meetings, agenda items and resolutions, and the steps that change them. Pure."""
 
+from collections.abc import Iterable
 from datetime import date, datetime
 from typing import NamedTuple
 from uuid import UUID, uuid5
@@ -7,8 +8,16 @@ from uuid import UUID, uuid5
 import msgspec
 
 from chassis.lifecycle import Trigger
-from contracts.governance.commands.conference import AdoptResolution, ConveneMeeting, DeclineItem
+from chassis.refusal import Conflict, Forbidden
+from contracts.governance.commands.conference import (
+    AdoptResolution,
+    ConveneMeeting,
+    CorrectMeeting,
+    DeclineItem,
+    ReplyToMeeting,
+)
 from contracts.governance.events import ResolutionAdopted, ResolutionDeclined
+from contracts.governance.views.conference import MeetingNote
 from contracts.intake.events import CaseEscalated
 from services.governance.decided_work.work import LONGEST_TEXT, SHORTEST_TEXT
 from services.governance.errors import AlreadyResolved
@@ -20,13 +29,18 @@ SHORTEST_TITLE, LONGEST_TITLE = 2, 200
 
 
 class Meeting(msgspec.Struct, frozen=True, kw_only=True):
-    """One meeting of the conference."""
+    """One meeting of the conference; `deferred` items were undecided when it was closed."""
 
     id: UUID
     held_on: date
     title: str
     convened_at: datetime
     convened_by: str
+    venue: str = ""
+    communities: tuple[str, ...] = ()
+    notes: tuple[MeetingNote, ...] = ()
+    closed_at: datetime | None = None
+    deferred: int = 0
 
 
 class Item(msgspec.Struct, frozen=True, kw_only=True):
@@ -108,8 +122,61 @@ def convene(command: ConveneMeeting, *, by: Chair, now: datetime) -> Meeting:
     """召集: convene the meeting. Raises: TextTooShort, TextTooLong."""
     title = fit_text(command.title, "title", SHORTEST_TITLE, LONGEST_TITLE)
     return Meeting(
-        id=command.meeting_id, held_on=command.held_on, title=title, convened_at=now, convened_by=by.account
+        id=command.meeting_id,
+        held_on=command.held_on,
+        title=title,
+        convened_at=now,
+        convened_by=by.account,
+        venue=fit_text(command.venue, "venue", 0, LONGEST_TITLE),
     )
+
+
+def invite(meeting: Meeting, communities: Iterable[str]) -> Meeting:
+    """Return a meeting that concerns these communities as well."""
+    return msgspec.structs.replace(meeting, communities=tuple(sorted({*meeting.communities, *communities})))
+
+
+def correct(meeting: Meeting, command: CorrectMeeting, *, now: datetime) -> Meeting:
+    """更正通知: correct the notice. Raises: Conflict, TextTooShort, TextTooLong."""
+    _refuse_if_closed(meeting)
+    earlier = f"{meeting.title} {meeting.held_on} {meeting.venue}".strip()
+    return msgspec.structs.replace(
+        invite(note_correction(meeting, command.reason, earlier, now=now), command.communities),
+        title=fit_text(command.title, "title", SHORTEST_TITLE, LONGEST_TITLE),
+        held_on=command.held_on,
+        venue=fit_text(command.venue, "venue", 0, LONGEST_TITLE),
+    )
+
+
+def note_correction(meeting: Meeting, reason: str, earlier: str, *, now: datetime) -> Meeting:
+    """Put a correction on the record. Raises: TextTooShort, TextTooLong."""
+    note = MeetingNote(at=now, text=fit_text(reason, "reason", SHORTEST_TEXT, LONGEST_TEXT), earlier=earlier)
+    return msgspec.structs.replace(meeting, notes=(*meeting.notes, note))
+
+
+def reply(meeting: Meeting, command: ReplyToMeeting, *, of: tuple[str, ...], now: datetime) -> Meeting:
+    """回复: add a committee's reply; `of` is its community, then those it has taken over.
+
+    Raises: Forbidden, Conflict, TextTooLong.
+    """
+    if set(of).isdisjoint(meeting.communities):
+        raise Forbidden("your community is not invited; ask the district centre to invite it")
+    _refuse_if_closed(meeting)
+    text = fit_text(command.text, "text", 0, LONGEST_TEXT)
+    note = MeetingNote(at=now, text=text, community=of[0], attends=command.attends)
+    return msgspec.structs.replace(meeting, notes=(*meeting.notes, note))
+
+
+def close(meeting: Meeting, *, deferred: int, now: datetime) -> Meeting:
+    """闭会: close a meeting. Raises: Conflict."""
+    _refuse_if_closed(meeting)
+    return msgspec.structs.replace(meeting, closed_at=now, deferred=deferred)
+
+
+def defer(item: Item, *, by: Chair) -> Item:
+    """Return an undecided item to those that wait. Raises: Forbidden, IllegalTransition."""
+    row = transition(item.state, Step.CLOSE, GuardInput(by=by.role))
+    return msgspec.structs.replace(item, state=row.target, meeting_id=None, version=item.version + 1)
 
 
 def put_on_agenda(item: Item, meeting: Meeting, *, by: Chair) -> Item:
@@ -178,6 +245,11 @@ def require_on_agenda(item: Item | None, meeting: Meeting | None) -> tuple[Item,
     if item is None or meeting is None or item.meeting_id != meeting.id:
         raise UnknownItem("not on this meeting's agenda")
     return item, meeting
+
+
+def _refuse_if_closed(meeting: Meeting) -> None:
+    if meeting.closed_at is not None:
+        raise Conflict("this meeting is closed; bring the matter to the next one")
 
 
 def _target_state(item: Item, step: Step, facts: GuardInput) -> State:

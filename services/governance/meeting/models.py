@@ -14,6 +14,11 @@ meeting = sa.Table(
     sa.Column("title", sa.Text, nullable=False),
     sa.Column("convened_at", _TIME, nullable=False),
     sa.Column("convened_by", sa.Text, nullable=False),
+    sa.Column("venue", sa.Text, nullable=False, server_default=""),
+    sa.Column("communities", JSONB, nullable=False, server_default=sa.text("'[]'")),
+    sa.Column("notes", JSONB, nullable=False, server_default=sa.text("'[]'")),
+    sa.Column("closed_at", _TIME),
+    sa.Column("deferred", sa.Integer, nullable=False, server_default="0"),
 )
 
 agenda_item = sa.Table(
@@ -62,6 +67,7 @@ conference_attendance = sa.Table(
     sa.Column("members", sa.Integer, nullable=False),
     sa.Column("present", sa.Integer, nullable=False),
     sa.Column("departments", JSONB, nullable=False),
+    sa.Column("communities", JSONB, nullable=False, server_default=sa.text("'[]'")),
     sa.Column("recorded_at", _TIME, nullable=False),
     sa.Column("recorded_by", sa.Text, nullable=False),
 )

@@ -2,10 +2,10 @@
 
 from chassis.data.engine import Database
 from chassis.principal import Principal
-from chassis.processing.queries import answer
+from chassis.processing.queries import answer, answer_anyone
 from chassis.refusal import Forbidden
-from contracts.governance.queries import GetAgenda, GetResolutionTexts
-from contracts.governance.views.conference import Agenda, ResolutionTexts
+from contracts.governance.queries import GetAgenda, GetResolutionTexts, ListMeetingResults
+from contracts.governance.views.conference import Agenda, MeetingResults, ResolutionTexts
 from contracts.vocabulary import Role
 from services.governance.meeting import reads
 from services.governance.meeting.lifecycle import OPEN
@@ -17,10 +17,20 @@ _SEES_AGENDA = (Role.DISPATCHER, Role.ARCHIVIST, Role.INSPECTOR, Role.OPERATOR)
 
 def agenda(database: Database, principal: Principal, _query: GetAgenda) -> Agenda:
     """Return the waiting items, and the latest meetings with their items. Raises: Forbidden."""
-    if not principal.has(*_SEES_AGENDA):
+    if not principal.has(*_SEES_AGENDA, Role.COMMITTEE):
         raise Forbidden("only the district centre can see the agenda")
     with database.reading() as connection:
-        return reads.agenda(connection, items=MOST_WAITING, meetings=NEWEST_MEETINGS)
+        if principal.has(*_SEES_AGENDA):
+            return reads.agenda(connection, items=MOST_WAITING, meetings=NEWEST_MEETINGS)
+        return reads.agenda_of(
+            connection, principal.communities, items=MOST_WAITING, meetings=NEWEST_MEETINGS
+        )
+
+
+def meeting_results(database: Database, _query: ListMeetingResults) -> MeetingResults:
+    """Return the published results of the latest meetings."""
+    with database.reading() as connection:
+        return MeetingResults(items=reads.results(connection, meetings=NEWEST_MEETINGS))
 
 
 def resolution_texts(database: Database, _principal: Principal, query: GetResolutionTexts) -> ResolutionTexts:
@@ -36,4 +46,8 @@ def count_open(database: Database) -> dict[str, int]:
     return {state.value: counts.get(state.value, 0) for state in OPEN}
 
 
-QUERIES = (answer(GetAgenda, agenda), answer(GetResolutionTexts, resolution_texts))
+QUERIES = (
+    answer_anyone(ListMeetingResults, meeting_results),
+    answer(GetAgenda, agenda),
+    answer(GetResolutionTexts, resolution_texts),
+)

@@ -19,8 +19,8 @@ from services.governance.meeting.models import (
 )
 
 
-class Meetings(TableStore[UUID, Meeting], table=meeting):
-    """The meetings; they never change."""
+class Meetings(TableStore[UUID, Meeting], table=meeting, lock="UPDATE"):
+    """The meetings of one unit of work, locked."""
 
     flush_order: ClassVar[int] = -2
 
@@ -36,6 +36,12 @@ class Items(TableStore[UUID, Item], table=agenda_item, lock="UPDATE"):
         items = [item for each in found if (item := self.get(each.id)) and item.state is State.WAITING]
         return sorted(items, key=lambda item: (item.escalated_at, item.id))
 
+    def of(self, meeting_id: UUID) -> list[Item]:
+        """Lock and return the items of a meeting, including this unit of work's changes."""
+        found = self.lock_where("WHERE meeting_id = %(id)s ORDER BY id FOR UPDATE", {"id": meeting_id})
+        items = {each.id: each for each in found} | self._kept | self._staged
+        return [each for each in items.values() if each.meeting_id == meeting_id]
+
 
 class Resolutions(TableStore[UUID, Resolution], table=resolution):
     """The resolutions; they never change."""
@@ -46,7 +52,7 @@ class Certifications(TableStore[UUID, Certification], table=certification):
 
 
 class Attendances(TableStore[UUID, Attendance], table=conference_attendance):
-    """The attendance of each meeting; it never changes."""
+    """The attendance of each meeting, protected by the lock on the meeting."""
 
 
 class Entry(NamedTuple):

@@ -21,7 +21,6 @@ class Kind(StrEnum):
     OPTIONAL = "optional"
 
 
-_TO_ACT_ON = (MatterTemplate.TASK_GIVEN, MatterTemplate.TASK_REOPENED)
 KINDS: dict[AnyTemplate, Kind] = {
     Template.DANGER: Kind.URGENT,
     Template.DANGER_ORDER: Kind.URGENT,
@@ -76,7 +75,14 @@ KINDS: dict[AnyTemplate, Kind] = {
     Template.PART_EXCUSED: Kind.OPTIONAL,
     CommunityTemplate.WEEK: Kind.OPTIONAL,
     VoteTemplate.RESULT_PUBLISHED: Kind.OPTIONAL,
-    **{each: Kind.MANDATORY if each in _TO_ACT_ON else Kind.OPTIONAL for each in MatterTemplate},
+    **{each: Kind.OPTIONAL for each in MatterTemplate if each.startswith(("topic.", "courtyard."))},
+    MatterTemplate.TASK_GIVEN: Kind.MANDATORY,
+    MatterTemplate.TASK_REOPENED: Kind.MANDATORY,
+    MatterTemplate.TASK_DONE: Kind.OPTIONAL,
+    MatterTemplate.MEETING_CONVENED: Kind.MANDATORY,
+    MatterTemplate.MEETING_CORRECTED: Kind.MANDATORY,
+    MatterTemplate.MEETING_CALLED_OFF: Kind.MANDATORY,
+    MatterTemplate.MEETING_CLOSED: Kind.OPTIONAL,
 }
 
 # They say that a life may be in danger.
@@ -131,4 +137,5 @@ STAYS: dict[AnyTemplate, str] = {
     Template.PART_COMPLETED: _AT_WORK,
     Template.ORDER_OVERDUE_ELSEWHERE: _AT_WORK,
     VoteTemplate.NOT_COUNTED: _AT_WORK,
+    MatterTemplate.MEETING_REPLIED: _AT_WORK,
 }

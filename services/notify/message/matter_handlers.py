@@ -6,7 +6,7 @@ from uuid import UUID
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.events import EventRoute, on
-from contracts.governance.events import TaskChanged, TaskNews, TopicAdvanced
+from contracts.governance.events import MeetingChanged, MeetingNews, TaskChanged, TaskNews, TopicAdvanced
 from contracts.registry.events import CourtyardTold
 from contracts.vocabulary import Role
 from services.notify.message.message import Note
@@ -36,6 +36,15 @@ def task_changed(event: TaskChanged, uow: UnitOfWork) -> None:
     _notify(sorted(people - {event.by}), f"task.{event.news}", event.task_id, event.at, uow)
 
 
+def meeting_changed(event: MeetingChanged, uow: UnitOfWork) -> None:
+    """Notify the committees that a joint conference concerns, or the district centre of a reply."""
+    if event.news is MeetingNews.REPLIED:
+        people = list(uow.store(Addressees).get(Relation(Role.DISPATCHER)) or ())
+    else:
+        people = [each for code in event.communities for each in committee_of(uow.connection, code)]
+    _notify(people, f"meeting.{event.news}", event.meeting_id, event.at, uow)
+
+
 def _notify(people: Iterable[UUID], key: str, matter_id: UUID, at: datetime, uow: UnitOfWork) -> None:
     save_messages([Note(each, MatterTemplate(key), matter_id, "", None, at) for each in people], uow)
 
@@ -44,4 +53,5 @@ EVENTS: tuple[EventRoute, ...] = (
     on(TopicAdvanced, topic_advanced),
     on(CourtyardTold, courtyard_told),
     on(TaskChanged, task_changed),
+    on(MeetingChanged, meeting_changed),
 )

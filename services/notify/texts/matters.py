@@ -31,6 +31,11 @@ class MatterTemplate(StrEnum):
     TASK_GIVEN = "task.given"
     TASK_DONE = "task.done"
     TASK_REOPENED = "task.reopened"
+    MEETING_CONVENED = "meeting.convened"
+    MEETING_CORRECTED = "meeting.corrected"
+    MEETING_REPLIED = "meeting.replied"
+    MEETING_CLOSED = "meeting.closed"
+    MEETING_CALLED_OFF = "meeting.called_off"
 
 
 MATTER_TEXTS: dict[MatterTemplate, Text] = {
@@ -101,8 +106,27 @@ MATTER_TEXTS: dict[MatterTemplate, Text] = {
     MatterTemplate.TASK_REOPENED: Text(
         "一件委托事项还没办完，请查看原因。", "A task is not done after all. See why."
     ),
+    MatterTemplate.MEETING_CONVENED: Text(
+        "联席会议邀请您的社区参加，请查看议程并回复。",
+        "Your committee is invited to a joint conference. Please see the agenda and reply.",
+    ),
+    MatterTemplate.MEETING_CORRECTED: Text(
+        "联席会议的通知有更正，请查看时间和地点。",
+        "The notice of a joint conference was corrected. See when and where it meets.",
+    ),
+    MatterTemplate.MEETING_REPLIED: Text(
+        "有居委会回复了联席会议的通知。", "A committee has replied to the notice of a joint conference."
+    ),
+    MatterTemplate.MEETING_CLOSED: Text(
+        "联席会议已闭会，请查看涉及您社区的决议。",
+        "The joint conference is closed. See what it decided for your community.",
+    ),
+    MatterTemplate.MEETING_CALLED_OFF: Text(
+        "原定的联席会议不再召开。", "The joint conference was called off."
+    ),
 }
 _PATHS = {
+    "meeting": "/desk/conference#{}",
     "topic": "/topics/{}",
     "courtyard": "/courtyard/{}",
     "task": "/desk/organisation#tasks",

@@ -177,6 +177,14 @@ def test_an_agenda_says_what_was_reported_in_its_first_hundred_cases(cell: Cell)
     assert set(cell.rpc.last().said["case_ids"]) == {str(each.case_id) for each in (*waiting, decided)}
 
 
+def test_a_committee_does_not_find_a_case_on_the_agenda_that_it_may_not_see(cell: Cell) -> None:
+    seen, confidential = an_item(), an_item()
+    cell.rpc.tell("governance", "agenda", Agenda(waiting=(seen, confidential), meetings=()))
+    cell.rpc.tell("intake", "case_excerpts", CaseExcerpts(items=(an_excerpt(seen),)))
+    response = cell.get("/conference/agenda", token=cell.token("committee")).get_json()
+    assert [each["case_id"] for each in response["waiting"]] == [str(seen.case_id)]
+
+
 def test_orders_are_listed_while_intake_is_away(cell: Cell) -> None:
     cell.rpc.tell("dispatch", "list_orders", OrderPage(items=(an_order(),), next_cursor=None))
     cell.rpc.tell("intake", "case_excerpts", NoAnswer())

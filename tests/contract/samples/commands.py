@@ -220,6 +220,14 @@ COMMANDS = {
         governance.TakeAttendance(
             command_id=COMMAND, meeting_id=MEETING, members=15, present=12, departments=("CGJ", "ZJJ")
         ),
+        governance.CorrectMeeting(
+            command_id=COMMAND, meeting_id=MEETING, held_on=DAY, title="七月联席会议", reason="改期"
+        ),
+        governance.ReplyToMeeting(command_id=COMMAND, meeting_id=MEETING, attends=True, text="建议换线"),
+        governance.CorrectAttendance(
+            command_id=COMMAND, meeting_id=MEETING, members=15, present=13, reason="漏记一人"
+        ),
+        governance.CloseMeeting(command_id=COMMAND, meeting_id=MEETING),
         governance.AdoptResolution(**_DECIDED, lead="ZJJ", due_on=DAY, text="由住建局牵头更换线路"),
         governance.DeclineItem(**_DECIDED, reason="不属于政府职责范围"),
         governance.CertifyResolution(

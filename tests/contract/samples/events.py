@@ -224,6 +224,9 @@ GOVERNANCE: tuple[Payload, ...] = (
     governance.TaskChanged(
         task_id=VOTE, news=governance.TaskNews.DONE, community="c01", department="CGJ", by=CASE, at=AT
     ),
+    governance.MeetingChanged(
+        meeting_id=VOTE, news=governance.MeetingNews.CONVENED, communities=("c01",), at=AT
+    ),
     governance.DecisionMoved(decision_id=VOTE, community="c01", at=AT),
 )
 

@@ -159,6 +159,7 @@ QUERIES = (
     governance.GetMatterTitles(ids=(CASE,)),
     governance.GetTopicCourse(topic_id=CASE),
     governance.ListOwnTasks(),
+    governance.ListMeetingResults(),
     governance.GetVoteTitles(vote_ids=(CASE,)),
     governance.ListDecisionRules(on=DAY),
     governance.JudgeCounts(code="CN-2026.residents", counts=Counts(n=560, p=374, y=188)),

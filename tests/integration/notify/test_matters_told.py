@@ -3,7 +3,14 @@
 from uuid import UUID
 
 from chassis.data.engine import Database
-from contracts.governance.events import TaskChanged, TaskNews, TopicAdvanced, TopicNews
+from contracts.governance.events import (
+    MeetingChanged,
+    MeetingNews,
+    TaskChanged,
+    TaskNews,
+    TopicAdvanced,
+    TopicNews,
+)
 from contracts.registry.events import AccountOpened, CourtyardTold
 from contracts.vocabulary import CourtyardNews, Role
 from services.notify.service import EVENTS
@@ -64,3 +71,12 @@ def test_the_other_side_of_a_task_is_told(database: Database) -> None:
         ["task.done", "task.reopened"],
         [],
     ]
+
+
+def test_the_committees_concerned_hear_of_a_joint_conference_but_not_of_replies(database: Database) -> None:
+    open_accounts(database)
+    for news in MeetingNews:
+        hear(database, MeetingChanged(meeting_id=MATTER, news=news, communities=("c01",), at=AT))
+    expected = ("convened", "corrected", "closed", "called_off")
+    assert told(database, MEMBER) == [(f"meeting.{each}", f"/desk/conference#{MATTER}") for each in expected]
+    assert told(database, ELSEWHERE) == []

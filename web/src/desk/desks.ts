@@ -53,6 +53,12 @@ const DESKS: readonly Desk[] = [
     page: () => import('./report/Report.vue'),
   },
   { name: 'decisions', to: '/desk/decisions', roles: ['committee'], page: () => import('./decisions/Decisions.vue') },
+  {
+    name: 'conference',
+    to: '/desk/conference',
+    roles: ['committee'],
+    page: () => import('./conference/Conference.vue'),
+  },
   // A community's own work.
   { name: 'orders', to: '/desk/orders', roles: ['clerk', 'committee'], page: () => import('./orders/Orders.vue') },
   {

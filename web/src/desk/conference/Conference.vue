@@ -9,6 +9,7 @@ import { dayOf } from '../queue/days'
 import { readNames } from '../queue/names'
 import Rows, { type Row } from '../Rows.vue'
 import Meeting from './Meeting.vue'
+import { stateOf } from './state'
 import Waiting from './Waiting.vue'
 import { t } from './words'
 
@@ -26,15 +27,13 @@ const rows = computed<Row[]>(() => [
     name: each.title,
     hint: [t.held(dayOf(each.held_on)), t.decided(decidedIn(each), each.items.length)].join(' · '),
     state: stateOf(each),
-    waits: true,
+    waits: !each.closed_at,
   })),
 ])
 const meeting = computed(() => agenda.value?.meetings.find(each => each.meeting_id === chosen.value))
 const shown = computed(() => (meeting.value ? chosen.value : WAITING))
 
 const decidedIn = ({ items }: MeetingView): number => items.filter(({ outcome }) => outcome).length
-const stateOf = ({ members, quorum }: MeetingView): string =>
-  members == null ? t.attendance : quorum ? '' : t.noQuorum
 </script>
 
 <template>

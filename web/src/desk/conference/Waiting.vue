@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import type { AgendaItem, MeetingReceipt } from '../../api/types'
+import { may } from '../../shell/session'
 import ActionForm from '../forms/ActionForm.vue'
 import Work from '../queue/Work.vue'
 import Agenda from './Agenda.vue'
@@ -17,7 +18,7 @@ const finish = (receipt: unknown) => emit('convened', (receipt as MeetingReceipt
   <Work :number="t.items(items.length)" :title="t.waiting">
     <template #now>
       <ActionForm v-if="convening" :view="{}" step="convene_meeting" @done="finish" @cancel="convening = false" />
-      <template v-else>
+      <template v-else-if="may('dispatcher')">
         <button type="button" class="button main" @click="convening = true">{{ t.convene }}</button>
         <p class="soft">{{ t.conveneHow }}</p>
       </template>

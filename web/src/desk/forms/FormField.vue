@@ -6,6 +6,7 @@ import type { Point, WorkItem } from '../../api/types'
 import type { Shot } from '../../outbox/photo'
 import { account, categories, isOffered, may, places } from '../../shell/session'
 import { nameOf } from '../../words/words'
+import { communities } from '../queue/names'
 import CaseField from './CaseField.vue'
 import Files from './Files.vue'
 import { thisMinute, type Answer, type Field, type View } from './form'
@@ -44,9 +45,10 @@ const allowed = computed(() =>
   props.field.name === 'days' ? props.view.actions?.find(({ step }) => step === props.step) : undefined,
 )
 const texts = computed({ get: () => (answer.value ?? '') as string, set: typed => (answer.value = typed) })
+const isSeveral = ['departments', 'communities'].includes(props.field.kind)
 const codes = computed({
   get: () => (Array.isArray(answer.value) ? (answer.value as string[]) : answer.value ? [answer.value as string] : []),
-  set: chosen => (answer.value = props.field.kind === 'departments' ? chosen : (chosen[0] ?? '')),
+  set: chosen => (answer.value = isSeveral ? chosen : (chosen[0] ?? '')),
 })
 const point = computed({ get: () => answer.value as Point | null, set: chosen => (answer.value = chosen) })
 
@@ -68,6 +70,7 @@ const items = computed(() => {
   const offered = {
     category: () => categories.value.filter(each => each.parent && isOffered(each)),
     grid: () => places.value.filter(each => each.tier === 'grid' && isOffered(each)),
+    communities: () => communities.value.filter(each => isOffered(each) && !each.street_office),
     building: () => places.value.filter(each => each.tier === 'building' && isOffered(each)),
   }[props.field.kind as string]
   const all =
@@ -148,7 +151,7 @@ const isGroup = computed(() => isChoice.value || props.field.kind === 'work')
       <p :id="`${id}-now`" class="soft">{{ t.now }}</p>
     </template>
     <input v-else-if="field.kind === 'line'" :id="id" v-model="texts" class="input" :maxlength="field.most" autocomplete="off" :aria-describedby="described" :aria-invalid="!!fault">
-    <PickField v-else :id="id" v-model="codes" :items="items" :label="label" :several="field.kind === 'departments'" />
+    <PickField v-else :id="id" v-model="codes" :items="items" :label="label" :several="isSeveral" />
     <p v-if="allowed?.most_days" :id="`${id}-most`" class="soft">{{ t.mostDays(allowed.most_days, !!allowed.working_days) }}</p>
     <p v-if="fault" :id="`${id}-fault`" class="fault">{{ fault }}</p>
   </component>

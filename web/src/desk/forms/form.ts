@@ -8,6 +8,7 @@ export type Kind =
   | 'category'
   | 'department'
   | 'departments'
+  | 'communities'
   | 'grid'
   | 'building'
   | 'case'
@@ -128,7 +129,11 @@ const USUAL_CHANNEL = 'phone'
 
 export function emptyAnswer({ name, kind, values }: Field): Answer {
   if (name === 'channel' && values?.includes(USUAL_CHANNEL)) return USUAL_CHANNEL
-  return kind === 'departments' || kind === 'work' ? [] : ['flag', 'number', 'point'].includes(kind) ? null : ''
+  return ['departments', 'communities', 'work'].includes(kind)
+    ? []
+    : ['flag', 'number', 'point'].includes(kind)
+      ? null
+      : ''
 }
 
 const isEmpty = (answer: Answer | undefined): boolean =>

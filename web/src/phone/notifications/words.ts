@@ -65,7 +65,7 @@ const en: typeof zh = {
       'Nothing reaches you while Qiaotou is closed, not even an emergency at night, so keep it open while on duty. Staff accounts get no text messages, and the district has not connected e-mail, WeCom or WeChat. Ask its operator to do so.',
   },
   what: 'What we tell you',
-  optional: 'Progress of my reports',
+  optional: 'Progress of my reports and topics',
   optionalHow: 'Dealt with, closed, or delayed.',
   staff: {
     optional: 'Progress of my work',

@@ -4,8 +4,8 @@ from alembic import op
 
 from chassis.data import online
 
-revision = "0032"
-down_revision = "0031"
+revision = "0034"
+down_revision = "0033"
 branch_labels = None
 depends_on = None
 
