@@ -8,9 +8,8 @@ import { url } from '../../api/routes'
 import { now } from '../../api/time'
 import type { HearingView, PersonView, RegisterForHearing } from '../../api/types'
 import { t as ofPhones } from '../../phone/topics/words'
-import { nameOf } from '../../words/words'
 import { take } from '../queue/step'
-import type { Participant } from './participants'
+import { describe, type Participant } from './participants'
 import { t } from './words'
 
 /** 报名 in person: a resident is found by name, and anybody else is entered under the name that was typed. */
@@ -34,10 +33,10 @@ const isOpen = computed(
   () => props.hearing.state === 'registration' && now() < Date.parse(props.hearing.registration_until!),
 )
 
-async function choiceOf({ person_id, name, household, born_in }: PersonView): Promise<Choice> {
-  const { items } = await api.get(url('/homes', { place: household! }))
-  return { label: t.found(name, nameOf(items.find(({ code }) => code === household)), born_in), who: { person_id } }
-}
+const choiceOf = async (one: PersonView): Promise<Choice> => ({
+  label: await describe(one),
+  who: { person_id: one.person_id },
+})
 const search = () =>
   sending.run(async () => {
     const name = typed.value.trim()

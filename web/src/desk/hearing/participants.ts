@@ -3,7 +3,8 @@ import { read } from '../../api/answers'
 import { Problem } from '../../api/call'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
-import type { HearingView, RegistrationView } from '../../api/types'
+import type { HearingView, PersonView, RegistrationView } from '../../api/types'
+import { nameOf } from '../../words/words'
 import { each } from '../queue/step'
 import { t } from './words'
 
@@ -24,6 +25,13 @@ interface Reading {
 }
 
 const IN_THE_ROOM = ['check_in', 'open', 'closed']
+
+/** Return a masked name with what tells it from others like it. */
+export async function describe({ name, household, born_in }: PersonView): Promise<string> {
+  if (!household) return name
+  const { items } = await api.get(url('/homes', { place: household }))
+  return t.found(name, nameOf(items.find(({ code }) => code === household)), born_in)
+}
 
 /** Read the participants by name. Residents' names stay masked until the panel is in the room, or is printed. */
 export function readParticipants(id: string, state: () => HearingView['state'] | undefined): Reading {
@@ -47,7 +55,7 @@ export function readParticipants(id: string, state: () => HearingView['state'] |
       else throw error
     }
   }
-  const maskedName = async (person_id: string) => (await api.get(url('/people/{person_id}', { person_id }))).name
+  const maskedName = async (person_id: string) => describe(await api.get(url('/people/{person_id}', { person_id })))
   async function fullName(person_id: string) {
     const body = { fields: ['name' as const], reason: t.revealReason }
     return (await api.post(url('/people/{person_id}/reveal', { person_id }), { body })).name ?? ''
