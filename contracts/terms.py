@@ -197,6 +197,7 @@ _LIFE_CYCLES: Mapping[str, tuple[_Words, _Words]] = {
             "withdraw": ("取消报名", "Withdraw the registration"),
             "lock_seats": ("确定代表", "Draw the panel"),
             "begin_check_in": ("开始签到", "Begin check-in"),
+            "undo_check_in": ("撤销签到", "Undo the check-in"),
             "check_in": ("签到", "Check in"),
             "open": ("开会", "Open"),
             "adjourn": ("改期", "Adjourn"),

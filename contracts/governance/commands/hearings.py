@@ -147,7 +147,7 @@ class CheckIn(HearingCommand):
     """签到: check somebody in by `registration_id` or by `code`, on the day of the hearing."""
 
     method: ClassVar[str] = "check_in"
-    code: Annotated[str, limited(minLength=1, maxLength=16)] = ""
+    code: Annotated[str, limited(minLength=1, maxLength=16)] | None = None
     registration_id: UUID | None = None
 
 

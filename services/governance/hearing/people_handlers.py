@@ -60,7 +60,7 @@ def check_in(message: commands.CheckIn, uow: UnitOfWork) -> HearingReceipt:
     """
     hearing, by = load_for_step(message.hearing_id, Step.CHECK_IN, uow)
     person = registration_of(hearing, message.registration_id, uow) if message.registration_id else None
-    attended = taking_part.check_in(hearing, message.code, guard_input(hearing, by, uow, person=person))
+    attended = taking_part.check_in(hearing, message.code or "", guard_input(hearing, by, uow, person=person))
     uow.store(Registrations).put(attended.registration.id, attended.registration)
     return save(attended.hearing, uow, step=Step.CHECK_IN, by=by)
 

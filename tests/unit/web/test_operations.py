@@ -13,6 +13,7 @@ FOR_PROGRAMS = {
     "hand_in_result": "a department's software; an officer's completion carries its result",
     "hand_in_statement": "a department's software; an officer's request carries its reasons",
     "plan_visits": "programs; on the phone, the diary entry that agrees regular visits carries them",
+    "draft_hearing": "programs; the desk drafts and announces a hearing at once",
     "make_sandbox_order": "whoever tests a department's software",
     "import_rows": "scripts; the page imports through a job, which takes files of any length",
     "load_reference": "scripts; the page loads through a job, which shows its progress",

@@ -6,6 +6,7 @@ import type { HearingView } from '../../api/types'
 import Letterhead from '../../district/Letterhead.vue'
 import { t as ofPhones } from '../../phone/topics/words'
 import QrCode from '../../ui/QrCode.vue'
+import Issuer from '../print/Issuer.vue'
 import PrintOut from '../print/PrintOut.vue'
 import type { Participants } from './participants'
 import { dayAndTime, signatureOf, t } from './words'
@@ -25,13 +26,14 @@ const present = computed(() => props.people.panel.filter(each => each.present))
       <section>
         <Letterhead />
         <h1>{{ t.noticeOf(hearing.title) }}</h1>
-        <p>{{ matter }}</p>
+        <p v-if="!hearing.title.includes(matter)">{{ matter }}</p>
         <p><strong>{{ meeting }}</strong></p>
         <p>{{ t.closes(dayAndTime(hearing.registration_until!, true)) }} {{ t.howToRegister }}</p>
         <p>{{ hearing.automatic ? t.seating(hearing.seats) : t.drawing(hearing.seats) }} {{ t.drawnBy(hearing.draw_source) }}</p>
         <p>{{ t.speechLimit(hearing.speech_minutes) }}</p>
         <p>{{ t.noticedOn(dayAndTime(hearing.noticed_at!, true)) }}</p>
         <QrCode :to="`/public/hearings/${hearing.hearing_id}`" />
+        <Issuer :community="hearing.community" />
       </section>
     </PrintOut>
     <PrintOut v-if="hearing.panel && (isAhead || hearing.state === 'open')" :label="t.printSheet" :prepare="reveal">
@@ -71,6 +73,7 @@ const present = computed(() => props.people.panel.filter(each => each.present))
         </table>
         <p>{{ t.scan }}</p>
         <QrCode :to="`/public/hearings/${hearing.hearing_id}`" />
+        <Issuer :community="hearing.community" />
       </section>
     </PrintOut>
   </div>

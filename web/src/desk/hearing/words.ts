@@ -99,7 +99,7 @@ const zh = {
   whenAndWhere: (at: string, venue: string): string => `时间：${at}。地点：${venue}。`,
   howToRegister: '可以扫码报名，也可以到社区服务中心或居委会报名，不需要手机。',
   speechLimit: (n: number): string => `代表到会报姓名签到，每次发言不超过${n}分钟。每条意见都会得到公开答复。`,
-  noticedOn: (at: string): string => `居民委员会 ${at}发布`,
+  noticedOn: (at: string): string => `本公告于${at}发布。`,
   name: '姓名',
   signature: '签名',
   attendance: (n: number, panel: number): string => `代表${panel}人，到会${n}人。`,
@@ -213,7 +213,7 @@ const en: typeof zh = {
   howToRegister: 'Scan the code, or register in person at the service centre or the committee. No phone is needed.',
   speechLimit: n =>
     `The panel checks in by name. A speech may take ${n} minutes, and every opinion is answered in public.`,
-  noticedOn: at => `Published by the residents’ committee on ${at}`,
+  noticedOn: at => `This notice was published on ${at}.`,
   name: 'Name',
   signature: 'Signature',
   attendance: (n, panel) => `${n} of a panel of ${panel} were present.`,
