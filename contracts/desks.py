@@ -17,10 +17,11 @@ class Desk(StrEnum):
     ORDERS = "orders"  # 工单
     ARCHIVE = "archive"  # 归档
     HANDED_OVER = "handed_over"  # 交接
+    TASKS = "tasks"  # 委托事项
 
 
 class DeskCount(msgspec.Struct, frozen=True, kw_only=True):
-    """The number of cases or orders waiting at a desk, when the oldest arrived, and how many are overdue."""
+    """The number of cases, orders or tasks waiting at a desk, when the oldest arrived, and how many are overdue."""
 
     desk: Desk
     waiting: int
@@ -31,7 +32,7 @@ class DeskCount(msgspec.Struct, frozen=True, kw_only=True):
 class DeskCounts(msgspec.Struct, frozen=True, kw_only=True):
     """The caller's desks. A desk is omitted while its service is unavailable.
 
-    `handed_over` is present only if a colleague has handed a case over.
+    `handed_over` is present only if a colleague has handed a case over, and `tasks` only if one is open.
     """
 
     items: tuple[DeskCount, ...]

@@ -6,6 +6,7 @@ from uuid import UUID
 
 import msgspec
 
+from contracts.desks import DeskCounts
 from contracts.governance.views.assemblies import AssemblyPage, AssemblyView, WorkOfCases, WorkPage
 from contracts.governance.views.conference import Agenda, MeetingResults, ResolutionTexts
 from contracts.governance.views.courtyard import (
@@ -230,6 +231,12 @@ class ListTasks(CommunityList[TaskPage]):
 
     method: ClassVar[str] = "tasks"
     department: Code | None = None
+
+
+class CountDesks(GovernanceQuery[DeskCounts]):
+    """The number of open tasks of the caller's committee."""
+
+    method: ClassVar[str] = "desk_counts"
 
 
 class ListOwnTasks(GovernanceQuery[OwnTasks]):

@@ -10,6 +10,7 @@ from contracts.desks import Desk, DeskCount, DeskCounts
 from contracts.dispatch import queries as dispatch
 from contracts.dispatch.queries import ListOrders, Waiting
 from contracts.dispatch.views import OrderPage
+from contracts.governance import queries as governance
 from contracts.intake import queries as intake
 from contracts.intake.queries import ListCases, ListTriage
 from contracts.intake.views.cases import CasePage, PageOrder
@@ -44,6 +45,7 @@ _COUNTS = (
         tuple(role for role in Role if role not in (Role.RESIDENT, Role.DEPARTMENT, Role.HOTLINE)),
     ),
     _DeskQuery(dispatch.CountDesks, (Role.DISPATCHER, Role.DEPARTMENT, Role.CLERK, Role.COMMITTEE)),
+    _DeskQuery(governance.CountDesks, (Role.COMMITTEE,)),
 )
 _OWN_PLACE = query_of(ListCases, without=(*_FIXED, "community", "grid"))
 

@@ -1,10 +1,13 @@
 """Queries on tasks and the entry list."""
 
 from chassis.data import direct
+from chassis.data.clock import cell_now
 from chassis.data.engine import Database
+from chassis.local_time import local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_anyone
-from contracts.governance.queries import GetEntryList, ListOwnTasks, ListTasks
+from contracts.desks import Desk, DeskCount, DeskCounts
+from contracts.governance.queries import CountDesks, GetEntryList, ListOwnTasks, ListTasks
 from contracts.governance.views.tasks import EntryList, EntryView, OwnTask, OwnTasks, TaskPage, TaskView
 from contracts.vocabulary import Role
 from services.governance import paging
@@ -17,6 +20,10 @@ SELECT id AS task_id, department, community, item, text, due_on, funding_fen, pr
 FROM committee_task WHERE (%(department)s::text IS NULL OR department = %(department)s)
 AND {page_clause("proposed_at")}
 """  # noqa: S608 - nothing that is given is written into it
+_OPEN = """
+SELECT count(*), min(proposed_at), count(*) FILTER (WHERE due_on < %(today)s)
+FROM committee_task WHERE community = %(community)s AND done_at IS NULL AND NOT paused
+"""
 _OWN = """
 SELECT id AS task_id, department, community, item, text, due_on, funding_fen, proposed_at, paused, done_at,
     reports
@@ -60,7 +67,18 @@ def own_tasks(database: Database, principal: Principal, _query: ListOwnTasks) ->
         return OwnTasks(items=tuple(direct.values(connection, OwnTask, _OWN, given)))
 
 
+def desk_counts(database: Database, principal: Principal, _query: CountDesks) -> DeskCounts:
+    """Return how many tasks wait for the caller's committee, if any do. Raises: Forbidden."""
+    community = community_of(principal, Role.COMMITTEE)
+    with database.reading() as connection:
+        given = {"community": community, "today": local_day(cell_now(connection))}
+        ((waiting, oldest, late),) = direct.rows(connection, _OPEN, given)
+    count = DeskCount(desk=Desk.TASKS, waiting=waiting, oldest=oldest, late=late)
+    return DeskCounts(items=(count,) if waiting else ())
+
+
 QUERIES = (
+    answer(CountDesks, desk_counts),
     answer(ListOwnTasks, own_tasks),
     answer_anyone(GetEntryList, entry_list),
     answer_anyone(ListTasks, tasks),

@@ -159,6 +159,7 @@ QUERIES = (
     governance.GetMatterTitles(ids=(CASE,)),
     governance.GetTopicCourse(topic_id=CASE),
     governance.ListOwnTasks(),
+    governance.CountDesks(),
     governance.ListMeetingResults(),
     governance.GetVoteTitles(vote_ids=(CASE,)),
     governance.ListDecisionRules(on=DAY),

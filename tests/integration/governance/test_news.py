@@ -211,7 +211,9 @@ def test_a_task_is_reported_done_by_its_committee_and_can_be_reopened(database: 
 
     assert step(ReopenTask, giver, reason="还没办") == "conflict"
     assert step(ReportTaskDone, OTHER_COMMITTEE) == step(ReportTaskDone, giver) == "forbidden"
+    assert [each.waiting for each in tasks.desk_counts(database, COMMITTEE, reads.CountDesks()).items] == [1]
     step(ReportTaskDone, COMMITTEE, text="老王已张贴")
+    assert tasks.desk_counts(database, COMMITTEE, reads.CountDesks()).items == ()
     assert step(ReportTaskDone, COMMITTEE) == "conflict"
     (public,) = tasks.tasks(database, reads.ListTasks()).items
     assert public.done_at is not None

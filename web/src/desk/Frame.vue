@@ -17,7 +17,9 @@ defineProps<{ title: string }>()
 const PendingDangers = defineAsyncComponent(() => import('./frame/PendingDangers.vue'))
 const desks = desksOfMine()
 const counts = readCounts()
-const countOf = (name: string) => counts.value?.items.find(({ desk, waiting }) => desk === name && waiting)
+/** The tasks are the first part of the organisation's page. */
+const countOf = (name: string) =>
+  counts.value?.items.find(({ desk, waiting }) => (desk === 'tasks' ? 'organisation' : desk) === name && waiting)
 const helping = ref(false)
 useKeys(
   [
