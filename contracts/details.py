@@ -184,6 +184,33 @@ SENTENCES = {
     "the reporter has asked for confidentiality; only the reporter can lift it": (
         "保密是上报人要求的，只能由上报人本人取消"
     ),
+    "the number entitled contradicts the register; use the register's, or give a reason and confirm it": (
+        "应到人数与名册不符。请按名册的人数，或者写明原因并确认"
+    ),
+    "only an adult who lives in this community can be chosen; check their entry among the residents": (
+        "只能选择住在本社区的成年居民，请核对其居民档案"
+    ),
+    "they were not in the register at the notice; add them, then correct the number entitled": (
+        "发通知时此人不在居民代表名册中。请先加入名册，再更正应到人数"
+    ),
+    "somebody of this household has signed in already; a household counts once": (
+        "这一户已经有人签到，每户只算一人"
+    ),
+    "this assembly has no register; type the number present": ("这次会议没有名册，请直接填写实到人数"),
+    "more have signed in by name; take back their sign-ins first": (
+        "按姓名签到的人比这个数多，请先撤销签错的人"
+    ),
+    "everybody who is entitled is counted as present already; correct the numbers": (
+        "实到人数已经达到应到人数，请更正实到或应到人数"
+    ),
+    "hands have been counted; correct the number present together with the hands": (
+        "已经开始表决，实到人数请在“更正票数”中更正"
+    ),
+    "the register is full; remove former representatives first": ("名册已满，请先移出已卸任的代表"),
+    "only a certified election of representatives adds to the register": (
+        "只有已确认结果的居民代表选举才能登记到名册"
+    ),
+    "this rule is not for that electorate": ("这种会议不能由这些人参加，请重新选择"),
     "choose doorways, buildings or grids of your own community": "请选择本社区的单元、楼栋或网格",
     "give at least two options, all of them different": "请写至少两个选项，不要重复",
     "choose an end within the next thirty days": "请把截止时间定在今后三十天以内",

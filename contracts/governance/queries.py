@@ -7,7 +7,14 @@ from uuid import UUID
 import msgspec
 
 from contracts.desks import DeskCounts
-from contracts.governance.views.assemblies import AssemblyPage, AssemblyView, WorkOfCases, WorkPage
+from contracts.governance.views.assemblies import (
+    AssemblyPage,
+    AssemblyRecord,
+    AssemblyView,
+    RepresentativeRegister,
+    WorkOfCases,
+    WorkPage,
+)
 from contracts.governance.views.conference import Agenda, MeetingResults, ResolutionTexts
 from contracts.governance.views.courtyard import (
     ConsultationAnswers,
@@ -211,6 +218,19 @@ class ListAssemblies(CommunityList[AssemblyPage]):
     """The assemblies."""
 
     method: ClassVar[str] = "assemblies"
+
+
+class GetRepresentatives(GovernanceQuery[RepresentativeRegister]):
+    """居民代表名册: the register of your community's representative assembly."""
+
+    method: ClassVar[str] = "representatives"
+
+
+class GetAssemblyRecord(GovernanceQuery[AssemblyRecord]):
+    """The members, sign-ins and minutes of an assembly of your community."""
+
+    method: ClassVar[str] = "assembly_record"
+    assembly_id: UUID
 
 
 class GetAssembly(GovernanceQuery[AssemblyView]):

@@ -2,11 +2,12 @@
 
 from marshmallow import ValidationError, fields, validate
 
-from contracts.governance.commands.assemblies import ConveneAssembly, Point
+from contracts.governance.commands.assemblies import ConveneAssembly, CorrectEntitled, Point
 from contracts.governance.views.rules import Counts
 from contracts.intake.commands.exports import Language
 from contracts.limits import EMAIL_ADDRESS, LONGEST_ADDRESS, length
 from contracts.registry.commands.accounts import InviteAccount
+from contracts.registry.queries.people import RevealNames
 from contracts.registry.views.outlines import Coordinates
 from contracts.registry.views.people import ImportKind, Revealable
 from contracts.vocabulary import MediaKind
@@ -270,8 +271,8 @@ class Supposition(Strict):
     counts = nested_struct(Counts, body_of(Counts, name="SupposedCounts", nullable=False), required=True)
 
 
-class _Agenda(Strict):
-    """An assembly's agenda and the counts known beforehand. The gateway generates the points' ids."""
+class _Counted(Strict):
+    """The counts of an assembly that are known beforehand."""
 
     counts = nested_struct(
         Counts,
@@ -283,6 +284,11 @@ class _Agenda(Strict):
         ),
         required=True,
     )
+
+
+class _Agenda(_Counted):
+    """An assembly's agenda and the counts known beforehand. The gateway generates the points' ids."""
+
     agenda = fields.List(
         fields.Nested(body_of(Point, without=("point_id",), name="AgendaPoint")),
         required=True,
@@ -291,5 +297,9 @@ class _Agenda(Strict):
 
 
 NewAssembly = body_of(
-    ConveneAssembly, without=("command_id", "assembly_id", "counts", "agenda"), base=_Agenda
+    ConveneAssembly, without=("command_id", "assembly_id", "counts", "agenda", "roster"), base=_Agenda
 )
+CorrectedEntitled = body_of(
+    CorrectEntitled, without=("command_id", "assembly_id", "counts", "roster"), base=_Counted
+)
+PersonsToName = body_of(RevealNames)

@@ -102,6 +102,14 @@ summary: { zh: "听证报告", en: "Report" }
 follow_up: { zh: "落实情况", en: "What became of it" }
 agenda: { zh: "议程", en: "Agenda" }
 assembly_entitled: { zh: "应到", en: "Entitled" }
+assembly_households: { zh: "户", en: "households" }
+assembly_registered: { zh: "应到数来自名册，在册{registered}。", en: "The number entitled comes from the register, which lists {registered}." }
+assembly_typed: { zh: "居委会填写的应到数为{typed}，名册上为{registered}。原因：{reason}", en: "The committee typed {typed} as entitled; the register lists {registered}. Reason: {reason}" }
+assembly_typed_representatives: { zh: "其中居民代表填写为{typed}人，名册上为{registered}人。", en: "Representatives: {typed} typed, {registered} in the register." }
+assembly_unregistered: { zh: "应到数由居委会填写，未与名册核对。", en: "The committee typed the number entitled; it was not checked against a register." }
+assembly_entitled_before: { zh: "更正前的应到数：{earlier}", en: "The number entitled before it was corrected: {earlier}" }
+assembly_signed_in: { zh: "按姓名签到{number}人。", en: "{number} signed in by name." }
+assembly_counted: { zh: "到会人数由工作人员清点后填写。", en: "Staff counted those present and typed the number." }
 assembly_hands: { zh: "赞成{yes}人，占到会人数的{share}%，{reach}", en: "{yes} in favour, {share}% of those present, {reach}" }
 assembly_earlier: { zh: "更正前：到会{present}人，赞成{yes}人，反对{no}人，弃权{abstain}人。更正原因：{reason}", en: "Before the correction: {present} present, {yes} in favour, {no} against, {abstain} abstained. Reason: {reason}" }
 assembly_owner: { zh: "由{owner}负责，{day}前完成。", en: "{owner} is responsible, by {day}." }

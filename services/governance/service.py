@@ -20,12 +20,14 @@ from services import parked, traces
 from services.governance import metrics, own_statements, titles
 from services.governance.assembly import handlers as assembly_handlers
 from services.governance.assembly import queries as assembly_queries
+from services.governance.assembly import register_handlers
 from services.governance.consultation import handlers as consultation_handlers
 from services.governance.consultation import queries as consultation_queries
 from services.governance.decided_work import handlers as work_handlers
 from services.governance.decided_work import queries as work_queries
 from services.governance.election import handlers as election_handlers
 from services.governance.election import queries as election_queries
+from services.governance.election import seating
 from services.governance.funds import handlers as fund_handlers
 from services.governance.funds import queries as fund_queries
 from services.governance.hearing import handlers as hearing_handlers
@@ -63,12 +65,14 @@ COMMANDS = CommandProcessor(
         *hearing_handlers.COMMANDS,
         *people_handlers.COMMANDS,
         *assembly_handlers.COMMANDS,
+        *register_handlers.COMMANDS,
         *task_handlers.COMMANDS,
         *vote_handlers.COMMANDS,
         *casting_handlers.COMMANDS,
         *paper_handlers.COMMANDS,
         *result_handlers.COMMANDS,
         *election_handlers.COMMANDS,
+        *seating.COMMANDS,
         *fund_handlers.COMMANDS,
         *parked.COMMANDS,
     ),

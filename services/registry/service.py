@@ -82,6 +82,7 @@ from services.registry.residents.people import handlers as people
 from services.registry.residents.people import queries as people_queries
 from services.registry.residents.people.dependency import PersonSettingsDependency
 from services.registry.residents.property import queries as property_queries
+from services.registry.residents.roll import attendees
 from services.registry.residents.roll import handlers as roll
 from services.registry.residents.roll import queries as roll_queries
 from services.registry.setup import handlers as setup
@@ -145,6 +146,7 @@ QUERIES = QueryProcessor(
         *data_request_queries.QUERIES,
         *correction_handlers.QUERIES,
         *roll_queries.QUERIES,
+        *attendees.QUERIES,
         *property_queries.QUERIES,
         *importing.QUERIES,
         *import_samples.QUERIES,

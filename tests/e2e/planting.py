@@ -153,6 +153,7 @@ class Scene:
             f"{API}/decision-rules/<code>/outcome": {"counts": {}},
             f"{API}/department/orders/<uuid:order_id>/contact": {},
             f"{API}/homes/search": {"address": ADDRESS},
+            f"{API}/people/names": {"person_ids": [self.id_of("reporter")]},
             f"{API}/people/search": {"name": self.words[REPORT].name},
             f"{API}/people/<uuid:person_id>/data": reason,
             f"{API}/people/<uuid:person_id>/reveal": reason | {"fields": ["name", "phone", "address"]},

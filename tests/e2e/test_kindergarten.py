@@ -236,6 +236,8 @@ def test_residents_raise_their_hands_for_a_kindergarten_in_the_articles_year(
         "venue": "社区活动室",
         "held_at": people.at(days=13),
         "counts": {"n": 280},
+        "counts_reason": "按当年的户数。",
+        "confirmed": True,
         "agenda": [{"question": "是否同意兴办幼儿园?", "topic_id": topic.rpartition("/")[2]}],
     }
     assert refused(people.committee, "/assemblies", called) == "hearing_required"

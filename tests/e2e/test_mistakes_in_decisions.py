@@ -54,8 +54,11 @@ def test_hands_that_were_mistyped_are_corrected_once_the_objection_is_upheld(peo
         "venue": "社区活动室",
         "held_at": people.at(days=11),
         "counts": {"n": 500},
+        "counts_reason": "还有住户没有登记。",
         "agenda": [{"question": "是否修订居民公约?"}],
     }
+    assert refused(committee, "/assemblies", convening) == "please_confirm"
+    convening["confirmed"] = True
     assembly = f"/assemblies/{made(committee, '/assemblies', convening)['assembly_id']}"
     people.pass_days(11.1)
     made(committee, f"{assembly}/attendance", {"present": 300})

@@ -2,22 +2,24 @@
 
 import re
 from collections.abc import Iterator
+from pathlib import Path
 from typing import Any
 
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.e2e.committee import assert_plain
+from tests.e2e.committee import FOR_PROGRAMS, pick, printed
 from tests.e2e.conftest import SitDown
 from tests.e2e.desk import check
 from tests.e2e.district import eventually
-from tests.e2e.neighbours import heads_of, signed_in
+from tests.e2e.neighbours import heads_of, seeded, signed_in
 from tests.e2e.test_kindergarten import COMMITTEE, GRID, PRESCHOOL, Neighbourhood, made
 from tests.support import clock
 
 pytestmark = pytest.mark.slow
 
 TITLE, RESOLUTION = "幼儿园事项居民代表会议", "请教育局答复在锅炉房旧址办园的条件。"
+SAID = "居委会介绍了办园方案，三名代表发言。"
 
 
 @pytest.fixture
@@ -33,14 +35,60 @@ def press(page: Page, button: str, **answers: str) -> None:
     page.get_by_role("button", name=button, exact=True).click()
 
 
-def pick(page: Page, field: str, words: str) -> None:
-    page.get_by_role("button", name=field, exact=True).click()
-    page.keyboard.type(words)
-    page.keyboard.press("Enter")
+def neighbours(count: int) -> list[str]:
+    """Return the names of some heads of households whose names nobody else has, not even in part."""
+    homes = list(seeded())
+    everybody = " ".join(each.person.name for home in homes for each in home.residents)
+    heads = [home.residents[0].person.name for home in homes if home.unit.place.startswith(GRID)]
+    return [name for name in reversed(heads) if everybody.count(name) == 1][:count]
+
+
+def keep_register(page: Page, names: list[str]) -> None:
+    """Put the names in the register, in the place of whoever another test has left there."""
+    page.get_by_text("查看或修改居民代表名册").click()
+    register = page.get_by_role("region", name="居民代表名册")
+    register.wait_for()
+    page.on("dialog", lambda dialog: dialog.accept())
+    members = register.get_by_role("listitem")
+    for left in reversed(range(members.count())):
+        members.first.get_by_role("button").click()
+        expect(members).to_have_count(left)
+    for name in names:
+        press(page, "查找", 按姓名添加=name)
+        register.get_by_role("button", name="年生").first.click()
+        expect(members.last).to_contain_text(name)
+
+
+def sign_in_and_open(page: Page, names: list[str]) -> None:
+    """One of six is ticked by mistake, four come in time, and one comes late."""
+    for name in (*names[:3], names[5]):
+        page.get_by_role("checkbox", name=name).check()
+    page.get_by_text("已到4人。 人数已够。").wait_for()
+    page.get_by_role("checkbox", name=names[5]).uncheck()
+    page.get_by_text("还差1人").wait_for()
+    page.reload()
+    expect(page.get_by_role("checkbox", name=names[0])).to_be_checked()
+    expect(page.get_by_role("button", name="宣布开会")).to_be_disabled()
+    check(page)
+    page.get_by_role("checkbox", name=names[3]).check()
+    press(page, "宣布开会")
+    page.get_by_text("有人迟到或离开").click()
+    page.get_by_role("checkbox", name=names[4]).check()
+    page.get_by_text("已到5人。").wait_for()
+
+
+def uphold_and_correct(page: Page) -> None:
+    press(page, "答复异议")
+    page.get_by_text("是", exact=True).click()
+    page.locator("[data-field=answer] textarea").fill("经核对，数字写反了。")
+    press(page, "答复异议")
+    press(page, "更正票数")
+    page.locator("[data-field=reason] textarea").fill("数字写反了。")
+    press(page, "更正票数", 赞成人数="4", 反对人数="1")
 
 
 def test_an_assembly_is_held_on_screen_and_its_resolution_reaches_the_bureau(
-    people: Neighbourhood, sit_down: SitDown
+    people: Neighbourhood, sit_down: SitDown, tmp_path: Path
 ) -> None:
     topic = people.raised()
     people.heard(topic)
@@ -48,31 +96,36 @@ def test_an_assembly_is_held_on_screen_and_its_resolution_reaches_the_bureau(
     expect(page.get_by_role("radio", name="居民会议或代表会议")).to_be_checked()
     page.get_by_role("button", name="下一步").click()
     page.get_by_label("第1项议程").fill("是否在锅炉房旧址兴办幼儿园？")
-    press(page, "发布会议通知", 会议名称=TITLE, 地点="活动室", 居民代表人数="45", 居委会成员人数="5")
-    page.get_by_label("实到人数").fill("33")
-    page.get_by_text("还差1人").wait_for()
+    names = neighbours(6)
+    keep_register(page, names)
+    page.get_by_text("应到6人，至少4人到会才能开会。").wait_for()
+    press(page, "发布会议通知", 会议名称=TITLE, 地点="活动室")
+    assert "第1项议程：是否在锅炉房旧址" in printed(page, "打印通知", tmp_path / "notice.pdf")
+    assert names[5] in printed(page, "打印签到表", tmp_path / "sheet.pdf")
     assembly = "/assemblies/" + page.url.partition("#assembly-")[2]
+
     people.pass_days(12)
-    press(page, "登记到会并开会", 实到人数="40")
+    sign_in_and_open(page, names)
     press(page, "登记举手表决")
-    hands = {"赞成人数": "13", "反对人数": "6", "弃权人数": "3"}
+    hands = {"赞成人数": "1", "反对人数": "4", "弃权人数": "0"}
     press(page, "登记举手表决", **hands, 决议内容=RESOLUTION, 办完日期=people.at(days=60)[:10])
-    page.get_by_text("赞成13人，占到会人数的32.5%，未过半数，未通过。").wait_for()
-    assert_plain(page)
+    page.get_by_text("赞成1人，占到会人数的20%，未过半数，未通过。").wait_for()
+    press(page, "保存会议记录", 发言和讨论情况=SAID)
+    page.get_by_role("button", name="修改会议记录").wait_for()
+    minutes = printed(page, "打印会议记录", tmp_path / "minutes.pdf")
+    assert SAID in minutes
+    assert f"未签到1人：{names[5]}" in minutes
+    # The list beside the assembly has the titles that other tests have typed.
+    assert FOR_PROGRAMS.findall(page.get_by_role("article").inner_text()) == []
     press(page, "闭会并公示结果")
     page.get_by_text("此后可以确认结果").wait_for()
 
-    made(people.residents[0], f"{assembly}/objections", {"text": "赞成的是三十一人。"})
+    made(people.residents[0], f"{assembly}/objections", {"text": "赞成的是四人。"})
     page.reload()
-    press(page, "答复异议")
-    page.get_by_text("是", exact=True).click()
-    page.locator("[data-field=answer] textarea").fill("经核对，数字写反了。")
-    press(page, "答复异议")
-    press(page, "更正票数")
-    page.locator("[data-field=reason] textarea").fill("数字写反了。")
-    press(page, "更正票数", 赞成人数="31")
-    page.get_by_text("赞成31人，占到会人数的77.5%，超过半数，通过。").wait_for()
+    uphold_and_correct(page)
+    page.get_by_text("赞成4人，占到会人数的80%，超过半数，通过。").wait_for()
     check(page)
+    assert "超过半数，通过" in printed(page, "打印结果", tmp_path / "result.pdf")
 
     people.pass_days(31)
     press(page, "确认结果")
@@ -88,6 +141,8 @@ def test_an_assembly_is_held_on_screen_and_its_resolution_reaches_the_bureau(
     assert (order["department"], order["state"]) == ("JYJ", "offered")
 
     page.goto(f"{people.district.base}/public{assembly}")
-    expect(page.locator("main")).to_contain_text(re.compile("应到\\s*50"))
-    expect(page.locator("main")).to_contain_text("赞成31人，占到会人数的77.5%，超过半数")
-    expect(page.locator("main")).to_contain_text("更正前：到会40人，赞成13人")
+    expect(page.locator("main")).to_contain_text(re.compile("应到\\s*6"))
+    expect(page.locator("main")).to_contain_text("赞成4人，占到会人数的80%，超过半数")
+    expect(page.locator("main")).to_contain_text("更正前：到会5人，赞成1人")
+    expect(page.locator("main")).to_contain_text("按姓名签到5人")
+    assert not any(each in page.content() for each in (*names, SAID))

@@ -9,8 +9,13 @@ import msgspec
 
 from contracts.governance.commands.base import GovernanceCommand
 from contracts.governance.views.assemblies import AssemblyReceipt
-from contracts.governance.views.rules import Count, Counts
+from contracts.governance.views.rules import Count, Counts, Electorate
 from contracts.limits import Code, described, limited, words
+from contracts.registry.views.people import AdultResident, RollPreview
+
+_Electorate = Annotated[Electorate, described("For a residents' meeting: `adults` or `households`.")]
+_CountsReason = Annotated[str, words(2, 500), described("Why `counts` contradict the register; published.")]
+_Confirmed = Annotated[bool, described("The contradiction is meant: see `please_confirm`.")]
 
 
 class PlainAssemblyStep(StrEnum):
@@ -59,16 +64,39 @@ class AssemblyCommand(GovernanceCommand[AssemblyReceipt]):
 class ConveneAssembly(AssemblyCommand):
     """召集: convene residents or their representatives under a decision rule in force.
 
-    `counts` are the numbers that the rule needs in advance: n eligible, or m members and reps.
+    `counts` are the numbers that the rule needs in advance: n eligible, or m members and reps. If they are
+    empty, they come from the roster or the register of representatives. Numbers that contradict it need
+    `counts_reason` and `confirmed`, and are published beside it.
     """
 
     method: ClassVar[str] = "convene_assembly"
+    worked_out: ClassVar[tuple[str, ...]] = ("roster",)
     rule: Code
     title: str
     venue: str
     held_at: datetime
     counts: Counts
     agenda: Annotated[tuple[Point, ...], limited(minItems=1, maxItems=20)]
+    electorate: _Electorate | msgspec.UnsetType = msgspec.UNSET
+    counts_reason: _CountsReason | msgspec.UnsetType = msgspec.UNSET
+    confirmed: _Confirmed | msgspec.UnsetType = msgspec.UNSET
+    roster: RollPreview | None = None
+
+
+class CorrectEntitled(AssemblyCommand):
+    """更正应到人数: before the assembly opens, take the number entitled from the register again, or type it.
+
+    The fields mean the same as when it is convened. Sign-ins that no longer count are taken back, and so is
+    a typed attendance.
+    """
+
+    method: ClassVar[str] = "correct_entitled"
+    worked_out: ClassVar[tuple[str, ...]] = ("roster",)
+    counts: Counts
+    electorate: _Electorate | msgspec.UnsetType = msgspec.UNSET
+    counts_reason: _CountsReason | msgspec.UnsetType = msgspec.UNSET
+    confirmed: _Confirmed | msgspec.UnsetType = msgspec.UNSET
+    roster: RollPreview | None = None
 
 
 class ReconveneAssembly(AssemblyCommand):
@@ -80,10 +108,27 @@ class ReconveneAssembly(AssemblyCommand):
 
 
 class RecordAttendance(AssemblyCommand):
-    """登记到会人数: record how many attend, before the assembly opens."""
+    """登记到会人数: record how many attend, with those signed in by name, before the assembly opens."""
 
     method: ClassVar[str] = "record_attendance"
     present: Count
+
+
+class SignInAttendee(AssemblyCommand):
+    """签到: sign somebody in, until the first hands are counted; `"present": false` takes it back."""
+
+    method: ClassVar[str] = "sign_in_attendee"
+    worked_out: ClassVar[tuple[str, ...]] = ("found_adults",)
+    person_id: UUID
+    present: bool = True
+    found_adults: tuple[AdultResident, ...] = ()
+
+
+class WriteAssemblyMinutes(AssemblyCommand):
+    """会议记录: write or correct the minutes. Earlier versions are kept; none is published."""
+
+    method: ClassVar[str] = "write_assembly_minutes"
+    text: Annotated[str, words(2, 20_000)]
 
 
 class MoveAssembly(AssemblyCommand):

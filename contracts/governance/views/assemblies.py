@@ -6,7 +6,7 @@ from uuid import UUID
 
 import msgspec
 
-from contracts.governance.views.rules import Counts, Judged
+from contracts.governance.views.rules import Counts, Electorate, Judged
 
 
 class AssemblyState(StrEnum):
@@ -19,6 +19,67 @@ class AssemblyState(StrEnum):
     PUBLISHED = "published"  # 结果公示中
     CERTIFIED = "certified"  # 已确认
     CANCELLED = "cancelled"  # 已取消
+
+
+class Seat(StrEnum):
+    """Why somebody is a member of the representative assembly."""
+
+    REPRESENTATIVE = "representative"  # 居民代表
+    COMMITTEE = "committee"  # 不是居民代表的居委会成员
+
+
+class AssemblyMember(msgspec.Struct, frozen=True, kw_only=True):
+    """A member of the representative assembly. Their name is at `POST /people/names`."""
+
+    person_id: UUID
+    seat: Seat
+
+
+class RegisterEntry(AssemblyMember, frozen=True, kw_only=True):
+    """A member's time in the register. `vote_id` is the election from which they were added."""
+
+    added_at: datetime
+    removed_at: datetime | None = None
+    vote_id: UUID | None = None
+
+
+class RepresentativeRegister(msgspec.Struct, frozen=True, kw_only=True):
+    """居民代表名册: the members of a community's representative assembly, and those who were removed."""
+
+    members: tuple[RegisterEntry, ...]
+    former: tuple[RegisterEntry, ...]
+
+
+class Entitled(msgspec.Struct, frozen=True, kw_only=True):
+    """Where the number entitled comes from.
+
+    `registered` has the numbers of the register or the roster, and is null if there is none. `reason` says
+    why other numbers were typed. `earlier` has the number entitled before each correction.
+    """
+
+    electorate: Electorate
+    registered: Counts | None = None
+    reason: str | None = None
+    earlier: tuple[int, ...] = ()
+
+
+class AssemblyMinutes(msgspec.Struct, frozen=True, kw_only=True):
+    """One version of the minutes 会议记录."""
+
+    text: str
+    written_at: datetime
+
+
+class AssemblyRecord(msgspec.Struct, frozen=True, kw_only=True):
+    """What only the community's staff see of an assembly.
+
+    `members` is the register as it stood at the notice. `signed_in` has the persons in the order of their
+    arrival. The last of `minutes` is in force.
+    """
+
+    members: tuple[AssemblyMember, ...]
+    signed_in: tuple[UUID, ...]
+    minutes: tuple[AssemblyMinutes, ...]
 
 
 class AssemblyReceipt(msgspec.Struct, frozen=True, kw_only=True):
@@ -134,13 +195,15 @@ class WorkPage(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class AssemblyView(AssemblySummary, frozen=True, kw_only=True):
-    """An assembly as it is published."""
+    """An assembly as it is published. `signed_in` is how many of those present signed in by name."""
 
     counts: Counts
     agenda: tuple[PointView, ...]
     objections: tuple[AssemblyObjectionView, ...]
     reason: str | None
     work: tuple[WorkView, ...]
+    entitled: Entitled | None = None
+    signed_in: int = 0
 
 
 class AssemblyPage(msgspec.Struct, frozen=True, kw_only=True):

@@ -9,12 +9,14 @@ from uuid import UUID
 from contracts.limits import Code, Cursor, PageSize, described, limited
 from contracts.registry.queries.base import RegistryQuery, RegistryWritingQuery
 from contracts.registry.views.people import (
+    AdultResident,
     CallerFound,
     CommunityView,
     CorrectionPage,
     Homes,
     ImportKind,
     ImportReport,
+    NamedPersons,
     PersonPage,
     PersonRevealed,
     PersonView,
@@ -135,6 +137,20 @@ class ListRollEntries(RegistryQuery[RollEntryPage]):
     place: _Place | None = None
     cursor: Cursor | None = None
     limit: PageSize = 20
+
+
+class FindAdults(RegistryQuery[tuple[AdultResident, ...]]):
+    """Those of some persons who are adults and live in the caller's community today."""
+
+    method: ClassVar[str] = "find_adults"
+    person_ids: tuple[UUID, ...]
+
+
+class RevealNames(RegistryWritingQuery[NamedPersons]):
+    """The full names of people at an assembly. The look is recorded for each of them, once a day."""
+
+    method: ClassVar[str] = "reveal_names"
+    person_ids: Annotated[tuple[UUID, ...], limited(minItems=1, maxItems=500)]
 
 
 class PreviewRoll(RegistryQuery[RollPreview]):

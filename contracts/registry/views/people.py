@@ -387,3 +387,25 @@ class RollPreview(msgspec.Struct, frozen=True, kw_only=True):
     households: int
     adults: int
     owners: int
+
+
+class AdultResident(msgspec.Struct, frozen=True, kw_only=True):
+    """An adult who lives in a community today."""
+
+    person_id: UUID
+    household: str
+
+
+class NamedPerson(msgspec.Struct, frozen=True, kw_only=True):
+    """A person's full name and home; the home is empty if they have died or no longer live here."""
+
+    person_id: UUID
+    name: str
+    home_zh: str
+    home_en: str
+
+
+class NamedPersons(msgspec.Struct, frozen=True, kw_only=True):
+    """Persons by name. Those of other communities, and those whose data was deleted, are left out."""
+
+    items: tuple[NamedPerson, ...]

@@ -1,13 +1,16 @@
 """Assemblies of residents 居民会议 and of their representatives 居民代表会议."""
 
+from collections.abc import Mapping
 from typing import Any
+from uuid import UUID
 
 from flask import Response
 
-from contracts.governance.commands import assemblies
-from contracts.governance.queries import GetAssembly, ListAssemblies
+from contracts.governance.commands import assemblies, representatives
+from contracts.governance.queries import GetAssembly, GetAssemblyRecord, GetRepresentatives, ListAssemblies
 from contracts.governance.views.assemblies import AssemblyReceipt
-from gateway.app_services import principal, send_command
+from contracts.registry.queries.people import FindAdults, PreviewRoll
+from gateway.app_services import principal, send_command, send_query
 from gateway.auth.access import COMMITTEE, PUBLIC, RESIDENT
 from gateway.http.headers import command_id, derived_id
 from gateway.http.responses import answer
@@ -15,7 +18,7 @@ from gateway.routes.common import WORDS
 from gateway.routes.governance.hearings import ORGANISERS
 from gateway.routes.open_data import csv_route
 from gateway.routing.routes import Routes
-from gateway.schemas.bodies import NewAssembly
+from gateway.schemas.bodies import CorrectedEntitled, NewAssembly
 
 routes = Routes("assemblies", "Assemblies of residents and of their representatives.")
 
@@ -37,10 +40,18 @@ _COLUMNS = (
     "published_at",
     "certifiable_from",
 )
+_PERSON = {"person_id": "0d4f6c1e-6a53-5d2b-8a70-3f6b7e0c9a11"}
+
+
+def _find_adult(given: Mapping[str, Any]) -> dict[str, Any]:
+    """Look the person of a command up on the roll of adults."""
+    return {"found_adults": send_query(FindAdults(person_ids=(given["person_id"],)))}
+
 
 routes.query("/assemblies", ListAssemblies, PUBLIC, problems=("malformed_cursor",))
 csv_route(routes, "/assemblies/csv", ListAssemblies, _COLUMNS, name="assemblies")
 routes.query(_ASSEMBLY, GetAssembly, PUBLIC, problems=("not_found",))
+routes.query(f"{_ASSEMBLY}/record", GetAssemblyRecord, ORGANISERS, problems=("not_found",))
 
 
 @routes.view(
@@ -58,6 +69,7 @@ routes.query(_ASSEMBLY, GetAssembly, PUBLIC, problems=("not_found",))
         "notice_too_short",
         "hearing_required",
         "no_representatives",
+        "please_confirm",
     ),
     headers=("Location",),
     example={
@@ -65,14 +77,16 @@ routes.query(_ASSEMBLY, GetAssembly, PUBLIC, problems=("not_found",))
         "title": "阳光小区居民会议",
         "venue": "社区活动室",
         "held_at": "2026-04-20T09:00:00+08:00",
-        "counts": {"n": 280},
+        "electorate": "households",
+        "counts": {},
         "agenda": [{"question": "是否同意在锅炉房旧址兴办幼儿园?", "topic_id": None}],
     },
 )
 def convene_assembly(body: dict[str, Any]) -> Response:
     """召集: convene an assembly of your community, by a rule that is in force.
 
-    If the topic needs a hearing, that must have been held.
+    If the topic needs a hearing, that must have been held. Empty `counts` are taken from the roster or the
+    register of representatives; others that contradict it need `counts_reason` and `confirmed`.
     """
     command = command_id(principal().subject)
     points = [
@@ -81,12 +95,55 @@ def convene_assembly(body: dict[str, Any]) -> Response:
     ]
     receipt = send_command(
         assemblies.ConveneAssembly(
-            command_id=command, assembly_id=derived_id(command, "assembly"), agenda=tuple(points), **body
+            command_id=command,
+            assembly_id=derived_id(command, "assembly"),
+            agenda=tuple(points),
+            roster=send_query(PreviewRoll()),
+            **body,
         )
     )
     return answer(receipt, status=201, location=f"/assemblies/{receipt.assembly_id}")
 
 
+@routes.view(
+    "POST",
+    f"{_ASSEMBLY}/entitled",
+    COMMITTEE,
+    body=CorrectedEntitled,
+    answer=AssemblyReceipt,
+    problems=(*_STEP, *WORDS, "please_confirm"),
+    example={"counts": {"n": 2950}, "counts_reason": "五十户已迁出，名册尚未更新。", "confirmed": True},
+)
+def correct_entitled(body: dict[str, Any], assembly_id: UUID) -> Response:
+    """更正应到人数: before the assembly opens, take the number entitled from the register again, or type it.
+
+    The fields mean the same as when it is convened. Sign-ins that no longer count are taken back, and so is
+    a typed attendance.
+    """
+    command = assemblies.CorrectEntitled(
+        command_id=command_id(principal().subject),
+        assembly_id=assembly_id,
+        roster=send_query(PreviewRoll()),
+        **body,
+    )
+    return answer(send_command(command))
+
+
+routes.command(
+    f"{_ASSEMBLY}/sign-ins",
+    assemblies.SignInAttendee,
+    ORGANISERS,
+    work_out=_find_adult,
+    problems=(*_STEP, "conflict"),
+    example=_PERSON,
+)
+routes.command(
+    f"{_ASSEMBLY}/minutes",
+    assemblies.WriteAssemblyMinutes,
+    ORGANISERS,
+    problems=(*_STEP, *WORDS),
+    example={"text": "居委会介绍了办园方案，六名代表发言。"},
+)
 routes.command(
     f"{_ASSEMBLY}/notice",
     assemblies.ReconveneAssembly,
@@ -108,6 +165,7 @@ routes.command(
     problems=(
         *_STEP,
         *WORDS,
+        "conflict",
         "too_early",
         "quorum_missed",
         "no_representatives",
@@ -122,7 +180,7 @@ routes.command(
     f"{_POINT}/hands",
     assemblies.CountHands,
     COMMITTEE,
-    problems=(*_STEP, *WORDS, "already_resolved"),
+    problems=(*_STEP, *WORDS, "already_resolved", "quorum_missed"),
     example={
         "yes": 161,
         "no": 20,
@@ -160,4 +218,17 @@ routes.command(
     COMMITTEE,
     problems=(*_STEP, *WORDS, "already_resolved", "not_passed", "unknown_grid", "unknown_category"),
     example={"actions": [{"grid": "c01-g01", "category": "1101", "text": "请教育局三十日内答复办园条件。"}]},
+)
+
+routes.query("/representatives", GetRepresentatives, ORGANISERS)
+routes.command(
+    "/representatives", representatives.AddRepresentative, COMMITTEE, work_out=_find_adult, example=_PERSON
+)
+routes.command("/representatives/removals", representatives.RemoveRepresentative, COMMITTEE, example=_PERSON)
+routes.command(
+    "/representatives/elected",
+    representatives.AddElectedRepresentatives,
+    COMMITTEE,
+    problems=("not_found", "conflict"),
+    example={"vote_id": "7c1d2f3a-58b4-5c0e-9f21-6a4e8d0b1c22"},
 )

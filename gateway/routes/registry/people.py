@@ -24,6 +24,7 @@ from contracts.registry.queries.people import (
     ListRollEntries,
     ListUnits,
     PreviewRoll,
+    RevealNames,
     RevealPerson,
 )
 from contracts.registry.queries.sessions import ListSignOuts
@@ -31,6 +32,7 @@ from contracts.registry.views.people import (
     CallerFound,
     Homes,
     ImportReport,
+    NamedPersons,
     PersonPage,
     PersonRevealed,
     RowFault,
@@ -44,7 +46,7 @@ from gateway.http.headers import command_id
 from gateway.http.parsing import only_file
 from gateway.http.responses import answer
 from gateway.routing.routes import Routes
-from gateway.schemas.bodies import HomeSearch, ImportForm, PersonSearch, PhoneNumber, Reveal
+from gateway.schemas.bodies import HomeSearch, ImportForm, PersonSearch, PersonsToName, PhoneNumber, Reveal
 
 routes = Routes("people", "Persons and units of property.")
 
@@ -139,6 +141,23 @@ def find_persons(body: dict[str, Any]) -> Response:
     Send one of the three; a part of the name is enough. Persons who have left or died are included.
     """
     return answer(send_query(FindPersons(**body)))
+
+
+@routes.view(
+    "POST",
+    "/people/names",
+    _EDITORS,
+    body=PersonsToName,
+    answer=NamedPersons,
+    keyed=False,
+    example={"person_ids": ["0d4f6c1e-6a53-5d2b-8a70-3f6b7e0c9a11"]},
+)
+def reveal_names(body: dict[str, Any]) -> Response:
+    """Return the names and homes of persons of your community, for a register or a sign-in sheet.
+
+    The look is recorded for each of them, once a day.
+    """
+    return answer(send_query(RevealNames(person_ids=tuple(body["person_ids"]))))
 
 
 @routes.view(

@@ -5,8 +5,8 @@ from uuid import UUID
 
 import msgspec
 
+from contracts.governance.views.assemblies import AssemblyMember, AssemblyMinutes, EarlierHands, Entitled
 from contracts.governance.views.assemblies import AssemblyState as State
-from contracts.governance.views.assemblies import EarlierHands
 from contracts.governance.views.rules import Counts, Electorate, Judged
 
 # Electorates that can meet and vote by a show of hands; owners and elections have votes of their own.
@@ -51,7 +51,8 @@ class Assembly(msgspec.Struct, frozen=True, kw_only=True):
     """An assembly; once it is announced, it is bound to its decision rule by the rule's hash.
 
     `counts` holds the numbers that the rule needs and that are known in advance. `present` is the attendance,
-    which is counted at the meeting.
+    which is counted at the meeting; `signed_in` of them gave their names. `members` is the register of
+    representatives at the notice.
     """
 
     id: UUID
@@ -73,7 +74,21 @@ class Assembly(msgspec.Struct, frozen=True, kw_only=True):
     objections: tuple[Objection, ...] = ()
     published_at: datetime | None = None
     reason: str | None = None
+    entitled: Entitled | None = None
+    members: tuple[AssemblyMember, ...] = ()
+    signed_in: int = 0
+    minutes: tuple[AssemblyMinutes, ...] = ()
     version: int = 1
+
+    @property
+    def number_entitled(self) -> int:
+        """The members of a representative assembly, or else the residents, households or delegates."""
+        return self.counts.m or self.counts.n or 0
+
+    @property
+    def has_voted(self) -> bool:
+        """Whether the hands for any point have been counted."""
+        return any(each.passed is not None for each in self.agenda)
 
     @property
     def certifiable_from(self) -> datetime | None:

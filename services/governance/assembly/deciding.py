@@ -17,6 +17,7 @@ from contracts.governance.commands.assemblies import (
     Point,
     ReconveneAssembly,
 )
+from contracts.governance.views.assemblies import AssemblyMinutes
 from contracts.governance.views.rules import DecisionRule, Subject
 from services.governance.assembly.assembly import (
     MEETING,
@@ -43,6 +44,7 @@ SHORTEST_TITLE, LONGEST_TITLE = 2, 200
 SHORTEST_TEXT, LONGEST_TEXT = 2, 5_000
 SHORTEST_REASON, LONGEST_REASON = 2, 5_000
 SHORTEST_OWNER, LONGEST_OWNER = 2, 64
+LONGEST_MINUTES = 20_000
 _REASONED = frozenset({Step.ADJOURN, Step.CANCEL})
 
 
@@ -55,15 +57,13 @@ class Hands(NamedTuple):
 
 
 def convene(command: ConveneAssembly, *, by: Actor, now: datetime) -> Assembly:
-    """召集: convene the meeting.
+    """召集: convene the meeting; `entitlement.entitle` then settles its counts.
 
-    Raises: RuleUnfit, NoticeTooShort, Invalid, MissingCount, ImpossibleCounts, TextTooShort, TextTooLong.
+    Raises: RuleUnfit, NoticeTooShort, Invalid, TextTooShort, TextTooLong.
     """
     rule = _require_rule_in_force(command.rule, command.held_at)
     facts = GuardInput(by=by.role, now=now, held_at=command.held_at, notice_days=rule.notice_days)
     row = transition(None, Step.CONVENE, facts)
-    # The numbers that the rule needs are known before anybody comes.
-    is_valid(rule, msgspec.structs.replace(command.counts, p=0, y=None))
     return Assembly(
         id=command.assembly_id,
         community=by.community,
@@ -101,15 +101,18 @@ def reconvene(assembly: Assembly, command: ReconveneAssembly, *, by: Actor, now:
         held_at=command.held_at,
         venue=venue,
         present=None,
+        signed_in=0,
         reason=None,
     )
 
 
 def attend(assembly: Assembly, present: int, *, by: Actor, now: datetime) -> Assembly:
-    """登记到会人数: record the number of people present. Raises: IllegalTransition, ImpossibleCounts."""
+    """登记到会人数: record the number present. Raises: IllegalTransition, Invalid, ImpossibleCounts."""
     row = transition(
         assembly.state, Step.RECORD_ATTENDANCE, GuardInput(by=by.role, now=now, assembly=assembly)
     )
+    if 0 <= present < assembly.signed_in:
+        raise Invalid("more have signed in by name; take back their sign-ins first", field="present")
     attended = apply_row(assembly, row, present=present)
     is_valid(_require_rule_in_force(assembly.rule, assembly.held_at), attended.counted)
     return attended
@@ -164,6 +167,13 @@ def apply_rule(assembly: Assembly, point: AgendaPoint, hands: Hands) -> AgendaPo
         decided_by=outcome.decided_by,
         inequalities=outcome.inequalities,
     )
+
+
+def write_minutes(assembly: Assembly, text: str, *, by: Actor, now: datetime) -> Assembly:
+    """会议记录: add a version of the minutes. Raises: IllegalTransition, TextTooShort, TextTooLong."""
+    row = transition(assembly.state, Step.WRITE_MINUTES, GuardInput(by=by.role, now=now, assembly=assembly))
+    written = AssemblyMinutes(text=fit_text(text, "text", SHORTEST_TEXT, LONGEST_MINUTES), written_at=now)
+    return apply_row(assembly, row, minutes=(*assembly.minutes, written))
 
 
 def object_to(assembly: Assembly, command: ObjectToAssembly, *, by: Actor, now: datetime) -> Assembly:

@@ -58,3 +58,16 @@ class NoRepresentatives(Refusal):
     """
 
     code = "no_representatives"
+
+
+class ContradictsRegister(Refusal):
+    """A typed number entitled differs from the register's, without a confirmed reason."""
+
+    code = "please_confirm"
+    says = "the number entitled contradicts the register; use the register's, or give a reason and confirm it"
+
+
+class NotAnAdultResident(Refusal):
+    """The person is not on the community's roll of adults."""
+
+    says = "only an adult who lives in this community can be chosen; check their entry among the residents"

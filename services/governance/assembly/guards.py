@@ -4,6 +4,7 @@ from datetime import datetime, timedelta
 
 import msgspec
 
+from chassis.refusal import Conflict
 from contracts.vocabulary import Role
 from services.governance.assembly.assembly import AgendaPoint, Assembly, Objection
 from services.governance.assembly.errors import (
@@ -62,6 +63,18 @@ def quorum(facts: GuardInput) -> None:
     outcome = is_valid(rule_of(facts.existing.rule), facts.existing.counted)
     if not outcome.valid:
         raise QuorumMissed(decided_by=outcome.decided_by)
+
+
+def quorum_at_first_count(facts: GuardInput) -> None:
+    """The quorum still holds when the first hands are counted. Raises: QuorumMissed."""
+    if not facts.existing.has_voted:
+        quorum(facts)
+
+
+def before_first_count(facts: GuardInput) -> None:
+    """No hands have been counted yet. Raises: Conflict."""
+    if facts.existing.has_voted:
+        raise Conflict("hands have been counted; correct the number present together with the hands")
 
 
 def not_counted_before(facts: GuardInput) -> None:

@@ -12,11 +12,13 @@ from contracts.governance.commands.assemblies import PlainAssemblyStep
 from contracts.governance.views.assemblies import AssemblyReceipt
 from contracts.governance.views.rules import Electorate
 from services.governance import metrics
-from services.governance.assembly import correcting, deciding
+from services.governance.assembly import attendance, correcting, deciding
 from services.governance.assembly.assembly import Assembly
+from services.governance.assembly.entitlement import entitle
 from services.governance.assembly.errors import AssemblyExists, NoRepresentatives, UnknownAssembly
 from services.governance.assembly.lifecycle import Step, roles_of
-from services.governance.assembly.repository import Assemblies
+from services.governance.assembly.register_handlers import register_of
+from services.governance.assembly.repository import Assemblies, SignIns
 from services.governance.authority import Actor, actor, authorize
 from services.governance.decided_work.handlers import commission_all
 from services.governance.decided_work.work import Origin, Source
@@ -35,7 +37,8 @@ _MEETING = (Step.CONVENE, Step.RECONVENE, Step.OPEN)
 def convene_assembly(message: commands.ConveneAssembly, uow: UnitOfWork) -> AssemblyReceipt:
     """召集: convene the meeting.
 
-    Raises: Forbidden, AssemblyExists, UnknownTopic, HearingRequired, and the refusals of `deciding.convene`.
+    Raises: Forbidden, AssemblyExists, UnknownTopic, HearingRequired, and the refusals of `deciding.convene`
+    and `entitle`.
     """
     by = actor(uow.principal, *roles_of(Step.CONVENE, None))
     refuse_if_ended(by.community, uow)
@@ -49,7 +52,47 @@ def convene_assembly(message: commands.ConveneAssembly, uow: UnitOfWork) -> Asse
         else:
             deciding.check_not_for_owners(point, point.topic_subject)
             deciding.check_needs_no_hearing(point)
-    return save(assembly, uow, step=Step.CONVENE, by=by)
+    counted = entitle(assembly, message, register_of(by.community, uow).members)
+    return save(counted, uow, step=Step.CONVENE, by=by)
+
+
+def correct_entitled(message: commands.CorrectEntitled, uow: UnitOfWork) -> AssemblyReceipt:
+    """更正应到人数: count those entitled again.
+
+    Raises: Forbidden, UnknownAssembly, and the refusals of `attendance.correct_entitled`.
+    """
+    assembly, by = _load_for_step(message.assembly_id, Step.CORRECT_ENTITLED, uow)
+    members, sign_ins = register_of(assembly.community, uow).members, uow.store(SignIns)
+    corrected, lapsed = attendance.correct_entitled(
+        assembly, message, members, sign_ins.present_at(assembly), by=by, now=uow.now
+    )
+    for each in lapsed:
+        sign_ins.write(each)
+    return save(corrected, uow, step=Step.CORRECT_ENTITLED, by=by)
+
+
+def sign_in_attendee(message: commands.SignInAttendee, uow: UnitOfWork) -> AssemblyReceipt:
+    """签到: sign somebody in, or take it back.
+
+    Raises: Forbidden, UnknownAssembly, and the refusals of `attendance.sign_in`.
+    """
+    assembly, by = _load_for_step(message.assembly_id, Step.SIGN_IN, uow)
+    sign_ins = uow.store(SignIns)
+    attended, entry = attendance.sign_in(assembly, message, sign_ins.present_at(assembly), by=by, now=uow.now)
+    if entry is None:
+        return _receipt(assembly)
+    sign_ins.write(entry)
+    return save(attended, uow, step=Step.SIGN_IN, by=by)
+
+
+def write_minutes(message: commands.WriteAssemblyMinutes, uow: UnitOfWork) -> AssemblyReceipt:
+    """会议记录: write or correct the minutes.
+
+    Raises: Forbidden, UnknownAssembly, IllegalTransition, TextTooShort, TextTooLong.
+    """
+    assembly, by = _load_for_step(message.assembly_id, Step.WRITE_MINUTES, uow)
+    written = deciding.write_minutes(assembly, message.text, by=by, now=uow.now)
+    return save(written, uow, step=Step.WRITE_MINUTES, by=by)
 
 
 def reconvene_assembly(message: commands.ReconveneAssembly, uow: UnitOfWork) -> AssemblyReceipt:
@@ -154,6 +197,10 @@ def save(assembly: Assembly, uow: UnitOfWork, *, step: Step, by: Actor) -> Assem
     uow.store(Record).append(line)
     notify_pages(assembly.id, uow, community=assembly.community, version=assembly.version)
     uow.after_commit(metrics.CIVIC.labels("assembly", step.value).inc)
+    return _receipt(assembly)
+
+
+def _receipt(assembly: Assembly) -> AssemblyReceipt:
     return AssemblyReceipt(assembly_id=assembly.id, state=assembly.state, version=assembly.version)
 
 
@@ -185,6 +232,9 @@ COMMANDS: tuple[CommandRoute, ...] = (
     command(commands.ConveneAssembly, convene_assembly, loads=(_ASSEMBLY,)),
     command(commands.ReconveneAssembly, reconvene_assembly, loads=(_ASSEMBLY,)),
     command(commands.RecordAttendance, record_attendance, loads=(_ASSEMBLY,)),
+    command(commands.CorrectEntitled, correct_entitled, loads=(_ASSEMBLY,)),
+    command(commands.SignInAttendee, sign_in_attendee, loads=(_ASSEMBLY,)),
+    command(commands.WriteAssemblyMinutes, write_minutes, loads=(_ASSEMBLY,)),
     command(commands.MoveAssembly, move_assembly, loads=(_ASSEMBLY,)),
     command(commands.CountHands, count_hands, loads=(_ASSEMBLY,)),
     command(commands.CorrectHands, correct_hands, loads=(_ASSEMBLY,)),

@@ -18,6 +18,9 @@ class Step(StrEnum):
     CONVENE = "convene"  # 召集
     RECONVENE = "reconvene"  # 再次召集
     RECORD_ATTENDANCE = "record_attendance"  # 登记到会人数
+    CORRECT_ENTITLED = "correct_entitled"  # 更正应到人数
+    SIGN_IN = "sign_in"  # 签到
+    WRITE_MINUTES = "write_minutes"  # 会议记录
     OPEN = "open"  # 开会
     ADJOURN = "adjourn"  # 改期
     COUNT_HANDS = "count_hands"  # 举手表决
@@ -41,13 +44,21 @@ _STAFF = frozenset({Role.COMMITTEE, Role.CLERK})
 TABLE: tuple[Row, ...] = (
     command(None, Step.CONVENE, State.CONVENED, _COMMITTEE, guard=(guards.announced_in_time,)),
     command(State.CONVENED, Step.RECORD_ATTENDANCE, State.CONVENED, _STAFF),
+    command(State.CONVENED, Step.CORRECT_ENTITLED, State.CONVENED, _COMMITTEE),
+    command(State.CONVENED, Step.SIGN_IN, State.CONVENED, _STAFF),
+    # People come late or leave early; if that costs the quorum, the assembly is adjourned after all.
+    command(State.OPEN, Step.SIGN_IN, State.OPEN, _STAFF, guard=(guards.before_first_count,)),
+    command(State.OPEN, Step.ADJOURN, State.ADJOURNED, _COMMITTEE, guard=(guards.before_first_count,)),
     command(State.CONVENED, Step.ADJOURN, State.ADJOURNED, _COMMITTEE),
     command(State.ADJOURNED, Step.RECONVENE, State.CONVENED, _COMMITTEE, guard=(guards.announced_in_time,)),
     command(State.CONVENED, Step.CANCEL, State.CANCELLED, _COMMITTEE),
     command(State.ADJOURNED, Step.CANCEL, State.CANCELLED, _COMMITTEE),
     command(State.CONVENED, Step.OPEN, State.OPEN, _COMMITTEE,
             guard=(guards.not_before_its_time, guards.quorum)),
-    command(State.OPEN, Step.COUNT_HANDS, State.OPEN, _COMMITTEE, guard=(guards.not_counted_before,)),
+    command(State.OPEN, Step.COUNT_HANDS, State.OPEN, _COMMITTEE,
+            guard=(guards.not_counted_before, guards.quorum_at_first_count)),
+    *list[Row](command(state, Step.WRITE_MINUTES, state, _STAFF)
+               for state in (State.OPEN, State.CLOSED, State.PUBLISHED, State.CERTIFIED)),
     *list[Row](command(state, Step.CORRECT_HANDS, state, _COMMITTEE, guard=(guards.counted_before,))
                for state in (State.OPEN, State.CLOSED)),
     command(State.OPEN, Step.CLOSE, State.CLOSED, _COMMITTEE, guard=(guards.every_point_counted,)),

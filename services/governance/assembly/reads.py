@@ -50,6 +50,8 @@ def view_by_id(connection: Connection, assembly_id: UUID) -> AssemblyView | None
             for each in assembly.objections
         ),
         reason=assembly.reason,
+        entitled=assembly.entitled,
+        signed_in=assembly.signed_in,
         work=work_reads.for_decisions(connection, [point.id for point in assembly.agenda]),
     )
 

@@ -8,11 +8,13 @@ import pytest
 
 from contracts.governance.views.assemblies import AssemblyPage, AssemblyReceipt, AssemblyState
 from contracts.governance.views.tasks import TaskPage, TaskReceipt
+from contracts.registry.views.people import RollPreview
 from tests.component.gateway.cell import Cell
 from tests.contract.samples.assembled import ANSWERS
 
 ASSEMBLY_ID, ONE = uuid4(), str(UUID(int=1))
 RECEIPT = AssemblyReceipt(assembly_id=ASSEMBLY_ID, state=AssemblyState.OPEN, version=7)
+ROSTER = RollPreview(households=280, adults=700, owners=250)
 HANDS = {"yes": 161, "no": 20, "abstain": 6, "text": "同意", "owner": "居委会", "due_on": "2026-09-01"}
 ACTION = {"grid": "c01-g01", "category": "1101", "text": "三十日内答复"}
 CALLED: dict[str, Any] = {
@@ -58,10 +60,12 @@ def test_an_assembly_is_called_once_a_key_and_its_points_have_their_ids(cell: Ce
         return msgspec.structs.replace(RECEIPT, assembly_id=asked.command.assembly_id)
 
     cell.rpc.tell("governance", "convene_assembly", called)
+    cell.rpc.tell("registry", "preview_roll", ROSTER)
     token = cell.token("committee", community="c01")
     places = {cell.post("/assemblies", CALLED, token=token, key="k").headers["Location"] for _ in range(2)}
-    first, again = (asked.command for asked in cell.rpc.asked)
+    first, again = (asked.command for asked in cell.rpc.asked[1::2])
     assert first == again
+    assert first.roster == ROSTER
     assert places == {f"/api/v1/assemblies/{first.assembly_id}"}
     assert len({each.point_id for each in first.agenda}) == 2
     assert [str(each.topic_id) for each in first.agenda] == ["None", ONE]

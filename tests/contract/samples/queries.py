@@ -32,6 +32,7 @@ from contracts.vocabulary import DeliveryChannel
 from tests.contract.samples import (
     accounts,
     announcements,
+    attendance,
     community,
     courtyard,
     danger,
@@ -231,6 +232,7 @@ QUERIES = (
     *organisation.QUERIES,
     *announcements.QUERIES,
     *danger.QUERIES,
+    *attendance.QUERIES,
     *courtyard.QUERIES,
     intake.ListOwnReports(cursor="WzFd"),
     governance.ListOwnVotes(),

@@ -62,6 +62,9 @@ ROUTES: dict[type[Any], str] = {
     assemblies.ConveneAssembly: "/assemblies",
     assemblies.ReconveneAssembly: f"{_ASSEMBLY}/notice",
     assemblies.RecordAttendance: f"{_ASSEMBLY}/attendance",
+    assemblies.CorrectEntitled: f"{_ASSEMBLY}/entitled",
+    assemblies.SignInAttendee: f"{_ASSEMBLY}/sign-ins",
+    assemblies.WriteAssemblyMinutes: f"{_ASSEMBLY}/minutes",
     assemblies.MoveAssembly: f"{_ASSEMBLY}/steps",
     assemblies.CountHands: f"{_POINT}/hands",
     assemblies.CorrectHands: f"{_POINT}/hands/corrections",
@@ -163,7 +166,7 @@ def test_every_command_has_its_route_and_every_route_its_command() -> None:
     decided = {
         each
         for each in COMMANDS.routes
-        if not each.__module__.endswith((".conference", ".courtyard", ".funds"))
+        if not each.__module__.endswith((".conference", ".courtyard", ".funds", ".representatives"))
     }
     # Operators ask every service for what it has parked.
     assert set(ROUTES) == decided - {ReplayParked}

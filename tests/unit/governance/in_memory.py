@@ -3,6 +3,7 @@
 from typing import Any
 
 from services.governance.assembly import handlers as assembly
+from services.governance.assembly.repository import SignIns
 from services.governance.decided_work.repository import WorkItems
 from services.governance.hearing import handlers as hearing
 from services.governance.hearing import people_handlers
@@ -36,6 +37,7 @@ def governance(tables: dict[type[Any], list[Any]]) -> MemoryService:
         ),
         methods={
             Items: {"waiting": lambda store: [store.get(key) for key in service.tables[Items]]},
+            SignIns: {"present_at": lambda *_: []},
             Hearings: {"under_way": under_way},
             Registrations: {"of": of_hearing},
             WorkItems: {"of": lambda *_: []},

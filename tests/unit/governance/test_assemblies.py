@@ -14,6 +14,7 @@ from contracts.governance.views.rules import Counts
 from contracts.vocabulary import Role
 from services.governance.assembly import deciding, errors
 from services.governance.assembly.assembly import Assembly
+from services.governance.assembly.entitlement import entitle
 from services.governance.assembly.guards import GuardInput
 from services.governance.assembly.lifecycle import TABLE, Step, transition
 from services.governance.assembly.repository import Assemblies
@@ -54,7 +55,8 @@ def convening(**changes: Any) -> asks.ConveneAssembly:
 
 
 def called(**changes: Any) -> Assembly:
-    return deciding.convene(convening(**changes), by=THE_COMMITTEE, now=NOW)
+    command = convening(**changes)
+    return entitle(deciding.convene(command, by=THE_COMMITTEE, now=NOW), command, ())
 
 
 def taken(assembly: Assembly, step: str, reason: str = "", *, now: datetime = HELD_AT) -> Assembly:

@@ -9,6 +9,7 @@ import pytest
 from chassis.principal import Principal
 from contracts.governance.commands import assemblies as asks
 from contracts.governance.commands.assemblies import PlainAssemblyStep
+from contracts.governance.views.rules import Counts
 from services.governance.assembly import deciding
 from services.governance.assembly.lifecycle import ASSEMBLY, TABLE, Step
 from services.governance.assembly.repository import Assemblies
@@ -22,6 +23,9 @@ COMMANDS: dict[Step, Any] = {
     Step.CONVENE: convening(),
     Step.RECONVENE: asks.ReconveneAssembly(**IT, held_at=HELD_AT, venue="社区活动室"),
     Step.RECORD_ATTENDANCE: asks.RecordAttendance(**IT, present=187),
+    Step.CORRECT_ENTITLED: asks.CorrectEntitled(**IT, counts=Counts(n=290)),
+    Step.SIGN_IN: asks.SignInAttendee(**IT, person_id=an_id("person")),
+    Step.WRITE_MINUTES: asks.WriteAssemblyMinutes(**IT, text="六名代表发言"),
     Step.COUNT_HANDS: hands(),
     Step.CORRECT_HANDS: asks.CorrectHands(
         **IT, point_id=ONE, yes=100, no=20, abstain=0, reason="少写一位", objection_id=an_id("objection")

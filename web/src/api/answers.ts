@@ -72,6 +72,8 @@ function readAddress<Address extends string, Value>(
   let isLeft = false
   /** The address whose answer is shown. */
   let shown = ''
+  /** Answers can overtake each other: the number of the last question, and of the last that was answered. */
+  let [asked, answered] = [0, 0]
 
   function show(current: string, copy: Copy<Value> | undefined): void {
     shown = copy ? current : ''
@@ -97,10 +99,12 @@ function readAddress<Address extends string, Value>(
     if (canWait) await afterTheUrgent()
     if (canWait && isLeft) return
     const current = address()
+    const own = ++asked
     const slow = setTimeout(() => fallBack(current, SLOW), COPY_AFTER_MS)
     try {
       const found = await (canWait ? ask(current) : urgently(ask(current))).finally(() => clearTimeout(slow))
-      if (current !== address()) return
+      if (current !== address() || own < answered) return
+      answered = own
       take(found)
       if (!isPrivate) await keepCopy(current, stored ? await stored(found) : found)
     } catch (error) {

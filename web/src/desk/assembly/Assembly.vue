@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { read } from '../../api/answers'
-import { attempt } from '../../api/attempt'
+import { attempt, explain } from '../../api/attempt'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import { uuid } from '../../outbox/ids'
@@ -11,8 +11,15 @@ import { moment } from '../../words/time'
 import '../decisions/decisions.css'
 import ActionForm from '../forms/ActionForm.vue'
 import { t as ofForms } from '../forms/words'
+import './assembly.css'
+import CorrectEntitled from './CorrectEntitled.vue'
+import Minutes from './Minutes.vue'
+import { useNames } from './names'
 import Point from './Point.vue'
+import Prints from './Prints.vue'
 import { entitled, quorum } from './quorum'
+import { attendance, origin } from './sentences'
+import SignIn from './SignIn.vue'
 import { t } from './words'
 
 /** One assembly, from its notice to the work that it has led to. */
@@ -23,13 +30,29 @@ const ANSWER = 'assembly.answer_objection'
 const ids = { assembly_id: props.assemblyId }
 const found = read(() => url('/assemblies/{assembly_id}', ids))
 const assembly = found.answer
+const kept = read(() => url('/assemblies/{assembly_id}/record', ids), { isPrivate: true })
+const record = kept.answer
+const names = useNames(() => [
+  ...(record.value?.members.map(each => each.person_id) ?? []),
+  ...(record.value?.signed_in ?? []),
+])
 const sending = attempt()
-const present = ref<number | ''>('')
+/** A head count, which takes the place of the sign-ins. */
+const typed = ref<number | ''>('')
 /** The step, or the objection, whose form is open. */
 const open = ref('')
 
 const least = computed(() => quorum(assembly.value!.rule, assembly.value!.counts))
-const missing = computed(() => least.value - Number(present.value))
+const present = computed(() => (typed.value === '' ? (assembly.value!.present ?? 0) : typed.value))
+const missing = computed(() => least.value - present.value)
+const hasRegister = computed(() => !!assembly.value!.entitled?.registered)
+/** People arrive and leave until the first hands are counted. */
+const isGathering = computed(
+  () =>
+    ['convened', 'open'].includes(assembly.value!.state) &&
+    assembly.value!.agenda.every(({ passed }) => passed === null),
+)
+const hasMet = computed(() => ['open', 'closed', 'published', 'certified'].includes(assembly.value!.state))
 /** An objection that was upheld and has not led to a correction yet. */
 const upheld = computed(() => {
   const corrected = assembly.value?.agenda.flatMap(({ earlier = [] }) => earlier.map(each => each.objection_id))
@@ -39,15 +62,18 @@ const isCounted = computed(() => assembly.value?.agenda.every(({ passed }) => pa
 const others = computed(() => {
   const steps: Record<string, string[]> = {
     convened: ['assembly.adjourn', 'assembly.cancel'],
+    open: isGathering.value && missing.value > 0 ? ['assembly.adjourn'] : [],
     adjourned: ['assembly.reconvene', 'assembly.cancel'],
     published: upheld.value ? ['assembly.cancel'] : [],
   }
   return may('committee') ? (steps[assembly.value!.state] ?? []) : []
 })
 
+const reread = () => Promise.all([found.refresh(), kept.refresh()])
+
 async function refresh() {
   open.value = ''
-  await found.refresh()
+  await reread()
   emit('changed')
 }
 
@@ -58,9 +84,10 @@ const run = (action: () => Promise<unknown>) => sending.run(() => action().final
 
 const begin = () =>
   run(async () => {
-    const body = { present: Number(present.value) }
-    await api.post(url('/assemblies/{assembly_id}/attendance', ids), { key: uuid(), body })
+    if (typed.value !== '')
+      await api.post(url('/assemblies/{assembly_id}/attendance', ids), { key: uuid(), body: { present: typed.value } })
     await move('open')
+    typed.value = ''
   })
 const publish = () =>
   run(async () => {
@@ -71,21 +98,30 @@ const publish = () =>
 
 <template>
   <Listing v-if="!assembly" :reading="found" :empty="false" nothing="" />
-  <article v-else class="decision">
+  <article v-else class="decision assembly">
     <header>
       <p class="soft">{{ t.kind }} · {{ t.states[assembly.state] }}</p>
       <h2>{{ assembly.title }}</h2>
       <p>{{ moment(assembly.held_at) }} · {{ assembly.venue }}</p>
-      <p>{{ assembly.present === null || assembly.state === 'convened' ? t.entitled(entitled(assembly.counts), least) : t.attended(assembly.present, entitled(assembly.counts)) }}</p>
+      <p>{{ attendance(assembly) }}</p>
+      <p class="soft">{{ origin(assembly) }}</p>
       <p v-if="assembly.reason">{{ assembly.reason }}</p>
       <p><a :href="`/public/assemblies/${assemblyId}`" target="_blank">{{ t.publicPage }}</a></p>
     </header>
     <div class="now whole">
-      <form v-if="assembly.state === 'convened'" class="next" @submit.prevent="begin">
-        <div class="field"><label for="present">{{ t.present }}</label><input id="present" v-model.number="present" class="input" type="number" min="0" :max="entitled(assembly.counts)" required></div>
-        <p v-if="present !== ''" role="status">{{ missing > 0 ? t.missing(missing) : t.enough }}</p>
-        <button class="button main" :disabled="sending.busy || missing > 0">{{ t.open }}</button>
-      </form>
+      <Prints v-if="record" :assembly="assembly" :record="record" :names="names" />
+      <p v-else-if="kept.problem.value" class="fault" role="alert">{{ explain(kept.problem.value) }}</p>
+      <section v-if="isGathering && (hasRegister || assembly.state === 'convened')" class="next">
+        <p class="quorum" role="status"><strong>{{ t.here(present, assembly.entitled?.electorate) }}</strong> {{ missing > 0 ? t.missing(missing, assembly.entitled?.electorate) : t.enough }}</p>
+        <details v-if="record && hasRegister" :open="assembly.state === 'convened'">
+          <summary>{{ assembly.state === 'convened' ? t.signIn : t.lateOrLeft }}</summary>
+          <SignIn :assembly="assembly" :record="record" :names="names" :refresh="reread" />
+        </details>
+        <form v-if="assembly.state === 'convened'" class="stack" @submit.prevent="begin">
+          <div class="field"><label for="present">{{ hasRegister ? t.presentOnPaper : t.present }}</label><input id="present" v-model.number="typed" class="input" type="number" :min="assembly.signed_in" :max="entitled(assembly.counts)"></div>
+          <button class="button main" :disabled="sending.busy || missing > 0">{{ t.open }}</button>
+        </form>
+      </section>
       <section v-else-if="isCounted && ['open', 'closed'].includes(assembly.state)" class="next">
         <p>{{ t.checkFirst }}</p>
         <button type="button" class="button main" :disabled="sending.busy" @click="publish">{{ t.publish }}</button>
@@ -99,6 +135,7 @@ const publish = () =>
         <h3>{{ t.agenda }}</h3>
         <ol><Point v-for="each in assembly.agenda" :key="each.point_id" :assembly="assembly" :point="each" :upheld="upheld" @changed="refresh" /></ol>
       </section>
+      <Minutes v-if="record && hasMet" :assembly-id="assemblyId" :versions="record.minutes" :refresh="reread" />
       <section v-if="assembly.objections.length">
         <h3>{{ t.objections }}</h3>
         <div v-for="each in assembly.objections" :key="each.objection_id" class="objection">
@@ -112,6 +149,7 @@ const publish = () =>
         <h3>{{ t.work }}</h3>
         <ul><li v-for="each in assembly.work" :key="each.case_id"><a :href="`/cases/${each.case_id}`">{{ each.text }}</a></li></ul>
       </section>
+      <CorrectEntitled v-if="record && assembly.state === 'convened' && may('committee')" :assembly="assembly" :members="record.members" @changed="refresh" />
       <template v-for="step in others" :key="step">
         <ActionForm v-if="open === step" :view="{ ...ids, given: { venue: assembly.venue } }" :step="step" @done="refresh" @cancel="open = ''" />
         <button v-else type="button" class="button" @click="open = step">{{ ofForms.steps[step] }}</button>
@@ -124,6 +162,13 @@ const publish = () =>
 .decision > .whole {
   max-width: 44rem;
   grid-column: 1 / -1;
+}
+.quorum {
+  position: sticky;
+  top: 0;
+  padding: var(--gap-2) 0;
+  background: var(--paper);
+  font-size: var(--size-l);
 }
 .objection {
   display: grid;

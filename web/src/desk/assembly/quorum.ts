@@ -1,9 +1,11 @@
 import type { Counts } from '../../api/types'
 
 /** The rules under which an assembly is called today, and the days of notice that they ask. */
-export const OF_REPRESENTATIVES = 'CN-2026.assembly'
-export const OF_RESIDENTS = 'CN-2026.residents'
+const OF_REPRESENTATIVES = 'CN-2026.assembly'
+const OF_RESIDENTS = 'CN-2026.residents'
 export const RESIDENTS_NOTICE_DAYS = 10
+
+export const ruleOf = (who: string): string => (who === 'representatives' ? OF_REPRESENTATIVES : OF_RESIDENTS)
 
 /** How many may take part: the members of a representative assembly, else the residents or households. */
 export const entitled = ({ m, n }: Counts): number => m ?? n ?? 0

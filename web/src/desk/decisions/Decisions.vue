@@ -20,11 +20,13 @@ import Vote from './Vote.vue'
 import { t } from './words'
 
 const Assembly = defineAsyncComponent(() => import('../assembly/Assembly.vue'))
+const Representatives = defineAsyncComponent(() => import('../assembly/Representatives.vue'))
 const Start = defineAsyncComponent(() => import('../start/Start.vue'))
 const Hearing = defineAsyncComponent(() => import('./Hearing.vue'))
 
 /** 议事: the topics, hearings and votes of a community, those first that wait for its committee. */
 const NEW = 'new'
+const REGISTER = 'representatives'
 const { chosen, choose } = useChoice()
 const own = account.value?.community
 const votes = readList(url('/votes', { community: own }))
@@ -150,11 +152,13 @@ async function open(procedure: Procedure, id: string) {
       <div class="tools">
         <button v-if="may('committee')" type="button" class="button" @click="choose(NEW)">{{ t.start }}</button>
         <a v-if="may('committee')" class="button plain" href="/desk/courtyard">{{ t.courtyards }}</a>
+        <button v-if="may('committee')" type="button" class="button plain" @click="choose(REGISTER)">{{ ofAssemblies.register }}</button>
         <SearchField v-model="search" :label="t.search" />
       </div>
       <Listing :reading="{ ...votes, hasMore, more }" :empty="!rows.length" :nothing="search ? t.notFound : t.nothing"><Rows v-if="rows.length" :rows="rows" :chosen="chosen" @choose="choose" /></Listing>
     </template>
     <Start v-if="may('committee') && (!chosen || chosen === NEW)" class="new" @begun="open" />
+    <Representatives v-else-if="chosen === REGISTER" class="new" />
     <Assembly v-else-if="chosen.startsWith(ASSEMBLY)" :key="chosen" :assembly-id="chosen.slice(ASSEMBLY.length)" @changed="refresh" />
     <Topic v-else-if="topic" :key="chosen" :topic="topic" @changed="refresh" @drafted="openHearing" @begun="open" />
     <Hearing v-else-if="chosen.startsWith(HEARING)" :key="chosen" :hearing-id="chosen.slice(HEARING.length)" @changed="refresh" @topic="choose(TOPIC + $event)" />

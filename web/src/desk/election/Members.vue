@@ -1,10 +1,13 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { defineAsyncComponent, ref } from 'vue'
 import { attempt } from '../../api/attempt'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { VoteView } from '../../api/types'
+import { may } from '../../shell/session'
 import { t } from './words'
+
+const AddElected = defineAsyncComponent(() => import('../assembly/AddElected.vue'))
 
 /** 当选名单: those whom an election has elected, after those of the rounds before it. */
 const props = defineProps<{ vote: VoteView }>()
@@ -34,5 +37,6 @@ void loading.run(async () => {
         <div class="beside"><strong>{{ each.name }}</strong><span v-if="each.withdrawn" class="soft">{{ t.withdrawn }}</span><span class="last">{{ t.ballots(each.ballots) }}</span></div>
       </li>
     </ol>
+    <AddElected v-if="vote.office === 'representatives' && may('committee')" :vote-id="vote.vote_id" />
   </section>
 </template>

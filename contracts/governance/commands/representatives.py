@@ -1,0 +1,38 @@
+"""Commands on a community's register of representatives 居民代表名册."""
+
+from typing import ClassVar
+from uuid import UUID
+
+from contracts.governance.commands.base import GovernanceCommand
+from contracts.governance.views.assemblies import RepresentativeRegister, Seat
+from contracts.registry.views.people import AdultResident
+
+
+class RegisterCommand(GovernanceCommand[RepresentativeRegister]):
+    """A command on the register of the caller's community."""
+
+    command_id: UUID
+
+
+class AddRepresentative(RegisterCommand):
+    """登记居民代表: add an adult resident of your community to its register, or change their seat."""
+
+    method: ClassVar[str] = "add_representative"
+    worked_out: ClassVar[tuple[str, ...]] = ("found_adults",)
+    person_id: UUID
+    seat: Seat = Seat.REPRESENTATIVE
+    found_adults: tuple[AdultResident, ...] = ()
+
+
+class RemoveRepresentative(RegisterCommand):
+    """移出名册: remove somebody from the register; the entry stays among the former members."""
+
+    method: ClassVar[str] = "remove_representative"
+    person_id: UUID
+
+
+class AddElectedRepresentatives(RegisterCommand):
+    """登记当选代表: add those elected in a certified election of representatives and its earlier rounds."""
+
+    method: ClassVar[str] = "add_elected_representatives"
+    vote_id: UUID

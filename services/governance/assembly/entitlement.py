@@ -1,0 +1,79 @@
+"""The number entitled 应到人数: from the register of representatives or the roster, or typed. Pure."""
+
+from collections.abc import Sequence
+
+from msgspec.structs import replace
+
+from chassis.refusal import Invalid
+from contracts.governance.commands.assemblies import ConveneAssembly, CorrectEntitled
+from contracts.governance.views.assemblies import AssemblyMember, Entitled, Seat
+from contracts.governance.views.rules import Counts, DecisionRule, Electorate
+from contracts.registry.views.people import RollPreview
+from services.governance.assembly.assembly import Assembly
+from services.governance.assembly.errors import ContradictsRegister
+from services.governance.rule.deciding import is_valid
+from services.governance.rule.rules import rule_of
+from services.wording import fit_text
+
+SHORTEST_REASON, LONGEST_REASON = 2, 500
+_Command = ConveneAssembly | CorrectEntitled
+
+
+def entitle(assembly: Assembly, command: _Command, members: Sequence[AssemblyMember]) -> Assembly:
+    """Return the assembly with its counts and their source; `members` is the register of representatives.
+
+    Raises: ContradictsRegister, Invalid, MissingCount, ImpossibleCounts, TextTooShort, TextTooLong.
+    """
+    rule, typed = rule_of(assembly.rule), replace(command.counts, p=None, y=None)
+    electorate = _electorate(rule, command)
+    if electorate is not Electorate.REPRESENTATIVES or all(each.seat is Seat.COMMITTEE for each in members):
+        members = ()
+    registered = _of_register(members) or _of_roster(electorate, command.roster)
+    counts = registered if registered is not None and typed == Counts() else typed
+    # The numbers that the rule needs are known before anybody comes.
+    is_valid(rule, replace(counts, p=0))
+    reason = None
+    if registered is not None and _contradicts(counts, registered):
+        if not (command.confirmed and command.counts_reason):
+            raise ContradictsRegister(field="counts", registered=registered.m or registered.n)
+        reason = fit_text(command.counts_reason, "counts_reason", SHORTEST_REASON, LONGEST_REASON)
+    return replace(
+        assembly,
+        counts=counts,
+        entitled=Entitled(electorate=electorate, registered=registered, reason=reason),
+        members=tuple(AssemblyMember(person_id=each.person_id, seat=each.seat) for each in members),
+    )
+
+
+def _electorate(rule: DecisionRule, command: _Command) -> Electorate:
+    """Return who meets. Unless it is named, the number of households means households. Raises: Invalid."""
+    if command.electorate:
+        if command.electorate not in rule.electorates:
+            raise Invalid("this rule is not for that electorate", field="electorate")
+        return command.electorate
+    is_of_households = command.roster is not None and command.counts.n == command.roster.households
+    if is_of_households and Electorate.HOUSEHOLDS in rule.electorates:
+        return Electorate.HOUSEHOLDS
+    return rule.electorates[0]
+
+
+def _of_register(members: Sequence[AssemblyMember]) -> Counts | None:
+    representatives = sum(each.seat is Seat.REPRESENTATIVE for each in members)
+    return Counts(m=len(members), reps=representatives) if members else None
+
+
+def _of_roster(electorate: Electorate, roster: RollPreview | None) -> Counts | None:
+    if roster is None:
+        return None
+    number = {Electorate.ADULTS: roster.adults, Electorate.HOUSEHOLDS: roster.households}.get(electorate)
+    return Counts(n=number) if number else None
+
+
+def _contradicts(counts: Counts, registered: Counts) -> bool:
+    """Return whether typed numbers contradict the register.
+
+    More members do not: those of the committee who live elsewhere cannot be in it.
+    """
+    if registered.m is None:
+        return counts.n != registered.n or counts.m not in (None, counts.n)
+    return counts.reps != registered.reps or (counts.m or 0) < registered.m

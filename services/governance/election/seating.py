@@ -1,0 +1,45 @@
+"""The command handler that adds elected representatives to their community's register."""
+
+from uuid import UUID
+
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.processing.commands import CommandRoute, command
+from chassis.refusal import Conflict, NotFound
+from contracts.governance.commands.representatives import AddElectedRepresentatives
+from contracts.governance.views.assemblies import RepresentativeRegister, Seat
+from contracts.governance.views.elections import Office
+from contracts.vocabulary import Role
+from services.governance.assembly.register import add
+from services.governance.assembly.register_handlers import register_of, save_register
+from services.governance.authority import actor
+from services.governance.vote.lifecycle import State
+from services.governance.vote.repository import Votes
+from services.governance.vote.vote import Vote
+
+# A run-off that elects nobody is rejected; those elected in the rounds before it still count.
+_FINAL = (State.CERTIFIED, State.REJECTED)
+
+
+def add_elected(message: AddElectedRepresentatives, uow: UnitOfWork) -> RepresentativeRegister:
+    """登记当选代表: add those elected. Raises: Forbidden, NotFound, Conflict, Invalid."""
+    by = actor(uow.principal, Role.COMMITTEE)
+    last = Votes.find(uow.connection, [message.vote_id]).get(message.vote_id)
+    if last is None or last.community not in uow.principal.communities:
+        raise NotFound
+    if last.office is not Office.REPRESENTATIVES or last.state not in _FINAL:
+        raise Conflict("only a certified election of representatives adds to the register")
+    register, people = register_of(by.community, uow), _elected_up_to(last, uow)
+    added = add(register, people, Seat.REPRESENTATIVE, now=uow.now, vote_id=last.id)
+    return save_register(added, uow, step="add_elected", by=by)
+
+
+def _elected_up_to(vote: Vote, uow: UnitOfWork) -> list[UUID]:
+    """Return those elected in a round and the rounds before it, without any who have withdrawn."""
+    codes = {*(vote.elected.elected if vote.elected else ())} - {*vote.withdrawn}
+    own = [each.account for each in vote.candidates if each.code in codes]
+    if vote.run_off_of is None:
+        return own
+    return [*_elected_up_to(Votes.find(uow.connection, [vote.run_off_of])[vote.run_off_of], uow), *own]
+
+
+COMMANDS: tuple[CommandRoute, ...] = (command(AddElectedRepresentatives, add_elected),)

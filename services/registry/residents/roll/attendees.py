@@ -1,0 +1,80 @@
+"""Query handlers for assemblies: who may attend, and the names of those who do."""
+
+import sqlalchemy as sa
+
+from chassis.context import Context
+from chassis.data.clock import cell_now
+from chassis.data.engine import Database
+from chassis.local_time import local_day
+from chassis.principal import Principal
+from chassis.processing.queries import answer, answer_in_context
+from chassis.refusal import Invalid
+from contracts.registry.queries.people import FindAdults, RevealNames
+from contracts.registry.views.people import AdultResident, NamedPerson, NamedPersons, Revealable
+from services.registry import metrics
+from services.registry.residents.people import reads
+from services.registry.residents.people.authority import managed_community
+from services.registry.residents.people.repository import log_reveal
+from services.registry.residents.people.sealed import decrypt_column
+from services.registry.residents.people.settings import person_settings
+
+MOST_NAMES = 500
+REASON = "居民代表名册或会议签到"
+_ADULTS = sa.text("""
+SELECT r.person_id, r.household FROM residence r JOIN person p USING (person_id)
+WHERE r.person_id = ANY(:ids) AND r.valid_from <= :today AND (r.valid_to IS NULL OR :today < r.valid_to)
+AND p.birthday <= CAST(CAST(:today AS date) - interval '18 years' AS date)
+AND place_above(r.household, 'community') = :community
+""")
+_NAMES = sa.text("""
+SELECT p.person_id, p.name, coalesce(home.name_zh, '') AS home_zh, coalesce(home.name_en, '') AS home_en,
+       EXISTS (SELECT FROM reveal v WHERE v.person_id = p.person_id AND v.revealed_to = :caller
+               AND v.reason = :reason AND v.at > now() - interval '1 day') AS is_logged
+FROM person p LEFT JOIN residence r ON r.person_id = p.person_id AND r.valid_to IS NULL
+LEFT JOIN place home ON home.code = r.household
+WHERE p.person_id = ANY(:ids) ORDER BY r.household, p.person_id
+""")
+
+
+def find_adults(database: Database, principal: Principal, query: FindAdults) -> tuple[AdultResident, ...]:
+    """Return those of some persons who are on the community's roll of adults today. Raises: Forbidden."""
+    given = {"ids": list(query.person_ids), "community": managed_community(principal)}
+    with database.reading() as connection:
+        rows = connection.execute(_ADULTS, {**given, "today": local_day(cell_now(connection))})
+        return tuple(AdultResident(**row) for row in rows.mappings())
+
+
+def reveal_names(database: Database, context: Context, query: RevealNames) -> NamedPersons:
+    """Return the names of persons of the caller's community, and log the look. Raises: Forbidden, Invalid."""
+    principal, vault = context.required(), person_settings().vault
+    community = managed_community(principal)
+    if len(query.person_ids) > MOST_NAMES:
+        raise Invalid(f"1 to {MOST_NAMES}", field="person_ids")
+    given = {"ids": list(query.person_ids), "caller": principal.subject, "reason": REASON}
+    with database.writing(context) as uow:
+        found = uow.connection.execute(_NAMES, given).all()
+        own = [row for row in found if reads.community_of(uow.connection, row.person_id) == community]
+        unlogged = [row.person_id for row in own if not row.is_logged]
+        for each in unlogged:
+            log_reveal(
+                uow.connection,
+                person_id=each,
+                revealed_to=principal.subject,
+                fields=[Revealable.NAME],
+                reason=REASON,
+            )
+    metrics.REVEALS.inc(len(unlogged))
+    return NamedPersons(
+        items=tuple(
+            NamedPerson(
+                person_id=row.person_id,
+                name=decrypt_column(row.name, row.person_id, "name", vault),
+                home_zh=row.home_zh,
+                home_en=row.home_en,
+            )
+            for row in own
+        )
+    )
+
+
+QUERIES = (answer(FindAdults, find_adults), answer_in_context(RevealNames, reveal_names))
