@@ -1,4 +1,4 @@
-"""The kindergarten on screen, from a topic that has been heard to the assembly and the bureau's order."""
+"""The kindergarten on screen, from the topic through hearing and assembly to the bureau's order."""
 
 import re
 from collections.abc import Iterator
@@ -8,12 +8,13 @@ from typing import Any
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.e2e.committee import FOR_PROGRAMS, pick, printed
+from tests.e2e.committee import FOR_PROGRAMS, assert_plain, begin, pick, printed
 from tests.e2e.conftest import SitDown
 from tests.e2e.desk import check
 from tests.e2e.district import eventually
+from tests.e2e.hearings import REPORT, SPECIALIST, hear
 from tests.e2e.neighbours import heads_of, seeded, signed_in
-from tests.e2e.test_kindergarten import COMMITTEE, GRID, PRESCHOOL, Neighbourhood, made
+from tests.e2e.test_kindergarten import CLERK, COMMITTEE, GRID, PRESCHOOL, Neighbourhood, made
 from tests.support import clock
 
 pytestmark = pytest.mark.slow
@@ -87,12 +88,28 @@ def uphold_and_correct(page: Page) -> None:
     press(page, "更正票数", 赞成人数="4", 反对人数="1")
 
 
-def test_an_assembly_is_held_on_screen_and_its_resolution_reaches_the_bureau(
+def read_the_public_pages(page: Page, base: str, hearing: str, assembly: str, names: list[str]) -> None:
+    page.goto(f"{base}/public{assembly}")
+    expect(page.locator("main")).to_contain_text(re.compile("应到\\s*6"))
+    expect(page.locator("main")).to_contain_text("赞成4人，占到会人数的80%，超过半数")
+    expect(page.locator("main")).to_contain_text("更正前：到会5人，赞成1人")
+    expect(page.locator("main")).to_contain_text("按姓名签到5人")
+    assert not any(each in page.content() for each in (*names, SAID))
+
+    page.goto(f"{base}/public{hearing}")
+    page.locator("main summary").click()
+    for each in (REPORT, "没有抽签", "签署笔录后补记", "0人拒签，1人签署时不在场"):
+        expect(page.locator("main")).to_contain_text(each)
+    expect(page.locator("main")).not_to_contain_text(SPECIALIST)
+    assert_plain(page)
+
+
+def test_the_kindergarten_is_heard_and_decided_on_screen_and_reaches_the_bureau(
     people: Neighbourhood, sit_down: SitDown, tmp_path: Path
 ) -> None:
-    topic = people.raised()
-    people.heard(topic)
-    page = sit_down(COMMITTEE, f"/desk/decisions#topic-{topic.rpartition('/')[2]}")
+    page = sit_down(COMMITTEE, "/desk/decisions")
+    begin(page, "在锅炉房旧址兴办幼儿园", "public_facility")
+    hearing = hear(people, page, tmp_path, window=sit_down(CLERK, "/desk/window"))
     expect(page.get_by_role("radio", name="居民会议或代表会议")).to_be_checked()
     page.get_by_role("button", name="下一步").click()
     page.get_by_label("第1项议程").fill("是否在锅炉房旧址兴办幼儿园？")
@@ -140,9 +157,4 @@ def test_an_assembly_is_held_on_screen_and_its_resolution_reaches_the_bureau(
     order = people.order_of(work["case_id"])
     assert (order["department"], order["state"]) == ("JYJ", "offered")
 
-    page.goto(f"{people.district.base}/public{assembly}")
-    expect(page.locator("main")).to_contain_text(re.compile("应到\\s*6"))
-    expect(page.locator("main")).to_contain_text("赞成4人，占到会人数的80%，超过半数")
-    expect(page.locator("main")).to_contain_text("更正前：到会5人，赞成1人")
-    expect(page.locator("main")).to_contain_text("按姓名签到5人")
-    assert not any(each in page.content() for each in (*names, SAID))
+    read_the_public_pages(page, people.district.base, hearing, assembly, names)
