@@ -21,7 +21,7 @@ class Desk(StrEnum):
 
 
 class DeskCount(msgspec.Struct, frozen=True, kw_only=True):
-    """The number of cases, orders or tasks waiting at a desk, when the oldest arrived, and how many are overdue."""
+    """How many cases, orders or tasks wait at a desk, when the oldest arrived, and how many are overdue."""
 
     desk: Desk
     waiting: int

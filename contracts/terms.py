@@ -236,7 +236,10 @@ _LIFE_CYCLES: Mapping[str, tuple[_Words, _Words]] = {
         {
             "convene": ("召集", "Convene"),
             "reconvene": ("再次召集", "Convene again"),
+            "correct_entitled": ("更正应到人数", "Correct the number entitled"),
+            "sign_in": ("签到", "Sign in"),
             "record_attendance": ("登记到会人数", "Record the attendance"),
+            "write_minutes": ("会议记录", "Write the minutes"),
             "open": ("开会", "Open"),
             "adjourn": ("改期", "Adjourn"),
             "count_hands": ("举手表决", "Count hands"),
@@ -262,6 +265,7 @@ _LIFE_CYCLES: Mapping[str, tuple[_Words, _Words]] = {
             "convene": ("召集会议", "Convene"),
             "adopt": ("作出决议", "Adopt"),
             "decline": ("决定不再办理", "Decline"),
+            "close": ("闭会", "Close the meeting"),
         },
     ),
     "vote": (

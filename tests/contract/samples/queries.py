@@ -1,7 +1,10 @@
 """One fixed instance of every query, each with all of its arguments."""
 
+from datetime import date
+
 from contracts.dispatch import queries as dispatch
 from contracts.governance import queries as governance
+from contracts.governance.views.privacy import OwnHome
 from contracts.governance.views.rules import Counts
 from contracts.governance.views.votes import Audience
 from contracts.intake import queries as intake
@@ -237,7 +240,9 @@ QUERIES = (
     intake.ListOwnReports(cursor="WzFd"),
     governance.ListOwnVotes(),
     governance.ListVotesForCaller(cursor="abc", limit=5),
-    governance.ListOwnStatements(),
+    governance.ListOwnStatements(
+        homes=(OwnHome(household="c01-g03-b01-d1-h101", since=date(2020, 3, 1), until=None),)
+    ),
     imports.GetImportKey(),
     imports.GetImportSample(kind=ImportKind.UNITS),
     imports.GetImport(import_id=WORKER),

@@ -12,6 +12,7 @@ from services.governance.hearing.repository import Hearings, Registrations
 from services.governance.meeting import handlers as meeting
 from services.governance.meeting.repository import Items
 from services.governance.topic import handlers as topic
+from services.governance.topic.repository import Supports
 from tests.support.memory import MemoryService
 
 
@@ -21,6 +22,9 @@ def governance(tables: dict[type[Any], list[Any]]) -> MemoryService:
     def under_way(_: Any, topic_id: Any) -> bool:
         hearings = service.tables[Hearings].values()
         return any(each.topic_id == topic_id and each.state not in OVER for each in hearings)
+
+    def all_items(store: Any, *_: Any) -> list[Any]:
+        return [store.get(key) for key in service.tables[Items]]
 
     def of_hearing(store: Any, _: Any) -> tuple[Any, ...]:
         return tuple(store.get(key) for key in list(service.tables[Registrations]))
@@ -36,11 +40,12 @@ def governance(tables: dict[type[Any], list[Any]]) -> MemoryService:
             *assembly.COMMANDS,
         ),
         methods={
-            Items: {"waiting": lambda store: [store.get(key) for key in service.tables[Items]]},
+            Items: {"waiting": all_items, "of": all_items},
             SignIns: {"present_at": lambda *_: []},
             Hearings: {"under_way": under_way},
             Registrations: {"of": of_hearing},
-            WorkItems: {"of": lambda *_: []},
+            WorkItems: {"of": lambda *_: [], "of_all": lambda *_: []},
+            Supports: {"supporters": lambda *_: set()},
         },
     )
     for store, rows in tables.items():

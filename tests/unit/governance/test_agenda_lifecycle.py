@@ -28,12 +28,13 @@ FACTS_NOT_ALLOWED = [
 ]
 
 
-def test_an_item_waits_comes_on_an_agenda_and_is_decided_in_one_of_two_ways() -> None:
+def test_an_item_waits_comes_on_an_agenda_and_is_decided_or_waits_again() -> None:
     assert [(row.source, row.step, row.target) for row in TABLE] == [
         (None, "case.escalated", "waiting"),
         ("waiting", "convene", "on_agenda"),
         ("on_agenda", "adopt", "adopted"),
         ("on_agenda", "decline", "declined"),
+        ("on_agenda", "close", "waiting"),
     ]
 
 

@@ -5,6 +5,7 @@ from typing import Any
 import pytest
 
 from chassis.principal import Principal
+from contracts.governance.commands.conference import CloseMeeting
 from services.governance.meeting.handlers import case_escalated
 from services.governance.meeting.lifecycle import AGENDA, TABLE, Step
 from services.governance.meeting.repository import Items, Meetings
@@ -31,6 +32,7 @@ def test_the_table_says_who_takes_a_step(row: Any, monkeypatch: pytest.MonkeyPat
         Step.CONVENE: convening(meeting_id=an_id("another")),
         Step.ADOPT: adopting(an_item()),
         Step.DECLINE: declining(an_item()),
+        Step.CLOSE: CloseMeeting(command_id=an_id("close"), meeting_id=a_meeting().id),
     }
 
     def attempt(principal: Principal) -> None:

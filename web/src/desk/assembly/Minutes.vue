@@ -12,7 +12,7 @@ import { t } from './words'
 /** 会议记录: what was said. Attendance and results are added on paper by themselves. */
 const props = defineProps<{ assemblyId: string; versions: AssemblyMinutes[]; refresh: () => Promise<unknown> }>()
 const id = useId()
-const { fields, clear } = draft(`assembly minutes ${props.assemblyId}`, { text: '' }, [])
+const { fields, clear } = draft(`assembly-minutes ${props.assemblyId}`, { text: '' }, [])
 const latest = computed(() => props.versions[props.versions.length - 1])
 const isEditing = ref(false)
 const sending = attempt()

@@ -84,7 +84,7 @@ const page = computed(() => `/public/assemblies/${props.assembly.assembly_id}`)
           <p><strong>{{ t.numbered(at + 1, each.question) }}</strong></p>
           <p v-for="(line, place) in outcome(assembly, each)" :key="place">{{ line }}</p>
         </template>
-        <p>{{ isIn('certified') ? t.isCertified : t.objectUntil(when(assembly.certifiable_from!)) }}</p>
+        <p>{{ assembly.state === 'certified' ? t.isCertified : t.objectUntil(when(assembly.certifiable_from!)) }}</p>
         <QrCode :to="page" />
       </section>
     </PrintOut>

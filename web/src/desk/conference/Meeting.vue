@@ -77,7 +77,7 @@ function finish() {
       <h3>{{ t.notes }}</h3>
       <ul>
         <li v-for="(each, index) in meeting.notes" :key="index">
-          <span class="soft">{{ moment(each.at) }} · {{ each.community ? `${nameOfCode(each.community)} ${each.attends ? t.attends : t.absent}` : t.corrected(each.earlier!) }}</span>
+          <span class="soft">{{ moment(each.at) }} · {{ each.community ? t.replied(nameOfCode(each.community), !!each.attends) : t.corrected(each.earlier!) }}</span>
           <span class="text">{{ each.text }}</span>
         </li>
       </ul>
