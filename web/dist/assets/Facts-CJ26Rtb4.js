@@ -1,1 +1,0 @@
-import{Wn as e,Xn as t,cr as n,er as r,kr as i,n as a,qn as o,ur as s}from"./index-JiYnn16-.js";var c=a(r({__name:`Facts`,props:{items:{}},setup(r){return(a,c)=>(n(),t(`dl`,null,[(n(!0),t(e,null,s(r.items.filter(e=>e[1]),([e,r])=>(n(),t(`div`,{key:e},[o(`dt`,null,i(e),1),o(`dd`,null,i(r),1)]))),128))]))}}),[[`__scopeId`,`data-v-ef15c4ad`]]);export{c as t};

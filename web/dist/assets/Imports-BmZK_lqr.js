@@ -1,1 +1,0 @@
-import{Er as e,Jn as t,Qn as n,_r as r,cr as i,er as a,n as o}from"./index-JiYnn16-.js";import{t as s}from"./Frame-D-oQ0Bj9.js";import{r as c,t as l}from"./Import-DqIe4lnf.js";var u=o(a({__name:`Imports`,setup(a){return(a,o)=>(i(),t(s,{title:e(c).title},{default:r(()=>[n(l,{class:`import`})]),_:1},8,[`title`]))}}),[[`__scopeId`,`data-v-a665fa9e`]]);export{u as default};

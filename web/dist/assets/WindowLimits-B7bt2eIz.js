@@ -1,1 +1,0 @@
-import{Er as e,Xn as t,cr as n,er as r,kr as i,rn as a}from"./index-JiYnn16-.js";import{t as o}from"./words-DT3QsV2e.js";var s={class:`soft`},c=r({__name:`WindowLimits`,setup(r){let c=a(()=>`/sessions/code-delivery`);return(r,a)=>{var l;return n(),t(`p`,s,i((l=e(c).answer.value)!=null&&l.by_phone?e(o).limits:e(o).limitsWithoutCodes),1)}}});export{c as default};

@@ -1,1 +1,0 @@
-import{wr as e}from"./index-JiYnn16-.js";var t=e(!navigator.onLine);for(let e of[`online`,`offline`])addEventListener(e,()=>t.value=!navigator.onLine);export{t};

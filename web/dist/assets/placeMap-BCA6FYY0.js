@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/PlaceMap-BOm18apG.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index-JiYnn16-.js","assets/index-B-Uddt3n.css","assets/source-BpOc1EvH.js","assets/source-ltrEmLwk.css","assets/shapes-J2UzirAO.js","assets/PlaceMap-D5HHPIeG.css"])))=>i.map(i=>d[i]);
-import{$n as e,Fn as t,Pn as n}from"./index-JiYnn16-.js";var r=e({loader:()=>t(()=>import(`./PlaceMap-BOm18apG.js`),__vite__mapDeps([0,1,2,3,4,5,6,7])),errorComponent:()=>n.noMapNow});export{r as t};

@@ -1,1 +1,0 @@
-var e=`CN-2026.assembly`,t=`CN-2026.residents`,n=({m:e,n:t})=>e??t??0,r=(e,t)=>e===`CN-2026.assembly`?Math.ceil(2*n(t)/3):Math.floor(n(t)/2)+1,i=(e,t)=>5*e>=4*t,a=(e,t)=>t?Math.floor(1e3*e/t)/10:0;export{a,i,t as n,r as o,n as r,e as t};

@@ -1,1 +1,0 @@
-import{Jt as e,ht as t,xn as n,yn as r}from"./index-JiYnn16-.js";function i(i){let a=t({concurrent:!0});async function o(t,o){let s;return await a.run(()=>n(t,{body:o,key:e()}),e=>s=e instanceof r?e.code:`unreachable`),i(),s}return{act:o,sending:a}}export{i as t};
