@@ -206,9 +206,17 @@ def report(page: Page, text: str, *photos: Path) -> None:
     page.get_by_role("heading", name="我的上报").wait_for()
 
 
+def open_form(page: Page) -> None:
+    """Go to the form for a report: a grid worker's first page, and one tap from a resident's."""
+    first = page.locator("nav a").first
+    first.click()
+    if first.inner_text().strip() in {"社区", "Home"}:
+        page.locator("main a.main[href='/report']").click()
+
+
 def write(page: Page, text: str, *photos: Path) -> None:
     """Fill in the form for a report."""
-    page.locator("nav a").first.click()
+    open_form(page)
     if photos:
         add_photos(page, *photos)
     page.fill("#text", text)

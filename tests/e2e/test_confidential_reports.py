@@ -26,7 +26,7 @@ def write_version(desk: Page) -> None:
 def test_an_anonymous_report_reaches_its_department_in_the_dispatchers_words(
     district: District, phone: Handset, sit_down: SitDown
 ) -> None:
-    page = phone.sign_in("resident")
+    page = phone.sign_in("resident", "/report")
     write(page, f"我是{NAME}，门口的路灯不亮。", district.photo)
     page.get_by_label("匿名").check()
     has_no_barriers(page)

@@ -20,7 +20,7 @@ def test_who_reports_a_danger_is_told_whom_to_call_and_is_read_first(
     district: District, phone: Handset
 ) -> None:
     district.person("resident").post("/cases", a_report(text=CALM, category=None))
-    page = phone.sign_in("resident")
+    page = phone.sign_in("resident", "/report")
     write(page, TEXT)
     page.get_by_text("有人有生命危险").check()
     assert page.get_by_role("link", name="120").get_attribute("href") == "tel:120"

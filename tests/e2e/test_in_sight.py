@@ -38,7 +38,7 @@ def test_a_waiting_question_is_read_aloud(trail: Trail, district: District, brow
 
 
 def test_the_emergency_numbers_open_where_they_can_be_tapped(phone: Handset) -> None:
-    page = phone.sign_in(RESIDENT)
+    page = phone.sign_in(RESIDENT, "/report")
     tick = page.get_by_label("有人有生命危险")
     tick.evaluate("element => element.scrollIntoView({ block: 'end' })")
     tick.check()
@@ -49,7 +49,7 @@ def test_the_emergency_numbers_open_where_they_can_be_tapped(phone: Handset) -> 
 
 def test_whoever_sent_a_danger_without_a_place_is_asked_where_it_is(trail: Trail, phone: Handset) -> None:
     word = a_word()
-    page = phone.sign_in(RESIDENT)
+    page = phone.sign_in(RESIDENT, "/report")
     report(page, f"楼道里有很浓的煤气味 {word}")
     page.get_by_role("link", name=word).wait_for()
     where = page.get_by_label("具体在哪里")

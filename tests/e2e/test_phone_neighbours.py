@@ -19,7 +19,7 @@ def test_a_resident_joins_what_a_neighbour_has_reported(district: District, phon
     sent = a_report(category="0102", text=text, point=POINT, evidence=[worker.photo()])
     case_id = worker.post("/cases", sent).json()["case_id"]
     worker.case_when(case_id, "classified")
-    page = phone.sign_in("resident")
+    page = phone.sign_in("resident", "/report")
     page.fill("#text", "健身广场到处是小广告。")
     neighbours = page.get_by_role("listitem").filter(has_text="乱张贴小广告")
     neighbours.wait_for()
@@ -30,7 +30,7 @@ def test_a_resident_joins_what_a_neighbour_has_reported(district: District, phon
         lambda: worker.get(f"/cases/{case_id}/supporters").json(), lambda found: found["number"]
     )
     assert counted["number"] == 1
-    page = phone.open()
+    page = phone.open("/report")
     page.get_by_role("heading", name="看到了什么").wait_for()
     expect(page.locator("#text")).to_have_value("健身广场到处是小广告。")
     page.get_by_role("button", name="清空").click()

@@ -13,7 +13,7 @@ from fault.proxy import proxied
 from ops.servers.servers import Servers
 from tests.e2e.conftest import District
 from tests.e2e.district import WORKER, a_report, a_word, eventually
-from tests.e2e.phone import PLACE, Handset, KillablePhone, add_photos, found, handset, report, write
+from tests.e2e.phone import PLACE, Handset, KillablePhone, add_photos, found, handset, open_form, report, write
 from tests.support.videos import a_video
 
 pytestmark = pytest.mark.slow
@@ -391,6 +391,7 @@ def test_two_people_on_one_phone_send_each_their_own(district: District, worker:
     second.goto(worker.base)
     second.get_by_role("button", name="登录").click()
     worker.enter(second, "resident")
+    open_form(second)
     assert second.input_value("#text") == ""
     with first.expect_response(lambda answer: answer.url.endswith("/media")) as refused:
         first.evaluate("dispatchEvent(new Event('online'))")

@@ -13,7 +13,7 @@ pytestmark = pytest.mark.slow
 
 def test_a_chosen_household_beats_the_position_that_was_shown(district: District, phone: Handset) -> None:
     text = f"{a_word()}楼上漏水，厨房的顶都湿了。"
-    page = phone.sign_in("resident")
+    page = phone.sign_in("resident", "/report")
     write(page, text)
     page.get_by_text("手机定位：").wait_for()
     page.get_by_role("button", name="选择楼栋").click()

@@ -33,7 +33,7 @@ def send(page: Page) -> None:
     page.locator("form button.main").click()
 
 
-@pytest.mark.parametrize(("login", "address"), [("resident", "/"), (WORKER, "/diary/new")])
+@pytest.mark.parametrize(("login", "address"), [("resident", "/report"), (WORKER, "/diary/new")])
 def test_the_sticky_button_hides_no_error_in_elder_mode(phone: Handset, login: str, address: str) -> None:
     phone.context.add_init_script("localStorage.elder = '1'")
     page = phone.sign_in(login, address)
@@ -49,7 +49,7 @@ def test_a_photo_with_a_category_is_sent_without_words_and_listed_by_its_categor
 ) -> None:
     photo = tmp_path / "lamp.jpg"
     photo.write_bytes(a_photo())
-    page = phone.sign_in("resident")
+    page = phone.sign_in("resident", "/report")
     add_photos(page, photo)
     send(page)
     expect(page.locator("form").get_by_role("alert")).to_have_text("请写几个字，或拍照并选择类别。")
@@ -63,7 +63,7 @@ def test_a_photo_with_a_category_is_sent_without_words_and_listed_by_its_categor
 
 
 def test_a_danger_is_sent_without_words(phone: Handset) -> None:
-    page = phone.sign_in("resident")
+    page = phone.sign_in("resident", "/report")
     page.get_by_label("有人有生命危险").check()
     with page.expect_response(lambda answer: answer.url.endswith("/api/v1/cases")) as sent:
         send(page)

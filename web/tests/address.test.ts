@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { isAddress } from '../src/place/address'
+import { isAddress, isBuilding } from '../src/place/address'
 
 const HOMES = ['四矿小区2号楼3单元301', '四矿小区12号楼3单元301', '四矿小区3号楼2单元301', '四矿小区2号楼3单元302']
 
@@ -41,3 +41,11 @@ test('a numeral in the name of an estate is no number of a building', () => {
   expect(isAddress('四矿一区2号楼3单元301', '4-301')).toBe(false)
   expect(isAddress('四矿一区2号楼3单元301', '1-301')).toBe(false)
 })
+
+test.each(['一号楼', '四矿1号', '1-1-102', '1 2 301', '四矿1栋2单元', '1号楼2单元301室'])(
+  '%s finds one building',
+  typed => {
+    const buildings = ['四矿小区1号楼', '四矿小区2号楼', '四矿小区11号楼', '四矿第一网格']
+    expect(buildings.filter(name => isBuilding(name, typed))).toEqual([buildings[0]])
+  },
+)

@@ -1,7 +1,7 @@
 import { beforeEach, expect, test, vi } from 'vitest'
 import type { Account, PlaceView } from '../src/api/types'
 import { whereAmI } from '../src/phone/place'
-import { fieldsOf, nowhere, type Place } from '../src/place/place'
+import { fieldsOf, nearFirst, nowhere, type Place } from '../src/place/place'
 import { account, places } from '../src/shell/session'
 
 const at = (metresNorth: number) => ({ longitude_deg: 113.57, latitude_deg: 37.87 + metresNorth / 111_320 })
@@ -52,4 +52,13 @@ test('a worker of several grids who chooses none leaves it to the system', () =>
   expect(sent({})).toEqual({ grid: 'g1' })
   account.value = { ...account.value, further_grids: ['g2'] }
   expect(sent({})).toEqual({})
+})
+
+test('the buildings beside the phone come first, then those of the home', () => {
+  const building = (code: string, parent: string, north: number) => ({ code, tier: 'building', parent, ...at(north) })
+  const all = [building('far', 'g9', 3000), building('same community', 'g2', 900), building('own', 'g1', 0)]
+  const among = [...all, building('beside', 'g9', 2060), building('here', 'g9', 2010)] as PlaceView[]
+  places.value = [...places.value, ...among]
+  const order = nearFirst(among, at(2000), 'g1').map(({ code }) => code)
+  expect(order).toEqual(['here', 'beside', 'own', 'same community', 'far'])
 })

@@ -233,7 +233,7 @@ function formOf(form: Form, key: string): Form {
   )
   // A correction has a draft of its own: the form may hold the next report or entry by then.
   const name = form.name.endsWith(key) ? form.name : `${form.name} ${key}`
-  return { ...form, shots, name, address: form.address === '/' ? `/reports/${key}` : form.address }
+  return { ...form, shots, name, address: ['/', '/report'].includes(form.address) ? `/reports/${key}` : form.address }
 }
 
 const laterOf = (first: Entry, shot: Shot): Entry => ({

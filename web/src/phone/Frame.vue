@@ -19,6 +19,7 @@ const place = computed(() => {
   return nameOf(places.value.find(each => each.code === code)) || account.value?.display_name
 })
 const ICONS = {
+  home: 'M4 11l8-7 8 7v9h-5v-6H9v6H4Z',
   report: 'M12 5v14M5 12h14',
   cases: 'M4 6h16v12H4ZM4 11h16M9 11v7',
   today: 'M5 5h14v15H5ZM5 10h14M9 3v4M15 3v4',
@@ -38,7 +39,7 @@ function tabsOf(): (keyof typeof ICONS)[] {
   if (may('grid_worker')) return ['report', 'today', 'records', 'messages', 'me']
   if (may('clerk') || may('committee')) return ['cases', 'orders', 'messages', 'me']
   if (account.value?.by_window_code) return ['report', 'records', 'me']
-  return may('resident') ? ['report', 'decide', 'records', 'messages', 'me'] : ['cases', 'messages', 'me']
+  return may('resident') ? ['home', 'decide', 'records', 'messages', 'me'] : ['cases', 'messages', 'me']
 }
 </script>
 

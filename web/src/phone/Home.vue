@@ -1,9 +1,10 @@
 <script setup lang="ts">
 import { defineAsyncComponent } from 'vue'
 import { account, may } from '../shell/session'
-import Report from './Report.vue'
+import MyCommunity from './home/MyCommunity.vue'
 
-// Most who open the first page come to report.
+// Most who open the first page are residents.
+const Report = defineAsyncComponent(() => import('./Report.vue'))
 const Orders = defineAsyncComponent(() => import('./Orders.vue'))
 const Cases = defineAsyncComponent(() => import('./Cases.vue'))
 const FindCalls = defineAsyncComponent(() => import('../desk/calls/FindCalls.vue'))
@@ -11,7 +12,8 @@ const FindCalls = defineAsyncComponent(() => import('../desk/calls/FindCalls.vue
 
 <template>
   <Orders v-if="may('department')" />
-  <Report v-else-if="may('resident') || may('grid_worker')" />
+  <Report v-else-if="may('grid_worker') || account?.by_window_code" />
+  <MyCommunity v-else-if="may('resident')" />
   <FindCalls v-else-if="account?.roles.join() === 'hotline'" />
   <Cases v-else />
 </template>

@@ -15,6 +15,7 @@ import Finder from '../ui/Finder.vue'
 import { usePageClass } from '../ui/pageClass'
 import Photos from '../ui/Photos.vue'
 import Sheet from '../ui/Sheet.vue'
+import { likelyCategories } from '../words/likely'
 import { caseTitle } from '../words/title'
 import { nameOf, words } from '../words/words'
 import Frame from './Frame.vue'
@@ -22,11 +23,7 @@ import Frame from './Frame.vue'
 const OFFERED = 3
 const VISIBLE_KINDS = ['E', 'C']
 
-/** What a resident can vote on now; fetched after the form. */
-const Waiting = defineAsyncComponent(() => import('./decide/Waiting.vue'))
-const Announced = defineAsyncComponent(() => import('./Announced.vue'))
 const Nearby = defineAsyncComponent(() => import('./Nearby.vue'))
-const Watches = defineAsyncComponent(() => import('./care/Watches.vue'))
 
 interface Fields extends Place {
   text: string
@@ -66,10 +63,11 @@ const kinds = computed(() => categories.value.filter(kind => kind.parent && isOf
 const chosen = computed(() => kinds.value.find(({ code }) => code === fields.value.category))
 /** What was chosen without a network may have been closed since; without a category the centre finds one. */
 const isClosed = computed(() => !!fields.value.category && kinds.value.length > 0 && !chosen.value)
-/** The categories of one's own last reports come first. */
+const likely = (text: string) => likelyCategories(text, kinds.value)
+/** What fits the text comes first, then the categories of one's own last reports. */
 const offered = computed(() => {
   const used = entries.value.map(({ body }) => body.category)
-  const known = [chosen.value?.code, ...used, ...kinds.value.map(({ code }) => code)]
+  const known = [chosen.value?.code, ...likely(fields.value.text), ...used, ...kinds.value.map(({ code }) => code)]
   return [...new Set(known)].flatMap(code => kinds.value.filter(kind => kind.code === code)).slice(0, OFFERED)
 })
 const place = computed({ get: (): Place => fields.value, set: chosen => void Object.assign(fields.value, chosen) })
@@ -169,9 +167,6 @@ usePageClass('has-sticky-buttons')
 
 <template>
   <Frame>
-    <Announced v-if="!id && may('resident')" />
-    <Watches v-if="!id && may('resident')" />
-    <Waiting v-if="!id && may('resident')" />
     <form novalidate @submit.prevent="submit">
       <h1>{{ words.whatIsIt }}</h1>
       <div v-if="fields.joined && !id" class="card" role="status">
@@ -234,8 +229,7 @@ usePageClass('has-sticky-buttons')
 
       <div class="last"><button class="button main" :disabled="unready > 0">{{ words.report }}</button></div>
     </form>
-    <p v-if="!id && may('resident')" class="choice"><a class="button plain" href="/near">{{ words.whatIsNear }}</a><a class="button plain" href="/volunteers">{{ words.volunteers }}</a></p>
-    <Sheet v-model="isChoosing" :title="words.category"><Finder :items="items" :label="words.search" @chosen="choose" /></Sheet>
+    <Sheet v-model="isChoosing" :title="words.category"><Finder :items="items" :label="words.search" :hint="words.categoryHow" :likely="likely" @chosen="choose" /></Sheet>
   </Frame>
 </template>
 

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref } from 'vue'
 import { ReportCaseLimits } from '../api/lengths'
-import Finder from '../ui/Finder.vue'
 import Sheet from '../ui/Sheet.vue'
 import { nameOf, words } from '../words/words'
+import PlaceFinder from './PlaceFinder.vue'
 import { fits, offeredPlaces, placeOf, type Home, type Place } from './place'
 
 /**
@@ -15,13 +15,6 @@ const place = defineModel<Place>({ required: true })
 const MarkPlace = defineAsyncComponent(() => import('./MarkPlace.vue'))
 const Households = defineAsyncComponent(() => import('./Households.vue'))
 
-// Other spellings are understood once their rules have arrived, which the first load does not wait for.
-const way = ref<{ finds: (name: string, typed: string) => boolean }>()
-void import('./address').then(
-  rules => (way.value = rules.byAddress),
-  () => {},
-)
-
 const choosing = ref<'building' | 'household' | 'point' | null>(null)
 const titles = computed(() => ({
   building: words.chooseBuilding,
@@ -30,9 +23,6 @@ const titles = computed(() => ({
 }))
 const chosen = computed(() => placeOf(place.value.grid))
 const isMarked = computed(() => !!place.value.point && !place.value.locatedAt)
-const items = computed(() =>
-  offeredPlaces().map(each => ({ key: each.code, name: nameOf(each), hint: nameOf(placeOf(each.parent)) })),
-)
 const address = computed({ get: () => place.value.address, set: typed => change({ address: typed }) })
 
 function change(changes: Partial<Place>) {
@@ -68,7 +58,7 @@ const chooseHome = (home: Home | null) => change({ home })
     <Sheet :model-value="!!choosing" :title="titles[choosing ?? 'building']" @update:model-value="choosing = null">
       <MarkPlace v-if="choosing === 'point'" :place="place" @marked="change" />
       <Households v-else-if="choosing === 'household'" :building="chosen!.code" @chosen="chooseHome" />
-      <Finder v-else :items="items" :label="words.search" :way="way" @chosen="choose" />
+      <PlaceFinder v-else :among="offeredPlaces()" :here="place.point" @chosen="choose" />
     </Sheet>
   </div>
 </template>

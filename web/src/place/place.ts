@@ -82,6 +82,21 @@ export function offeredPlaces(): PlaceView[] {
   return [...offered.filter(({ tier, parent }) => tier === 'building' && codes.has(parent ?? '')), ...grids]
 }
 
+/** Return places in the order of a finder: those beside a position, then the home's, its grid's and its community's. */
+export function nearFirst(among: PlaceView[], here: Point | null, home: string): PlaceView[] {
+  const parents = new Map(places.value.map(({ code, parent }) => [code, parent]))
+  const lineOf = (code?: string | null): string[] => (code ? [code, ...lineOf(parents.get(code))] : [])
+  const own = lineOf(home)
+  const rankOf = (each: PlaceView): number => {
+    const metres = here && each.tier === 'building' ? metresTo(here, each) : Infinity
+    if (metres <= BESIDE_M) return metres - BESIDE_M - 1
+    const shared = own.findIndex(code => lineOf(each.code).includes(code))
+    return shared < 0 ? own.length : shared
+  }
+  const ranks = new Map(among.map(each => [each, rankOf(each)]))
+  return [...among].sort((one, other) => ranks.get(one)! - ranks.get(other)!)
+}
+
 /** Return the position that counts: what was chosen beats where the phone is. */
 export function pointOf({ grid, point, locatedAt }: Place): Point | null {
   const chosen = placeOf(grid)

@@ -5,6 +5,7 @@ type Page = () => Promise<{ default: Component }>
 /** The addresses of the phone; `:id` stands for one thing's id. A page's code is fetched when it is first opened. */
 const PHONE: Record<string, Page> = {
   '/': () => import('../phone/Home.vue'),
+  '/report': () => import('../phone/Report.vue'),
   '/reports/:id': () => import('../phone/Report.vue'),
   '/records': () => import('../phone/Records.vue'),
   '/cases': () => import('../phone/Cases.vue'),

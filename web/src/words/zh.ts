@@ -66,6 +66,8 @@ export const zh = {
     string
   >,
 
+  home: '我的社区',
+
   // Reporting
   report: '上报',
   whatIsIt: '看到了什么？',
@@ -78,7 +80,9 @@ export const zh = {
   unsure: '说不准，由中心分类',
   categoryClosed: '原来的类别已停用，请另选一个；说不准可以不选。',
   search: '搜索',
-  searchHow: '名称或拼音首字母，如ldbl',
+  searchHow: '名称或拼音首字母',
+  categoryHow: '如：暖气、下水道、灯不亮',
+  buildingHow: '小区名或楼号，如：3号楼',
   nothingFound: '没有找到，请换个说法。',
   inWords: '说明',
   inWordsHow: '哪里、什么情况、多久了',
@@ -146,7 +150,7 @@ export const zh = {
   supporters: (n: number): string => `${n}人反映`,
 
   // Shorter than the pages' titles: five of them stand side by side
-  tabs: { records: '记录' } as Record<string, string>,
+  tabs: { home: '社区', records: '记录' } as Record<string, string>,
 
   // What one has reported
   records: '我的上报',

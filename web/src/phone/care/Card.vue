@@ -20,7 +20,7 @@ const card = reading.answer
       <div v-if="card" class="stack">
         <h1>{{ inWords(card.doorway) }}</h1>
         <div class="card"><div><p class="soft">{{ t.yourWorker }}</p><h2>{{ card.workers.join(' · ') || t.centre }}</h2></div></div>
-        <button type="button" class="button main" @click="goWith('/', { grid: card.building, address: card.doorway.zh })">{{ t.reportHere }}</button>
+        <button type="button" class="button main" @click="goWith('/report', { grid: card.building, address: card.doorway.zh })">{{ t.reportHere }}</button>
         <a class="button" href="/near">{{ t.near }}</a>
       </div>
     </Listing>

@@ -47,7 +47,7 @@ const shown = computed(() =>
             </div>
             <div v-if="each.provider" class="wrap">
               <a class="button" :href="`tel:${each.provider.phone}`">{{ each.provider.phone }}</a>
-              <button type="button" class="button plain" @click="goWith('/', { category: HOUSEHOLD_SERVICES, text: t.complaint(each.name) })">{{ t.complain }}</button>
+              <button type="button" class="button plain" @click="goWith('/report', { category: HOUSEHOLD_SERVICES, text: t.complaint(each.name) })">{{ t.complain }}</button>
             </div>
           </li>
         </ul>

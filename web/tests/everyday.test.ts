@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest'
+import table from '../../services/registry/data/categories.csv?raw'
+import { likely } from '../src/words/everyday'
+
+const CATEGORIES = table
+  .split('\n')
+  .map(line => line.split(','))
+  .filter(([code]) => /^\d{4}$/.test(code!))
+  .map(([code, , zh, en]) => ({ code: code!, name_zh: zh!, name_en: en! }))
+
+test.each([
+  ['暖气', '0303'],
+  ['下水道', '0205'],
+  ['灯不亮', '0202'],
+  ['垃圾', '0101'],
+  ['狗', '0503'],
+  ['停水', '0204'],
+  ['老鼠', '0905'],
+  ['马桶', '0302'],
+  ['违建', '0104'],
+  ['3号楼门口的灯两晚不亮了，老人摸黑走', '0202'],
+  ['家里暖气一点都不热', '0303'],
+  ['楼下的下水道又堵了', '0205'],
+  ['The street lamp is dark', '0202'],
+])('%s suggests %s first', (text, code) => expect(likely(text, CATEGORIES)[0]).toBe(code))
+
+test.each(['', ' ', '你好', '(.*'])('"%s" suggests nothing', text => expect(likely(text, CATEGORIES)).toEqual([]))
+
+test("a district's own category is found by its name, and a closed one is not", () => {
+  const own = { code: '9901', name_zh: '充电桩故障', name_en: 'charging point' }
+  expect(likely('充电桩坏了', [own])).toEqual(['9901'])
+  expect(likely('暖气', [own])).toEqual([])
+})
