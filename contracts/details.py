@@ -318,9 +318,9 @@ SENTENCES = {
     "the picture took too long to process; try again": "照片处理时间过长，请稍后再试",
     "the video cannot be read; record it again or choose another": "视频打不开，请重新拍摄或另选一个",
     "the video has no picture; record it again": "视频没有画面，请重新拍摄",
-    "the video has several pictures or sounds; record it with the phone's camera": (
-        "视频含有多路画面或声音，请用手机相机重新拍摄"
-    ),
+    "other recordings are being processed; try again": "正在处理其他录音，请稍后再试",
+    "the recording cannot be played; record it again or choose another": "录音无法播放，请重录或另选一个",
+    "the recording is longer than five minutes; shorten it": "录音超过5分钟，请剪短后上传",
     "the video is incomplete; send it again": "视频不完整，请重新上传",
     "outlines hold from today on": "边界导入后立即生效，请不要另选生效日期",
     "what exists can only change from today on": "已有的内容只能从今天起变更",

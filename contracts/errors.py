@@ -387,19 +387,21 @@ CODES: dict[str, Problem] = {
     "media_type_refused": Problem(
         415,
         "This file cannot be used. "
-        "Send a photo (JPEG, HEIC, PNG, WebP), a video (MP4, MOV, 3GP, WebM) or a PDF",
-        "不能使用这个文件，请上传照片（JPEG、HEIC、PNG、WebP）、视频（MP4、MOV、3GP、WebM）或PDF",
+        "Send a photo (JPEG, HEIC, PNG, WebP), a video (MP4, MOV, 3GP, WebM), a recording or a PDF",
+        "不能使用这个文件，请上传照片（JPEG、HEIC、PNG、WebP）、视频（MP4、MOV、3GP、WebM）、录音或PDF",
     ),
     "video_too_long": Problem(
         422, "The video is longer than two minutes; please shorten it", "视频超过两分钟，请剪短后上传"
     ),
     "resolution_too_high": Problem(
         422,
-        "The video has more than 1920 pixels on its longer side; record it at a lower setting",
-        "视频长边超过1920像素，请调低分辨率后重新拍摄",
+        "The video has more than 4096 pixels on its longer side; record it at a lower setting",
+        "视频长边超过4096像素，请调低分辨率后重新拍摄",
     ),
     "video_unavailable": Problem(
-        503, "Videos cannot be accepted here; please send photos instead", "本系统不能接收视频，请改传照片"
+        503,
+        "Videos and recordings cannot be accepted here; please send photos or words instead",
+        "本系统不能接收视频和录音，请改用照片或文字",
     ),
     # Conference.
     "already_resolved": Problem(409, "This has already been decided", "此事已有结论，不能重复办理"),

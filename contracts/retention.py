@@ -258,7 +258,7 @@ RETENTION = (
     Kept(
         database="gateway",
         table="uploads",
-        holds="photos and files that no report or other step names",
+        holds="photos, recordings and files that no report or other step names",
         why="a phone may send its report days after the photo",
         period=7 * _DAY,
     ),

@@ -78,6 +78,7 @@ class MediaKind(StrEnum):
     PHOTO = "photo"  # 照片
     VIDEO = "video"  # 视频
     DOCUMENT = "document"  # 文件
+    SOUND = "sound"  # 录音
 
 
 class Card(StrEnum):

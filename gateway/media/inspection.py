@@ -1,5 +1,6 @@
 """Detects the type of a file by its content. Names and declared types are ignored."""
 
+import re
 from pathlib import Path
 from typing import NamedTuple, Protocol
 
@@ -12,7 +13,12 @@ from gateway.settings import MIB
 
 log = structlog.get_logger()
 
-MAX_BYTES = {MediaKind.PHOTO: 30 * MIB, MediaKind.DOCUMENT: 20 * MIB, MediaKind.VIDEO: 100 * MIB}
+MAX_BYTES = {
+    MediaKind.PHOTO: 30 * MIB,
+    MediaKind.DOCUMENT: 20 * MIB,
+    MediaKind.VIDEO: 100 * MIB,
+    MediaKind.SOUND: 60 * MIB,
+}
 LARGEST_BYTES = max(MAX_BYTES.values())
 HEAD_BYTES = 4096
 
@@ -40,6 +46,16 @@ _MP4 = FileType(MediaKind.VIDEO, "video/mp4")
 _WEBM = FileType(MediaKind.VIDEO, "video/webm")
 
 _SIGNATURES = ((b"\xff\xd8\xff", JPEG), (b"\x89PNG\r\n\x1a\n", PNG), (b"%PDF-", _PDF))
+# A recording can also be in a video's container, which its first bytes do not tell.
+_SOUNDS = {
+    "audio/mp4": re.compile(rb".{4}ftypM4A ", re.DOTALL),
+    "audio/mpeg": re.compile(rb"ID3|\xff[\xe2\xe3\xf2\xf3\xfa\xfb]"),
+    "audio/aac": re.compile(rb"\xff[\xf0\xf1\xf8\xf9]"),
+    "audio/wav": re.compile(rb"RIFF.{4}WAVE", re.DOTALL),
+    "audio/ogg": re.compile(rb"OggS"),
+    "audio/amr": re.compile(rb"#!AMR"),
+    "audio/flac": re.compile(rb"fLaC"),
+}
 # Major brands of ISO 14496-12 that phones write for videos; audio (`M4A `) has others.
 _BRANDS = frozenset(
     b"isom,iso2,iso4,iso5,iso6,mp41,mp42,avc1,M4V ,qt  ,3gp4,3gp5,3gp6,3gp7,3gp8,3gp9,3gg6,3ge6".split(b",")
@@ -68,7 +84,9 @@ def by_signature(head: bytes) -> FileType | None:
     # The document type is in the first elements of the header. Matroska other than WebM is not supported.
     if head.startswith(_EBML) and b"webm" in head[:64]:
         return _WEBM
-    return None
+    return next(
+        (FileType(MediaKind.SOUND, mime) for mime, start in _SOUNDS.items() if start.match(head)), None
+    )
 
 
 def libmagic() -> MimeDetector | None:
@@ -109,7 +127,8 @@ class Inspector:
         if file_type is None:
             kind = kind_of(head)
             raise MediaTypeRefused(**({} if kind is None else {"kind": kind}))
-        if self._detect_mime is not None:
+        # libmagic cannot see past the cover of an MP3, and no byte of a recording is served as it came.
+        if self._detect_mime is not None and file_type.kind is not MediaKind.SOUND:
             agreed = _RELATIVES.get(file_type, frozenset({file_type.mime}))
             if self._detect_mime(head) not in agreed:
                 raise MediaTypeRefused

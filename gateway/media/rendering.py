@@ -13,7 +13,7 @@ from PIL import Image, ImageOps
 from chassis.refusal import Unavailable
 from contracts.vocabulary import MediaKind
 from gateway.http.refusals import MediaTypeRefused, PayloadTooLarge
-from gateway.media import confined
+from gateway.media import confined, sound
 from gateway.media.capture import Capture, of_photo, of_video
 from gateway.media.inspection import HEIC, JPEG, PNG, FileType
 from gateway.media.preview import preview_of, preview_of_file
@@ -85,13 +85,22 @@ class MediaRenderer:
     def __init__(self, videos: VideoRenderer) -> None:
         self._videos = videos
 
+    def settle_type(self, original: Path, file_type: FileType, *, folder: Path) -> FileType:
+        """Return the type of a whole file: a video without a picture is a recording. Raises: Unavailable."""
+        if file_type.kind is MediaKind.VIDEO and sound.is_sound_alone(original, file_type, folder=folder):
+            return file_type._replace(kind=MediaKind.SOUND)
+        return file_type
+
     def render(self, original: Path, file_type: FileType, *, folder: Path) -> Rendition:
         """Make the file to serve in `folder`, and return it. Documents are served unchanged.
 
-        Raises: MediaTypeRefused, PayloadTooLarge; for videos, the errors of `Videos.make`.
+        Raises: MediaTypeRefused, PayloadTooLarge; the errors of `Videos.make` and `sound.render`.
         """
         if file_type.kind is MediaKind.DOCUMENT:
             return Rendition(file=original, mime=file_type.mime)
+        if file_type.kind is MediaKind.SOUND:
+            made = sound.render(original, file_type, folder=folder)
+            return Rendition(file=made.file, mime=sound.MIME, duration=made.duration)
         if file_type.kind is MediaKind.VIDEO:
             return _video_rendition(self._videos.make(original, file_type, folder=folder))
         try:

@@ -16,6 +16,7 @@ _EXTENSIONS = {
     "video/mp4": "mp4",
     "video/3gpp": "3gp",
     "video/webm": "webm",
+    "audio/mp4": "m4a",
 }
 SHOWN_TYPES = tuple(_EXTENSIONS)
 # The file of an id never changes, so the client may cache it.

@@ -9,11 +9,9 @@ _SIGNATURES = (
     (b"PK\x03\x04", "archive"),
     (b"Rar!", "archive"),
     (b"7z\xbc\xaf\x27\x1c", "archive"),
-    (b"ID3", "sound"),
-    (b"#!AMR", "sound"),
 )
 # Major brands of ISO 14496-12.
-_BRANDS = {b"avif": "other_picture", b"avis": "other_picture", b"M4A ": "sound"}
+_BRANDS = {b"avif": "other_picture", b"avis": "other_picture"}
 # The first entry of Word's, Excel's and WPS's files.
 _OFFICE = b"[Content_Types].xml"
 

@@ -29,7 +29,7 @@ UNUSED_KEPT = period_of("gateway", "uploads")
 class Upload(msgspec.Struct, frozen=True, kw_only=True):
     """An uploaded file. `sha256` (hex) is that of the served file; paths are relative to the storage.
 
-    Width and height are in pixels. A video has a duration and a poster.
+    Width and height are in pixels. A video has a duration and a poster, a recording a duration.
     """
 
     media_id: UUID
@@ -159,8 +159,8 @@ class Uploads:
         return {media_id: preview for media_id, preview in (found | made).items() if preview}
 
     def _preview(self, upload: Upload) -> bytes:
-        """Generate the preview of a photo or a video. A document's preview is empty."""
-        if upload.kind == MediaKind.DOCUMENT:
+        """Generate the preview of a photo or a video. That of any other file is empty."""
+        if upload.kind not in (MediaKind.PHOTO, MediaKind.VIDEO):
             return b""
         return preview_of_file(self._storage.locate(upload.poster_path or upload.shown_path))
 
@@ -168,9 +168,10 @@ class Uploads:
         self, received: ReceivedFile, *, media_id: UUID, owner: str, declared: str | None
     ) -> Upload:
         file_type = self._inspector.inspect(received.path, size_bytes=received.size_bytes)
-        if declared not in (None, file_type.kind):
-            raise MediaTypeRefused(kind=file_type.kind)
         with self._storage.temporary_folder() as folder:
+            file_type = self._renderer.settle_type(received.path, file_type, folder=folder)
+            if declared not in (None, file_type.kind):
+                raise MediaTypeRefused(kind=file_type.kind)
             shown = self._renderer.render(received.path, file_type, folder=folder)
             upload = self._store_files(received, shown, media_id=media_id, owner=owner, kind=file_type.kind)
         kept = self._repository.add(upload, shown.capture, shown.preview)

@@ -45,7 +45,9 @@ _NO_CHROMIUM = (
     "Chromium, which the web client is tested with, is not installed: "
     "sudo apt-get install chromium fonts-noto-cjk"
 )
-_NO_FFMPEG = "ffmpeg, without which videos are refused, is not installed: sudo apt-get install ffmpeg"
+_NO_FFMPEG = (
+    "ffmpeg, without which videos and recordings are refused, is not installed: sudo apt-get install ffmpeg"
+)
 
 
 def missing(*, broker: bool, database: bool = False) -> dict[str, str]:

@@ -30,7 +30,7 @@ def _office() -> bytes:
         (b"\xd0\xcf\x11\xe0" + bytes(600), "您选的文件是Word、Excel或PPT文件", None),
         (_office(), "您选的文件是Word、Excel或PPT文件", "you chose a Word, Excel or PowerPoint file"),
         (b"PK\x03\x04" + bytes(100), "您选的文件是压缩包", None),
-        (b"\0\0\0\x1cftypM4A " + bytes(100), "您选的文件是录音", None),
+        (b"\0\0\0\x1cftypM4A " + bytes(100), "录音无法播放，请重录或另选一个", None),
         (b"\0\0\0\x1cftypavif" + bytes(100), "您选的文件是其他格式的图片", None),
         (
             a_photo()[:400],

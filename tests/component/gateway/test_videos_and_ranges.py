@@ -24,7 +24,7 @@ def test_what_phones_write_is_a_video_to_us_and_to_libmagic(brand: bytes) -> Non
     assert Inspector(libmagic()).identify(WEBM).mime == "video/webm"
 
 
-@pytest.mark.parametrize("brand", [b"avif", b"M4A ", b"crx ", b"\x00\x00\x00\x00", b"jp2 "])
+@pytest.mark.parametrize("brand", [b"avif", b"crx ", b"\x00\x00\x00\x00", b"jp2 "])
 def test_what_only_looks_like_a_video_is_none(brand: bytes) -> None:
     for detect in (libmagic(), None):
         with pytest.raises(MediaTypeRefused):

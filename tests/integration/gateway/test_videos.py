@@ -16,6 +16,7 @@ from PIL import Image
 from chassis.refusal import Refusal, Unavailable
 from contracts.vocabulary import MediaKind
 from gateway.http.refusals import MediaTypeRefused, ResolutionTooHigh, VideoTooLong
+from gateway.media import ffmpeg
 from gateway.media import video as videos
 from gateway.media.confined import ProgramFailedError, run
 from gateway.media.inspection import FileType, Inspector, libmagic
@@ -132,9 +133,24 @@ def test_a_picture_that_ends_before_its_sound_has_a_poster(tmp_path: Path) -> No
     assert made(both, tmp_path).poster.stat().st_size > 1000
 
 
-def of_many(folder: Path) -> Path:
-    """A video with two sounds."""
-    return a_video(folder, "two.mp4", more=("-map", "0", "-map", "1", "-map", "1"))
+@pytest.mark.parametrize("size", [(1080, 2400), (3840, 2160)], ids=["screen", "4K"])
+def test_a_large_frame_is_kept(tmp_path: Path, size: tuple[int, int]) -> None:
+    video = made(a_video(tmp_path, size=size, seconds=0.4, rate=5, sound=None), tmp_path)
+    assert (video.width, video.height) == size
+
+
+@pytest.mark.parametrize("spatial", [1, 2])
+def test_of_two_sounds_the_ordinary_one_is_kept(tmp_path: Path, spatial: int) -> None:
+    two = a_video(tmp_path, "two.mov", more=("-map", "0", "-map", "1", "-map", "1"))
+    tracks = two.read_bytes().split(b"stsd")
+    tracks[1 + spatial] = tracks[1 + spatial].replace(b"mp4a", b"apac").replace(b"esds", b"dapa")
+    two.write_bytes(b"stsd".join(tracks))
+    assert [each["codec_name"] for each in told(made(two, tmp_path).video)["streams"]] == ["h264", "aac"]
+
+
+def test_the_sound_of_a_doorbell_camera_is_converted(tmp_path: Path) -> None:
+    video = made(a_video(tmp_path, "door.mov", sound="pcm_alaw"), tmp_path)
+    assert [each["codec_name"] for each in told(video.video)["streams"]] == ["h264", "aac"]
 
 
 def cut(video: Path, share: float) -> Path:
@@ -165,7 +181,6 @@ BAD: dict[str, tuple[Any, type[Refusal]]] = {
         MediaTypeRefused,
     ),
     "no picture": (lambda folder: a_video(folder, "tone.mp4", picture=None), MediaTypeRefused),
-    "two sounds": (of_many, MediaTypeRefused),
     "another codec": (
         lambda folder: a_video(folder, "paper.mov", picture=("mjpeg",), sound="pcm_s16le"),
         MediaTypeRefused,
@@ -175,12 +190,12 @@ BAD: dict[str, tuple[Any, type[Refusal]]] = {
         VideoTooLong,
     ),
     "too long, it says it is not": (lying_about_its_length, VideoTooLong),
-    "4K": (
-        lambda folder: a_video(folder, size=(3840, 2160), seconds=0.4, rate=5, sound=None),
+    "too wide": (
+        lambda folder: a_video(folder, size=(4320, 240), seconds=0.4, rate=5, sound=None),
         ResolutionTooHigh,
     ),
-    "4K, standing": (
-        lambda folder: a_video(folder, size=(1080, 2048), seconds=0.4, rate=5, sound=None),
+    "too high": (
+        lambda folder: a_video(folder, size=(240, 4320), seconds=0.4, rate=5, sound=None),
         ResolutionTooHigh,
     ),
 }
@@ -222,6 +237,7 @@ def test_both_programs_are_told_to_read_files_alone_with_one_reader(
         return run(command, **options)
 
     monkeypatch.setattr(videos, "run", noting)
+    monkeypatch.setattr(ffmpeg, "run", noting)
     made(a_video(tmp_path), tmp_path)
     assert [command[0] for command in commands] == ["ffprobe", "ffmpeg", "ffprobe", "ffmpeg"]
     for command in commands:

@@ -122,7 +122,7 @@ def test_a_cell_starts_without_ffmpeg_and_says_what_that_means(
     machine.root, machine.installable = root, installable
     debian.install_missing(broker=True)
     (advice,) = debian.install_optional().values()
-    assert "videos are refused" in advice
+    assert "videos and recordings are refused" in advice
     finding = doctor._check_packages()
     assert (finding.verdict, finding.text) == (doctor.WARN, advice)
 

@@ -1,0 +1,18 @@
+"""Uploads can be sound recordings. The rows that are there met the narrower rule, so none is checked."""
+
+from alembic import op
+
+revision = "0016"
+down_revision = "0015"
+branch_labels = None
+depends_on = None
+
+_KINDS = "ALTER TABLE uploads DROP CONSTRAINT uploads_kind, ADD CONSTRAINT uploads_kind CHECK (kind IN "
+
+
+def upgrade() -> None:
+    op.execute(f"{_KINDS} ('photo', 'video', 'document', 'sound')) NOT VALID")
+
+
+def downgrade() -> None:
+    op.execute(f"{_KINDS} ('photo', 'video', 'document')) NOT VALID")
