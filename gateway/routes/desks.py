@@ -27,7 +27,7 @@ from gateway.schemas.derived import query_of
 routes = Routes("desks", "Work lists.")
 
 _PROBLEMS = ("malformed_cursor",)
-_FIXED = ("confidential", "to_redact", "state", "category", "lead", "mine", "archivable", "q")
+_FIXED = ("confidential", "to_redact", "unheard", "state", "category", "lead", "mine", "archivable", "q")
 # More than this would hold up whoever opens a desk.
 _COUNTS_TIMEOUT_S = 1.0
 

@@ -1,8 +1,10 @@
 """A flat in which private things were said: names, flats, numbers and photos that can be searched for."""
 
+import io
 import secrets
 import socket
 import time
+import wave
 from collections import defaultdict
 from contextlib import ExitStack, suppress
 from dataclasses import dataclass, field
@@ -26,6 +28,7 @@ CHANGES = f"{API}/changes"
 REPORT, ANSWER, MERGED = "report", "answer", "merged report"
 DIARY, ERRAND, HELP = "diary entry", "errand", "request for help"
 PHOTOS = {"report's photo": "#1b6f3a", "answer's photo": "#7a1fa2", "merged report's photo": "#0b57d0"}
+RECORDING = "report's recording"
 HELP_ADDRESS = "address of the request for help"
 
 # Kinds of objects that the scene does not make. Any other unknown parameter is tried with every planted id.
@@ -187,9 +190,22 @@ class Scene:
         self.ids["media_id"].append(person.upload(a_photo(PHOTOS[f"{of}'s photo"])).json()["media_id"])
         return self.ids["media_id"][-1:]
 
+    def _recording(self, person: Person) -> str:
+        """Upload a second of noise, and note the hash by which it is recognised."""
+        file = io.BytesIO()
+        with wave.open(file, "wb") as sound:
+            sound.setparams((1, 2, 8000, 0, "NONE", ""))
+            sound.writeframes(secrets.token_bytes(16_000))
+        stored = person.upload(file.getvalue(), "voice.wav").json()
+        self.recording_sha256 = stored["sha256"]
+        self.ids["media_id"].append(stored["media_id"])
+        return str(stored["media_id"])
+
     def _report(self, name: str, planted: str) -> str:
         person = self.readers[name].person
         words, photos = self.words[planted], self._photo(person, planted)
+        if planted == REPORT:
+            photos.append(self._recording(person))
         report = a_report(grid=GRID, category=None, text=words.text, address=words.flat, evidence=photos)
         case = posted(person, "/cases", report)
         self.ids["case_id"].append(case["case_id"])

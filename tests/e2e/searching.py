@@ -1,6 +1,7 @@
 """Reads every route of the gateway as one person, and notes where something planted is found."""
 
 import base64
+import hashlib
 import html
 import io
 import json
@@ -30,6 +31,7 @@ from tests.e2e.planting import (
     HOME,
     MERGED,
     PHOTOS,
+    RECORDING,
     REPORT,
     Scene,
     new_words,
@@ -179,6 +181,8 @@ class Search:
         if answer.headers.get("Content-Type", "").startswith("image/"):
             self._inspect_image(answer.content, where)
             return answer
+        if hashlib.sha256(answer.content).hexdigest() == self._scene.recording_sha256:
+            self.found[RECORDING].add(where)
         text = self._inspect_text(answer.content, where)
         for image in _INLINE_IMAGE.findall(text):
             self._inspect_image(base64.b64decode(image), where)

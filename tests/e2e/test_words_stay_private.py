@@ -19,6 +19,7 @@ from tests.e2e.planting import (
     HELP_ADDRESS,
     HOME,
     MERGED,
+    RECORDING,
     REPORT,
     Scene,
     posted,
@@ -28,7 +29,7 @@ from tests.e2e.searching import Search, reading_routes
 pytestmark = pytest.mark.slow
 
 OUTSIDERS = ("neighbour", "flatmate", "supporter", "volunteer", "public")
-OWN_CASE = {REPORT, ANSWER, "report's photo", "answer's photo"}
+OWN_CASE = {REPORT, ANSWER, RECORDING, "report's photo", "answer's photo"}
 MERGED_CASE = {MERGED, "merged report's photo"}
 EVERYTHING = {*OWN_CASE, *MERGED_CASE, DIARY, ERRAND, HELP, HELP_ADDRESS}
 

@@ -54,7 +54,10 @@ class ReportCase(CaseCommand):
     worked_out: ClassVar[tuple[str, ...]] = ("found_grid", "found_place")
     grid: Code | UnsetType | None = UNSET
     text: Annotated[
-        str, words(0, LONGEST_TEXT, more="; a danger needs none, nor does a photo or video with a category")
+        str,
+        words(
+            0, LONGEST_TEXT, more="; a danger needs none, nor does a recording, or a picture with a category"
+        ),
     ] = ""
     occurred_at: datetime
     channel: _PersonsChannel

@@ -22,6 +22,7 @@ from contracts.vocabulary import (
     Evidence,
     Kind,
     LawfulChannel,
+    MediaKind,
     Point,
     RefusalReason,
     Urgency,
@@ -158,6 +159,12 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
     def report_files(self) -> tuple[Document, ...]:
         """The files that belong to the report, not to a result or a check."""
         return tuple(each for each in self.documents if each.stage is Stage.REPORT)
+
+    @property
+    def unheard(self) -> bool:
+        """Whether the report has a recording, and no staff have added words to it yet."""
+        is_spoken = any(each.kind is MediaKind.SOUND for each in self.report_files)
+        return is_spoken and all(each.role == By.REPORTER for each in self.additions)
 
     @property
     def anonymous(self) -> bool:

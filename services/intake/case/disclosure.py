@@ -7,7 +7,7 @@ import msgspec
 
 from chassis.principal import Principal
 from contracts.intake.views.danger import DangerStatus
-from contracts.vocabulary import Urgency
+from contracts.vocabulary import MediaKind, Urgency
 from services.intake.case.authority import may_see_location, visibility_of
 from services.intake.case.case import Case, Stage
 from services.intake.case.masking import masked
@@ -108,7 +108,10 @@ def visible_copy(case: Case, disclosure: Disclosure) -> Case:
 
 
 def _redacted_copy(case: Case) -> Case:
-    """Return a copy of a case whose report text and files are those of the dispatcher's redaction."""
+    """Return a copy of a case whose report text and files are those of the dispatcher's redaction.
+
+    A voice tells who speaks, so the only recordings in it are those of a department's own result.
+    """
     redaction = case.redaction
     files = () if redaction is None else redaction.files
     return msgspec.structs.replace(
@@ -116,7 +119,10 @@ def _redacted_copy(case: Case) -> Case:
         text=NOT_REDACTED_YET if redaction is None else redaction.text,
         address=masked(case.address),
         documents=tuple(
-            each for each in case.documents if each.stage is not Stage.REPORT or each.media_id in files
+            each
+            for each in case.documents
+            if (each.stage is not Stage.REPORT or each.media_id in files)
+            and (each.kind is not MediaKind.SOUND or each.stage is Stage.RESULT)
         ),
     )
 

@@ -268,12 +268,13 @@ def text_or_evidence(facts: GuardInput) -> None:
 
 
 def matter_described(facts: GuardInput) -> None:
-    """The report has a text of 1 to 5,000 characters, a photo or video with a category, or a danger.
+    """The report has a text of 1 to 5,000 characters, a recording, a picture with a category, or a danger.
 
     Raises: TextTooShort, TextTooLong.
     """
     is_shown = facts.kind is not None and _has_photo_or_video(facts.evidence)
-    if facts.text or not (is_shown or facts.danger):
+    is_spoken = any(each.kind is MediaKind.SOUND for each in facts.evidence)
+    if facts.text or not (is_shown or is_spoken or facts.danger):
         check_length(facts.text, if_empty="write a few words, or add a photo and choose a category")
 
 

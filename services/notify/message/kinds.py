@@ -35,6 +35,7 @@ KINDS: dict[AnyTemplate, Kind] = {
     CommunityTemplate.WATCH_ABSENCE: Kind.MANDATORY,
     CommunityTemplate.WATCH_NEIGHBOUR_LEFT: Kind.MANDATORY,
     CommunityTemplate.WATCH_OVER: Kind.MANDATORY,
+    Template.TO_HEAR: Kind.MANDATORY,
     Template.ASKED: Kind.MANDATORY,
     Template.ASKED_BY_DEPARTMENT: Kind.MANDATORY,
     Template.NOT_ANSWERED: Kind.MANDATORY,

@@ -9,7 +9,7 @@ from contracts.dispatch import events as dispatch
 from contracts.dispatch.events import WorkOrderEvent
 from contracts.intake import events as intake
 from contracts.intake.events import CaseEvent
-from contracts.vocabulary import Card, Role
+from contracts.vocabulary import Card, MediaKind, Role
 from services.notify.reference.relations import Relation
 from services.notify.texts.templates import Template
 
@@ -64,6 +64,11 @@ def _is_not_confidential(event: NotifiedEvent) -> bool:
 def _needs_redaction(event: NotifiedEvent) -> bool:
     """Return whether a confidential case needs a redaction and is not awaiting triage anyway."""
     return _is_confidential(event) and getattr(event, "category", None) is not None
+
+
+def _is_spoken(event: NotifiedEvent) -> bool:
+    is_report = isinstance(event, intake.CaseReported)
+    return is_report and any(each.kind is MediaKind.SOUND for each in getattr(event, "evidence", ()))
 
 
 def _waits_for_triage(event: NotifiedEvent) -> bool:
@@ -132,6 +137,7 @@ RULES: dict[type[NotifiedEvent], tuple[Rule, ...]] = {
         Rule(To.REPORTER, Template.REPORTED),
         Rule(To.DISPATCHER, Template.DANGER, _is_danger),
         Rule(To.GRID_WORKER, Template.DANGER, _danger_in_force),
+        Rule(To.DISPATCHER, Template.TO_HEAR, _is_spoken),
         Rule(To.DISPATCHER, Template.TO_CLASSIFY, _came_without_category),
         Rule(To.DISPATCHER, Template.TO_REDACT, _needs_redaction),
     ),

@@ -12,6 +12,7 @@ class Template(StrEnum):
 
     REPORTED = "case.reported"
     TO_REDACT = "case.to_redact"
+    TO_HEAR = "case.to_hear"
     TO_CLASSIFY = "case.to_classify"
     REPORTED_DANGER = "case.reported_danger"
     DANGER = "case.danger"
@@ -93,6 +94,10 @@ class Text(NamedTuple):
 
 CATALOGUE: dict[Template, Text] = {
     Template.REPORTED: Text("您反映的问题{subject}已收到。", "We have received your report {subject}."),
+    Template.TO_HEAR: Text(
+        "案件{subject}是语音上报，可能有险情，请尽快收听。",
+        "Case {subject} has a recording, which may tell of a danger; please listen to it soon.",
+    ),
     Template.TO_REDACT: Text(
         "案件{subject}是保密件，请写转办稿。",
         "Case {subject} is confidential; please write the version for its department.",

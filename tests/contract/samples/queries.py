@@ -67,6 +67,7 @@ QUERIES = (
         handed_over=True,
         confidential=True,
         to_redact=True,
+        unheard=True,
         q="路灯",
         since=DAY,
         until=DAY,

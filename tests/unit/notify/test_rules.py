@@ -5,7 +5,7 @@ import pytest
 from contracts.dispatch import events as dispatch
 from contracts.intake import events as intake
 from contracts.intake.events import CaseEvent
-from contracts.vocabulary import Card, Role
+from contracts.vocabulary import Card, Evidence, MediaKind, Role
 from services.notify.message.message import notes
 from services.notify.message.rules import RULES, NotifiedEvent, To, relations, required_relations
 from services.notify.reference.relations import Relation
@@ -122,6 +122,11 @@ def test_an_event_tells_exactly_whom_it_concerns(
     kind: type[NotifiedEvent], expected: set[tuple[UUID, str]]
 ) -> None:
     assert whom(an_event(kind)) == expected
+
+
+def test_the_dispatcher_is_asked_to_listen_to_a_spoken_report() -> None:
+    voice = Evidence(media_id=UUID(int=1), sha256="ab" * 32, kind=MediaKind.SOUND)
+    assert (DISPATCHER, "case.to_hear") in whom(an_event(intake.CaseReported, evidence=(voice,)))
 
 
 def test_the_dispatcher_is_told_of_a_confidential_case_and_makes_its_return_visit() -> None:

@@ -47,6 +47,9 @@ _OF_STREET = "c.community = ANY(ARRAY(SELECT code FROM places WHERE street = %(s
 # As `Case.confidential` says it.
 IS_CONFIDENTIAL = f"(c.confidential_by IS NOT NULL OR c.category IS NOT DISTINCT FROM '{WRONGDOING}')"
 _TO_REDACT = f"{IS_CONFIDENTIAL} AND c.redaction IS NULL AND c.lead IS NOT NULL AND {_UNFINISHED}"
+# As `Case.unheard` says it.
+_UNHEARD = f"""{_UNFINISHED} AND c.documents @> '[{{"kind": "sound", "stage": "report"}}]'
+    AND NOT jsonb_path_exists(c.additions, '$[*] ? (@.role != "{By.REPORTER}")')"""
 # What the caller may read of a text or an address, as in `disclosure.py`: a match would give the rest away.
 _READABLE = """CASE
     WHEN w.keys && %(own_tags)s THEN w.{column}
@@ -143,6 +146,8 @@ def filter_condition(listing: Listing, behind: Cursor | None) -> str:
     terms += _confidentiality_conditions(listing.filters)
     if listing.filters.to_redact:
         terms.append(_TO_REDACT)
+    if listing.filters.unheard:
+        terms.append(_UNHEARD if listing.visibility.confidential else "false")
     if listing.filters.callers:
         terms += [_IS_CALL, "c.reporter_id = ANY(%(callers)s)"]
     if behind is not None:

@@ -51,6 +51,7 @@ class Filters(msgspec.Struct, frozen=True, kw_only=True):
     ever_in: str | None = None
     confidential: bool | None = None
     to_redact: bool = False
+    unheard: bool = False
     callers: tuple[UUID, ...] = ()
     street: str | None = None
     window_reports: tuple[UUID, ...] | None = None
@@ -82,6 +83,7 @@ def parse_filters(principal: Principal, request: ListCases | ExportFilters, *, m
         ever_in=_parse_code(request.ever_in, "ever_in") if isinstance(request, ListCases) else None,
         confidential=request.confidential if isinstance(request, ListCases) else None,
         to_redact=isinstance(request, ListCases) and request.to_redact,
+        unheard=isinstance(request, ListCases) and request.unheard,
         street=_parse_street(request.street) if isinstance(request, ListCases) else None,
         window_reports=principal.window_reports,
     )

@@ -17,8 +17,8 @@ from services.intake.reference.values import Category
 
 
 def waits_for_dispatcher(case: Case) -> bool:
-    """Return whether a categorised report still needs a dispatcher: non-urgent danger or confidential."""
-    return (case.danger or case.confidential) and case.urgency not in {None, Urgency.URGENT}
+    """Return whether a categorised report that is not urgent waits: a danger, confidential or unheard."""
+    return (case.danger or case.confidential or case.unheard) and case.urgency not in {None, Urgency.URGENT}
 
 
 def classify_by_rule(

@@ -15,10 +15,10 @@ from chassis.refusal import Forbidden, Invalid, Refusal, StaleVersion
 from contracts.intake.commands.cases import LiftConfidentiality, MarkConfidential, RedactCase
 from contracts.intake.events import CaseConfidentialityChanged, CaseEvent, CaseRedacted
 from contracts.intake.views.cases import CaseAction, Redaction
-from contracts.vocabulary import WRONGDOING
+from contracts.vocabulary import WRONGDOING, MediaKind
 from services.intake.case import guards, validation
 from services.intake.case.authority import authorize
-from services.intake.case.case import Actor, Case, Outcome, Stage, record_event
+from services.intake.case.case import Actor, Case, Outcome, record_event
 from services.intake.case.lifecycle import By, Step
 from services.intake.case.masking import masked
 
@@ -65,7 +65,9 @@ def redact(case: Case, command: RedactCase, principal: Principal, *, now: dateti
     _check_version(case, command.expected_version)
     text = validation.cleaned(command.text, "text")
     guards.check_length(text)
-    files = (each.media_id for each in case.documents if command.with_files and each.stage is Stage.REPORT)
+    files = (
+        each.media_id for each in case.report_files if command.with_files and each.kind is not MediaKind.SOUND
+    )
     redaction = Redaction(text=masked(text), place=command.with_place, files=tuple(files))
     detail = {
         "text": redaction.text,

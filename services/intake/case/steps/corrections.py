@@ -102,17 +102,22 @@ def remove_evidence(case: Case, command: RemoveEvidence, principal: Principal, *
 def add_text(
     case: Case, command: AddText, principal: Principal, *, recognised: bool = False, now: datetime
 ) -> Outcome:
-    """补充说明: add words to the report; `recognised` is true if the danger rules match them."""
+    """补充说明: add words to the report; `recognised` is true if the danger rules match them.
+
+    What staff write down of a report that was only spoken becomes its text too, for lists and departments.
+    """
     actor = actor_for(case, Step.ADD_TEXT, principal, command.expected_version, now=now).after(case)
     text = validation.cleaned(command.text, "text")
     documents = with_documents(case, validation.checked_evidence(command.evidence), Stage.REPORT)
     facts = GuardInput(by=actor.by, now=now, text=text, files=len(documents), additions=len(case.additions))
     row = transition(case.state, Step.ADD_TEXT, facts)
+    is_written_down = case.unheard and not case.text and actor.by is not By.REPORTER
     return advance(
         case,
         row,
         actor,
         changes={
+            "text": text if is_written_down else case.text,
             "additions": (*case.additions, Addition(at=actor.now, role=actor.by, text=text)),
             "documents": documents,
             **danger.changes_for_addition(case, recognised=recognised, now=now),

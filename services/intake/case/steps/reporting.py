@@ -61,7 +61,7 @@ class ReportContext(NamedTuple):
 def report(command: ReportCase, principal: Principal, context: ReportContext, *, now: datetime) -> Outcome:
     """上报: create a case, and classify it by rule if the reporter chose a category.
 
-    A danger to life or a confidential report goes to a dispatcher first, unless the category is urgent.
+    A danger to life, a confidential or a spoken report goes to a dispatcher first, unless it is urgent.
     """
     is_confidential = command.confidential is True or command.category == WRONGDOING
     by = authorize(principal, roles_of(Step.REPORT, None), _access_scope(context.grid))
@@ -91,7 +91,7 @@ def report(command: ReportCase, principal: Principal, context: ReportContext, *,
     detail = {"channel": case.channel, **named_by_reporter}
     account = None if command.anonymous else own_account(principal)
     outcome = record_report(case, row, account=account, evidence=evidence, detail=detail, now=now)
-    if command.category is None or waits_for_dispatcher(case) or (case.danger and category is None):
+    if command.category is None or waits_for_dispatcher(outcome.case) or (case.danger and category is None):
         return outcome
     return followed_by(outcome, lambda reported: classify_by_rule(reported, category, now=now))
 
