@@ -31,6 +31,8 @@ _OPTIONS: dict[str, Any] = {
 }
 # Pages are drawn without an emulated graphics card, which would take CPU.
 _ARGUMENTS = ["--disable-gpu", "--disable-software-rasterizer"]
+# A microphone that beeps, and may be used without a question.
+_ARGUMENTS += ["--use-fake-device-for-media-stream", "--use-fake-ui-for-media-stream"]
 _WHOLE = shutil.which(CHROMIUM)
 # The same engine without the browser's own windows; the tests take a third less CPU in it.
 _SHELL = shutil.which(HEADLESS_SHELL) or _WHOLE

@@ -162,6 +162,12 @@ test('a video follows its report, to the case that the report has made', async (
   expect(server.received.map(({ path }) => path)).toEqual(['/cases', '/media', `/cases/${CASE}/evidence`])
 })
 
+test('a video that is all of a report goes with it', async () => {
+  const server = fakeServer(accept)
+  await (await openPage()).report('', { shots: { evidence: [{ ...photo(), type: 'video/mp4' }] } })
+  expect(server.received.map(({ path }) => path)).toEqual(['/media', '/cases'])
+})
+
 test('an entry that the server fails on holds back its own order only', async () => {
   const server = fakeServer(request =>
     request.path.endsWith('/signature') ? refusal(500, 'internal') : accept(request),

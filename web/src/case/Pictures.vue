@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, defineAsyncComponent, ref } from 'vue'
 import { allows } from '../api/actions'
 import type { CaseView, EvidenceFile } from '../api/types'
 import { ActionForm } from '../desk/forms/lazyForm'
@@ -11,6 +11,10 @@ import { t } from './words'
 const props = defineProps<{ files: EvidenceFile[]; view?: CaseView | null }>()
 const emit = defineEmits<{ done: [] }>()
 
+const Player = defineAsyncComponent(() => import('./voice/Player.vue'))
+const WriteDown = defineAsyncComponent(() => import('./voice/WriteDown.vue'))
+
+const sounds = computed(() => props.files.filter(({ kind }) => kind === 'sound'))
 const groups = computed(() => groupsOf(props.files))
 const canRemove = computed(() => !!props.view && allows(props.view, 'remove_evidence'))
 const removing = ref('')
@@ -26,15 +30,17 @@ function removed() {
     <figure v-for="group in groups" :key="group.label">
       <figcaption class="soft">{{ group.label }}</figcaption>
       <ul>
-        <li v-for="(file, index) in group.files" :key="file.media_id" :class="{ removing: file.media_id === removing }">
+        <li v-for="(file, index) in group.files" :key="file.media_id" :class="{ removing: file.media_id === removing, sound: file.kind === 'sound' }">
           <a v-if="file.kind === 'document'" :href="file.url!" target="_blank" rel="noreferrer" class="document">{{ t.document }}</a>
           <video v-else-if="file.kind === 'video'" :src="file.url!" :poster="file.poster_url ?? undefined" :aria-label="t.picture(group.label, index + 1)" controls preload="none" />
+          <Player v-else-if="file.kind === 'sound'" :file="file" :number="sounds.indexOf(file) + 1" />
           <CasePhoto v-else :file="file" :label="t.picture(group.label, index + 1)" />
           <button v-if="canRemove && file.stage === 'report'" type="button" class="button plain unprinted" :aria-label="t.removeFile(index + 1)" @click="removing = file.media_id">{{ t.remove }}</button>
         </li>
       </ul>
     </figure>
   </div>
+  <WriteDown v-if="view && sounds.some(({ stage }) => stage === 'report')" :view="view" @done="emit('done')" />
   <ActionForm v-if="removing && canRemove" :key="removing" :view="{ ...view, fixed: { media: removing } }" step="remove_evidence" @done="removed" @cancel="removing = ''" />
 </template>
 
@@ -46,12 +52,17 @@ ul {
   gap: var(--gap-2);
 }
 figure {
+  max-width: 100%;
   margin: 0;
 }
 li {
   display: grid;
   align-content: start;
   width: var(--picture-width, 9rem);
+}
+li.sound {
+  width: 18rem;
+  max-width: 100%;
 }
 video,
 .document {

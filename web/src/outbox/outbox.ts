@@ -147,8 +147,13 @@ function withFiles(
   corrected: Entry | undefined,
 ): [Entry[], store.Bytes[]] {
   const all = Object.entries(shots).flatMap(([field, each]) => each.map(shot => ({ field, shot })))
-  // Nothing can be added to an anonymous report afterwards.
-  const slow = entry.kind === 'evidence' || entry.body.anonymous ? [] : all.filter(({ shot }) => isSlow(shot))
+  // Nothing can be added to an anonymous report afterwards, and one of videos alone would be refused without them.
+  const { anonymous, text, danger } = entry.body
+  const isWhole = anonymous || (entry.kind === 'report' && !text && !danger && all.every(({ shot }) => isSlow(shot)))
+  const slow = entry.kind === 'evidence' || isWhole ? [] : all.filter(({ shot }) => isSlow(shot))
+  // A correction is made without the videos that follow by themselves.
+  const kept = entry.form?.shots ?? {}
+  if (slow.length) for (const field in kept) kept[field] = kept[field]!.filter(shot => !isSlow(shot))
   entry.attachments = all
     .filter(each => !slow.includes(each))
     .map(({ field, shot }) => attachmentOf(field, shot, corrected))
@@ -226,14 +231,12 @@ function entryOf(submission: Request, account: string, key: string, form: Form |
   }
 }
 
-/** Return the form for a correction, without the videos, which follow by themselves. */
+/** Return the form for a correction. */
 function formOf(form: Form, key: string): Form {
-  const shots = Object.fromEntries(
-    Object.entries(form.shots).map(([field, each]) => [field, each.filter(shot => !isSlow(shot))]),
-  )
   // A correction has a draft of its own: the form may hold the next report or entry by then.
   const name = form.name.endsWith(key) ? form.name : `${form.name} ${key}`
-  return { ...form, shots, name, address: ['/', '/report'].includes(form.address) ? `/reports/${key}` : form.address }
+  const address = ['/', '/report'].includes(form.address) ? `/reports/${key}` : form.address
+  return { ...form, shots: { ...form.shots }, name, address }
 }
 
 const laterOf = (first: Entry, shot: Shot): Entry => ({

@@ -1,7 +1,7 @@
 import { shallowRef } from 'vue'
 import { uuid } from './ids'
 
-/** A photo or a video that somebody has taken. */
+/** A photo, a video or a recording that somebody has made. */
 export interface Shot {
   key: string
   type: string
@@ -108,7 +108,11 @@ async function paint(
   const canvas = document.createElement('canvas')
   canvas.width = Math.round(width * scale)
   canvas.height = Math.round(height * scale)
-  canvas.getContext('2d')!.drawImage(picture, 0, 0, canvas.width, canvas.height)
+  const drawing = canvas.getContext('2d')!
+  // What is transparent would be black in a JPEG.
+  drawing.fillStyle = '#fff'
+  drawing.fillRect(0, 0, canvas.width, canvas.height)
+  drawing.drawImage(picture, 0, 0, canvas.width, canvas.height)
   const painted = await new Promise<Blob | null>(resolve => canvas.toBlob(resolve, 'image/jpeg', 0.82))
   // Old phones keep a canvas's memory until it is small.
   canvas.width = canvas.height = 0

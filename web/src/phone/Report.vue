@@ -23,6 +23,7 @@ import Frame from './Frame.vue'
 const OFFERED = 3
 const VISIBLE_KINDS = ['E', 'C']
 
+const Recorder = defineAsyncComponent(() => import('./voice/Recorder.vue'))
 const Nearby = defineAsyncComponent(() => import('./Nearby.vue'))
 
 interface Fields extends Place {
@@ -49,7 +50,7 @@ const form = draft<Fields>(
     settled: false,
     confirmed: false,
   },
-  ['evidence', 'after'],
+  ['evidence', 'after', 'sounds'],
 )
 const { fields, shots } = form
 Object.assign(fields.value, prefilled())
@@ -71,7 +72,8 @@ const offered = computed(() => {
   return [...new Set(known)].flatMap(code => kinds.value.filter(kind => kind.code === code)).slice(0, OFFERED)
 })
 const place = computed({ get: (): Place => fields.value, set: chosen => void Object.assign(fields.value, chosen) })
-const isBegun = computed(() => !!fields.value.text || shots.value.evidence!.length > 0)
+const isSpoken = computed(() => shots.value.sounds!.length > 0)
+const isBegun = computed(() => !!fields.value.text || shots.value.evidence!.length > 0 || isSpoken.value)
 /** A resident's report that says nothing of its place goes to the grid of their home. */
 const hasHome = computed(() => !ownGrids().length && !!account.value?.community)
 const maySettle = computed(() => may('grid_worker') && chosen.value?.small)
@@ -118,7 +120,7 @@ const missing = (): string => {
   const { text, danger, confirmed } = fields.value
   const needsNoWords = isSettled.value
     ? showsBoth.value
-    : danger || (!!chosen.value && shots.value.evidence!.length > 0)
+    : danger || isSpoken.value || (!!chosen.value && shots.value.evidence!.length > 0)
   if (!text.trim() && !needsNoWords) return simple || isSettled.value ? words.needsWords : words.needsWordsOrCategory
   if (needsPicture.value) return words.needsPicture
   if (showsBoth.value && !(shots.value.evidence!.length && shots.value.after!.length)) return words.needsPhotos
@@ -138,7 +140,8 @@ async function submit() {
   if (fault.value) return document.getElementById('text')?.focus()
   const { text, category, danger } = fields.value
   const common = { ...fieldsOf(place.value), text: text.trim(), category: isClosed.value ? null : category }
-  const { evidence, after } = shots.value
+  const { after } = shots.value
+  const evidence = [...shots.value.evidence!, ...shots.value.sounds!]
   const secrecy = fields.value.anonymous
     ? { anonymous: true, confidential: true }
     : fields.value.confidential && { confidential: true }
@@ -149,7 +152,7 @@ async function submit() {
       kind: 'settle',
       path: '/cases/on-the-spot',
       body: { ...common, category: common.category!, confirmed: true },
-      shots: { before: evidence!, after: after! },
+      shots: { before: evidence, after: after! },
     })
   else
     await keep({
@@ -157,7 +160,7 @@ async function submit() {
       kind: 'report',
       path: '/cases',
       body: { ...common, ...(danger && { danger }), ...secrecy, channel: 'app' },
-      shots: { evidence: evidence! },
+      shots: { evidence },
     })
   go('/records')
 }
@@ -175,6 +178,7 @@ usePageClass('has-sticky-buttons')
       </div>
 
       <Photos v-model="shots.evidence!" :label="showsBoth ? words.before : words.takePhoto" video />
+      <Recorder v-model="shots.sounds!" />
 
       <fieldset v-if="!simple" class="field">
         <legend>{{ words.category }}</legend>

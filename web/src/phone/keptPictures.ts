@@ -15,7 +15,7 @@ const nameOf = ({ media_id }: EvidenceFile): string => PREFIX + media_id
 
 /** Return the photos of a case that are kept. */
 export function worthKeeping(files: EvidenceFile[]): EvidenceFile[] {
-  const photos = files.filter(({ kind, url }) => url && kind !== 'video' && kind !== 'document')
+  const photos = files.filter(({ kind, url }) => url && kind === 'photo')
   const reported = photos.filter(({ stage }) => stage === 'report')
   return [...reported.slice(0, MOST_EACH), ...photos.filter(each => !reported.includes(each)).slice(-MOST_EACH)]
 }

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, nextTick, ref } from 'vue'
 import { prepare, type Shot } from '../outbox/photo'
 import { words } from '../words/words'
 
@@ -14,16 +14,18 @@ const kinds = computed(() => (props.video ? 'image/*,video/*' : 'image/*'))
 
 async function add(event: Event) {
   const input = event.target as HTMLInputElement
-  const files = [...(input.files ?? [])].slice(0, MOST - shots.value.length)
+  const files = [...(input.files ?? [])]
   preparing.value = true
   refusals.value = []
   try {
     // One after the other: two photos of 50 megapixels at once are too much for a cheap phone.
-    for (const file of files) {
+    for (const [index, file] of files.entries()) {
+      if (shots.value.length >= MOST) return void refusals.value.push(words.tooManyFiles(MOST, files.length - index))
       const shot = await prepare(file)
       if (typeof shot === 'string') refusals.value.push(shot)
-      // Only now: the model does not have the shot before this one until the form has been drawn again.
       else shots.value = [...shots.value, shot]
+      // The model has the shot once the form has been drawn again.
+      await nextTick()
     }
   } finally {
     preparing.value = false

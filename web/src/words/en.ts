@@ -100,6 +100,7 @@ export const en: typeof zh = {
   whatIsIt: 'What have you seen?',
   takePhoto: 'Take a photo or video',
   photoOf: n => `Picture ${n}`,
+  tooManyFiles: (most, left) => `At most ${most} fit; the last ${left} could not be added.`,
   removePhoto: n => `Remove picture ${n}`,
   preparing: 'Preparing…',
   category: 'Category',

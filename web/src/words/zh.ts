@@ -73,6 +73,7 @@ export const zh = {
   whatIsIt: '看到了什么？',
   takePhoto: '拍照或录像',
   photoOf: (n: number): string => `第${n}张`,
+  tooManyFiles: (most: number, left: number): string => `最多${most}个，后${left}个没有添加。`,
   removePhoto: (n: number): string => `去掉第${n}张`,
   preparing: '正在处理…',
   category: '类别',

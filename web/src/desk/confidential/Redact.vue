@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { defineAsyncComponent } from 'vue'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { CaseReceipt } from '../../api/types'
@@ -10,6 +11,7 @@ import { withRedaction } from './redaction'
 /** A confidential report, and the form for what others read in its place. */
 const props = defineProps<{ id: string }>()
 const emit = defineEmits<{ done: [receipt: CaseReceipt] }>()
+const Listen = defineAsyncComponent(() => import('../../case/voice/Listen.vue'))
 const found = read(() => url('/cases/{case_id}', { case_id: props.id }))
 const view = found.answer
 </script>
@@ -21,6 +23,7 @@ const view = found.answer
         <p v-for="each in [view.text, view.answer].filter(Boolean)" :key="each!">{{ each }}</p>
         <p v-if="view.address" class="soft">{{ view.address }}</p>
       </blockquote>
+      <Listen v-if="view.evidence.some(({ kind }) => kind === 'sound')" :id="id" />
       <p class="soft">{{ ofForms.outcomes.redact }}</p>
       <ActionForm :key="view.redaction?.text ?? ''" :view="withRedaction(view)" step="redact" is-fixed @done="emit('done', $event as CaseReceipt)" />
     </div>

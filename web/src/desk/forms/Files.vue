@@ -1,6 +1,7 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { nextTick, ref } from 'vue'
 import { prepare, type Shot } from '../../outbox/photo'
+import { words } from '../../words/words'
 import { t } from './words'
 
 /** Photos, videos and PDF files: chosen, or dropped here. */
@@ -26,10 +27,12 @@ async function addAll(files: File[]) {
   preparing.value = true
   refusals.value = []
   try {
-    for (const file of files.slice(0, MOST - shots.value.length)) {
+    for (const [index, file] of files.entries()) {
+      if (shots.value.length >= MOST) return void refusals.value.push(words.tooManyFiles(MOST, files.length - index))
       const shot = await prepare(file, true)
       if (typeof shot === 'string') refusals.value.push(shot)
       else shots.value = [...shots.value, shot]
+      await nextTick()
     }
   } finally {
     preparing.value = false

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, defineAsyncComponent } from 'vue'
 import type { TriageItem, TriagePage } from '../../api/types'
 import { since, moment } from '../../words/time'
 import { named, words } from '../../words/words'
@@ -9,6 +9,9 @@ import { t } from './words'
 /** One report, as large as it has to be read. */
 const props = defineProps<{ item: TriageItem; names: TriagePage['names']; opened: CaseDetails | undefined }>()
 
+const Listen = defineAsyncComponent(() => import('../../case/voice/Listen.vue'))
+
+const isSpoken = computed(() => props.opened?.view.evidence.some(({ kind }) => kind === 'sound'))
 const text = computed(() => props.item.text || props.opened?.view.text || props.item.excerpt)
 /** What was asked, answered and added after the report. */
 const later = computed(() => {
@@ -19,9 +22,9 @@ const later = computed(() => {
         [t.answer, answer ?? t.noAnswer],
       ]
     : []
-  return [...asked, ...additions.map(each => [t.addition, each.text])].filter(([, said]) => said)
+  return [...asked, ...additions.map(each => [t.addition, each.text])].filter(([, said]) => said && said !== text.value)
 })
-const files = computed(() => props.opened?.files.filter(({ url }) => url) ?? [])
+const files = computed(() => props.opened?.files.filter(({ url, kind }) => url && kind !== 'sound') ?? [])
 const place = computed(() => [props.item.community, props.item.grid].map(code => named(props.names, code)).join(' · '))
 </script>
 
@@ -40,6 +43,7 @@ const place = computed(() => [props.item.community, props.item.grid].map(code =>
     <p class="words">{{ text || words.noWords }}</p>
     <p v-for="([label, said], index) in later" :key="index" class="later"><span class="soft">{{ label }}</span> {{ said }}</p>
     <p class="place"><strong>{{ item.address || named(names, item.grid) }}</strong><span class="soft">{{ place }}</span></p>
+    <Listen v-if="isSpoken" :id="item.case_id" :key="item.case_id" />
     <ul v-if="files.length" class="pictures">
       <li v-for="(file, index) in files" :key="file.media_id">
         <video v-if="file.kind === 'video'" :src="file.url!" :poster="file.poster_url ?? undefined" controls preload="none" />

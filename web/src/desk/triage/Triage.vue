@@ -32,6 +32,7 @@ import Refuse from './Refuse.vue'
 import Report from './Report.vue'
 import Similar from './Similar.vue'
 import Steps from './Steps.vue'
+import Unheard from './Unheard.vue'
 import { t } from './words'
 
 const FindMain = defineAsyncComponent(() => import('./FindMain.vue'))
@@ -256,6 +257,7 @@ useKeys([
           <button type="button" class="button plain" :aria-label="t.previous" @click="move(-1)">↑ <Cap of="k" /></button>
           <button type="button" class="button plain" :aria-label="t.next" @click="move(1)">↓ <Cap of="j" /></button>
         </header>
+        <Unheard />
         <Waiting />
         <List :items="items" :names="names" :current="current?.case_id ?? ''" :selected="selected" @choose="choose" @select="select" />
         <Asked />

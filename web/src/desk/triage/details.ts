@@ -35,7 +35,7 @@ async function open({ case_id: id, picture }: Known): Promise<CaseDetails> {
     picture === null ? [] : api.get(url('/cases/{case_id}/evidence', { case_id: id })).then(({ items }) => items),
   ])
   for (const { kind, url, poster_url: poster } of files) {
-    const shown = kind === 'video' ? poster : url
+    const shown = kind === 'photo' ? url : poster
     if (shown) new Image().src = shown
   }
   return { view, files }

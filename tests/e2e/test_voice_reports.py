@@ -1,0 +1,101 @@
+"""A resident speaks instead of typing, and a dispatcher hears it; and no picture is spoiled or dropped."""
+
+import base64
+import io
+from pathlib import Path
+
+import pytest
+from PIL import Image
+from playwright.sync_api import Browser, expect
+
+from tests.e2e.conftest import District
+from tests.e2e.desk import check, open_desk
+from tests.e2e.district import a_word, eventually
+from tests.e2e.phone import found, handset, has_no_barriers
+from tests.support.videos import a_video
+
+pytestmark = pytest.mark.slow
+
+FORM = "/report"
+PLAY = """sound => new Promise((resolve, reject) => {
+  sound.onerror = reject
+  sound.ontimeupdate = () => sound.currentTime > 0.3 && resolve(sound.duration)
+  sound.play()
+})"""
+
+
+def test_a_voice_report_is_recorded_offline_arrives_once_and_is_played_at_the_desk(
+    district: District, browser: Browser
+) -> None:
+    dispatcher = district.person("dispatcher")
+
+    def unheard() -> set[str]:
+        return {each["case_id"] for each in dispatcher.get("/cases", unheard="true").json()["items"]}
+
+    before = unheard()
+    with handset(browser, district.base) as phone:
+        page = phone.sign_in("resident", FORM)
+        phone.signed_in(page)
+        with phone.offline():
+            page.reload()
+            page.get_by_role("button", name="按住说话").hover()
+            page.mouse.down()
+            page.wait_for_function(
+                "() => document.querySelector('[role=timer]')?.textContent.match(/\\d+/)[0] <= 58"
+            )
+            page.mouse.up()
+            page.get_by_label("第1段录音", exact=True).evaluate(PLAY)
+            has_no_barriers(page)
+            page.locator("form button.main").click()
+            page.get_by_text("等待发送").first.wait_for()
+            page.reload()
+        eventually(unheard, lambda now: now != before)
+        expect(page.get_by_text("等待发送").or_(page.get_by_text("正在发送"))).to_have_count(0)
+    (case_id,) = unheard() - before
+    assert [each["kind"] for each in dispatcher.get(f"/cases/{case_id}/evidence").json()["items"]] == [
+        "sound"
+    ]
+    assert district.person("resident").get("/cases", unheard="true").json()["items"] == []
+
+    line = f"楼道里煤气泄漏{a_word()}"
+    with open_desk(browser, district.base, "dispatcher", f"/cases/{case_id}") as desk:
+        assert desk.get_by_label("第1段录音").evaluate(PLAY) > 1
+        desk.get_by_label("录音里说了什么").wait_for()
+        check(desk)
+        desk.goto(f"{district.base}/desk/triage")
+        desk.locator(f"[data-unheard='{case_id}']").click()
+        sheet = desk.get_by_role("dialog")
+        sheet.get_by_label("第1段录音").evaluate(PLAY)
+        sheet.get_by_label("录音里说了什么").fill(line)
+        check(desk)
+        sheet.get_by_role("button", name="记下").click()
+        expect(desk.locator(f"[data-unheard='{case_id}']")).to_have_count(0)
+    case = dispatcher.get(f"/cases/{case_id}").json()
+    assert dispatcher.post(f"/cases/{case_id}/danger/dismissal", {}).ok
+    assert (case["text"], case["danger"]) == (line, True)
+    assert found(dispatcher, line) == [case_id]
+
+
+def test_files_are_attached_where_nothing_can_be_recorded_and_none_is_spoiled_or_dropped_silently(
+    district: District, browser: Browser, tmp_path: Path
+) -> None:
+    clear = tmp_path / "clear.png"
+    Image.new("RGBA", (200, 200)).save(clear)
+    with handset(
+        browser, district.base, script="delete window.MediaRecorder", service_workers="block"
+    ) as phone:
+        page = phone.sign_in("resident", FORM)
+        page.get_by_text("这个浏览器不能录音").wait_for()
+        noise = a_video(tmp_path, "noise.mp3", picture=None, sound="libmp3lame")
+        for file, outcome in ((clear, page.get_by_text("不是能用的录音")), (noise, page.locator("audio"))):
+            with page.expect_file_chooser() as chooser:
+                page.get_by_role("button", name="添加录音文件").click()
+            chooser.value.set_files(file)
+            outcome.wait_for()
+
+        page.locator(".shots input").set_input_files([clear] * 8)
+        page.get_by_text("最多6个，后2个没有添加").wait_for()
+        expect(page.locator(".shot img")).to_have_count(6)
+        preview = page.locator(".shot img").first.get_attribute("src") or ""
+    with Image.open(io.BytesIO(base64.b64decode(preview.split(",")[1]))) as picture:
+        assert picture.getpixel((5, 5)) == (255, 255, 255)

@@ -1,0 +1,31 @@
+import { bilingual } from '../../words/words'
+
+const zh = {
+  recording: (n: number): string => `第${n}段录音`,
+  seconds: (n: number): string => `${n}秒`,
+  cannotPlay: '录音没有加载出来，点此重试',
+  line: '录音里说了什么',
+  lineHow: '请先听录音，里面可能有险情。写下的话会检查有无生命危险，承办部门也能看到。',
+  lineHowConfidential: '请先听录音，里面可能有险情。这是保密件：部门听不到录音，也看不到这段话，只能看到转办稿。',
+  needsLine: '请写一句话；听不清的，就写“听不清”。',
+  save: '记下',
+  unheard: (n: number, hasMore: boolean): string => `${n}${hasMore ? '+' : ''}件语音上报待听，可能有险情`,
+  spoken: '语音上报',
+}
+
+const en: typeof zh = {
+  recording: n => `Recording ${n}`,
+  seconds: n => `${n} s`,
+  cannotPlay: 'The recording did not load. Try again',
+  line: 'What the recording says',
+  lineHow: 'Listen first: it may tell of a danger. Your words are checked for one, and the department reads them.',
+  lineHowConfidential:
+    'Listen first: it may tell of a danger. This is confidential: the department gets neither the recording nor these words, only the version that you write for it.',
+  needsLine: 'Write one sentence. If you cannot make it out, say so.',
+  save: 'Write it down',
+  unheard: (n, hasMore) => `Voice reports to hear: ${n}${hasMore ? '+' : ''}. There may be a danger`,
+  spoken: 'Voice report',
+}
+
+/** The texts about recordings, for those who hear them. */
+export const t = bilingual(zh, en)
