@@ -1,4 +1,4 @@
-"""Uploads can be sound recordings. The rows that are there met the narrower rule, so none is checked."""
+"""Uploads can be sound recordings. A later migration checks the rows that are there."""
 
 from alembic import op
 
