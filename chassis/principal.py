@@ -12,6 +12,8 @@ SHARED_PHONE = {"phone": "shared"}
 # In the scope of a session that was opened with a window code, which the clerk knew too. Its value lists the
 # cases that this session has reported, separated by spaces.
 WINDOW = "window"
+# In the scope of a guest 访客, who is not on the register. Its value says how they signed in.
+GUEST = "guest"
 
 # In the scope of a grid worker with several grids: the codes of the other grids, separated by spaces.
 FURTHER_GRIDS = "further_grids"
@@ -48,8 +50,13 @@ class Principal(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def is_proven(self) -> bool:
-        """Whether the identity is certain: False after a sign-in by a shared phone without further proof."""
-        return not SHARED_PHONE.items() <= self.scope.items()
+        """Whether the identity is certain: False for a guest, and for a shared phone without proof."""
+        return not (self.is_guest or SHARED_PHONE.items() <= self.scope.items())
+
+    @property
+    def is_guest(self) -> bool:
+        """Whether the caller is not on the register, and may only report and follow reports."""
+        return GUEST in self.scope
 
     @property
     def window_reports(self) -> tuple[UUID, ...] | None:

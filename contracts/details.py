@@ -295,13 +295,16 @@ SENTENCES = {
     "an upload needs a Content-Length": "上传须带 Content-Length",
     "another request continues this upload": "这个文件正在别处上传",
     "close this place and add another instead": "请停用这个地点，再新增一个",
+    "this is for people on the register; the community service centre can add you": (
+        "此功能只对已登记的居民开放，请到社区服务中心登记"
+    ),
+    "many reports are arriving; try again": "正在提交的人较多，请稍后再试",
     "a window code only lets you report and follow reports; sign in by phone, or ask at the window": (
         "用窗口登录码登录，只能上报和查看办理进展；其他事项请用手机验证码登录，或到社区服务中心办理"
     ),
     "codes cannot be sent here; please go to the community service centre": (
         "暂时不能发送验证码，请到社区服务中心领取窗口登录码"
     ),
-    "enter a phone number, digits only": "请填写手机号，只用数字",
     "finish or delete some uploads first": "请先完成或删除几个没传完的文件",
     "longer than the declared length": "文件比事先说明的大，请重新上传",
     "many files are arriving; try again": "正在上传的文件很多，请稍后再试",

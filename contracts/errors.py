@@ -146,6 +146,29 @@ CODES: dict[str, Problem] = {
     "too_many_requests": Problem(
         429, "Too many attempts; wait a little and try again", "操作过于频繁，请稍后再试"
     ),
+    "guest_limit": Problem(
+        429,
+        "The day's limit for people who are not on the register is reached. Ring the community service "
+        "centre or send this tomorrow. In an emergency call 119, 120 or 110",
+        "未登记用户今天的提交次数已到上限。请致电社区服务中心，或明天再提交。情况紧急请拨打119、120或110",
+    ),
+    "guest_file_limit": Problem(
+        429,
+        "The day's limit of files for people who are not on the register is reached. Send the report "
+        "without them. In an emergency call 119, 120 or 110",
+        "未登记用户今天上传的文件已到上限。去掉照片和录音后仍可提交。情况紧急请拨打119、120或110",
+    ),
+    "no_more_codes": Problem(
+        429,
+        "No more codes can be sent today. You can report without signing in. In an emergency call 119, 120 "
+        "or 110",
+        "今天的验证码已发完。不登录也可以反映问题。情况紧急请拨打119、120或110",
+    ),
+    "wrong_lookup_code": Problem(
+        401,
+        "No report has this lookup code; compare it with your note",
+        "没有找到这个查询码的上报，请核对后再输入",
+    ),
     "internal": Problem(
         500,
         "Something went wrong on our side. Try again later or contact staff",

@@ -28,7 +28,8 @@ RETENTION = (
     Kept(
         database="registry",
         table="login_code",
-        holds="that a phone has asked for a code to sign in, without the number",
+        holds="that a phone has asked for a code to sign in, without the number; "
+        "for a guest, a keyed hash of the network address",
         why="a phone gets ten codes a day",
         period=_DAY,
     ),
@@ -87,7 +88,7 @@ RETENTION = (
     Kept(
         database="registry",
         table="noted_caller",
-        holds="name and phone of callers who are not on record",
+        holds="name and phone of callers who are not on record; a guest's phone, from the last sign-in",
         why="a case takes no longer, with its return visit and a reopening",
         period=180 * _DAY,
     ),
@@ -254,6 +255,13 @@ RETENTION = (
         holds="on which device somebody was signed in, once that has ended",
         why="somebody may ask about a sign-in that was not theirs",
         period=30 * _DAY,
+    ),
+    Kept(
+        database="gateway",
+        table="guest_counts",
+        holds="how much a guest or a network address has sent, under a keyed hash",
+        why="guests have daily limits",
+        period=_DAY,
     ),
     Kept(
         database="gateway",

@@ -19,7 +19,8 @@ class Account(msgspec.Struct, frozen=True, kw_only=True):
 
     `shared_phone` means that the resident signed in by a phone that others share, and must prove their
     identity before voting. `further_grids` are a grid worker's grids besides `grid`. `by_window_code` means
-    that the session can only report and follow reports.
+    that the session can only report and follow reports. So can a `guest`, who is not on the register and has
+    signed in by `phone` or by `lookup_code`.
     """
 
     account_id: str
@@ -31,6 +32,7 @@ class Account(msgspec.Struct, frozen=True, kw_only=True):
     shared_phone: bool = False
     further_grids: tuple[str, ...] = ()
     by_window_code: bool | msgspec.UnsetType = msgspec.UNSET
+    guest: str | msgspec.UnsetType = msgspec.UNSET
 
 
 class SessionOpened(msgspec.Struct, frozen=True, kw_only=True):
@@ -51,6 +53,12 @@ class SignInBegun(msgspec.Struct, frozen=True, kw_only=True):
     """The provider's sign-in URL. The provider redirects back to `/signed-in` of the web client."""
 
     url: str
+
+
+class GuestSessionOpened(SessionOpened, frozen=True, kw_only=True):
+    """A new guest's session. `lookup_code` opens it again on any device, and appears only here."""
+
+    lookup_code: str
 
 
 class Me(msgspec.Struct, frozen=True, kw_only=True):

@@ -28,6 +28,7 @@ from contracts.vocabulary import Name
 from gateway import open311
 from gateway.app_services import AppServices, Rpc, install
 from gateway.auth import limits
+from gateway.auth.allowances import Allowances
 from gateway.auth.register import ResidentRegister
 from gateway.auth.reorganised import Reorganisations
 from gateway.auth.repository import SqlFilters, SqlSessions
@@ -168,6 +169,7 @@ def install_services(
             pages=PageCache(),
             filters=filters or SqlFilters(database),
             holds=holds or SqlHolds(database),
+            allowances=Allowances(database, key, at_once=max(1, settings.threads // 4)),
             health=Health({"database": lambda: _is_reachable(database), "broker": rpc.connected}),
             thread_pool=ThreadPool(_POOL_THREADS),
             log=RequestLog(settings.log_level),

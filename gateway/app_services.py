@@ -14,6 +14,7 @@ from chassis.principal import Principal
 from contracts.registry.views.district import DistrictView
 from contracts.rpc import Command, Query
 from contracts.vocabulary import Name
+from gateway.auth.allowances import Allowances, network_of
 from gateway.auth.sessions import Caller, Sessions
 from gateway.caches.cached import Cached
 from gateway.caches.finished import PageCache
@@ -80,6 +81,7 @@ class AppServices(msgspec.Struct, frozen=True, kw_only=True):
     pages: PageCache
     filters: Filters
     holds: Holds
+    allowances: Allowances
     health: Health
     thread_pool: ThreadPool
     log: RequestLog
@@ -111,6 +113,11 @@ def app_services() -> AppServices:
 def public_url() -> str:
     """Return the public URL of the web client."""
     return app_services().settings.public_url or request.host_url
+
+
+def client_address() -> str:
+    """Return the network address that the limits for guests count."""
+    return network_of(request.remote_addr or "")
 
 
 def system_time() -> datetime:

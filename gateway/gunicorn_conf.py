@@ -73,7 +73,7 @@ def post_fork(_arbiter: Any, _worker: Any) -> None:
 def post_worker_init(worker: Any) -> None:
     """Start the worker's background cleanup of old uploads and sessions."""
     services = app_services_of(worker.wsgi)
-    worker.sweeper = Sweeper(services.transfers, services.uploads, services.sessions)
+    worker.sweeper = Sweeper(services.transfers, services.uploads, services.sessions, services.allowances)
     worker.sweeper.start()
 
 

@@ -71,6 +71,14 @@ holds = sa.Table(
     sa.Column("until", _TIME, nullable=False),
 )
 
+guest_counts = sa.Table(
+    "guest_counts",
+    metadata,
+    sa.Column("key", sa.LargeBinary, primary_key=True),
+    sa.Column("number", sa.Integer, nullable=False, server_default="1"),
+    sa.Column("begun_at", _TIME, nullable=False, server_default=sa.func.now()),
+)
+
 saved_filters = sa.Table(
     "saved_filters",
     metadata,

@@ -78,7 +78,8 @@ class CaseReported(OpenCaseEvent, frozen=True, kw_only=True):
     """上报: a case was reported, with or without a category.
 
     `suspected` is true if a danger was detected only in the report's text, and a dispatcher has yet to
-    confirm the danger.
+    confirm the danger. A report `by_guest` waits for a dispatcher even with a category. A danger `in_flood`
+    wakes nobody, because an earlier one of the flood has just done so.
     """
 
     type: ClassVar[str] = "intake.case.reported.v1"
@@ -88,6 +89,8 @@ class CaseReported(OpenCaseEvent, frozen=True, kw_only=True):
     evidence: tuple[Evidence, ...] = ()
     confidential: bool = False
     suspected: bool = False
+    by_guest: bool = False
+    in_flood: bool = False
 
 
 class CaseReporterAsked(OpenCaseEvent, frozen=True, kw_only=True):

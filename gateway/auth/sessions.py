@@ -15,7 +15,7 @@ from typing import Protocol
 import msgspec
 
 from chassis.local_time import local_day
-from chassis.principal import FURTHER_GRIDS, SHARED_PHONE, WINDOW, Principal
+from chassis.principal import FURTHER_GRIDS, GUEST, SHARED_PHONE, WINDOW, Principal
 from contracts.appointments import Appointment, standing_on
 from contracts.registry.views.sessions import SessionEnd
 from contracts.retention import period_of
@@ -30,6 +30,8 @@ CACHED_S = 2.0
 ON_DEVICE, _USE_STORED_AFTER = timedelta(days=30), timedelta(minutes=10)
 # A phone number may be given to somebody else, so residents show again that it is theirs.
 RESIDENT_LIFETIME = timedelta(days=180)
+# Half as long as a guest's phone is kept after a sign-in, so that it outlasts the session's last report.
+GUEST_LIFETIME = period_of("registry", "noted_caller") / 2
 ENDED_KEPT = period_of("gateway", "sessions")
 _CACHE_SIZE = 20_000
 _LONGEST_TOKEN = 100
@@ -62,7 +64,7 @@ class Session(msgspec.Struct, frozen=True, kw_only=True):
     @property
     def follows_register(self) -> bool:
         """Return whether this is a resident's session, which is checked against the register."""
-        return self.roles == (Role.RESIDENT,) and not self.appointments
+        return self.roles == (Role.RESIDENT,) and not self.appointments and GUEST not in self.scope
 
     @property
     def last_used_at(self) -> datetime:
@@ -76,7 +78,7 @@ class Session(msgspec.Struct, frozen=True, kw_only=True):
 
     def limited(self) -> "Session":
         """Return a copy whose expiry is capped at the maximum lifetime of a resident's session."""
-        latest = self.created_at + RESIDENT_LIFETIME
+        latest = self.created_at + (GUEST_LIFETIME if GUEST in self.scope else RESIDENT_LIFETIME)
         if Role.RESIDENT in self.roles and self.expires_at > latest:
             return msgspec.structs.replace(self, expires_at=latest)
         return self
@@ -101,6 +103,7 @@ class Session(msgspec.Struct, frozen=True, kw_only=True):
             shared_phone=SHARED_PHONE.items() <= self.scope.items(),
             further_grids=tuple(self.scope.get(FURTHER_GRIDS, "").split()),
             by_window_code=WINDOW in self.scope or msgspec.UNSET,
+            guest=self.scope.get(GUEST, msgspec.UNSET),
         )
 
 
@@ -221,7 +224,8 @@ class Sessions:
             roles=account.roles,
             scope=_place_to_scope(account)
             | (SHARED_PHONE if account.shared_phone else {})
-            | ({WINDOW: ""} if account.by_window_code else {}),
+            | ({WINDOW: ""} if account.by_window_code else {})
+            | ({GUEST: account.guest} if account.guest else {}),
             display_name=account.display_name,
             created_at=now,
             expires_at=now + (self._lifetime if device is None else ON_DEVICE),
@@ -336,7 +340,7 @@ class Sessions:
     def _apply_reorganisations(self, session: Session) -> Session:
         """Return the session with its account's place after the reorganisations in force."""
         count = self._reorganisations.count
-        if session.kind != STAFF or session.reorganisations >= count:
+        if session.kind != STAFF or GUEST in session.scope or session.reorganisations >= count:
             return session
         account = self._reorganisations.account_of(Principal(subject=session.account_id))
         if account is None:

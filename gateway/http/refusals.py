@@ -137,3 +137,21 @@ class NotInHand(Refusal):
     """The order is not signed yet, or the caller's part in it is over."""
 
     code: ClassVar[str] = "not_in_hand"
+
+
+class GuestLimit(Refusal):
+    """A guest has reached a limit of the day."""
+
+    code: ClassVar[str] = "guest_limit"
+
+
+class GuestFileLimit(Refusal):
+    """A guest has reached the day's limit of files."""
+
+    code: ClassVar[str] = "guest_file_limit"
+
+
+class WrongLookupCode(Refusal):
+    """No report was made under this lookup code."""
+
+    code: ClassVar[str] = "wrong_lookup_code"

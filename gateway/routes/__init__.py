@@ -1,7 +1,7 @@
 """The routes of the HTTP API."""
 
 from gateway.operations import routes as operations
-from gateway.routes import desks, files, filters, live, media, messages, system, uploads
+from gateway.routes import desks, files, filters, guests, live, media, messages, system, uploads
 from gateway.routes.dispatch import department, officer, orders, reaching, responsibility, results
 from gateway.routes.governance import (
     assemblies,
@@ -59,6 +59,7 @@ from gateway.routes.registry import (
 ALL = (
     system.routes,
     sessions.routes,
+    guests.routes,
     identity.routes,
     accounts.routes,
     staffing.routes,

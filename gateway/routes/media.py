@@ -45,6 +45,7 @@ FILE_PROBLEMS = ("media_type_refused", "video_too_long", "resolution_too_high", 
         *FILE_PROBLEMS,
         "unsupported_media_type",
         "key_reused",
+        "guest_file_limit",
     ),
     headers=("Location",),
 )

@@ -53,7 +53,7 @@ def describe_uploads() -> Response:
     status=201,
     pieces="optional",
     required_headers=(tus.RESUMABLE, tus.LENGTH),
-    problems=(*_PROTOCOL, *_PIECE, "too_many_requests"),
+    problems=(*_PROTOCOL, *_PIECE, "too_many_requests", "guest_file_limit"),
     headers=("Location", *_STATE_HEADERS),
 )
 def begin_upload() -> Response:

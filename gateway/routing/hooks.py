@@ -16,6 +16,7 @@ from gateway.http.refusals import PayloadTooLarge
 from gateway.http.responses import PREFIX
 from gateway.media.inspection import LARGEST_BYTES
 from gateway.routing.authentication import authorize
+from gateway.routing.guests import end_turn
 from gateway.server.paced_socket import SHORT_BODY_BYTES, SILENCE_S
 from gateway.settings import MIB
 
@@ -69,6 +70,7 @@ def register(app: Flask, policy: Mapping[str, Access], *, threads: int) -> None:
     app.before_request(before)
     app.after_request(_after_request)
     app.teardown_request(_release_slot)
+    app.teardown_request(end_turn)
 
 
 def _release_slot(_error: BaseException | None) -> None:

@@ -127,7 +127,11 @@ class PasswordChange(Strict):
 class CodeRequest(Strict):
     """The phone of a resident."""
 
-    phone = Text(required=True, validate=_length_validator(1, 32), metadata={"description": "Digits alone."})
+    phone = Text(
+        required=True,
+        validate=_length_validator(1, 32),
+        metadata={"description": "With or without +86, spaces and hyphens."},
+    )
 
 
 class PhoneNumber(CodeRequest):
@@ -187,6 +191,16 @@ class WindowCodeSignIn(_OnDevice):
     """A window code: twelve digits."""
 
     code = Text(required=True, load_only=True, validate=_length_validator(1, 32))
+
+
+class NewGuest(_OnDevice):
+    """The device of somebody who reports without an account."""
+
+
+class LookupCodeSignIn(_OnDevice):
+    """A lookup code; case, spaces and hyphens do not matter."""
+
+    lookup_code = Text(required=True, load_only=True, validate=_length_validator(1, 64))
 
 
 class UploadForm(Strict):

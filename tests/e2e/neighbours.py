@@ -64,7 +64,7 @@ def _by_code(district: Any, phone: str) -> Person:
     asked = http_client.post(f"{base}/codes", json={"phone": phone})
     assert asked.status_code == 202, asked.text
     request_id = asked.json()["request_id"]
-    said = {"request_id": request_id, "code": _code_of(district, request_id)}
+    said = {"request_id": request_id, "code": code_of(district, request_id)}
     opened = http_client.post(f"{base}/residents", json=said)
     assert opened.status_code == 201, opened.text
     return Person(district.base, opened.json()["token"], district._document)
@@ -76,12 +76,12 @@ def sign_in_by_code(phone: Handset, district: Any, number: str) -> None:
     page.fill("#phone", number)
     with page.expect_response("**/sessions/codes") as asked:
         page.locator("button.main").click()
-    page.fill("#code", _code_of(district, asked.value.json()["request_id"]))
+    page.fill("#code", code_of(district, asked.value.json()["request_id"]))
     page.locator("button.main").click()
     page.get_by_role("navigation").wait_for()
 
 
-def _code_of(district: Any, request_id: str) -> str:
+def code_of(district: Any, request_id: str) -> str:
     def sent() -> list[str]:
         lines = (district.cell.run / "codes.jsonl").read_text().splitlines()
         return [said["code"] for said in map(json.loads, lines) if said["request_id"] == request_id]

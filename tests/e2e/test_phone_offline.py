@@ -13,7 +13,17 @@ from fault.proxy import proxied
 from ops.servers.servers import Servers
 from tests.e2e.conftest import District
 from tests.e2e.district import WORKER, a_report, a_word, eventually
-from tests.e2e.phone import PLACE, Handset, KillablePhone, add_photos, found, handset, open_form, report, write
+from tests.e2e.phone import (
+    PLACE,
+    Handset,
+    KillablePhone,
+    add_photos,
+    found,
+    handset,
+    open_form,
+    report,
+    write,
+)
 from tests.support.videos import a_video
 
 pytestmark = pytest.mark.slow

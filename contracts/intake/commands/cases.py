@@ -1,6 +1,7 @@
 """Commands on cases."""
 
 from datetime import datetime
+from enum import StrEnum
 from typing import Annotated, ClassVar
 from uuid import UUID
 
@@ -29,6 +30,13 @@ _AfarReason = Annotated[
 ]
 
 
+class Allowance(StrEnum):
+    """How far a guest's report is beyond the day's limit, where only a danger to life is taken."""
+
+    EXCEEDED = "exceeded"
+    FLOODED = "flooded"  # another such danger has woken the dispatchers in the last minutes
+
+
 class IntakeCommand(Command[A]):
     """A command that the intake service handles."""
 
@@ -51,7 +59,7 @@ class ReportCase(CaseCommand):
     """
 
     method: ClassVar[str] = "report_case"
-    worked_out: ClassVar[tuple[str, ...]] = ("found_grid", "found_place")
+    worked_out: ClassVar[tuple[str, ...]] = ("found_grid", "found_place", "allowance")
     grid: Code | UnsetType | None = UNSET
     text: Annotated[
         str,
@@ -107,6 +115,7 @@ class ReportCase(CaseCommand):
 
     household: Code | UnsetType | None = UNSET
     found_place: ChosenPlace | UnsetType = UNSET
+    allowance: Allowance | UnsetType = UNSET
 
     @property
     def grid_code(self) -> str | None:

@@ -32,7 +32,8 @@ class OpenDanger(msgspec.Struct, frozen=True, kw_only=True):
     when the danger is confirmed automatically. `lead` is the department that has the case or, until the case
     is classified, the department that would get it. If `withheld` is true, the report is confidential, and
     the department cannot read it until it is redacted. `moves_to` is the department that a confirmation would
-    take a classified case to.
+    take a classified case to. One that is `beyond_limit` came from a guest after the day's limit, and is
+    never confirmed automatically.
     """
 
     case_id: UUID
@@ -51,10 +52,11 @@ class OpenDanger(msgspec.Struct, frozen=True, kw_only=True):
     words: str | None
     lead: str | None
     moves_to: str | None = None
+    beyond_limit: bool = False
 
 
 class OpenDangers(msgspec.Struct, frozen=True, kw_only=True):
-    """At most 100 dangers: first those about to be confirmed automatically, then the latest."""
+    """At most 100 dangers: first those about to be confirmed automatically, then the latest, then a flood."""
 
     items: tuple[OpenDanger, ...]
     names: dict[str, Name] = {}

@@ -16,10 +16,11 @@ from contracts.registry.views.sessions import CodeDelivery, SessionStatus, SignO
 
 
 class RequestCode(RegistryWritingQuery[CodeRequested]):
-    """Send a one-time code to a resident's phone."""
+    """Send a one-time code to a phone. `address` is the network address that asks for it."""
 
     method: ClassVar[str] = "request_code"
     phone: str
+    address: str = ""
 
 
 class SignInByCode(RegistryWritingQuery[AccountView]):

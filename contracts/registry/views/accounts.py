@@ -16,7 +16,8 @@ class AccountView(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True)
     """An account with its roles and place as of today.
 
     `shared_phone` means that the resident signed in with a shared phone, without proving their identity.
-    `revision` and `last_sign_out` are given when a resident signs in; see `GetSessionStatus`.
+    `revision` and `last_sign_out` are given when a resident signs in; see `GetSessionStatus`. A guest is not
+    on the register.
     """
 
     account_id: UUID
@@ -30,6 +31,7 @@ class AccountView(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True)
     shared_phone: bool = False
     revision: int = 0
     last_sign_out: int = 0
+    is_guest: bool = False
 
 
 class DemoLogin(msgspec.Struct, frozen=True, kw_only=True):

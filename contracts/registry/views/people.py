@@ -251,10 +251,14 @@ class UnitPage(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class CodeRequested(msgspec.Struct, frozen=True, kw_only=True):
-    """The request for a one-time code. The answer is the same whether the phone is known or not."""
+    """The request for a one-time code. The answer is the same whether the phone is known or not.
+
+    `registered_only` means that the day's codes for numbers that are not on the register have run out.
+    """
 
     request_id: UUID
     expires_at: datetime
+    registered_only: bool = False
 
 
 class RollReason(StrEnum):

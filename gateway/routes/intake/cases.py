@@ -29,6 +29,7 @@ from gateway.routes import decided, evidence, lists
 from gateway.routes.common import CASE, PHOTO, WORDS
 from gateway.routes.intake.timeline import with_resolutions
 from gateway.routes.locating import place_of_report
+from gateway.routing.guests import allowance_of_report
 from gateway.routing.routes import Routes
 from gateway.schemas.derived import body_of, query_of
 from gateway.server.postponing import can_postpone, postponed, waiting_thread
@@ -63,8 +64,8 @@ routes.command(
     status=201,
     location="/cases/{case_id}",
     check=_check_grid,
-    work_out=place_of_report,
-    problems=(*_REPORTED, "place_unclear"),
+    work_out=lambda report: allowance_of_report() | place_of_report(report),
+    problems=(*_REPORTED, "place_unclear", "guest_limit"),
     example={
         "grid": "c01-g01",
         "category": "0202",
@@ -100,7 +101,14 @@ routes.command(
     f"{CASE}/support",
     commands.SupportCase,
     only(Role.RESIDENT, Role.GRID_WORKER),
-    problems=("not_found", "illegal_transition", "stale_version", "key_reused", "foreign_grid"),
+    problems=(
+        "not_found",
+        "illegal_transition",
+        "stale_version",
+        "key_reused",
+        "foreign_grid",
+        "guest_limit",
+    ),
 )
 routes.query(f"{CASE}/timeline", GetTimeline, SIGNED_IN, finish=with_resolutions, problems=("not_found",))
 routes.query(f"{CASE}/seal", GetSeal, READERS, problems=("not_found",))

@@ -20,7 +20,7 @@ from contracts.registry.views.people import CodeRequested, PhoneHolders
 from contracts.registry.views.sessions import WindowCode
 from contracts.vocabulary import Role
 from gateway.answers import Account, Me, SessionOpened
-from gateway.app_services import PASSWORD_TIMEOUT_S, app_services, caller, send_query
+from gateway.app_services import PASSWORD_TIMEOUT_S, app_services, caller, client_address, send_query
 from gateway.auth import devices, limits
 from gateway.auth.access import PUBLIC, SIGNED_IN, only
 from gateway.auth.devices import DeviceSessions
@@ -73,16 +73,16 @@ def open_session(credentials: dict[str, Any]) -> Response:
     answer=CodeRequested,
     status=202,
     keyed=False,
-    problems=("too_many_requests",),
+    problems=("too_many_requests", "no_more_codes"),
     example={"phone": "12000000000"},
 )
 @limits.guarded
 def request_code(body: dict[str, Any]) -> Response:
-    """Send a one-time code to a resident's phone, at most ten a day.
+    """Send a one-time code to a resident's phone or any mobile, at most ten a day.
 
     It is valid for ten minutes and five attempts. The answer is the same whether the phone is known or not.
     """
-    return answer(send_query(RequestCode(**body)), status=202)
+    return answer(send_query(RequestCode(**body, address=client_address())), status=202)
 
 
 @routes.view(
@@ -117,7 +117,8 @@ def list_phone_holders(body: dict[str, Any]) -> Response:
 def open_residents_session(body: dict[str, Any]) -> Response:
     """Sign a resident in by a one-time code. The first time, their account is opened.
 
-    Where several people share the phone, `person_id` says who signs in.
+    Where several people share the phone, `person_id` says who signs in. A number that is not on the
+    register signs in as a guest.
     """
     device = body.pop("device")
     return start_session(send_query(SignInByCode(**body)), device)
@@ -162,7 +163,7 @@ def who_am_i() -> Response:
     session = caller().session
     response = answer(Me(kind=session.kind, expires_at=session.expires_at, account=session.account()))
     if COOKIE in request.cookies and "Authorization" not in request.headers:
-        _set_cookie(response, request.cookies[COOKIE], session)
+        set_cookie(response, request.cookies[COOKIE], session)
     return response
 
 
@@ -208,6 +209,7 @@ def start_session(found: AccountView, device: str | None, *, by_window_code: boo
         # The services refuse an unproven resident's ballots and data too.
         shared_phone=found.shared_phone or by_window_code,
         by_window_code=by_window_code or UNSET,
+        guest="phone" if found.is_guest else UNSET,
     )
     token, session = app_services().sessions.open(
         account=account,
@@ -218,11 +220,12 @@ def start_session(found: AccountView, device: str | None, *, by_window_code: boo
         last_sign_out=found.last_sign_out,
     )
     response = answer(SessionOpened(token=token, expires_at=session.expires_at, account=account), status=201)
-    _set_cookie(response, token, session)
+    set_cookie(response, token, session)
     return response
 
 
-def _set_cookie(response: Response, token: str, session: Session) -> None:
+def set_cookie(response: Response, token: str, session: Session) -> None:
+    """Give a browser the token of its session."""
     response.set_cookie(
         COOKIE,
         token,

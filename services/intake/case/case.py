@@ -131,6 +131,8 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
     redaction: Redaction | None = None
     additions: tuple[Addition, ...] = ()
     before_danger: Routing | None = None
+    # A danger that a guest reported after the day's limit.
+    beyond_limit: bool = False
     signed: bool = False
     returned: bool = False
     review_on: date | None = None

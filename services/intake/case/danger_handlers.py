@@ -35,7 +35,7 @@ _OVERDUE = "WHERE danger_due_at < %(now)s ORDER BY danger_due_at LIMIT %(limit)s
 _UNANSWERED = """
 WHERE danger_status IN ('suspected', 'alerted') AND closed_at IS NULL AND aside_at IS NULL
 AND state = ANY(%(states)s)
-ORDER BY danger_due_at NULLS LAST, reported_at DESC, case_id LIMIT %(limit)s
+ORDER BY beyond_limit, danger_due_at NULLS LAST, reported_at DESC, case_id LIMIT %(limit)s
 """
 
 
@@ -130,6 +130,7 @@ def _danger_view(case: Case, recogniser: Recogniser, categories: dict[str, Categ
         words=None if found is None else found.words,
         lead=destination.department if destination and danger.can_be_dispatched(case) else case.lead,
         moves_to=None if elsewhere is None else elsewhere.department,
+        beyond_limit=case.beyond_limit,
     )
 
 

@@ -105,3 +105,9 @@ class DangerWouldBeLost(Refusal):
     """A danger to life cannot be merged into an ordinary case."""
 
     code = "danger_would_be_lost"
+
+
+class GuestLimit(Refusal):
+    """A guest's report is beyond the day's limit, and no life is in danger."""
+
+    code = "guest_limit"

@@ -78,6 +78,7 @@ cases = sa.Table(
     sa.Column("redaction", JSONB),
     sa.Column("additions", JSONB, nullable=False),
     sa.Column("before_danger", JSONB),
+    sa.Column("beyond_limit", sa.Boolean, nullable=False, server_default=sa.false()),
     sa.Column("signed", sa.Boolean, nullable=False),
     sa.Column("returned", sa.Boolean, nullable=False),
     sa.Column("review_on", sa.Date),

@@ -45,8 +45,14 @@ class Rule(NamedTuple):
     only_if: Callable[[NotifiedEvent], bool] | None = None
 
 
-def _came_without_category(event: NotifiedEvent) -> bool:
-    return isinstance(event, intake.CaseReported) and event.category is None
+def _awaits_category(event: NotifiedEvent) -> bool:
+    return isinstance(event, intake.CaseReported) and (
+        (event.category is None or event.by_guest) and not event.in_flood
+    )
+
+
+def _is_new_danger(event: NotifiedEvent) -> bool:
+    return isinstance(event, intake.CaseReported) and event.danger and not event.in_flood
 
 
 def _is_danger(event: NotifiedEvent) -> bool:
@@ -67,7 +73,7 @@ def _needs_redaction(event: NotifiedEvent) -> bool:
 
 
 def _is_spoken(event: NotifiedEvent) -> bool:
-    is_report = isinstance(event, intake.CaseReported)
+    is_report = isinstance(event, intake.CaseReported) and not event.in_flood
     return is_report and any(each.kind is MediaKind.SOUND for each in getattr(event, "evidence", ()))
 
 
@@ -135,10 +141,10 @@ RULES: dict[type[NotifiedEvent], tuple[Rule, ...]] = {
     intake.CaseReported: (
         Rule(To.REPORTER, Template.REPORTED_DANGER, _is_danger),
         Rule(To.REPORTER, Template.REPORTED),
-        Rule(To.DISPATCHER, Template.DANGER, _is_danger),
+        Rule(To.DISPATCHER, Template.DANGER, _is_new_danger),
         Rule(To.GRID_WORKER, Template.DANGER, _danger_in_force),
         Rule(To.DISPATCHER, Template.TO_HEAR, _is_spoken),
-        Rule(To.DISPATCHER, Template.TO_CLASSIFY, _came_without_category),
+        Rule(To.DISPATCHER, Template.TO_CLASSIFY, _awaits_category),
         Rule(To.DISPATCHER, Template.TO_REDACT, _needs_redaction),
     ),
     intake.CaseReporterAsked: (Rule(To.REPORTER, Template.ASKED),),

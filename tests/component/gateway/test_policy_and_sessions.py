@@ -172,7 +172,7 @@ def test_a_resident_signs_in_by_a_code_that_was_sent(cell: Cell) -> None:
     cell.rpc.tell("registry", "request_code", asked)
     response = cell.post("/sessions/codes", {"phone": "12000000000"}, key=None)
     assert (response.status_code, response.get_json()["request_id"]) == (202, str(asked.request_id))
-    assert cell.rpc.last().said == {"phone": "12000000000"}
+    assert cell.rpc.last().said == {"phone": "12000000000", "address": "127.0.0.1"}
     resident = msgspec.structs.replace(SIGNED_IN, login="", roles=("resident",), grid=None)
     cell.rpc.tell("registry", "sign_in_by_code", resident)
     said = {"request_id": str(asked.request_id), "code": "042137"}

@@ -181,7 +181,7 @@ QUERIES = (
     governance.GetBundle(vote_id=VOTE, audience=Audience.PUBLIC),
     governance.GetBundlePart(vote_id=VOTE, audience=Audience.ELECTORS, number=1),
     governance.CountReferences(),
-    RequestCode(phone="12000000000"),
+    RequestCode(phone="12000000000", address="192.0.2.7"),
     SignInByCode(request_id=ORDER, code="042137", person_id=ORDER, id_number_end="901X"),
     ListPhoneHolders(request_id=ORDER, code="042137"),
     ListDemoLogins(),

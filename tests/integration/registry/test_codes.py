@@ -23,6 +23,9 @@ from demo.district.people import person_id_of
 from services.registry.accounts import queries as accounts
 from services.registry.accounts.codes import queries
 from services.registry.accounts.codes.sink import sink
+from services.registry.messaging.delivery.message import Channel
+from services.registry.messaging.delivery.settings import read
+from services.registry.messaging.notices.contacts import contacts_of, record_reach_changes
 from services.registry.service import COMMANDS, EVENTS
 from tests.support.messages import a_command, an_event, data_of, rows, sent
 from tests.unit.registry.neighbours import an_id_number, moving, registering
@@ -114,13 +117,66 @@ def test_a_code_is_good_once(district: Database, codes_file: Path) -> None:
     assert sign_in(district, asked, code) == "wrong_code"
 
 
-def test_an_unknown_phone_is_answered_alike_and_no_code_is_sent(district: Database, codes_file: Path) -> None:
-    known = queries.request_code(district, NOBODY, RequestCode(phone=PHONE))
-    unknown = queries.request_code(district, NOBODY, RequestCode(phone=UNKNOWN))
-    assert type(known) is type(unknown)
-    assert list(sent_codes(codes_file)) == [known.request_id]
-    assert sign_in(district, unknown.request_id, "000000") == "wrong_code"
+def signed_in(database: Database, codes_file: Path, phone: str = PHONE) -> AccountView:
+    asked = ask(database, phone)
+    view = sign_in(database, asked, sent_codes(codes_file)[asked])
+    assert isinstance(view, AccountView)
+    return view
+
+
+def test_an_unknown_mobile_signs_in_as_the_same_guest_however_it_is_typed(
+    district: Database, codes_file: Path
+) -> None:
+    forms = (UNKNOWN, f"+86 {UNKNOWN}", f"\u202d{UNKNOWN}\u202c", "120-9999-9999")
+    (guest,) = {signed_in(district, codes_file, each) for each in forms}
+    assert (guest.is_guest, guest.roles, guest.community) == (True, ("resident",), None)
+    assert signed_in(district, codes_file, "12099999998").account_id != guest.account_id
+    assert UNKNOWN not in repr(rows(district, "SELECT * FROM noted_caller"))
     assert sign_in(district, uuid4(), "000000") == "wrong_code"
+
+
+def test_a_guest_gets_text_messages_only_after_showing_that_the_phone_is_theirs(
+    district: Database, codes_file: Path
+) -> None:
+    ask(district, "12099999998")
+    guest = signed_in(district, codes_file, UNKNOWN).account_id
+    noted = [row[0] for row in rows(district, "SELECT caller_id FROM noted_caller")]
+    with district.engine.begin() as connection:
+        assert {key: each[Channel.SMS] for key, each in contacts_of(connection, noted).items()} == {
+            guest: UNKNOWN
+        }
+        reached = {each.person_id for each in record_reach_changes(connection, [Channel.SMS], limit=99)}
+    assert reached & set(noted) == {guest}
+
+
+def test_an_unknown_landline_is_sent_nothing(district: Database, codes_file: Path) -> None:
+    assert ask(district, "03532021234") not in sent_codes(codes_file)
+
+
+def test_guests_cannot_use_up_the_codes_of_residents(
+    district: Database, codes_file: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(queries, "delivery_settings", lambda: read({"QIAOTOU_CODES_A_DAY": "10"}))
+    answers = [
+        queries.request_code(district, NOBODY, RequestCode(phone=each))
+        for each in (UNKNOWN, "12099999998", PHONE)
+    ]
+    assert [each.request_id in sent_codes(codes_file) for each in answers] == [True, False, True]
+    assert [each.registered_only for each in answers] == [False, True, True]
+    for _ in range(8):
+        ask(district, PHONES[NEXT_DOOR])
+    with pytest.raises(Refusal) as refusal:
+        ask(district)
+    assert refusal.value.code == "no_more_codes"
+
+
+def test_one_address_cannot_use_up_the_codes_of_guests(district: Database, codes_file: Path) -> None:
+    def is_sent(number: int, address: str) -> bool:
+        asked = RequestCode(phone=f"1209{number:07d}", address=address)
+        return queries.request_code(district, NOBODY, asked).request_id in sent_codes(codes_file)
+
+    assert sum(is_sent(each, "192.0.2.1") for each in range(52)) == queries.GUEST_CODES_OF_ADDRESS
+    assert is_sent(99, "192.0.2.2")
 
 
 def test_after_five_wrong_tries_the_right_code_is_wrong_too(district: Database, codes_file: Path) -> None:
@@ -164,9 +220,7 @@ def test_a_phone_asks_for_ten_codes_a_day_whether_it_is_known_or_not(district: D
     ask(district, phone)
 
 
-def test_who_has_left_is_sent_no_code_unless_they_own_something_here(
-    district: Database, codes_file: Path
-) -> None:
+def test_who_has_left_is_a_guest_unless_they_own_something_here(district: Database, codes_file: Path) -> None:
     own = "INSERT INTO ownership SELECT unit_id, :id, :id, NULL, '2012-06-01' FROM property_unit"
     unit = "INSERT INTO property_unit VALUES (gen_random_uuid(), 'u', :place, 'dwelling', 1, '2012-06-01')"
     with district.engine.begin() as connection:
@@ -177,7 +231,7 @@ def test_who_has_left_is_sent_no_code_unless_they_own_something_here(
     assert isinstance(sign_in(district, asked, sent_codes(codes_file)[asked]), AccountView)
     with district.engine.begin() as connection:
         connection.execute(sa.text("UPDATE ownership SET valid_to = '2020-01-01'"))
-    assert ask(district) not in sent_codes(codes_file)
+    assert signed_in(district, codes_file).is_guest
 
 
 @pytest.fixture
@@ -265,7 +319,7 @@ def test_who_is_on_a_roll_and_moves_away_can_still_sign_in_and_vote(
     assert (view.account_id, view.community) == (HEAD, None)
     with district.engine.begin() as connection:
         connection.execute(sa.text("UPDATE roll SET as_of = as_of - 181"))
-    assert ask(district) not in sent_codes(codes_file)
+    assert signed_in(district, codes_file).is_guest
 
 
 def test_neither_code_nor_phone_stands_in_the_database_nor_the_phone_in_the_file(
@@ -291,7 +345,7 @@ def test_a_production_cell_sends_no_code_into_a_file(
     assert rows(district, "SELECT 1 FROM login_code") == []
 
 
-@pytest.mark.parametrize("phone", ["", "1", "+8613800000001", "138 0000 0001", "13800000001\n"])
+@pytest.mark.parametrize("phone", ["", "1", "1380000000", "13800000001 13800000002"])
 def test_what_is_no_phone_is_told_so(district: Database, phone: str) -> None:
     with pytest.raises(Refusal) as refusal:
         ask(district, phone)

@@ -70,8 +70,8 @@ def test_fields_are_told_by_name_in_the_readers_language(
 
 
 def test_an_english_sentence_is_translated_or_replaced_by_what_the_fields_tell() -> None:
-    assert detail_of("invalid", "enter a phone number, digits only", {"field": "phone"}, chinese=True) == (
-        "请填写手机号，只用数字"
+    assert detail_of("invalid", "many reports are arriving; try again", {"field": "phone"}, chinese=True) == (
+        "正在提交的人较多，请稍后再试"
     )
     assert detail_of("invalid", "from 1 to 7", {"field": "days"}, chinese=True) == "天数：有误"
     assert detail_of("invalid", "from 1 to 7", {"field": "days"}, chinese=False) == "from 1 to 7"

@@ -45,6 +45,7 @@ const FACTS: Record<string, (value: string, source: Source, names: Names) => str
   resolved: value => (value === 'true' ? words.solved : words.notSolved),
   score: score => scoreOf(Number(score)),
   channel: (code, { who }) => (t.channels[code] === who ? '' : (t.channels[code] ?? code)),
+  guest: by => (by === 'phone' ? t.facts.guest : t.facts.guestWithoutPhone),
   contact_channel: (code, { detail }) =>
     code === 'no_answer'
       ? t.facts.notReached(moment(detail.contact_at!))

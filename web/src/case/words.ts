@@ -117,6 +117,8 @@ const zh = {
   story: '办理经过',
   unused: '到达时已不影响办理',
   facts: {
+    guest: '未登记用户',
+    guestWithoutPhone: '未登记用户，没有留手机号',
     fromCategory: (name: string): string => `原为${name}`,
     lead: (name: string): string => `主办：${name}`,
     coHandlers: (names: string[]): string => `协办：${names.join('、')}`,
@@ -377,6 +379,8 @@ const en: typeof zh = {
   story: 'What has happened',
   unused: 'Arrived too late to count',
   facts: {
+    guest: 'not on the register',
+    guestWithoutPhone: 'not on the register, no phone number left',
     fromCategory: name => `was ${name}`,
     lead: name => `lead: ${name}`,
     coHandlers: names => `co-handlers: ${names.join(', ')}`,

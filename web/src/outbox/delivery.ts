@@ -131,6 +131,8 @@ const isReady = ({ state, attachments }: Entry): boolean =>
 export function isFinal(error: unknown): error is Problem {
   // A captive portal's page has no code: the system never saw the request.
   if (!(error instanceof Problem) || error.code === 'unknown') return false
+  // A guest's limit lasts all day, which its sender has to be told.
+  if (error.code.startsWith('guest_')) return true
   return error.status >= 400 && error.status < 500 && ![401, 408, 425, 429].includes(error.status)
 }
 

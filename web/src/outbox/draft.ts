@@ -88,7 +88,8 @@ export function draft<Fields extends object>(
   }
 
   const form = (): Form => ({
-    name,
+    // A form that was begun before signing in belongs to whoever sends it.
+    name: name.startsWith(' ') ? callerId() + name : name,
     address: location.pathname + location.hash,
     said: JSON.parse(JSON.stringify(fields.value)),
     shots: withoutBytes(shots.value),

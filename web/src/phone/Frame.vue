@@ -39,6 +39,7 @@ function tabsOf(): (keyof typeof ICONS)[] {
   if (may('grid_worker')) return ['report', 'today', 'records', 'messages', 'me']
   if (may('clerk') || may('committee')) return ['cases', 'orders', 'messages', 'me']
   if (account.value?.by_window_code) return ['report', 'records', 'me']
+  if (account.value?.guest) return ['home', 'records', 'messages', 'me']
   return may('resident') ? ['home', 'decide', 'records', 'messages', 'me'] : ['cases', 'messages', 'me']
 }
 </script>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { defineAsyncComponent, ref } from 'vue'
 import { waiting } from '../outbox/outbox'
+import { isElder, setElder } from '../shell/elder'
 import { account, may, signOut } from '../shell/session'
 import Switch from '../ui/Switch.vue'
 import { inChinese, speak, words } from '../words/words'
@@ -9,7 +10,8 @@ import Sessions from './Sessions.vue'
 
 const WindowLimits = defineAsyncComponent(() => import('../shell/window/WindowLimits.vue'))
 
-const elder = ref('elder' in document.documentElement.dataset)
+const GuestStanding = defineAsyncComponent(() => import('../shell/guest/Standing.vue'))
+
 const safe = ref(false)
 const isStaff = !may('resident')
 const isLimited = !!account.value?.by_window_code
@@ -18,25 +20,17 @@ void navigator.storage?.persisted?.().then(answer => (safe.value = answer))
 
 /** Only the system can end a session. */
 const end = () => signOut().catch(() => alert(words.unreachable))
-
-function toggleElder() {
-  elder.value = !elder.value
-  if (elder.value) document.documentElement.dataset.elder = localStorage.elder = '1'
-  else {
-    delete document.documentElement.dataset.elder
-    localStorage.removeItem('elder')
-  }
-}
 </script>
 
 <template>
   <Frame>
     <h1>{{ account?.display_name }}</h1>
     <WindowLimits v-if="isLimited" />
+    <GuestStanding v-if="account?.guest" />
     <ul>
       <li>
         <div><p class="label">{{ words.elderMode }}</p><p class="soft">{{ words.elderModeHow }}</p></div>
-        <Switch :on="elder" :label="words.elderMode" @toggle="toggleElder" />
+        <Switch :on="isElder" :label="words.elderMode" @toggle="setElder(!isElder)" />
       </li>
       <li>
         <p class="label">{{ words.language }}</p>
@@ -45,8 +39,8 @@ function toggleElder() {
       <li>
         <div><p class="label">{{ words.storage }}</p><p class="soft">{{ safe ? words.storageSafe : words.storageAtRisk }}</p><p v-if="!startsOffline" class="soft">{{ words.noOfflineStart }}</p></div>
       </li>
-      <li v-if="!isLimited"><div><a href="/notifications">{{ words.notifications }}</a><p class="soft">{{ words.notificationsHow }}</p></div></li>
-      <li v-if="!isStaff && !isLimited"><div><a href="/data">{{ words.ownData }}</a><p class="soft">{{ words.ownDataHow }}</p></div></li>
+      <li v-if="!isLimited && account?.guest !== 'lookup_code'"><div><a href="/notifications">{{ words.notifications }}</a><p class="soft">{{ words.notificationsHow }}</p></div></li>
+      <li v-if="!isStaff && !isLimited && !account?.guest"><div><a href="/data">{{ words.ownData }}</a><p class="soft">{{ words.ownDataHow }}</p></div></li>
       <li v-if="isStaff"><a href="/security">{{ words.security }}</a></li>
       <li v-if="may('operator')"><a href="/accounts">{{ words.staffAccounts }}</a></li>
       <li v-if="may('operator')"><a href="/reference">{{ words.referenceData }}</a></li>

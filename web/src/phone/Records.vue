@@ -13,6 +13,7 @@ import Frame from './Frame.vue'
 import Kept from './Kept.vue'
 
 const AskPlace = defineAsyncComponent(() => import('../case/steps/AskPlace.vue'))
+const GuestStanding = defineAsyncComponent(() => import('../shell/guest/Standing.vue'))
 const WindowLimits = defineAsyncComponent(() => import('../shell/window/WindowLimits.vue'))
 
 const cases = readList(url('/cases', { mine: true }))
@@ -55,6 +56,7 @@ const isTicked = computed(() => kept.value.some(({ state, body }) => state !== '
     <Listing :reading="cases" :empty="!cases.answer.value?.items.length && !kept.length" :nothing="words.nothingYet">
       <CaseRows :page="cases.answer.value" />
     </Listing>
+    <GuestStanding v-if="account?.guest" :has-reported="!!latest" />
     <WindowLimits v-if="account?.by_window_code" />
   </Frame>
 </template>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, nextTick, ref, watch } from 'vue'
-import { ReportCaseLimits } from '../api/lengths'
+import { CodeRequestLimits, ReportCaseLimits } from '../api/lengths'
 import { draft } from '../outbox/draft'
 import { entries, keep } from '../outbox/outbox'
 import { unready } from '../outbox/photo'
@@ -9,7 +9,7 @@ import PlaceField from '../place/PlaceField.vue'
 import Position from '../place/Position.vue'
 import { prefilled } from '../shell/prefill'
 import { go, id } from '../shell/router'
-import { account, categories, isOffered, may } from '../shell/session'
+import { account, categories, isOffered, may, refreshFacts } from '../shell/session'
 import Emergency from '../ui/Emergency.vue'
 import Finder from '../ui/Finder.vue'
 import { usePageClass } from '../ui/pageClass'
@@ -25,6 +25,7 @@ const VISIBLE_KINDS = ['E', 'C']
 
 const Recorder = defineAsyncComponent(() => import('./voice/Recorder.vue'))
 const Nearby = defineAsyncComponent(() => import('./Nearby.vue'))
+const Identify = defineAsyncComponent(() => import('../shell/guest/Identify.vue'))
 
 interface Fields extends Place {
   text: string
@@ -33,6 +34,8 @@ interface Fields extends Place {
   danger: boolean
   confidential: boolean
   anonymous: boolean
+  forOther: boolean
+  theirPhone: string
   settled: boolean
   confirmed: boolean
 }
@@ -47,6 +50,8 @@ const form = draft<Fields>(
     danger: false,
     confidential: false,
     anonymous: false,
+    forOther: false,
+    theirPhone: '',
     settled: false,
     confirmed: false,
   },
@@ -54,10 +59,12 @@ const form = draft<Fields>(
 )
 const { fields, shots } = form
 Object.assign(fields.value, prefilled())
+if (!account.value) void refreshFacts()
 
 /** 长辈模式 asks for a photo and a sentence; the centre finds the rest. */
 const simple = 'elder' in document.documentElement.dataset
 const isChoosing = ref(false)
+const isIdentifying = ref(false)
 const fault = ref('')
 
 const kinds = computed(() => categories.value.filter(kind => kind.parent && isOffered(kind)))
@@ -75,7 +82,12 @@ const place = computed({ get: (): Place => fields.value, set: chosen => void Obj
 const isSpoken = computed(() => shots.value.sounds!.length > 0)
 const isBegun = computed(() => !!fields.value.text || shots.value.evidence!.length > 0 || isSpoken.value)
 /** A resident's report that says nothing of its place goes to the grid of their home. */
-const hasHome = computed(() => !ownGrids().length && !!account.value?.community)
+const hasHome = computed(() => !ownGrids().length && !!account.value?.community && !fields.value.forOther)
+// Where one's phone is says nothing about somebody else's matter.
+watch(
+  () => fields.value.forOther,
+  isOn => isOn && fields.value.locatedAt && Object.assign(fields.value, { point: null, locatedAt: null }),
+)
 const maySettle = computed(() => may('grid_worker') && chosen.value?.small)
 /** The tick stays for another category that can be settled, and counts for no other. */
 const isSettled = computed(() => fields.value.settled && !!maySettle.value)
@@ -138,8 +150,14 @@ const showNumbers = () => nextTick(() => document.querySelector('.emergency')?.s
 async function submit() {
   fault.value = missing()
   if (fault.value) return document.getElementById('text')?.focus()
-  const { text, category, danger } = fields.value
-  const common = { ...fieldsOf(place.value), text: text.trim(), category: isClosed.value ? null : category }
+  if (account.value) await send()
+  else isIdentifying.value = true
+}
+
+async function send() {
+  const { category, danger, forOther, theirPhone } = fields.value
+  const text = fields.value.text.trim() + (forOther ? words.forOtherNote(theirPhone.trim()) : '')
+  const common = { ...fieldsOf(place.value), text, category: isClosed.value ? null : category }
   const { after } = shots.value
   const evidence = [...shots.value.evidence!, ...shots.value.sounds!]
   const secrecy = fields.value.anonymous
@@ -169,7 +187,7 @@ usePageClass('has-sticky-buttons')
 </script>
 
 <template>
-  <Frame>
+  <Frame :back="account ? '' : '/'">
     <form novalidate @submit.prevent="submit">
       <h1>{{ words.whatIsIt }}</h1>
       <div v-if="fields.joined && !id" class="card" role="status">
@@ -220,13 +238,18 @@ usePageClass('has-sticky-buttons')
         <Emergency v-if="fields.danger" :reason="words.dangerFirst" />
       </div>
 
-      <Nearby v-if="!id && !isSettled" :category="fields.category" :point="pointOf(place)" :grid="gridIn(place)" :text="fields.text" @joined="joined" />
+      <Nearby v-if="account && !id && !isSettled" :category="fields.category" :point="pointOf(place)" :grid="gridIn(place)" :text="fields.text" @joined="joined" />
 
       <PlaceField v-model="place" :simple="simple" :hint="hasHome && !pointOf(place) ? words.nearHome : ''">
-        <Position v-model="place" :begun="isBegun" :corrected="!!id" />
+        <Position v-if="!fields.forOther" v-model="place" :begun="isBegun" :corrected="!!id" />
       </PlaceField>
 
       <div v-if="!isSettled" class="field">
+        <label v-if="!simple && !may('grid_worker')" class="tick"><input v-model="fields.forOther" type="checkbox"><span>{{ words.forOther }}</span></label>
+        <template v-if="fields.forOther">
+          <label for="their-phone">{{ words.theirPhone }}</label>
+          <input id="their-phone" v-model="fields.theirPhone" class="input" type="tel" autocomplete="off" v-bind="CodeRequestLimits.phone">
+        </template>
         <label v-if="!fields.anonymous" class="tick"><input v-model="fields.confidential" type="checkbox"><span>{{ words.confidential }}<small v-if="fields.confidential" class="soft">{{ words.confidentialHow }}</small></span></label>
         <label v-if="!simple || fields.anonymous" class="tick"><input v-model="fields.anonymous" type="checkbox"><span>{{ words.anonymous }}<small v-if="fields.anonymous" class="soft">{{ words.anonymousHow }}</small></span></label>
       </div>
@@ -234,6 +257,7 @@ usePageClass('has-sticky-buttons')
       <div class="last"><button class="button main" :disabled="unready > 0">{{ words.report }}</button></div>
     </form>
     <Sheet v-model="isChoosing" :title="words.category"><Finder :items="items" :label="words.search" :hint="words.categoryHow" :likely="likely" @chosen="choose" /></Sheet>
+    <Sheet v-if="!account" v-model="isIdentifying" :title="words.lastStep"><Identify :anonymous="fields.anonymous" :send="send" /></Sheet>
   </Frame>
 </template>
 

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { endReason } from '../api/call'
+import { setElder } from './elder'
 import Renewal from './Renewal.vue'
 import { isForAnybody, page, path } from './router'
 import { account, recall, renewing } from './session'
@@ -8,13 +9,13 @@ import SignIn from './SignIn.vue'
 
 const ready = ref(false)
 void recall().finally(() => (ready.value = true))
-if (localStorage.elder) document.documentElement.dataset.elder = ''
+setElder(!!localStorage.elder)
 const isShown = computed(() => ready.value && !endReason.value)
 const isRenewed = computed(() => renewing.value && !isForAnybody.value)
 </script>
 
 <template>
-  <SignIn v-if="isShown && !account && !isForAnybody" />
+  <SignIn v-if="isShown && !account && !isForAnybody && path !== '/report'" />
   <template v-else-if="isShown">
     <Renewal v-if="isRenewed" />
     <!-- What has been typed stays while its writer signs in again. -->

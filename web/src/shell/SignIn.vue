@@ -3,12 +3,14 @@ import { computed, defineAsyncComponent, onScopeDispose, ref, shallowRef } from 
 import { attempt } from '../api/attempt'
 import { Problem } from '../api/call'
 import { api } from '../api/client'
-import { CodeSignInLimits, CredentialsLimits } from '../api/lengths'
-import type { DemoLogin, PhoneHolder } from '../api/types'
+import { CredentialsLimits } from '../api/lengths'
+import type { DemoLogin } from '../api/types'
 import { Letterhead } from '../district/lazyLetterhead'
 import { isFinal } from '../outbox/delivery'
 import { words } from '../words/words'
-import { account, leaveForProvider, signIn, signInByCode, TRIED_AGAIN_AFTER_MS, type Farewell } from './session'
+import Comfort from './Comfort.vue'
+import PhoneSignIn from './PhoneSignIn.vue'
+import { account, leaveForProvider, signIn, TRIED_AGAIN_AFTER_MS, type Farewell } from './session'
 
 let isOpen = true
 onScopeDispose(() => (isOpen = false))
@@ -16,13 +18,8 @@ const asStaff = ref(localStorage.signedInAs === 'staff')
 const login = ref(account.value ? '' : (localStorage.login ?? ''))
 const farewell: Farewell | null = JSON.parse(sessionStorage.farewell ?? 'null')
 const password = ref('')
-const phone = ref('')
-const code = ref('')
-const requested = ref('')
-/** Those who share the phone, once it is known that there are several. */
-const holders = ref<PhoneHolder[]>([])
-const who = ref('')
-const idNumberEnd = ref('')
+const phoneForm = ref<{ proceed(): Promise<boolean> }>()
+const requested = ref(false)
 const sending = attempt()
 const factor = ref('')
 const needsFactor = ref(false)
@@ -58,30 +55,11 @@ function ask<Answer>(request: () => Promise<Answer>, use: (answer: Answer) => vo
 
 const enterAs = (person: DemoLogin) => run(() => signIn(person.login, person.password))
 
-async function byCode() {
-  const sent = { request_id: requested.value, code: code.value.trim() }
-  try {
-    await signInByCode(sent, who.value, idNumberEnd.value.trim())
-  } catch (error) {
-    if (!(error instanceof Problem && error.code === 'several_persons')) throw error
-    holders.value = (await api.post('/sessions/residents/persons', { body: sent })).items
-  }
-}
-
-function startAgain() {
-  requested.value = who.value = idNumberEnd.value = ''
-  holders.value = []
-}
-
 const submit = () =>
   run(async () => {
     if (asStaff.value) await signIn(login.value.trim(), password.value, factor.value)
     else if (atWindow.value) await windowForm.value?.signIn()
-    else if (requested.value) await byCode()
-    else
-      requested.value = (
-        await api.post('/sessions/codes', { body: { phone: phone.value.replace(/[\s-]/g, '') } })
-      ).request_id
+    else await phoneForm.value?.proceed()
     localStorage.signedInAs = asStaff.value ? 'staff' : 'resident'
     if (asStaff.value) localStorage.login = login.value.trim()
   })
@@ -104,7 +82,6 @@ function run(enter: () => Promise<void>) {
     () => insist(enter),
     error => {
       needsFactor.value ||= error instanceof Problem && error.code === 'code_needed'
-      if (error instanceof Problem && error.code === 'wrong_proof') startAgain()
     },
   )
 }
@@ -113,6 +90,7 @@ function run(enter: () => Promise<void>) {
 <template>
   <main>
     <form @submit.prevent="submit">
+      <Comfort />
       <header>
         <div><Letterhead icon="/icon.svg" /></div>
         <h1>{{ words.qiaotou }}</h1>
@@ -141,33 +119,18 @@ function run(enter: () => Promise<void>) {
         </div>
       </template>
       <WindowSignIn v-else-if="atWindow" ref="windowForm" :by-phone="byPhone" @leave="atWindow = false" />
-      <template v-else>
-        <div class="field">
-          <label for="phone">{{ words.phone }}</label>
-          <input id="phone" v-model="phone" class="input" type="tel" inputmode="tel" autocomplete="tel" required @input="startAgain">
-        </div>
-        <div v-if="requested" class="field">
-          <p class="soft" role="status">{{ words.codeSent }}</p>
-          <label for="code">{{ words.code }}</label>
-          <input id="code" v-model="code" class="input" inputmode="numeric" autocomplete="one-time-code" v-bind="CodeSignInLimits.code" required>
-        </div>
-        <fieldset v-if="holders.length" class="field">
-          <legend>{{ words.whichOfYou }}</legend>
-          <label v-for="each in holders" :key="each.person_id" class="holder">
-            <input v-model="who" type="radio" name="holder" :value="each.person_id" required>
-            {{ each.name }} <span v-if="each.born_in > 1" class="soft">{{ words.bornIn(each.born_in) }}</span>
-          </label>
-          <label for="id-number-end">{{ words.idNumberEnd }}</label>
-          <input id="id-number-end" v-model="idNumberEnd" class="input" autocomplete="off" v-bind="CodeSignInLimits.id_number_end">
-        </fieldset>
-      </template>
+      <PhoneSignIn v-else ref="phoneForm" v-model:sent="requested" />
       <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
       <button class="button main" :disabled="sending.busy">{{ action }}</button>
       <button v-if="asStaff && provider" type="button" class="button" :disabled="sending.busy" @click="run(leaveForProvider)">
         {{ words.signInWith(provider) }}
       </button>
       <button v-if="!asStaff && !atWindow" type="button" class="button plain" @click="atWindow = true">{{ words.windowCode }}</button>
-      <a v-if="!account" class="public" href="/public/">{{ words.publicSite }}</a>
+      <a v-if="!asStaff && !account" class="button" href="/report">{{ words.reportAsGuest }}</a>
+      <p class="public">
+        <a v-if="!asStaff" href="/follow">{{ words.byLookupCode }}</a>
+        <a v-if="!account" href="/public/">{{ words.publicSite }}</a>
+      </p>
       <section v-if="people.length && !account" class="demo">
         <h2>{{ words.demoPeople }}</h2>
         <p class="soft">{{ words.demoPeopleHow }}</p>
@@ -203,12 +166,6 @@ form {
   background: var(--lantern-pale);
   color: var(--lantern);
 }
-.holder {
-  display: flex;
-  align-items: center;
-  gap: var(--gap-2);
-  min-height: 2.75rem;
-}
 header {
   display: grid;
   grid-template-rows: minmax(56px, auto);
@@ -216,9 +173,14 @@ header {
   margin-bottom: var(--gap-2);
 }
 .public {
+  display: flex;
+  flex-wrap: wrap;
+  justify-content: center;
+  gap: 0 var(--gap-6);
+}
+.public a {
   min-height: var(--touch);
   align-content: center;
-  text-align: center;
 }
 .demo {
   margin-top: var(--gap-4);

@@ -38,6 +38,7 @@ const PAGES: Record<string, Page> = {
   '/certificate/:id': () => import('../phone/care/Certificate.vue'),
   '/courtyard/:id': () => import('../phone/courtyard/Courtyard.vue'),
   '/party': () => import('../phone/party/Offers.vue'),
+  '/follow': () => import('./guest/Follow.vue'),
   '/near': () => import('../phone/care/Near.vue'),
   '/cards': () => import('../phone/care/Cards.vue'),
   '/card/:id': () => import('../phone/care/Card.vue'),
@@ -61,7 +62,7 @@ export const wide = matchMedia('(min-width: 60rem)')
 /** Somebody is signed in who works at a desk. */
 export const hasDesk = shallowRef(false)
 /** What somebody opens who cannot sign in yet, or does not have to. */
-const FOR_ANYBODY = ['invitation', 'second-factor', 'signed-in', 'recount', 'near', 'card']
+const FOR_ANYBODY = ['invitation', 'second-factor', 'signed-in', 'recount', 'near', 'card', 'follow']
 
 const components = new Map<Page, Component>()
 

@@ -90,6 +90,7 @@ export async function signOut(): Promise<void> {
     if (!(error instanceof Problem && error.status === 401)) throw error
   })
   await learn('account', undefined)
+  localStorage.removeItem('lookupCode')
   await eraseCopies(callerId())
   location.assign('/')
 }
@@ -134,8 +135,7 @@ const WITHOUT_DESK = ['resident', 'grid_worker']
 
 export async function enter(who: Account): Promise<void> {
   callAs(who.account_id)
-  categories.value = (await fact('categories')) ?? []
-  places.value = (await fact('places')) ?? []
+  await recallFacts()
   account.value = who
   hasDesk.value = !who.roles.some(role => WITHOUT_DESK.includes(role))
   // Whoever only runs the system has nothing to report.
@@ -148,7 +148,7 @@ export async function enter(who: Account): Promise<void> {
   void refreshFacts()
   void afterTheUrgent().then(eraseExpiredCopies)
   setTimeout(keepDaysWork, DAYS_WORK_AFTER_MS)
-  if (!who.by_window_code) follow(refreshAccount)
+  if (!who.by_window_code && who.guest !== 'lookup_code') follow(refreshAccount)
   // Asked once there is something to lose; Chrome decides by itself, Firefox asks the person.
   void navigator.storage?.persist?.()
 }
@@ -185,20 +185,31 @@ const REMEMBERED_MS = 3_600_000
 /** Ask again for what is remembered for an hour: something that was chosen from it has been refused. */
 export const relearn = (): Promise<void> => learn('learntAt', undefined).then(refreshFacts)
 
+async function recallFacts(): Promise<void> {
+  categories.value = (await fact('categories')) ?? []
+  places.value = (await fact('places')) ?? []
+}
+
 /** Learn anew what changes a few times a year: the roles of the account, the names of categories and places. */
-async function refreshFacts(): Promise<void> {
+export async function refreshFacts(): Promise<void> {
+  if (!account.value) await recallFacts()
   const age = Date.now() - ((await fact<number>('learntAt')) ?? 0)
   if (places.value.length && age >= 0 && age < REMEMBERED_MS) return
   try {
     const [me, kinds, ...units] = await Promise.all([
-      api.get('/me'),
+      account.value && api.get('/me'),
       api.get('/reference/categories'),
       ...(['building', 'grid'] as const).map(tier => api.get(url('/reference/places', { tier, ended: true }))),
     ])
-    account.value = me.account
+    if (me) account.value = me.account
     categories.value = kinds.items
     places.value = units.flatMap(({ items }) => items)
-    const learnt = { account: me.account, categories: kinds.items, places: places.value, learntAt: Date.now() }
+    const learnt = {
+      ...(me && { account: me.account }),
+      categories: kinds.items,
+      places: places.value,
+      learntAt: Date.now(),
+    }
     await Promise.all(Object.entries(learnt).map(([name, value]) => learn(name, value)))
   } catch {
     // What was learnt before will do.

@@ -23,6 +23,9 @@ _MISCONDUCT = re.compile(
     "|(野蛮|暴力|违规)执法|打击报复|misconduct|brib|corrupt|negligen|\\brude",
     re.IGNORECASE,
 )
+_CONTACT = re.compile(
+    r"(?:联系电话|联系方式|contact number)[\s:：是为]{0,3}([\d\s+()\-]{7,20})", re.IGNORECASE
+)
 _COMPLAINT = re.compile("投诉|举报|控告|告状")
 
 
@@ -55,10 +58,14 @@ def reporter_to_ring(case: Case, *, department_name: str, is_responsible: bool) 
     return case.reporter_id
 
 
-def stated_phone(timeline: Sequence[Entry]) -> str | None:
-    """Return the last phone number that was given in an answer; departments read the answer without it."""
+def stated_phone(text: str, timeline: Sequence[Entry]) -> str | None:
+    """Return the last number that an answer gives, or else the one that the report names as its contact.
+
+    Departments read both without the number.
+    """
     answers = (each.detail.get("answer", "") for each in timeline if each.step is Step.ANSWER_QUESTION)
-    return next(reversed([phone for each in answers for phone in phones_in(each)]), None)
+    stated = [phone for each in (*_CONTACT.findall(text), *answers) for phone in phones_in(each)]
+    return stated[-1] if stated else None
 
 
 def reporter_in_danger(case: Case, principal: Principal) -> UUID:

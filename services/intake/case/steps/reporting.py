@@ -7,10 +7,10 @@ from uuid import UUID
 import msgspec
 
 from chassis.lifecycle import Trigger
-from chassis.principal import Principal, own_account
+from chassis.principal import GUEST, Principal, own_account
 from chassis.refusal import Invalid
 from contracts.governance.events import ResolutionCertified
-from contracts.intake.commands.cases import ReportCase, SettleOnSpot
+from contracts.intake.commands.cases import Allowance, ReportCase, SettleOnSpot
 from contracts.intake.events import Closure
 from contracts.intake.views.cases import DECIDED_WORK, Channel
 from contracts.intake.views.danger import DangerStatus
@@ -29,7 +29,7 @@ from services.intake.case.case import (
 )
 from services.intake.case.guards import GuardInput
 from services.intake.case.lifecycle import By, Row, State, Step, roles_of, transition
-from services.intake.case.steps import danger
+from services.intake.case.steps import danger, guests
 from services.intake.case.steps.classification import classify_by_rule, waits_for_dispatcher
 from services.intake.case.steps.placing import placed
 from services.intake.reference.values import Category, Grid
@@ -62,6 +62,7 @@ def report(command: ReportCase, principal: Principal, context: ReportContext, *,
     """上报: create a case, and classify it by rule if the reporter chose a category.
 
     A danger to life, a confidential or a spoken report goes to a dispatcher first, unless it is urgent.
+    A guest's report always does.
     """
     is_confidential = command.confidential is True or command.category == WRONGDOING
     by = authorize(principal, roles_of(Step.REPORT, None), _access_scope(context.grid))
@@ -90,6 +91,12 @@ def report(command: ReportCase, principal: Principal, context: ReportContext, *,
     named_by_reporter = {} if category is None else {"category": category.code}
     detail = {"channel": case.channel, **named_by_reporter}
     account = None if command.anonymous else own_account(principal)
+    if principal.is_guest:
+        case = guests.held_for_dispatcher(case, is_beyond_limit=bool(command.allowance), now=now)
+        detail |= {"guest": principal.scope[GUEST]}
+        held = record_report(case, row, account=account, evidence=evidence, detail=detail, now=now)
+        told = {"by_guest": True, "in_flood": command.allowance is Allowance.FLOODED}
+        return held._replace(events=tuple(msgspec.structs.replace(each, **told) for each in held.events))
     outcome = record_report(case, row, account=account, evidence=evidence, detail=detail, now=now)
     if command.category is None or waits_for_dispatcher(outcome.case) or (case.danger and category is None):
         return outcome

@@ -22,3 +22,9 @@ class TooManyCodes(Refusal):
     """The phone has asked for too many codes today; `retry_after_s` says when to ask again."""
 
     code = "too_many_requests"
+
+
+class NoMoreCodes(Refusal):
+    """The district has sent all the codes that it pays for in a day."""
+
+    code = "no_more_codes"

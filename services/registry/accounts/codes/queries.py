@@ -1,4 +1,4 @@
-"""Handlers that send one-time codes and sign residents in; the first sign-in creates the account."""
+"""Handlers that send one-time codes and sign people in; the first sign-in creates the account."""
 
 import hmac
 import secrets
@@ -14,7 +14,7 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import local_day
 from chassis.principal import the_system
 from chassis.processing.queries import answer_anyone, answer_in_context
-from chassis.refusal import Invalid, Refusal, Unavailable
+from chassis.refusal import Refusal, Unavailable
 from contracts.envelope import uuid7
 from contracts.registry.queries.sessions import GetCodeDelivery, ListPhoneHolders, RequestCode, SignInByCode
 from contracts.registry.views.accounts import AccountView
@@ -23,8 +23,8 @@ from contracts.registry.views.sessions import CodeDelivery
 from contracts.retention import period_of
 from services.registry import metrics
 from services.registry.accounts.account import check
-from services.registry.accounts.codes import repository
-from services.registry.accounts.codes.errors import TooManyCodes, WrongCode, WrongProof
+from services.registry.accounts.codes import guests, repository
+from services.registry.accounts.codes.errors import NoMoreCodes, TooManyCodes, WrongCode, WrongProof
 from services.registry.accounts.codes.sink import sink
 from services.registry.accounts.handlers import define_account, posting_of
 from services.registry.accounts.repository import AccountStore
@@ -39,16 +39,19 @@ from services.registry.messaging.delivery.message import (
     WebhookMessage,
 )
 from services.registry.messaging.delivery.repository import Deliveries
-from services.registry.messaging.delivery.settings import configured
+from services.registry.messaging.delivery.settings import configured, delivery_settings
 from services.registry.places.district.repository import district_of
 from services.registry.residents.people import masking
 from services.registry.residents.people import reads as reads_people
+from services.registry.residents.people.caller import parse_phone
 from services.registry.residents.people.errors import ProofNeeded, SeveralPersons
 from services.registry.residents.people.person import Person, is_phone
 from services.registry.residents.people.repository import PersonStore
 from services.registry.residents.people.settings import person_settings
 
 DIGITS, TRIES, CODES_A_DAY = 6, 5, 10
+# Strangers cannot use up the codes that residents need, nor one address those of all guests.
+GUESTS_SHARE, GUEST_CODES_OF_ADDRESS = 0.1, 50
 # The characters at the end of an identity number that prove who signs in.
 PROOF = 4
 LIFETIME, DAY = timedelta(minutes=10), timedelta(days=1)
@@ -57,21 +60,23 @@ LIFETIME, DAY = timedelta(minutes=10), timedelta(days=1)
 def request_code(database: Database, context: Context, query: RequestCode) -> CodeRequested:
     """Send a code to a phone, without revealing whether the number is registered.
 
-    Raises: Invalid, TooManyCodes, Unavailable.
+    Raises: Invalid, TooManyCodes, NoMoreCodes, Unavailable.
     """
-    if not is_phone(query.phone, demo=True):
-        raise Invalid("enter a phone number, digits only", field="phone")
+    phone = parse_phone(query.phone, demo=True)
     channel, outlet = _channel(), sink()
     if channel is None and outlet is None:
         raise Unavailable("codes cannot be sent here; please go to the community service centre")
     request_id, code = uuid4(), f"{secrets.randbelow(10**DIGITS):0{DIGITS}d}"
-    phone_index = b"".join(person_settings().vault.person_indexes(query.phone, column="phone"))
+    phone_index = b"".join(person_settings().vault.person_indexes(phone, column="phone"))
+    address_index = person_settings().vault.index(query.address, column="address")
     with database.writing(context) as uow:
         repository.lock(uow.connection, phone_index)
         asked = repository.recent_requests(uow.connection, phone_index, window=DAY)
         if asked.number >= CODES_A_DAY:
             raise TooManyCodes(retry_after_s=max(1, ceil(asked.oldest_counts_for_s)))
+        takes_guests = _takes_guests(repository.sent(uow.connection, address_index, window=DAY))
         holders = reads_people.phone_holders(uow.connection, phone_index, on=local_day(uow.now))
+        is_guest = not holders and takes_guests and _is_mobile(phone)
         made = repository.add(
             uow.connection,
             request_id,
@@ -80,12 +85,26 @@ def request_code(database: Database, context: Context, query: RequestCode) -> Co
             person_id=next(iter(holders)) if len(holders) == 1 else None,
             code_hash=_hash_code(request_id, code),
         )
-        if channel is not None and holders:
-            delivery = _code_delivery(request_id, channel, uow, phone=query.phone, code=code)
-            uow.store(Deliveries).append(delivery)
-    if channel is not Channel.SMS and outlet is not None and holders:
+        if is_sent := bool(holders) or is_guest:
+            guest_id = guests.invite(phone, uow) if is_guest else None
+            repository.mark_sent(uow.connection, request_id, guest_id, address_index)
+        if channel is not None and is_sent:
+            uow.store(Deliveries).append(_code_delivery(request_id, channel, uow, phone=phone, code=code))
+    if channel is not Channel.SMS and outlet is not None and is_sent:
         outlet.send(request_id, code)
-    return CodeRequested(request_id=request_id, expires_at=made + LIFETIME)
+    return CodeRequested(request_id=request_id, expires_at=made + LIFETIME, registered_only=not takes_guests)
+
+
+def _takes_guests(sent: repository.SentCodes) -> bool:
+    """Return whether a guest still gets a code today. Raises: NoMoreCodes if nobody does."""
+    most = delivery_settings().codes_a_day
+    if sent.total >= most:
+        raise NoMoreCodes
+    return sent.to_guests < most * GUESTS_SHARE and sent.for_address < GUEST_CODES_OF_ADDRESS
+
+
+def _is_mobile(phone: str) -> bool:
+    return phone.startswith("1") and is_phone(phone, demo=person_settings().demo)
 
 
 def code_delivery(_database: Database, _query: GetCodeDelivery) -> CodeDelivery:
@@ -112,7 +131,17 @@ def sign_in(database: Database, context: Context, query: SignInByCode) -> Accoun
 
 
 def _sign_in(query: SignInByCode, uow: UnitOfWork) -> AccountView | Refusal:
-    holders = _verify_code(query.request_id, query.code, uow)
+    tried = _try_code(query.request_id, query.code, uow)
+    holders = _holders_of(tried, uow)
+    if not holders and tried is not None and tried.guest_id is not None:
+        repository.use(uow.connection, query.request_id)
+        return guests.admit(tried.guest_id, uow) or WrongCode()
+    return _sign_in_holder(query, holders, uow)
+
+
+def _sign_in_holder(
+    query: SignInByCode, holders: dict[UUID, str | None], uow: UnitOfWork
+) -> AccountView | Refusal:
     if len(holders) > 1 and query.person_id is None:
         return SeveralPersons()
     person_id = query.person_id or next(iter(holders), None)
@@ -141,7 +170,7 @@ def phone_holders(database: Database, context: Context, query: ListPhoneHolders)
     """Return the residents who share the phone that a code was sent to. Raises: WrongCode."""
     with database.writing(context) as uow:
         persons = uow.store(PersonStore)
-        found = [persons.get(each) for each in _verify_code(query.request_id, query.code, uow)]
+        found = [persons.get(each) for each in _holders_of(_try_code(query.request_id, query.code, uow), uow)]
     if not found:
         raise WrongCode
     return PhoneHolders(
@@ -153,13 +182,16 @@ def phone_holders(database: Database, context: Context, query: ListPhoneHolders)
     )
 
 
-def _verify_code(request_id: UUID, code: str, uow: UnitOfWork) -> dict[UUID, str | None]:
-    """Verify a code and return the household of each person who has that phone, by person id.
-
-    The result is empty if the code is wrong.
-    """
+def _try_code(request_id: UUID, code: str, uow: UnitOfWork) -> repository.StoredCode | None:
+    """Count an attempt, and return the stored code if it is the right one."""
     tried = repository.try_code(uow.connection, request_id, tries=TRIES, lifetime=LIFETIME)
-    if tried is None or not hmac.compare_digest(tried.code_hash, _hash_code(request_id, code)):
+    is_right = tried is not None and hmac.compare_digest(tried.code_hash, _hash_code(request_id, code))
+    return tried if is_right else None
+
+
+def _holders_of(tried: repository.StoredCode | None, uow: UnitOfWork) -> dict[UUID, str | None]:
+    """Return the household of each person who has the phone of a right code, by person id."""
+    if tried is None:
         return {}
     return reads_people.phone_holders(uow.connection, tried.phone_index, on=local_day(uow.now))
 

@@ -23,6 +23,10 @@ codes = sa.Table(
     sa.Column("tries", sa.Integer, nullable=False, server_default="0"),
     sa.Column("requested_at", _TIME, nullable=False, server_default=sa.text("clock_timestamp()")),
     sa.Column("used_at", _TIME),
+    sa.Column("is_sent", sa.Boolean, nullable=False, server_default=sa.false()),
+    sa.Column("guest_id", sa.UUID),
+    sa.Column("address_index", BYTEA),
+    sa.Index("login_code_sent", "requested_at", postgresql_where=sa.text("is_sent")),
 )
 
 _LOCK = sa.text("SELECT pg_advisory_xact_lock(:key)")
@@ -30,13 +34,22 @@ _ASKED = sa.text(
     "SELECT count(*), coalesce(extract(epoch FROM min(requested_at) + :window - clock_timestamp()), 0) "
     "FROM login_code WHERE phone_index = :phone_index AND requested_at > clock_timestamp() - :window"
 )
+_SENT = sa.text(
+    "SELECT count(*), count(guest_id), count(*) FILTER (WHERE address_index = :address_index) "
+    "FROM login_code WHERE is_sent AND requested_at > now() - :window"
+)
+_MARK_SENT = sa.text(
+    "UPDATE login_code SET is_sent = true, guest_id = :guest_id, address_index = :address_index "
+    "WHERE request_id = :request_id"
+)
 _ADD = sa.text(
     "INSERT INTO login_code (request_id, phone_index, person_id, code_hash) "
     "VALUES (:request_id, :phone_index, :person_id, :code_hash) RETURNING requested_at"
 )
 _TRY = sa.text(
     "UPDATE login_code SET tries = tries + 1 WHERE request_id = :request_id AND used_at IS NULL "
-    "AND tries < :tries AND requested_at > clock_timestamp() - :lifetime RETURNING phone_index, code_hash"
+    "AND tries < :tries AND requested_at > clock_timestamp() - :lifetime "
+    "RETURNING phone_index, code_hash, guest_id"
 )
 _PHONE = sa.text("SELECT phone_index FROM login_code WHERE request_id = :request_id")
 _USE = sa.text("UPDATE login_code SET used_at = clock_timestamp() WHERE request_id = :request_id")
@@ -58,10 +71,19 @@ class RecentRequests(NamedTuple):
 
 
 class StoredCode(NamedTuple):
-    """The hashes of a valid code and of the phone that it was sent to."""
+    """The hashes of a valid code and of the phone that it was sent to, and the guest who has that phone."""
 
     phone_index: bytes
     code_hash: bytes
+    guest_id: UUID | None
+
+
+class SentCodes(NamedTuple):
+    """How many codes were sent: to anybody, to guests, and to guests at the request of one address."""
+
+    total: int
+    to_guests: int
+    for_address: int
 
 
 def lock(connection: Connection, phone_index: bytes) -> None:
@@ -94,13 +116,24 @@ def add(
     return made
 
 
+def sent(connection: Connection, address_index: bytes, *, window: timedelta) -> SentCodes:
+    """Return how many codes were sent to phones within `window`."""
+    return SentCodes(*connection.execute(_SENT, {"address_index": address_index, "window": window}).one())
+
+
+def mark_sent(connection: Connection, request_id: UUID, guest_id: UUID | None, address_index: bytes) -> None:
+    """Record that a code is sent; the hash of the address is kept for a guest's alone."""
+    given = {"guest_id": guest_id, "address_index": None if guest_id is None else address_index}
+    connection.execute(_MARK_SENT, {"request_id": request_id, **given})
+
+
 def try_code(
     connection: Connection, request_id: UUID, *, tries: int, lifetime: timedelta
 ) -> StoredCode | None:
     """Count an attempt and return the locked code; None if it is used, expired or out of attempts."""
     given = {"request_id": request_id, "tries": tries, "lifetime": lifetime}
     row = connection.execute(_TRY, given).one_or_none()
-    return None if row is None else StoredCode(bytes(row[0]), bytes(row[1]))
+    return None if row is None else StoredCode(bytes(row[0]), bytes(row[1]), row[2])
 
 
 def phone_of(connection: Connection, request_id: UUID) -> bytes:

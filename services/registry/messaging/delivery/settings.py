@@ -34,12 +34,15 @@ RATES: Mapping[Channel, int] = {
     Channel.EMAIL: 5,
     Channel.WEBHOOK: 20,
 }
+_CODES = "QIAOTOU_CODES_A_DAY"
+CODES_A_DAY = 10_000
 _HOOK, _HOOK_SECRET = "QIAOTOU_FORWARD_URL", "QIAOTOU_FORWARD_SECRET"
 _SHORTEST_KEY_BYTES = 24
 VARIABLES = (
     _HOOK,
     _HOOK_SECRET,
     _RATES,
+    _CODES,
     *(f"QIAOTOU_SMS_{name}" for name in _SMS),
     _ENDPOINT,
     _PROVIDER,
@@ -94,6 +97,7 @@ class DeliverySettings(NamedTuple):
     wecom: WecomSettings | None = None
     webhook: WebhookSettings | None = None
     rates: Mapping[Channel, int] = RATES
+    codes_a_day: int = CODES_A_DAY
 
     @property
     def channels(self) -> tuple[Channel, ...]:
@@ -134,6 +138,7 @@ def read(environ: Mapping[str, str]) -> DeliverySettings:
         wecom=wecom_settings(environ, WrongDeliverySettingsError),
         webhook=_read_webhook_settings(environ),
         rates=_read_rate_limits(environ),
+        codes_a_day=_read_codes_a_day(environ),
     )
     for account in (settings.wechat, settings.wecom):
         if account is not None and not _is_safe_endpoint(account.endpoint):
@@ -157,6 +162,13 @@ def configured(channel: Channel) -> bool:
 def any_configured() -> bool:
     """Return whether messages can be sent at all."""
     return bool(delivery_settings().channels)
+
+
+def _read_codes_a_day(environ: Mapping[str, str]) -> int:
+    given = environ.get(_CODES, "").strip() or str(CODES_A_DAY)
+    if not given.isdecimal():
+        raise WrongDeliverySettingsError(f"{_CODES} must be a whole number")
+    return int(given)
 
 
 def _read_sms_settings(environ: Mapping[str, str]) -> SmsSettings | None:

@@ -12,12 +12,15 @@ from chassis.data import direct
 from contracts.registry.events import Reach
 from services.registry.messaging.delivery.contact_repository import contacts_in
 from services.registry.messaging.delivery.message import Channel
+from services.registry.residents.people.caller import SIGNED_IN
+from services.registry.residents.people.caller_repository import Callers
 from services.registry.residents.people.repository import PersonStore
 
 # Whoever is reached by other channels than notify was told.
 _CHANGED = """
 WITH own AS (
     SELECT person_id, 'sms' AS channel FROM person WHERE phone IS NOT NULL AND died_on IS NULL
+    UNION ALL SELECT caller_id, 'sms' FROM noted_caller WHERE guest_index IS NOT NULL AND noted_by = %(guest)s
     UNION ALL
     SELECT account_id, channel FROM contact LEFT JOIN account USING (account_id)
     LEFT JOIN person ON person_id = account_id WHERE closed_at IS NULL AND died_on IS NULL
@@ -55,6 +58,9 @@ def contacts_of(connection: Connection, person_ids: Collection[UUID]) -> dict[UU
             found.pop(person_id, None)
         elif person.phone is not None:
             found[person_id] |= {Channel.SMS: person.phone, Channel.WEBHOOK: f"tel:{person.phone}"}
+    for guest_id, guest in Callers.find(connection, set(person_ids) - found.keys()).items():
+        if guest.noted_by == SIGNED_IN:
+            found[guest_id] = {Channel.SMS: guest.phone, Channel.WEBHOOK: f"tel:{guest.phone}"}
     return found
 
 
@@ -69,7 +75,7 @@ def record_reach_changes(
         return ()
     if not channels and not connection.scalar(_ANYBODY):
         return ()
-    given = {"channels": [each.value for each in channels], "limit": limit}
+    given = {"channels": [each.value for each in channels], "guest": SIGNED_IN, "limit": limit}
     rows = direct.rows(connection, _CHANGED, given)
     found = tuple(
         Reach(person_id=row[0], version=row[1], channels=msgspec.convert(row[2], tuple[Channel, ...]))

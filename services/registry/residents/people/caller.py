@@ -13,16 +13,22 @@ from services.registry.tables.values import name_of, phone_of
 from services.wording import is_words
 
 KEPT_FOR = period_of("registry", "noted_caller")
+# In `noted_by` once a guest has shown that the phone is theirs.
+SIGNED_IN = "guest"
 
 
 class Caller(msgspec.Struct, frozen=True, kw_only=True):
-    """The phone number and name to call back about a report."""
+    """The phone number and name to call back about a report.
+
+    A guest 访客 is a caller who signs in by a code, and is found by `guest_index`, a keyed hash of the phone.
+    """
 
     caller_id: UUID
     phone: str
     name: str | None
     noted_by: str
     expires_at: datetime
+    guest_index: str | None = None
 
 
 def parse_phone(text: str, *, demo: bool) -> str:

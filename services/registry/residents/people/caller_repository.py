@@ -21,6 +21,8 @@ callers = sa.Table(
     sa.Column("name", BYTEA),
     sa.Column("noted_by", sa.Text, nullable=False),
     sa.Column("expires_at", TIMESTAMP(timezone=True), nullable=False),
+    sa.Column("guest_index", sa.Text),
+    sa.Index("noted_caller_guest", "guest_index", postgresql_where=sa.text("guest_index IS NOT NULL")),
 )
 
 _DROP_EXPIRED = sa.text("DELETE FROM noted_caller WHERE expires_at <= cell_now()")
@@ -54,6 +56,12 @@ def callers_with(connection: Connection, *, phone: str | None, name: str | None)
         for each in Callers.read(connection, "", {})
         if each.phone == phone and (name is None or each.name in (None, name_of(name)))
     )
+
+
+def guest_with(connection: Connection, guest_index: str) -> Caller | None:
+    """Return the guest whose phone has this keyed hash, unless their retention period is over."""
+    clause = "WHERE guest_index = %(index)s AND expires_at > cell_now()"
+    return next(iter(Callers.read(connection, clause, {"index": guest_index})), None)
 
 
 def drop_expired(connection: Connection) -> int:

@@ -20,6 +20,7 @@ import { t } from './words'
 const props = defineProps<{ only?: string; chosen?: string[] }>()
 const emit = defineEmits<{ answered: [caseId: string]; asks: [isAsking: boolean] }>()
 
+const Flood = defineAsyncComponent(() => import('./Flood.vue'))
 const CallInDanger = defineAsyncComponent(() => import('../../case/centre/CallInDanger.vue'))
 
 /** A key that was meant for the danger before must not answer the next one. */
@@ -30,11 +31,13 @@ const UNCLASSIFIED = ['reported', 'awaiting_reporter']
 
 const reading = read(() => '/desks/dangers', { isPrivate: true })
 const answered = shallowReactive(new Map<string, number>())
-const open = computed(() =>
+const unanswered = computed(() =>
   (reading.answer.value?.items ?? []).filter(
     each => each.version > (answered.get(each.case_id) ?? 0) && (props.only ?? each.case_id) === each.case_id,
   ),
 )
+const flood = computed(() => unanswered.value.filter(each => each.beyond_limit && !props.only))
+const open = computed(() => unanswered.value.filter(each => !flood.value.includes(each)))
 const first = computed(() => open.value.find(each => props.chosen?.includes(each.case_id)) ?? open.value[0])
 const isOfAnother = computed(() => !!props.chosen?.length && !props.chosen.includes(first.value?.case_id ?? ''))
 /** A dismissal may have been meant for the chosen case, and waits to be repeated. A confirmation never waits. */
@@ -141,6 +144,7 @@ if (!props.only) {
       </p>
       <p v-else-if="chosen?.length" class="which">{{ isOfAnother ? t.ofAnother : t.ofChosen }}</p>
     </section>
+    <div v-if="flood.length"><Flood :dangers="flood" :name-of="nameOf" /></div>
     <p v-if="sending.fault" class="fault line" role="alert">{{ sending.fault }}</p>
     <p v-else-if="lastDecision" class="line" role="status">
       {{ (lastDecision.isConfirmed ? t.confirmed : t.dismissed)(lastDecision.danger.number) }}
@@ -155,7 +159,7 @@ if (!props.only) {
 .dangers:empty {
   display: none;
 }
-section {
+.dangers > section {
   display: flex;
   flex-wrap: wrap;
   align-items: center;

@@ -26,6 +26,11 @@ const zh = {
   dismissed: (number: string): string => `${number}已排除危险。`,
   confirmInstead: '按错了，改为确认危险',
   dismissInstead: '按错了，改为不是危险',
+  flood: '未登记用户超出当日限额的险情',
+  floodHow: '可能是恶意刷屏，所以不会自动派单。请逐条看一遍，真有险情的点“确认危险”。',
+  reports: (n: number): string => `${n}件`,
+  dismissAll: '都不是危险',
+  dismissedSome: (n: number): string => `已排除${n}件，它们仍在待分类列表中。`,
 
   rules: '危险识别规则',
   rulesHow: '上报的文字符合任何一条规则，就立即提醒调度员。排在前面的规则优先，新增的规则排在最前。',
@@ -113,6 +118,11 @@ const en: typeof zh = {
   dismissed: number => `${number} is not a danger.`,
   confirmInstead: 'My mistake: confirm it',
   dismissInstead: 'My mistake: not a danger',
+  flood: 'Dangers from guests beyond the daily limit',
+  floodHow: 'They may be a prank, so none is dispatched automatically. Read each, and confirm those that are real.',
+  reports: n => (n === 1 ? 'one report' : `${n} reports`),
+  dismissAll: 'None is a danger',
+  dismissedSome: n => `${n} dismissed. They still wait to be classified.`,
 
   rules: 'Danger rules',
   rulesHow:

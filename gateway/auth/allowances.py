@@ -1,0 +1,122 @@
+"""What guests 访客 may send in a day, and how many of their requests are handled at a time (ADR 0053)."""
+
+import hmac
+import ipaddress
+import threading
+import time
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from datetime import UTC, datetime
+from hashlib import sha256
+from typing import NamedTuple
+
+import sqlalchemy as sa
+
+from chassis.data.engine import Database
+from chassis.local_time import local_day
+from chassis.refusal import Unavailable
+from contracts.retention import period_of
+
+
+class Limit(NamedTuple):
+    """How many of something one guest, one network address and all guests may send in a day."""
+
+    name: str
+    guest: int
+    address: int
+    district: int
+
+
+# Mobile networks put many people behind one address.
+REPORTS = Limit("reports", guest=5, address=30, district=1000)
+SUPPORTS = Limit("supports", guest=10, address=30, district=2000)
+FILES = Limit("files", guest=40, address=200, district=4000)
+# A flood of dangers wakes the dispatchers once in this time.
+ALARM_S = 300
+_AT_ONCE_OF_ADDRESS = 2
+# A subscriber chooses freely among the addresses of such an IPv6 network.
+_SUBSCRIBER_BITS = 64
+
+_READ = sa.text("SELECT key, number FROM guest_counts WHERE key = ANY(:keys)")
+_COUNT = sa.text(
+    "INSERT INTO guest_counts AS counted (key) SELECT unnest(CAST(:keys AS bytea[])) "
+    "ON CONFLICT (key) DO UPDATE SET number = counted.number + 1"
+)
+_SWEEP = sa.text("DELETE FROM guest_counts WHERE begun_at < now() - :kept")
+
+
+def network_of(address: str) -> str:
+    """Return what counts as one address."""
+    try:
+        parsed = ipaddress.ip_address(address)
+    except ValueError:
+        return address
+    if isinstance(parsed, ipaddress.IPv4Address):
+        return address
+    return str(parsed.ipv4_mapped or ipaddress.ip_network((parsed, _SUBSCRIBER_BITS), strict=False))
+
+
+class Allowances:
+    """Counts in PostgreSQL, under keyed hashes that change every day and name no case."""
+
+    def __init__(self, database: Database, key: str, *, at_once: int) -> None:
+        self._database = database
+        self._key = key.encode()
+        self._at_once = at_once
+        self._running: Counter[str] = Counter()
+        self._lock = threading.Lock()
+
+    def is_exceeded(self, limit: Limit, guest: str, address: str) -> bool:
+        """Return whether one more would be beyond the limit."""
+        numbers = self._read(self._keys(limit, guest, address))
+        return any(number >= most for number, most in zip(numbers, limit[1:], strict=True))
+
+    def count(self, limit: Limit, guest: str, address: str) -> None:
+        """Count one that was accepted."""
+        self._add(self._keys(limit, guest, address))
+
+    def has_alarmed(self) -> bool:
+        """Return whether a danger beyond the limit has woken the dispatchers in the last minutes."""
+        return any(self._read([self._alarm_key()]))
+
+    def count_alarm(self) -> None:
+        """Note that a danger beyond the limit was accepted."""
+        self._add([self._alarm_key()])
+
+    @contextmanager
+    def turn(self, address: str) -> Iterator[None]:
+        """Hold one of this process's few places for guests' requests. Raises: Unavailable."""
+        with self._lock:
+            if self._running[address] >= _AT_ONCE_OF_ADDRESS or self._running.total() >= self._at_once:
+                raise Unavailable("many reports are arriving; try again")
+            self._running[address] += 1
+        try:
+            yield
+        finally:
+            with self._lock:
+                self._running -= Counter([address])
+
+    def sweep(self) -> int:
+        """Delete the counts of past days; return their number."""
+        with self._database.autocommitting() as connection:
+            return connection.execute(_SWEEP, {"kept": period_of("gateway", "guest_counts")}).rowcount
+
+    def _keys(self, limit: Limit, guest: str, address: str) -> list[bytes]:
+        day = local_day(datetime.now(UTC))
+        return [self._hash(f"{day} {limit.name} {each}") for each in (guest, f"at {address}", "all")]
+
+    def _alarm_key(self) -> bytes:
+        return self._hash(f"alarm {time.time() // ALARM_S}")
+
+    def _hash(self, text: str) -> bytes:
+        return hmac.digest(self._key, f"guests {text}".encode(), sha256)
+
+    def _read(self, keys: Sequence[bytes]) -> list[int]:
+        with self._database.reading() as connection:
+            found = {bytes(key): number for key, number in connection.execute(_READ, {"keys": list(keys)})}
+        return [found.get(key, 0) for key in keys]
+
+    def _add(self, keys: Sequence[bytes]) -> None:
+        with self._database.autocommitting() as connection:
+            connection.execute(_COUNT, {"keys": sorted(keys)})

@@ -1,0 +1,88 @@
+"""Reporting without an account."""
+
+from typing import Any
+
+from flask import Response
+from msgspec.structs import replace
+
+from chassis.principal import GUEST, Principal
+from contracts.intake.queries import ListCases
+from contracts.vocabulary import Role
+from gateway.answers import Account, GuestSessionOpened, SessionOpened
+from gateway.app_services import app_services, context
+from gateway.auth import limits, lookup_codes
+from gateway.auth.access import PUBLIC
+from gateway.auth.sessions import STAFF
+from gateway.http.refusals import WrongLookupCode
+from gateway.http.responses import answer
+from gateway.routes.registry.sessions import set_cookie
+from gateway.routing.guests import take_turn
+from gateway.routing.routes import Routes
+from gateway.schemas.bodies import LookupCodeSignIn, NewGuest
+
+routes = Routes("guests", "Reporting without an account.")
+
+_BY = "lookup_code"
+
+
+@routes.view(
+    "POST",
+    "/sessions/guests",
+    PUBLIC,
+    body=NewGuest,
+    answer=GuestSessionOpened,
+    status=201,
+    keyed=False,
+    problems=("too_many_requests",),
+    headers=("Set-Cookie",),
+    example={},
+)
+@limits.guarded
+def open_guest_session(body: dict[str, Any]) -> Response:
+    """Open a session for somebody who leaves no phone number. It can only report and follow its reports."""
+    take_turn()
+    code = lookup_codes.new_code()
+    return _open(_account_of(code), body["device"], GuestSessionOpened, lookup_code=code)
+
+
+@routes.view(
+    "POST",
+    "/sessions/lookup",
+    PUBLIC,
+    body=LookupCodeSignIn,
+    answer=SessionOpened,
+    status=201,
+    keyed=False,
+    problems=("wrong_lookup_code", "too_many_requests"),
+    headers=("Set-Cookie",),
+    example={"lookup_code": "7K2M-9QXD-40BA-TR6E"},
+)
+@limits.guarded
+def open_lookup_session(body: dict[str, Any]) -> Response:
+    """Sign a guest in again by the lookup code under which they have reported."""
+    take_turn()
+    account = _account_of(body["lookup_code"])
+    guest = Principal(subject=account.account_id, roles=frozenset(account.roles), scope={GUEST: _BY})
+    asking = replace(context(), principal=guest)
+    if not app_services().rpc.query(ListCases(mine=True, limit=1), context=asking).items:
+        raise WrongLookupCode
+    return _open(account, body["device"], SessionOpened)
+
+
+def _account_of(code: str) -> Account:
+    return Account(
+        account_id=str(lookup_codes.account_of(code)),
+        display_name="访客",
+        roles=(Role.RESIDENT,),
+        community=None,
+        grid=None,
+        department=None,
+        guest=_BY,
+    )
+
+
+def _open(account: Account, device: str | None, opened: type[SessionOpened], **more: str) -> Response:
+    token, session = app_services().sessions.open(account=account, kind=STAFF, device=device)
+    response = answer(opened(token=token, expires_at=session.expires_at, account=account, **more), status=201)
+    set_cookie(response, token, session)
+    return response

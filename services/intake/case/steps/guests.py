@@ -1,0 +1,31 @@
+"""Reports of guests 访客, which wait for a dispatcher and have a daily limit. Pure."""
+
+from datetime import datetime
+
+from msgspec.structs import replace
+
+from contracts.intake.views.danger import DangerStatus
+from services.intake.case.case import Case
+from services.intake.case.errors import GuestLimit
+from services.intake.case.steps.danger import ANSWER_WITHIN
+
+
+def held_for_dispatcher(case: Case, *, is_beyond_limit: bool, now: datetime) -> Case:
+    """Return a guest's new case, in which even an urgent danger goes to a dispatcher first.
+
+    Beyond the limit only a danger is taken. It loses its category and its timer, so that a flood reaches no
+    department by itself. Raises: GuestLimit.
+    """
+    if not is_beyond_limit:
+        return replace(case, danger_due_at=now + ANSWER_WITHIN) if case.danger else case
+    if not case.danger:
+        raise GuestLimit
+    return replace(
+        case,
+        beyond_limit=True,
+        danger_status=DangerStatus.SUSPECTED,
+        danger_due_at=None,
+        category=None,
+        kind=None,
+        urgency=None,
+    )

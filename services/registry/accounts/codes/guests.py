@@ -1,0 +1,50 @@
+"""Guests 访客: people who sign in by a mobile number that is not on the register.
+
+A guest has no row among the accounts. The phone is kept as that of a noted caller, so that whoever handles a
+report can ring it, and is deleted in the same way.
+"""
+
+from datetime import timedelta
+from uuid import UUID, uuid4
+
+from msgspec.structs import replace
+
+from chassis.data.unit_of_work import UnitOfWork
+from contracts.registry.views.accounts import AccountView
+from contracts.vocabulary import Role
+from services.registry.residents.people import masking
+from services.registry.residents.people.caller import KEPT_FOR, SIGNED_IN, Caller
+from services.registry.residents.people.caller_repository import Callers, guest_with
+from services.registry.residents.people.settings import person_settings
+
+# How long a number is kept to which a code was sent, if nobody signs in with it.
+_UNCONFIRMED = timedelta(hours=1)
+
+
+def invite(phone: str, uow: UnitOfWork) -> UUID:
+    """Return the id of the guest with this phone, who is noted if new. The caller holds the phone's lock."""
+    index = person_settings().vault.index(phone, column="guest").hex()
+    soonest = uow.now + _UNCONFIRMED
+    guest = guest_with(uow.connection, index) or Caller(
+        caller_id=uuid4(), phone=phone, name=None, noted_by="code", expires_at=soonest, guest_index=index
+    )
+    uow.store(Callers).put(guest.caller_id, replace(guest, expires_at=max(guest.expires_at, soonest)))
+    return guest.caller_id
+
+
+def admit(guest_id: UUID, uow: UnitOfWork) -> AccountView | None:
+    """Keep the phone of a guest who has entered their code, and return their account."""
+    guest = uow.store(Callers).get(guest_id)
+    if guest is None:
+        return None
+    uow.store(Callers).put(guest_id, replace(guest, noted_by=SIGNED_IN, expires_at=uow.now + KEPT_FOR))
+    return AccountView(
+        account_id=guest_id,
+        login="",
+        display_name=masking.phone(guest.phone) or "",
+        roles=(Role.RESIDENT,),
+        community=None,
+        grid=None,
+        department=None,
+        is_guest=True,
+    )

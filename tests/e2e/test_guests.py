@@ -1,0 +1,204 @@
+"""People who are on no register report and follow their reports."""
+
+import json
+import re
+import secrets
+from concurrent.futures import ThreadPoolExecutor
+from http.client import HTTPConnection
+from urllib.parse import urlsplit
+from uuid import uuid4
+
+import pytest
+from playwright.sync_api import expect
+
+from gateway.auth.allowances import REPORTS
+from tests.e2e.desk import check
+from tests.e2e.district import WORKER, Person, a_report, a_word, eventually
+from tests.e2e.neighbours import code_of, signed_in
+from tests.e2e.phone import found, handset, has_no_barriers
+
+pytestmark = pytest.mark.slow
+
+
+def a_strangers_number():
+    return f"1209{secrets.randbelow(10**7):07d}"
+
+
+def begin_at_a_doorway(district, phone, text):
+    """The first two taps."""
+    card = district.person("worker-c02-g01").get("/round/cards").json()["items"][0]
+    page = phone.open(f"/card/{card['code']}")
+    page.get_by_role("button", name="反映问题").click()
+    expect(page.locator("#place")).to_contain_text("号楼")
+    page.fill("#text", text)
+    has_no_barriers(page)
+    page.locator("form button.main").click()
+    return page
+
+
+def test_a_stranger_goes_from_the_doorway_to_a_followed_report_in_four_taps(district, phone):
+    text, number = f"下水道堵了{a_word()}", a_strangers_number()
+    page = begin_at_a_doorway(district, phone, text)
+    expect(page.locator("#phone")).to_be_focused()
+    page.keyboard.type(f"+86 {number}")
+    with page.expect_response("**/sessions/codes") as asked:
+        page.get_by_role("button", name="获取验证码").click()
+    expect(page.locator("#code")).to_be_focused()
+    has_no_barriers(page)
+    page.keyboard.type(code_of(district, asked.value.json()["request_id"]))
+    page.get_by_role("button", name="确认并提交").click()
+    page.get_by_role("link", name=text).wait_for()
+
+    dispatcher = district.person("dispatcher")
+    (case_id,) = found(dispatcher, text)
+    case = dispatcher.get(f"/cases/{case_id}").json()
+    assert (case["grid"], case["state"]) == ("c02-g01", "reported")
+    assert (
+        dispatcher.post(f"/cases/{case_id}/question", {"question": "是哪一层的下水道？"}).status_code == 200
+    )
+    elsewhere = signed_in(district, number)
+    assert [each["case_id"] for each in elsewhere.get("/cases", mine="true").json()["items"]] == [case_id]
+    eventually(lambda: elsewhere.get("/messages").json()["items"], lambda items: len(items) == 2)
+    assert elsewhere.get("/me/votes").status_code == 403
+
+    refused = []
+    page.on("response", lambda answer: answer.status == 403 and refused.append(answer.url))
+    page.get_by_role("link", name=text).click()
+    page.get_by_text("是哪一层的下水道？").first.wait_for()
+    for tab in range(page.locator("nav a").count()):
+        page.locator("nav a").nth(tab).click()
+        has_no_barriers(page)
+    assert refused == []
+
+
+def test_without_text_messages_it_takes_two_taps_and_a_private_link_follows_it(district, phone, browser):
+    text = f"楼道灯不亮{a_word()}"
+    phone.context.route("**/sessions/code-delivery", lambda route: route.fulfill(json={"by_phone": False}))
+    page = begin_at_a_doorway(district, phone, text)
+    page.get_by_role("link", name=text).wait_for()
+    code = page.get_by_role("region", name="您的查询码").locator(".code").inner_text()
+    has_no_barriers(page)
+
+    with handset(browser, district.base, service_workers="block") as another:
+        page = another.open("/follow")
+        page.get_by_label("查询码").fill("0000-0000-0000-0000")
+        page.get_by_role("button", name="查询").click()
+        page.get_by_text("没有找到这个查询码").wait_for()
+        page.goto("about:blank")
+        page = another.open(f"/follow#{code.lower().replace('-', '')}")
+        page.get_by_role("link", name=text).wait_for()
+        assert "#" not in page.url
+
+
+def test_a_report_for_somebody_else_gives_the_department_her_number(district, phone):
+    text = f"母亲家门口路灯不亮{a_word()}"
+    page = phone.sign_in("resident", "/report")
+    page.fill("#text", text)
+    page.get_by_label("替别人反映").check()
+    page.get_by_label("现场的人的电话").fill("139 0000 0001")
+    page.locator("form button.main").click()
+    page.get_by_role("alert").wait_for()
+    page.locator("#place").click()
+    page.get_by_role("option").first.click()
+    with page.expect_response("**/api/v1/cases") as sent:
+        page.locator("form button.main").click()
+    dispatcher, officer = district.person("dispatcher"), district.person("officer-cgj")
+    case_id = sent.value.json()["case_id"]
+    dispatcher.post(f"/cases/{case_id}/classification", {"category": "0202", "lead": "CGJ"})
+    (order,) = eventually(lambda: dispatcher.get(f"/cases/{case_id}/orders").json()["items"], bool)
+    path = f"/department/orders/{order['order_id']}"
+    assert officer.post(f"{path}/signature", {}).ok
+    contact = eventually(lambda: officer.post(f"{path}/contact"), lambda answer: answer.ok).json()
+    assert "13900000001" in (contact["phone"], contact["stated_phone"])
+
+
+def test_signing_in_keeps_its_step_sends_a_new_code_and_speaks_the_browsers_language(district, browser):
+    with handset(browser, district.base, service_workers="block", locale="de-DE") as phone:
+        page = phone.open()
+        page.get_by_role("button", name="Large and simple").click()
+        page.get_by_role("button", name="中文").click()
+        page.fill("#phone", f"\u202d{a_strangers_number()}\u202c")
+        page.get_by_role("button", name="获取验证码").click()
+        page.locator("#code").wait_for()
+        page.reload()
+        with page.expect_response("**/sessions/codes") as asked:
+            page.get_by_role("button", name="重新获取验证码").click()
+        page.get_by_text("已重新发送").wait_for()
+        page.fill("#code", code_of(district, asked.value.json()["request_id"]))
+        has_no_barriers(page)
+        page.get_by_role("button", name="登录", exact=True).click()
+        page.get_by_role("navigation").wait_for()
+        assert page.evaluate("'elder' in document.documentElement.dataset")
+
+
+class Stranger:
+    """Posts from a loopback address of its own, so that the other tests keep their allowance."""
+
+    def __init__(self, district, address):
+        self._gateway, self._address, self.token = urlsplit(district.base), address, ""
+        self.token = self.post("/sessions/guests", {})[1]["token"]
+
+    def post(self, path, body):
+        """Return status and answer; like the client, it sends again what the gateway was too busy for."""
+        headers = {"Authorization": f"Bearer {self.token}", "Idempotency-Key": uuid4().hex}
+
+        def once():
+            line = HTTPConnection(
+                self._gateway.hostname, self._gateway.port, source_address=(self._address, 0)
+            )
+            line.request(
+                "POST", f"/api/v1{path}", json.dumps(body), headers | {"Content-Type": "application/json"}
+            )
+            answer = line.getresponse()
+            said = answer.status, json.load(answer)
+            line.close()
+            return said
+
+        return eventually(once, lambda said: said[0] != 503)
+
+
+def test_a_flood_is_refused_but_its_dangers_are_grouped_for_the_dispatcher(district, sit_down):
+    address = f"127.{secrets.randbelow(200) + 1}.{secrets.randbelow(200)}.2"
+    one = Stranger(district, address)
+    answers = [one.post("/cases", a_report()) for _ in range(REPORTS.guest + 1)]
+    assert [status for status, _ in answers] == [201] * REPORTS.guest + [429]
+    assert {said["state"] for _, said in answers[:-1]} == {"reported"}
+    assert all(number in answers[-1][1]["title"] for number in ("119", "120", "110"))
+
+    with ThreadPoolExecutor(8) as threads:
+        flood = threads.map(lambda _: Stranger(district, address).post("/cases", a_report()), range(60))
+        assert district.person(WORKER).post("/cases", a_report(category=None)).status_code == 201
+        flood = list(flood)
+    taken = [said for status, said in answers + flood if status == 201]
+    # Each of two processes may have two requests of the address under way when the limit is reached.
+    assert REPORTS.address <= len(taken) < REPORTS.address + 4
+    assert {said["code"] for status, said in flood if status != 201} == {"guest_limit"}
+
+    prank, real = f"着火了{a_word()}", f"楼道里有很浓的煤气味{a_word()}"
+    dangers = [
+        one.post("/cases", a_report(text=text, danger=text == prank)) for text in (prank,) * 5 + (real,)
+    ]
+    assert {(status, said["danger"]) for status, said in dangers} == {(201, True)}
+    page = sit_down("dispatcher", "/desk/triage")
+    lines = page.get_by_role("region", name="超出当日限额").get_by_role("listitem")
+    expect(lines).to_have_text([re.compile(f"{real}.*1件"), re.compile(f"{prank}.*5件")])
+    check(page)
+    lines.first.get_by_role("button", name="确认危险").click()
+    expect(lines).to_have_count(1)
+    lines.first.get_by_role("button", name="不是危险").click()
+    expect(lines).to_have_count(0)
+
+    dispatcher, guest = district.person("dispatcher"), Person(district.base, one.token, district._document)
+    states = [guest.get(f"/cases/{said['case_id']}").json()["state"] for _, said in dangers]
+    assert states[:5] == ["reported"] * 5
+    assert states[5] != "reported"
+    ids = [said["case_id"] for _, said in dangers]
+    eventually(
+        lambda: [each for each in guest.get("/messages").json()["items"] if each["case_id"] == ids[-1]], bool
+    )
+    alarms = [each for each in dispatcher.get("/messages", limit=100).json()["items"] if each["danger"]]
+    # The flood may have crossed the end of one period of five minutes.
+    assert 1 <= len([each for each in alarms if each["case_id"] in ids]) <= 2
+    rubbish = [said["case_id"] for said in taken] + ids[:5]
+    items = [{"case_id": each, "reason": "not_public", "channel": "hotline_12345"} for each in rubbish]
+    assert dispatcher.post("/cases/bulk", {"step": "refuse", "items": items}).ok
