@@ -127,6 +127,7 @@ onScopeDispose(() => {
   border-radius: var(--rounder);
   background: var(--river-pale);
   color: var(--river-deep);
+  /* stylelint-disable-next-line plugin/no-unsupported-browser-features -- only Safari without a touch screen lacks it */
   touch-action: none;
   -webkit-user-select: none;
   user-select: none;
