@@ -1,0 +1,71 @@
+/** What the table of cases shows. Days are `2026-01-31`; `until` is the day after the last one. */
+export interface TableFilters {
+  /** Words of the text, the number or the address. */
+  q?: string
+  state?: string
+  /** One of the six steps. */
+  step?: number
+  /** Neither closed nor set aside. */
+  open?: boolean
+  due?: 'late' | 'today'
+  category?: string
+  street?: string
+  community?: string
+  grid?: string
+  /** The lead department, whether or not it has answered. */
+  lead?: string
+  /** The department that has the case now. */
+  department?: string
+  since?: string
+  until?: string
+  handed_over?: boolean
+  archivable?: boolean
+  /** The cases behind a figure, as `/figures/cases` takes it, from `since` until `until`. */
+  figure?: string
+  scope?: string
+  group?: string
+  /** Of those, only the ones in the figure's numerator, or only the others. */
+  counts?: boolean
+  /** The cases behind a number of `/figures/workload`, from `since` until `until`; a department is its `lead`. */
+  work?: 'reported' | 'closed' | 'open' | 'late'
+  sort?: 'reported' | 'due' | 'department' | 'place' | 'category' | 'step'
+  descending?: boolean
+}
+
+export type GivenFilters = { [Name in keyof TableFilters]?: TableFilters[Name] | undefined }
+
+export const TABLE = '/desk/cases'
+
+const TEXTS = ['q', 'state', 'due', 'category', 'street', 'community', 'grid', 'lead', 'department', 'since', 'until']
+const OF_NUMBERS = ['figure', 'scope', 'group', 'work', 'sort']
+const FLAGS = ['open', 'handed_over', 'archivable', 'counts', 'descending']
+
+/** Return the filters that are set, as texts. */
+export const parametersOf = (filters: GivenFilters): Record<string, string> =>
+  Object.fromEntries(
+    Object.entries(filters)
+      .filter(([, value]) => value !== undefined && value !== '')
+      .map(([name, value]) => [name, String(value)]),
+  )
+
+/** Return the address of a page with filters. They stand in the fragment, which no browser sends to a server. */
+export function addressWith(page: string, filters: GivenFilters): string {
+  const fragment = String(new URLSearchParams(parametersOf(filters)))
+  return fragment ? `${page}#${fragment}` : page
+}
+
+/** Return the address of the table with these filters. */
+export const tableAddress = (filters: GivenFilters = {}): string => addressWith(TABLE, filters)
+
+/** Return the filters of a fragment or of a saved view, without any that are unknown. */
+export function filtersOf(given: string | Record<string, string>): TableFilters {
+  const parameters = new URLSearchParams(typeof given === 'string' ? given.replace(/^#/, '') : given)
+  const filters: Record<string, string | number | boolean> = {}
+  parameters.forEach((value, name) => {
+    if (!value) return
+    if (FLAGS.includes(name)) filters[name] = value === 'true'
+    else if (name === 'step' && Number(value)) filters[name] = Number(value)
+    else if (TEXTS.includes(name) || OF_NUMBERS.includes(name)) filters[name] = value
+  })
+  return filters
+}
