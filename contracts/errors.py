@@ -294,6 +294,26 @@ CODES: dict[str, Problem] = {
         "This is no longer an open danger to life; ask your question through the case",
         "本件已不是待处置的生命危险，请通过案件询问上报人",
     ),
+    "not_overdue": Problem(
+        409,
+        "Nobody is late with this case now; you can urge it once its due time has passed",
+        "本件目前没有逾期，过了办理期限才能催办",
+    ),
+    "urged_today": Problem(
+        409,
+        "You have urged this case today; you can do so again tomorrow",
+        "您今天已经催办过了，明天可以再催",
+    ),
+    "not_public": Problem(
+        409,
+        "Only an accepted case of a public category that is not confidential can show a photo",
+        "只有已受理、不保密且属于公开类别的案件才能公开照片",
+    ),
+    "never_public": Problem(
+        422,
+        "This category is unknown, or concerns particular people and is never public; leave it out",
+        "该类别不存在，或因涉及个人而不能公开，请去掉后再保存",
+    ),
     "phone_withheld": Problem(
         403,
         "This reporter's number is not given out; ask your question through the case",

@@ -181,7 +181,7 @@ RETENTION = (
     Kept(
         database="intake",
         table="cases",
-        holds="what was reported, where and by which account",
+        holds="what was reported, where and by which account, and which accounts last urged it",
         why="cases are the district's archive, and every figure can be recomputed from them",
     ),
     Kept(

@@ -69,6 +69,7 @@ T = TypeVar("T")
 _REFERENCE_TIMEOUT_S = 1.0
 _MOST_FORM_PARTS = 10
 # Pages ask for the overview 0.4 seconds after a change, which must be in it.
+_NEARBY_AGE_S = 5.0
 _OVERVIEW_AGE_S = 0.25
 _DISTRICT_S = 5.0
 # The hundred commands of a bulk request take seven rounds; services still get them in batches.
@@ -167,6 +168,7 @@ def install_services(
             clock=clock,
             overview=SharedResult(age_s=_OVERVIEW_AGE_S),
             pages=PageCache(),
+            nearby=PageCache(age_s=_NEARBY_AGE_S),
             filters=filters or SqlFilters(database),
             holds=holds or SqlHolds(database),
             allowances=Allowances(database, key, at_once=max(1, settings.threads // 4)),

@@ -79,6 +79,8 @@ class AppServices(msgspec.Struct, frozen=True, kw_only=True):
     clock: SystemClock
     overview: SharedResult[PreparedResponse]
     pages: PageCache
+    # The encoded public matters of each place.
+    nearby: PageCache
     filters: Filters
     holds: Holds
     allowances: Allowances

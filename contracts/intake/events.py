@@ -253,6 +253,36 @@ class CaseSupported(OpenCaseEvent, frozen=True, kw_only=True):
     supporter_id: UUID
 
 
+class CaseFollowingChanged(OpenCaseEvent, frozen=True, kw_only=True):
+    """关注: an account has begun to follow the case, or no longer follows or supports it."""
+
+    type: ClassVar[str] = "intake.case.following_changed.v1"
+    account_id: UUID
+    follows: bool
+
+
+class CaseUrged(OpenCaseEvent, frozen=True, kw_only=True):
+    """催办: somebody in this `role` has urged the overdue case; the state does not change.
+
+    Either the role `waits_for` is late, or the departments are. `first_today` is false for further urgings
+    of the same day.
+    """
+
+    type: ClassVar[str] = "intake.case.urged.v1"
+    role: str
+    first_today: bool
+    waits_for: str | None = None
+    lead: str | None = None
+    co_handlers: tuple[str, ...] = ()
+
+
+class CasePictureChanged(OpenCaseEvent, frozen=True, kw_only=True):
+    """公开照片: a photo was released for anybody to see, or taken back."""
+
+    type: ClassVar[str] = "intake.case.picture_changed.v1"
+    released: bool
+
+
 class CaseConfidentialityChanged(OpenCaseEvent, frozen=True, kw_only=True):
     """保密: the report was marked confidential, or the mark was lifted."""
 
@@ -423,6 +453,9 @@ ALL = (
     CasePlaceCorrected,
     CaseMoved,
     CaseSupported,
+    CaseFollowingChanged,
+    CaseUrged,
+    CasePictureChanged,
     CaseConfidentialityChanged,
     CaseRedacted,
     CaseHandedOver,

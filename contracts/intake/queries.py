@@ -35,6 +35,7 @@ from contracts.intake.views.figures import (
     Ranking,
     Workload,
 )
+from contracts.intake.views.nearby import MatterFollowing, PublicCategories, PublicMatters
 from contracts.intake.views.notes import EarlierCases, Notes, ReadyReplies
 from contracts.limits import (
     LONGEST_TEXT,
@@ -181,6 +182,38 @@ class ListNearbyCases(IntakeQuery[NearbyCases]):
     latitude_deg: Annotated[float, limited(minimum=-90, maximum=90)] | None = None
     grid: Code | None = None
     text: Annotated[str, limited(maxLength=400)] | None = None
+
+
+class ListPublicMatters(IntakeQuery[PublicMatters]):
+    """The public matters of a `grid`, else of a `community`, else of the district.
+
+    The gateway finds those two from the `place`.
+    """
+
+    method: ClassVar[str] = "public_matters"
+    place: Annotated[Code, described("A community or a grid; a building stands for its grid.")] | None = None
+    community: Code | None = None
+    grid: Code | None = None
+
+
+class GetPublicMatter(IntakeQuery[PublicMatters]):
+    """One public matter, as a list of one; for a merged report, the matter that it has become a part of."""
+
+    method: ClassVar[str] = "public_matter"
+    case_id: UUID
+
+
+class GetMatterFollowing(IntakeQuery[MatterFollowing]):
+    """Whether you have reported, support or follow a public matter, and may urge it."""
+
+    method: ClassVar[str] = "matter_following"
+    case_id: UUID
+
+
+class GetPublicCategories(IntakeQuery[PublicCategories]):
+    """The categories whose cases anybody may see."""
+
+    method: ClassVar[str] = "public_categories"
 
 
 class GetTimeline(IntakeQuery[Timeline]):

@@ -19,6 +19,7 @@ from contracts.intake.views.cases import (
     TriagePage,
 )
 from contracts.intake.views.danger import OpenDangers
+from contracts.intake.views.nearby import PublicMatters
 from contracts.vocabulary import Name
 from gateway.app_services import app_services, principal, send_query
 from gateway.auth.access import DISTRICT
@@ -66,6 +67,19 @@ def nearby(found: NearbyCases) -> NearbyCases:
         for each in found.items
     )
     return NearbyCases(items=tuple(items))
+
+
+def public_matters(found: PublicMatters) -> PublicMatters:
+    """Return public matters with the previews of released photos, and with the names of all codes."""
+    previews = _preview_urls(each.picture.media_id for each in found.items if each.picture)
+    items = tuple(
+        msgspec.structs.replace(each, preview=previews.get(each.picture.media_id)) if each.picture else each
+        for each in found.items
+    )
+    codes = (code for each in items for code in (each.community, each.grid, each.category, each.lead))
+    return msgspec.structs.replace(
+        found, items=items, names=_names_by_code((found.community, found.grid, *codes))
+    )
 
 
 def orders(page: OrderPage) -> OrderPage:

@@ -13,6 +13,7 @@ from contracts.intake.queries import GetCase
 from gateway.app_services import app_services, caller, send_query
 
 _REPORT = "cases.report_case"
+_BEFORE_FOLLOWING = ("cases.support_case", "nearby.matter_following", "nearby.follow_case")
 ALLOWED = frozenset(
     {
         "sessions.who_am_i",
@@ -26,7 +27,10 @@ ALLOWED = frozenset(
         "uploads.give_upload_up",
         "cases.nearby_cases",
         "cases.find_nearby_cases",
-        "cases.support_case",
+        *_BEFORE_FOLLOWING,
+        "nearby.unfollow_case",
+        "nearby.urge_case",
+        "nearby.withdraw_picture",
         # Following
         "cases.list_cases",
         "cases.get_case",
@@ -63,7 +67,7 @@ def limit(http_request: Request) -> None:
     case_id = (http_request.view_args or {}).get("case_id")
     # Intake hides confidential cases from these reads, but not from steps. Whoever supports a case cannot
     # read it yet, and no confidential case can be supported.
-    if case_id is not None and http_request.endpoint not in {"cases.get_case", "cases.support_case"}:
+    if case_id is not None and http_request.endpoint not in {"cases.get_case", *_BEFORE_FOLLOWING}:
         send_query(GetCase(case_id=case_id))
 
 

@@ -6,6 +6,7 @@ other: { zh: "English", en: "中文" }
 report: { zh: "上报一件事", en: "Report something" }
 nav: { zh: "公开内容", en: "What is public" }
 figures: { zh: "数据", en: "Figures" }
+nearby: { zh: "身边事", en: "Nearby" }
 decisions: { zh: "议事", en: "Decisions" }
 notices: { zh: "公示", en: "Notices" }
 data: { zh: "公开数据", en: "Open data" }

@@ -9,9 +9,12 @@ from contracts.intake.events import (
     CaseDangerConfirmed,
     CaseDangerDismissed,
     CaseEvent,
+    CaseFollowingChanged,
     CaseMoved,
+    CasePictureChanged,
     CaseReminded,
     CaseTextAdded,
+    CaseUrged,
 )
 
 _MINUTE, _HOUR, _DAY = 60, 3600, 86400
@@ -32,6 +35,9 @@ _UP_TO_DAYS = (
     30 * _DAY,
 )
 _LEAVE_NO_STATE = (
+    CaseUrged,
+    CaseFollowingChanged,
+    CasePictureChanged,
     CaseReminded,
     CaseMoved,
     CaseDangerConfirmed,

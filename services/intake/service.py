@@ -28,6 +28,8 @@ from services.intake.export import queries as export_queries
 from services.intake.figures import queries as figure_queries
 from services.intake.figures.held import OldestTransaction
 from services.intake.figures.projection import project_all
+from services.intake.nearby import handlers as nearby_handlers
+from services.intake.nearby import queries as nearby_queries
 from services.intake.note import handlers as note_handlers
 from services.intake.note import queries as note_queries
 from services.intake.overview import queries as overview_queries
@@ -46,6 +48,7 @@ COMMANDS = CommandProcessor(
         *danger_handlers.COMMANDS,
         *danger_rules.COMMANDS,
         *export_handlers.COMMANDS,
+        *nearby_handlers.COMMANDS,
         *note_handlers.COMMANDS,
         *replies.COMMANDS,
         *parked.COMMANDS,
@@ -68,6 +71,7 @@ QUERIES = QueryProcessor(
         *publication_queries.QUERIES,
         *archive_queries.QUERIES,
         *reference_queries.QUERIES,
+        *nearby_queries.QUERIES,
         *note_queries.QUERIES,
         *replies.QUERIES,
         *parked.QUERIES,

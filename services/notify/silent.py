@@ -26,6 +26,8 @@ SILENT: dict[type[Payload], str] = {
     registry.RepresentativesElected: "the residents have elected them",
     intake.CaseMoved: "the same people go on with it, and its page says where it is now",
     intake.CaseSupported: "whoever joins a report has just done so",
+    intake.CaseFollowingChanged: "whoever follows a case or stops has just done so",
+    intake.CasePictureChanged: "the case's page says which photo is public",
     intake.CaseRedacted: "the department has its order already, and its open page shows the new text",
     intake.CaseSplit: "both cases are told of by their own steps",
     dispatch.WorkOrderSigned: "the reporter hears that the work has started from the case",

@@ -39,6 +39,7 @@ CODES = {
     "places",
     "reported_by",
     "returned_by",
+    "role",
     "state",
     "successor",
     "suggested",

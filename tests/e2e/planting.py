@@ -101,7 +101,7 @@ class Scene:
         self.searched: set[str] = set()
         for name in ("reporter", "principal", "flatmate"):
             self._add_resident(name, HOME)
-        for name in ("neighbour", "supporter", "volunteer", "merged reporter", "leader"):
+        for name in ("neighbour", "supporter", "follower", "volunteer", "merged reporter", "leader"):
             self._add_resident(name, NEXT_DOOR)
         for name in ("worker", "colleague"):
             self._add_worker(name)
@@ -134,7 +134,7 @@ class Scene:
             "code": [COMMUNITY, CATEGORY, self._card],
             "community": [COMMUNITY],
             "grid": [GRID],
-            "place": [GRID, HOME],
+            "place": [COMMUNITY, GRID, HOME],
             "parent": [f"{GRID}-s60-d6"],
             "group": [COMMUNITY],
             "household": [HOME],
@@ -222,6 +222,7 @@ class Scene:
         posted(dispatcher, f"/cases/{case}/classification", {"category": CATEGORY})
         posted(dispatcher, f"/cases/{duplicate}/merge", {"master": case})
         posted(self.readers["supporter"].person, f"/cases/{case}/support", {})
+        posted(self.readers["follower"].person, f"/nearby/{case}/following", {})
         # Progress makes messages and further entries in the timeline.
         self.district.handle("CGJ", case)
         dispatcher.case_when(case, "answered")

@@ -10,6 +10,7 @@ from contextlib import ExitStack
 import pytest
 
 from tests.e2e.conftest import District
+from tests.e2e.phone import Handset
 from tests.e2e.planting import (
     ANSWER,
     COMMUNITY,
@@ -28,7 +29,7 @@ from tests.e2e.searching import Search, reading_routes
 
 pytestmark = pytest.mark.slow
 
-OUTSIDERS = ("neighbour", "flatmate", "supporter", "volunteer", "public")
+OUTSIDERS = ("neighbour", "flatmate", "supporter", "follower", "volunteer", "public")
 OWN_CASE = {REPORT, ANSWER, RECORDING, "report's photo", "answer's photo"}
 MERGED_CASE = {MERGED, "merged report's photo"}
 EVERYTHING = {*OWN_CASE, *MERGED_CASE, DIARY, ERRAND, HELP, HELP_ADDRESS}
@@ -60,6 +61,21 @@ def scene(district: District) -> Iterator[Scene]:
 @pytest.mark.parametrize("name", OUTSIDERS)
 def test_an_outsider_finds_nothing(scene: Scene, name: str) -> None:
     assert_finds(scene, name, set())
+
+
+def test_the_pages_of_public_matters_show_a_photo_only_while_it_is_released_and_never_words(
+    scene: Scene, phone: Handset
+) -> None:
+    case, worker = scene.ids["case_id"][0], scene.readers["worker"].person
+    nearby = [each for each in reading_routes() if "/nearby/" in each.rule]
+    posted(worker, f"/cases/{case}/media/{scene.ids['media_id'][0]}/release", {})
+    assert Search(scene, "public").run(nearby).keys() == {"report's photo"}
+    posted(worker, f"/cases/{case}/picture-withdrawal", {})
+    assert Search(scene, "public").run(nearby) == {}
+    for path in (f"/nearby?place={HOME}", f"/nearby/{case}"):
+        page = phone.open(path)
+        page.get_by_role("heading", name="路灯故障").first.wait_for()
+        assert not [word for words in scene.words.values() for word in words if word in page.content()]
 
 
 def test_the_committee_finds_neither_diary_nor_errand_in_a_persons_file(scene: Scene) -> None:

@@ -324,6 +324,9 @@ class CaseView(CaseBase, frozen=True, kw_only=True):
     merged: tuple[MergedReport, ...] = ()
     decision: CaseDecision | None = None
     main_id: UUID | None = None
+    times_urged: int = 0
+    urged_at: datetime | None = None
+    released_picture: UUID | None = None
 
 
 class ReporterToCall(msgspec.Struct, frozen=True, kw_only=True):

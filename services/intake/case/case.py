@@ -57,6 +57,14 @@ class Routing(msgspec.Struct, frozen=True, kw_only=True):
     lead: str | None = None
 
 
+class Urging(msgspec.Struct, frozen=True, kw_only=True):
+    """催办: how often a case was urged in all, when last, and by which accounts on that day."""
+
+    times: int
+    at: datetime
+    by: tuple[UUID, ...]
+
+
 class Case(msgspec.Struct, frozen=True, kw_only=True):
     """A case 案件, from its report to its archiving.
 
@@ -136,6 +144,23 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
     signed: bool = False
     returned: bool = False
     review_on: date | None = None
+    urging: Urging | None = None
+    released_picture: UUID | None = None
+
+    @property
+    def times_urged(self) -> int:
+        """How often the case was urged."""
+        return 0 if self.urging is None else self.urging.times
+
+    @property
+    def urged_at(self) -> datetime | None:
+        """When the case was last urged."""
+        return None if self.urging is None else self.urging.at
+
+    @property
+    def released_photo(self) -> Document | None:
+        """The photo that staff have released for anybody to see, unless it was removed from the case."""
+        return next((each for each in self.documents if each.media_id == self.released_picture), None)
 
     @property
     def longitude_deg(self) -> float | None:
@@ -318,9 +343,14 @@ def actor_for(
     Raises: ForeignGrid, Forbidden, StaleVersion.
     """
     by = case.role_of(principal, step)
-    if expected_version is not None and expected_version != case.version:
-        raise StaleVersion(expected=expected_version, actual=case.version)
+    check_version(case, expected_version)
     return Actor(by, now, principal.account).since(done_at, case)
+
+
+def check_version(case: Case, expected: int | None) -> None:
+    """Check that the case has the version that the caller expects, if any. Raises: StaleVersion."""
+    if expected is not None and expected != case.version:
+        raise StaleVersion(expected=expected, actual=case.version)
 
 
 def advance(

@@ -57,6 +57,30 @@ class PhoneWithheld(Refusal):
     code = "phone_withheld"
 
 
+class NotOverdue(Refusal):
+    """Nobody is late with the case, so it cannot be urged."""
+
+    code = "not_overdue"
+
+
+class UrgedToday(Refusal):
+    """The caller has urged the case on this day already."""
+
+    code = "urged_today"
+
+
+class NotPublic(Refusal):
+    """The case is no public matter."""
+
+    code = "not_public"
+
+
+class NeverPublic(Refusal):
+    """The category may not be put on the public list."""
+
+    code = "never_public"
+
+
 class SameCase(Refusal):
     """A case cannot be merged into itself."""
 

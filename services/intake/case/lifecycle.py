@@ -79,6 +79,10 @@ class Step(StrEnum):
     MARK_CONFIDENTIAL = "mark_confidential"  # 设为保密: possible in every state, and has no row
     LIFT_CONFIDENTIALITY = "lift_confidentiality"  # 取消保密: the same
     REDACT = "redact"  # 写转办稿: the same
+    WITHDRAW_SUPPORT = "withdraw_support"  # 撤回附议: changes no state and has no row
+    URGE = "urge"  # 催办: by a person, while a step is overdue; the same
+    RELEASE_PICTURE = "release_picture"  # 公开照片: the same
+    WITHDRAW_PICTURE = "withdraw_picture"  # 撤下公开照片: the same
     MOVE = "move"  # 随区划调整: by a reorganisation; changes no state and has no row
     REMIND = "remind"  # 催办: a limit runs out; changes no state and has no row
 

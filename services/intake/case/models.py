@@ -82,6 +82,8 @@ cases = sa.Table(
     sa.Column("signed", sa.Boolean, nullable=False),
     sa.Column("returned", sa.Boolean, nullable=False),
     sa.Column("review_on", sa.Date),
+    sa.Column("urging", JSONB),
+    sa.Column("released_picture", UUID),
 )
 
 # Search keys, stored apart from the case so that steps neither copy them nor update their index.
@@ -151,6 +153,7 @@ supporters = sa.Table(
     sa.Column("account_id", UUID, primary_key=True),
     sa.Column("since", _TIME, nullable=False),
     sa.Column("from_case", UUID, nullable=False),
+    sa.Column("affected", sa.Boolean, nullable=False, server_default="true"),
 )
 
 # The time limit of the current state, if any: at most one row per case.

@@ -33,7 +33,8 @@ def load_for_event(uow: UnitOfWork, case_id: UUID) -> Case:
 
 def is_followed(uow: UnitOfWork, case_id: UUID) -> bool:
     """Return whether a locked case has merged reports or supporters."""
-    return bool(uow.store(MergedStore).get(case_id) or uow.store(SupporterStore).get(case_id))
+    supporters = uow.store(SupporterStore).get(case_id) or ()
+    return bool(uow.store(MergedStore).get(case_id)) or any(each.affected for each in supporters)
 
 
 def save(outcome: Outcome, uow: UnitOfWork) -> CaseReceipt:

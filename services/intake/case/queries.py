@@ -29,6 +29,7 @@ from contracts.intake.queries import (
     ListExcerpts,
 )
 from contracts.intake.views.cases import (
+    CaseAction,
     CaseExcerpts,
     CasePage,
     CaseSummary,
@@ -59,6 +60,7 @@ from services.intake.case.lists import reads as list_reads
 from services.intake.case.lists.conditions import Listing
 from services.intake.case.lists.department_search import handled_cases
 from services.intake.case.lists.filters import CURSORS, Cursor, Filters, parse_filters
+from services.intake.case.steps import publicity, urging
 from services.intake.case.steps.reaching import reporter_in_danger, reporter_to_ring, stated_phone
 from services.intake.case.views import (
     excerpt_of,
@@ -68,6 +70,7 @@ from services.intake.case.views import (
     visible_evidence,
     visible_evidence_with_stages,
 )
+from services.intake.reference.public_categories import public_codes
 from services.intake.reference.repository import CategoryStore
 
 WAIT_S = 2.0
@@ -339,9 +342,16 @@ def _case_view(connection: Connection, found: VisibleCase, principal: Principal)
     merged = reads.merged_into(connection, found.case.case_id)
     followed = bool(merged or extras.supporters)
     seen = ((each, merged_disclosure(principal, each, found.case)) for each in merged)
+    may_urge = urging.may_urge(found.case, extras.wait, principal.account, follows=follows, now=now)
+    # Most readers cannot release a photo, and are spared reading the list.
+    is_releaser = bool(found.case.documents) and principal.has(*publicity.RELEASERS)
     return msgspec.structs.replace(
         view,
-        actions=actions_of(found.case, principal, follows=follows, followed=followed, now=now),
+        actions=(
+            *([CaseAction(step=Step.URGE)] if may_urge and principal.has(*publicity.FOLLOWERS) else []),
+            *actions_of(found.case, principal, follows=follows, followed=followed, now=now),
+            *publicity.actions_of(found.case, principal, public_codes(connection) if is_releaser else ()),
+        ),
         main_id=reads.main_of(connection, found.case),
         merged_count=len(merged),
         merged=tuple(merged_report_view(each, disclosure) for each, disclosure in seen if disclosure),

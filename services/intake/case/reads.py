@@ -26,11 +26,13 @@ _OPEN = sa.text(
     "GROUP BY state, community"
 )
 _SUPPORTERS = sa.text(
-    "SELECT count(*), min(since), coalesce(bool_or(account_id = :account_id), false) "
+    "SELECT count(*) FILTER (WHERE affected), min(since) FILTER (WHERE affected), "
+    "coalesce(bool_or(account_id = :account_id), false) "
     "FROM case_supporter WHERE case_id = :case_id"
 )
 _SUPPORTERS_OF_EACH = sa.text(
-    "SELECT case_id, count(*), min(since), coalesce(bool_or(account_id = :account_id), false) "
+    "SELECT case_id, count(*) FILTER (WHERE affected), min(since) FILTER (WHERE affected), "
+    "coalesce(bool_or(account_id = :account_id), false) "
     "FROM case_supporter WHERE case_id = ANY(:ids) GROUP BY case_id"
 )
 # Newest first along the index of open cases; the degrees are a square around the place.

@@ -46,8 +46,8 @@ _COUNT_ON = (
     "ON CONFLICT (day) DO UPDATE SET last = case_number.last RETURNING day, last"
 )
 _SUPPORTERS = (
-    "SELECT case_id, account_id, since, from_case FROM case_supporter WHERE case_id = ANY(%(ids)s) "
-    "ORDER BY case_id, since, account_id"
+    "SELECT case_id, account_id, since, from_case, affected FROM case_supporter "
+    "WHERE case_id = ANY(%(ids)s) ORDER BY case_id, since, account_id"
 )
 _DELETE_SUPPORTERS = (
     "DELETE FROM case_supporter "
@@ -182,8 +182,9 @@ class SupporterStore(Store[UUID, Supporters]):
     def load_many(self, keys: list[UUID]) -> dict[UUID, Supporters]:
         """Read supporters, the earliest first."""
         found: dict[UUID, Supporters] = {}
-        for case_id, account_id, since, from_case in direct.rows(self.connection, _SUPPORTERS, {"ids": keys}):
-            supporter = Supporter(account_id=account_id, since=since, from_case=from_case)
+        rows = direct.rows(self.connection, _SUPPORTERS, {"ids": keys})
+        for case_id, account_id, since, from_case, affected in rows:
+            supporter = Supporter(account_id=account_id, since=since, from_case=from_case, affected=affected)
             found[case_id] = (*found.get(case_id, ()), supporter)
         return found
 

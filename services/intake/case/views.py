@@ -49,6 +49,7 @@ def view_of(case: Case, principal: Principal, disclosure: Disclosure, extras: Ca
         "supporters": extras.supporters,
         "attempts": len(case.attempts),
         "tried": case.attempts,
+        "released_picture": case.released_photo and case.released_photo.media_id,
         "reopen_until": case.closed_at + REOPENING_PERIOD
         if case.state is State.CLOSED and case.closed_at
         else None,

@@ -9,6 +9,10 @@ from contracts.registry.events import Tier
 from contracts.vocabulary import Kind, Urgency
 
 _CODE = pattern(r"[A-Za-z0-9-]{1,32}")
+# Disputes, petitions and care; illegal structures; rescues, violence and infections.
+_NEVER_PUBLIC = ("06", "07", "08", "0104", "0490", "0590", "0903")
+# For a district whose categories have other codes.
+_PRIVATE_NAME = pattern("私搭|乱建|违建|违法建|违章建|纠纷|信访|检举|关爱|救助")
 
 
 def is_code(value: str) -> bool:
@@ -59,6 +63,16 @@ class Category(msgspec.Struct, frozen=True, kw_only=True):
     photos: bool = False
     name: str = ""
     valid_to: date | None = None
+
+    @property
+    def may_be_public(self) -> bool:
+        """Whether its cases are about things in public places, rather than about particular people."""
+        return (
+            self.kind in {Kind.EVENT, Kind.COMPONENT}
+            and self.urgency not in {Urgency.MEDIATION, Urgency.PETITION}
+            and not self.code.startswith(_NEVER_PUBLIC)
+            and _PRIVATE_NAME.search(self.name) is None
+        )
 
     def in_force(self, day: date) -> bool:
         """Return whether new cases may use this category on `day`."""

@@ -6,7 +6,7 @@ from uuid import UUID
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.commands import command
 from chassis.processing.events import on
-from contracts.intake.events import CaseEvent, CaseMerged, CaseRestored, CaseSupported
+from contracts.intake.events import CaseEvent, CaseFollowingChanged, CaseMerged, CaseRestored, CaseSupported
 from contracts.notify.commands import MarkRead
 from contracts.notify.views import ReadReceipt
 from contracts.registry.events import PersonDeleted
@@ -60,6 +60,11 @@ def _update_followers(event: NotifiedEvent, uow: UnitOfWork) -> CaseFollowers:
     own = followers.get(event.case_id) or NOBODY
     if isinstance(event, CaseSupported):
         followers.put(event.case_id, own.joined_by(CaseFollowers(event.supporter_id)))
+    if isinstance(event, CaseFollowingChanged):
+        account = event.account_id
+        followers.put(
+            event.case_id, own.joined_by(CaseFollowers(account)) if event.follows else own.without(account)
+        )
     if isinstance(event, CaseMerged):
         master = followers.get(event.master_id) or NOBODY
         followers.put(event.master_id, master.joined_by(own))

@@ -16,7 +16,8 @@ from services.notify.texts.templates import Template
 NotifiedEvent = CaseEvent | WorkOrderEvent
 CARDS = (intake.CaseReminded, dispatch.WorkOrderCardShown)
 DANGER_ANSWERS = (intake.CaseDangerConfirmed, intake.CaseDangerDismissed)
-WITH_CO_HANDLERS = (dispatch.WorkOrderOffered, intake.CaseReporterAnswered)
+WITH_LEAD = (*DANGER_ANSWERS, intake.CaseReporterAnswered, intake.CaseTextAdded, intake.CaseUrged)
+WITH_CO_HANDLERS = (dispatch.WorkOrderOffered, intake.CaseReporterAnswered, intake.CaseUrged)
 PARTIES = (dispatch.WorkOrderCardShown, dispatch.WorkOrderPartExcused)
 
 
@@ -124,6 +125,15 @@ def _added_during(*states: str) -> Callable[[NotifiedEvent], bool]:
     return lambda event: isinstance(event, intake.CaseTextAdded) and event.state in states
 
 
+def _is_first_urging(event: NotifiedEvent) -> bool:
+    """Return whether it is the day's first urging: forty neighbours must not make forty messages."""
+    return isinstance(event, intake.CaseUrged) and event.first_today
+
+
+def _urges_grid_worker(event: NotifiedEvent) -> bool:
+    return isinstance(event, intake.CaseUrged) and event.first_today and event.waits_for == To.GRID_WORKER
+
+
 def _is_yellow_card(event: NotifiedEvent) -> bool:
     return isinstance(event, CARDS) and event.card is Card.YELLOW
 
@@ -207,6 +217,14 @@ RULES: dict[type[NotifiedEvent], tuple[Rule, ...]] = {
     ),
     intake.CasePlaceCorrected: (Rule(To.GRID_WORKER, Template.MOVED_TO_GRID, _moves_to_another_grid),),
     intake.CaseSupported: (),
+    intake.CaseFollowingChanged: (),
+    intake.CasePictureChanged: (),
+    intake.CaseUrged: (
+        Rule(To.LEAD, Template.ORDER_URGED, _is_first_urging),
+        Rule(To.CO_HANDLERS, Template.ORDER_URGED, _is_first_urging),
+        Rule(To.GRID_WORKER, Template.URGED, _urges_grid_worker),
+        Rule(To.DISPATCHER, Template.URGED, _is_first_urging),
+    ),
     intake.CaseConfidentialityChanged: (Rule(To.DISPATCHER, Template.TO_REDACT, _needs_redaction),),
     intake.CaseRedacted: (),
     intake.CaseHandedOver: (Rule(To.COLLEAGUE, Template.HANDED_OVER),),
@@ -317,7 +335,7 @@ def _recipient_departments(to: To, event: NotifiedEvent) -> tuple[str, ...]:
         return (event.lead,)
     if to is To.CO_HANDLERS:
         return event.co_handlers if isinstance(event, WITH_CO_HANDLERS) else ()
-    if isinstance(event, (*DANGER_ANSWERS, intake.CaseReporterAnswered, intake.CaseTextAdded)):
+    if isinstance(event, WITH_LEAD):
         return () if event.lead is None else (event.lead,)
     if not isinstance(event, WorkOrderEvent):
         return ()
@@ -340,6 +358,6 @@ def required_relations(event: NotifiedEvent) -> list[Relation]:
 def needs_followers(event: NotifiedEvent) -> bool:
     """Return whether handling an event requires the followers of its case."""
     of_order = isinstance(event, WorkOrderEvent)
-    return isinstance(event, intake.CaseSupported) or any(
+    return isinstance(event, intake.CaseSupported | intake.CaseFollowingChanged) or any(
         rule.to is To.SUPPORTERS or (of_order and rule.to is To.REPORTER) for rule in rules_of(event)
     )

@@ -80,6 +80,8 @@ class Template(StrEnum):
     BACK_IN_TRIAGE = "case.back_in_triage"
     TEXT_ADDED = "case.text_added"
     ORDER_TEXT_ADDED = "order.text_added"
+    URGED = "case.urged"
+    ORDER_URGED = "order.urged"
     ORDER_DUE_SOON = "order.due_soon"
     ORDER_OVERDUE = "order.overdue"
     ORDER_OVERDUE_ELSEWHERE = "order.overdue_elsewhere"
@@ -228,6 +230,14 @@ CATALOGUE: dict[Template, Text] = {
         "贵单位主办的案件{subject}有新的补充说明，请查看。",
         "Details were added to your department's case {subject}; please read them.",
     ),
+    Template.URGED: Text(
+        "案件{subject}已逾期，居民催办，请跟进。",
+        "A resident has urged the overdue case {subject}; please follow it up.",
+    ),
+    Template.ORDER_URGED: Text(
+        "贵单位的案件{subject}已逾期，居民催办，请尽快办结。",
+        "A resident has urged your department's overdue case {subject}; please complete it soon.",
+    ),
     Template.HANDED_OVER: Text(
         "案件{subject}已交接给您，请看内部备注。",
         "Case {subject} was handed over to you. Please read its internal notes.",
@@ -265,8 +275,8 @@ CATALOGUE: dict[Template, Text] = {
         "Follow the main case for progress.",
     ),
     Template.SUPPORTED_MERGED: Text(
-        "您附议的案件{subject}已与另一案件并案办理。请查看主案进展。",
-        "Case {subject}, which you support, was merged with another. Follow the main case for progress.",
+        "您关注的案件{subject}已与另一案件并案办理。请查看主案进展。",
+        "Case {subject}, which you follow, was merged with another. Follow the main case for progress.",
     ),
     Template.REFUSED: Text(
         "本区不能受理您反映的问题{subject}。原因和应联系的单位，请见案件详情。",
@@ -293,17 +303,17 @@ CATALOGUE: dict[Template, Text] = {
         "Our check found that case {subject} is not fixed yet. The department must redo the work.",
     ),
     Template.SUPPORTED_REOPENED: Text(
-        "您附议的案件{subject}将重新办理。", "Case {subject}, which you support, has been reopened."
+        "您关注的案件{subject}将重新办理。", "Case {subject}, which you follow, has been reopened."
     ),
     Template.SUPPORTED_ANSWERED: Text(
-        "您附议的案件{subject}已处理，正在核查。", "Case {subject}, which you support, is being checked."
+        "您关注的案件{subject}已处理，正在核查。", "Case {subject}, which you follow, is being checked."
     ),
     Template.SUPPORTED_ENDED: Text(
-        "您附议的案件{subject}已终止。问题还在，请上报。",
+        "您关注的案件{subject}已终止。问题还在，请上报。",
         "Case {subject} has ended. Report it if it goes on.",
     ),
     Template.SUPPORTED_CLOSED: Text(
-        "您附议的案件{subject}已结案。", "Case {subject}, which you support, is closed."
+        "您关注的案件{subject}已结案。", "Case {subject}, which you follow, is closed."
     ),
     Template.ORDER_OFFERED_AGAIN: Text(
         "催签：案件{subject}的工单超时未签收，请立即签收。",

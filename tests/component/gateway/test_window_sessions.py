@@ -20,7 +20,9 @@ RESIDENT = AccountView(
     grid=None,
     department=None,
 )
-OF_REPORTS = ("/api/v1/cases", "/api/v1/uploads", "/api/v1/media")
+OF_REPORTS = ("/api/v1/cases", "/api/v1/nearby", "/api/v1/uploads", "/api/v1/media")
+# Intake answers these for no confidential case.
+OF_PUBLIC_CASES = ("cases.support_case", "nearby.matter_following", "nearby.follow_case")
 
 
 @pytest.fixture
@@ -50,6 +52,6 @@ def test_a_refusal_says_why_and_what_to_do(cell, token):
 def test_no_route_of_a_case_answers_if_intake_hides_the_case(cell, token):
     cell.rpc.tell("intake", "get_case", RemoteRefusal("not_found", "", {}))
     for method, route, endpoint in routes_of(cell.app):
-        if endpoint in ALLOWED and "case_id" in route and endpoint != "cases.support_case":
+        if endpoint in ALLOWED and "case_id" in route and endpoint not in OF_PUBLIC_CASES:
             address = address_of(route.replace("<uuid:case_id>", str(CASE_ID)))
             assert code_of(cell.ask(method, address, token=token)) == "not_found", route

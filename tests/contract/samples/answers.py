@@ -27,6 +27,7 @@ from tests.contract.samples import (
     danger,
     district,
     elections,
+    nearby,
     organisation,
     own_data,
     paper,
@@ -364,6 +365,7 @@ ANSWERS = {
     ),
     "intake": (
         *danger.ANSWERS,
+        *nearby.ANSWERS,
         PublishedCases(items=(_PUBLISHED,)),
         ParkedMessages(
             items=(

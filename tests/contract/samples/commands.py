@@ -23,6 +23,7 @@ from tests.contract.samples import (
     danger,
     district,
     elections,
+    nearby,
     organisation,
     own_data,
     paper,
@@ -146,6 +147,7 @@ COMMANDS = {
         intake.RedactCase(**_CASE, text="有居民反映楼下搭建彩钢房", with_place=True, with_files=True),
         intake.MergeCase(**_CASE, master_id=MASTER),
         *danger.COMMANDS,
+        *nearby.COMMANDS,
         intake.SplitCase(**_CASE, second_id=MASTER, text="另外小区南门的井盖也坏了"),
         intake.RefuseCase(**_CASE, reason=RefusalReason.IN_COURT, channel=LawfulChannel.COURT),
         intake.ClassifyCase(

@@ -16,6 +16,7 @@ from contracts import envelope
 from services.intake.case import danger_handlers, handlers
 from services.intake.danger import handlers as danger_rules
 from services.intake.export import handlers as export_handlers
+from services.intake.nearby import handlers as nearby_handlers
 from services.intake.note import handlers as note_handlers
 from services.intake.reference import handlers as reference_handlers
 from services.intake.reply import replies
@@ -33,6 +34,7 @@ class Intake:
                 *danger_handlers.COMMANDS,
                 *danger_rules.COMMANDS,
                 *export_handlers.COMMANDS,
+                *nearby_handlers.COMMANDS,
                 *note_handlers.COMMANDS,
                 *replies.COMMANDS,
             ),

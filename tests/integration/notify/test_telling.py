@@ -213,6 +213,17 @@ def test_who_joins_a_case_is_told_what_becomes_of_it(district: Database) -> None
     assert templates(district, neighbour) == ["case.supported_answered", "case.supported_closed"]
 
 
+def test_a_follower_is_told_until_they_stop_following(district: Database) -> None:
+    neighbour = uuid4()
+    follows, stops = (
+        a_fact(intake.CaseFollowingChanged, account_id=neighbour, follows=each) for each in (True, False)
+    )
+    for fact in (a_fact(intake.CaseReported), follows, a_fact(intake.CaseAnswered), stops):
+        hear(district, ("intake", fact))
+    hear(district, ("intake", a_fact(intake.CaseClosed)))
+    assert templates(district, neighbour) == ["case.supported_answered"]
+
+
 def test_the_reporter_of_an_extended_order_is_found_though_the_event_does_not_name_anybody(
     district: Database,
 ) -> None:

@@ -57,6 +57,9 @@ EXPECTED: list[tuple[type[NotifiedEvent], set[tuple[UUID, str]]]] = [
     (intake.CaseCategoryCorrected, {(REPORTER, "case.category_corrected")}),
     (dispatch.WorkOrderCorrected, {(OFFICER, "order.corrected")}),
     (intake.CaseSupported, set()),
+    (intake.CaseFollowingChanged, set()),
+    (intake.CaseUrged, {(OFFICER, "order.urged"), (DISPATCHER, "case.urged")}),
+    (intake.CasePictureChanged, set()),
     (intake.CaseHandedOver, {(COLLEAGUE, "case.handed_over")}),
     (intake.CaseConfidentialityChanged, {(DISPATCHER, "case.to_redact")}),
     (intake.CaseRedacted, set()),
@@ -308,3 +311,15 @@ def test_a_communitys_own_order_is_told_to_the_staff_of_that_community() -> None
         Relation(Role.COMMITTEE, "c01"),
         Relation(Role.DEPARTMENT, "COM"),
     }
+
+
+@pytest.mark.parametrize(
+    ("changes", "expected"),
+    [
+        ({"first_today": False}, set()),
+        ({"lead": None, "waits_for": "grid_worker"}, {(WORKER, "case.urged"), (DISPATCHER, "case.urged")}),
+        ({"lead": None, "waits_for": "dispatcher"}, {(DISPATCHER, "case.urged")}),
+    ],
+)
+def test_the_first_urging_of_a_day_goes_to_whoever_is_late(changes, expected) -> None:
+    assert whom(an_event(intake.CaseUrged, **changes)) == expected

@@ -44,6 +44,7 @@ OF_AN_ASSEMBLY = dict.fromkeys(f"assembly.{step}" for step in assembly.Step)
 ASKED_FOR: dict[StrEnum, None] = dict.fromkeys(
     row.step for row in (*case.TABLE, *work_order.TABLE) if row.kind is Trigger.COMMAND
 ) | dict.fromkeys((case.Step.MARK_CONFIDENTIAL, case.Step.LIFT_CONFIDENTIALITY, case.Step.REDACT))
+ASKED_FOR |= dict.fromkeys((case.Step.URGE, case.Step.RELEASE_PICTURE, case.Step.WITHDRAW_PICTURE))
 
 
 @pytest.mark.parametrize("step", ASKED_FOR)

@@ -11,6 +11,7 @@ import { hasDesk } from '../shell/router'
 import { categories, may } from '../shell/session'
 import DangerNotice from '../ui/DangerNotice.vue'
 import Emergency from '../ui/Emergency.vue'
+import { moment } from '../words/time'
 import { caseTitle } from '../words/title'
 import { words } from '../words/words'
 import { LONGEST_HEADING, spanOf, spanOfOrder, titleOf } from './course'
@@ -175,6 +176,7 @@ const print = () => window.print()
       <Origin v-if="!order || order.urgency === 'U'" :case-id="caseId" :urgent="!!order || !!view?.danger" />
       <p v-if="laterOrder"><a class="button" :href="`/orders/${laterOrder.order_id}`">{{ t.laterOrder(laterOrder.cycle) }}</a></p>
       <Redirected v-if="order?.history?.length" :order="order" :orders="orders" :names="names" />
+      <p v-if="view?.urged_at && view.due_at" class="urged">{{ t.urged(view.times_urged ?? 1, moment(view.urged_at)) }}</p>
       <p v-if="nextStep" class="unprinted" role="status"><strong>{{ nextStep }}</strong></p>
       <Standing v-if="view" :view="view" :lines="lines" @done="recorded" />
       <p v-else class="soft">{{ t.handedOn }}</p>
@@ -269,6 +271,10 @@ header h2,
 .case :deep(h3) {
   margin: 0;
   font-size: var(--size-m);
+}
+.urged {
+  color: var(--lantern);
+  font-weight: 600;
 }
 .told {
   position: fixed;

@@ -7,7 +7,7 @@ import CasePhoto from '../phone/CasePhoto.vue'
 import { groupsOf } from './pictures'
 import { t } from './words'
 
-/** A case's files, labelled: as reported, as repaired, as checked. With `view`, a wrong one of the report can be removed. */
+/** A case's files, labelled: as reported, as repaired, as checked. With `view`, a wrong one of the report can be removed, and a photo released. */
 const props = defineProps<{ files: EvidenceFile[]; view?: CaseView | null }>()
 const emit = defineEmits<{ done: [] }>()
 
@@ -16,11 +16,19 @@ const WriteDown = defineAsyncComponent(() => import('./voice/WriteDown.vue'))
 
 const sounds = computed(() => props.files.filter(({ kind }) => kind === 'sound'))
 const groups = computed(() => groupsOf(props.files))
-const canRemove = computed(() => !!props.view && allows(props.view, 'remove_evidence'))
-const removing = ref('')
+const offers = (step: string) => !!props.view && allows(props.view, step)
+/** Of the departments' photos, the case itself has only those of the lead's results. */
+const canRelease = ({ media_id, kind }: EvidenceFile) =>
+  kind === 'photo' && offers('release_picture') && props.view!.evidence.some(each => each.media_id === media_id)
+const chosen = ref<{ step: string; media_id: string } | null>(null)
+const choose = (step: string, { media_id }: EvidenceFile) => (chosen.value = { step, media_id })
+const subject = computed(() => {
+  const { step, media_id } = chosen.value!
+  return { ...props.view, ...(step === 'remove_evidence' ? { fixed: { media: media_id } } : { media_id }) }
+})
 
-function removed() {
-  removing.value = ''
+function finish() {
+  chosen.value = null
   emit('done')
 }
 </script>
@@ -30,18 +38,23 @@ function removed() {
     <figure v-for="group in groups" :key="group.label">
       <figcaption class="soft">{{ group.label }}</figcaption>
       <ul>
-        <li v-for="(file, index) in group.files" :key="file.media_id" :class="{ removing: file.media_id === removing, sound: file.kind === 'sound' }">
+        <li v-for="(file, index) in group.files" :key="file.media_id" :class="{ chosen: file.media_id === chosen?.media_id, sound: file.kind === 'sound' }">
           <a v-if="file.kind === 'document'" :href="file.url!" target="_blank" rel="noreferrer" class="document">{{ t.document }}</a>
           <video v-else-if="file.kind === 'video'" :src="file.url!" :poster="file.poster_url ?? undefined" :aria-label="t.picture(group.label, index + 1)" controls preload="none" />
           <Player v-else-if="file.kind === 'sound'" :file="file" :number="sounds.indexOf(file) + 1" />
           <CasePhoto v-else :file="file" :label="t.picture(group.label, index + 1)" />
-          <button v-if="canRemove && file.stage === 'report'" type="button" class="button plain unprinted" :aria-label="t.removeFile(index + 1)" @click="removing = file.media_id">{{ t.remove }}</button>
+          <button v-if="offers('remove_evidence') && file.stage === 'report'" type="button" class="button plain unprinted" :aria-label="t.removeFile(index + 1)" @click="choose('remove_evidence', file)">{{ t.remove }}</button>
+          <template v-if="file.media_id === view?.released_picture">
+            <span class="soft">{{ t.released }}</span>
+            <button v-if="offers('withdraw_picture')" type="button" class="button plain unprinted" @click="choose('withdraw_picture', file)">{{ t.takeBack }}</button>
+          </template>
+          <button v-else-if="canRelease(file)" type="button" class="button plain unprinted" :aria-label="t.releaseFile(t.picture(group.label, index + 1))" @click="choose('release_picture', file)">{{ t.release }}</button>
         </li>
       </ul>
     </figure>
   </div>
   <WriteDown v-if="view && sounds.some(({ stage }) => stage === 'report')" :view="view" @done="emit('done')" />
-  <ActionForm v-if="removing && canRemove" :key="removing" :view="{ ...view, fixed: { media: removing } }" step="remove_evidence" @done="removed" @cancel="removing = ''" />
+  <ActionForm v-if="chosen && offers(chosen.step)" :key="chosen.step + chosen.media_id" :view="subject" :step="chosen.step" @done="finish" @cancel="chosen = null" />
 </template>
 
 <style scoped>
@@ -76,7 +89,7 @@ video,
   display: grid;
   place-items: center;
 }
-.removing > :first-child {
+.chosen > :first-child {
   outline: 3px solid var(--seal);
 }
 </style>

@@ -3,11 +3,11 @@ import type { GeoJsonObject } from 'geojson'
 import L from 'leaflet'
 import 'leaflet/dist/leaflet.css'
 import { onMounted, onUnmounted, ref, watch } from 'vue'
-import type { Point } from '../api/types'
+import type { PlaceView, Point } from '../api/types'
 import { isOffered, places } from '../shell/session'
 import { nameOf, words } from '../words/words'
 import { isWithin } from './shapes'
-import { pairOf, pointOf, readSource, type MapSource } from './source'
+import { pairOf, pointOf, readSource, type MapSource, type Mark } from './source'
 
 /** Circles around facilities, and the buildings outside of them. */
 interface Reach {
@@ -19,18 +19,22 @@ interface Reach {
 /**
  * A map that can be moved: of the district's outlines and buildings, over the tiles of its map service if it has one. It
  * shows a point; or it `chooses` one, which is always the middle, so that a finger covers nothing and arrow keys do as well.
+ * With `marks` it shows all of them. `known` are the places for a reader who is not signed in.
  */
 const props = defineProps<{
   point?: Point | null | undefined
   grid?: string | null | undefined
   chooses?: boolean
   reach?: Reach
+  marks?: Mark[]
+  known?: PlaceView[]
 }>()
-const emit = defineEmits<{ moved: [point: Point, grid: string | null] }>()
+const emit = defineEmits<{ moved: [point: Point, grid: string | null]; chosen: [code: string] }>()
 const CLOSE = 17
 /** Names of grids and buildings would lie upon each other on a map of more. */
 const NAMED_FROM = 16
 const MOST = 19
+const MARK_PX = 40
 /** How many degrees a name covers on a close map: of two that would lie upon each other, one is left out. */
 const NAME = { wide: 0.0014, high: 0.0002 }
 /** What a map shows of a district that has neither outlines nor positions. */
@@ -43,6 +47,8 @@ const frame = ref<HTMLElement>()
 const fault = ref('')
 let map: L.Map | undefined
 let show: ((point: Point) => void) | undefined
+let mark: (() => void) | undefined
+const offered = () => (props.known ?? places.value).filter(isOffered)
 
 onMounted(async () => {
   try {
@@ -58,6 +64,11 @@ onUnmounted(() => map?.remove())
 watch(
   () => props.point && pairOf(props.point).join(),
   () => props.point && show?.(props.point),
+)
+
+watch(
+  () => JSON.stringify(props.marks),
+  () => mark?.(),
 )
 
 function drawn(element: HTMLElement, { outlines, tiles, onMap, stored }: MapSource): L.Map {
@@ -80,6 +91,11 @@ function drawn(element: HTMLElement, { outlines, tiles, onMap, stored }: MapSour
   if (props.chooses) leaflet.on('moveend', tell)
   show = point => void leaflet.setView(at(point), CLOSE)
   if (props.point) show(props.point)
+  else if (props.marks?.length)
+    leaflet.fitBounds(L.latLngBounds(props.marks.map(each => at(each.point))), {
+      maxZoom: CLOSE,
+      padding: [MARK_PX, MARK_PX],
+    })
   else leaflet.fitBounds(outlines.features.length ? (meant ?? outlined).getBounds() : boundsOfPlaces())
 
   if (tiles.tiles) L.tileLayer(tiles.tiles, { maxZoom: MOST }).addTo(leaflet)
@@ -87,7 +103,7 @@ function drawn(element: HTMLElement, { outlines, tiles, onMap, stored }: MapSour
   for (const each of props.reach?.around ?? [])
     L.circle(at(each), { radius: props.reach!.metres, className: 'meant', interactive: false }).addTo(leaflet)
   const named: L.LatLng[] = []
-  for (const place of places.value.filter(isOffered).sort((one, other) => other.tier.localeCompare(one.tier))) {
+  for (const place of offered().sort((one, other) => other.tier.localeCompare(one.tier))) {
     if (place.longitude_deg == null || place.latitude_deg == null) continue
     const spot = at(place as Point)
     if (props.reach?.tooFar.includes(place.code))
@@ -117,10 +133,38 @@ function drawn(element: HTMLElement, { outlines, tiles, onMap, stored }: MapSour
       interactive: false,
       keyboard: false,
     }).addTo(leaflet)
+  const marked = L.layerGroup().addTo(leaflet)
+  mark = drawMarks
+  leaflet.on('zoomend', drawMarks)
+  drawMarks()
   return leaflet
 
+  /** Marks that would lie upon each other become one, which comes apart when it is chosen. */
+  function drawMarks() {
+    marked.clearLayers()
+    const groups: Mark[][] = []
+    const pixel = (each: Mark) => leaflet.project(at(each.point))
+    for (const each of props.marks ?? []) {
+      const near = groups.find(([first]) => pixel(first!).distanceTo(pixel(each)) < MARK_PX * Math.SQRT2)
+      if (near) near.push(each)
+      else groups.push([each])
+    }
+    for (const group of groups) {
+      const count = group.reduce((sum, each) => sum + each.count, 0)
+      const icon = L.divIcon({ html: `${count}`, className: 'mark', iconSize: [MARK_PX, MARK_PX] })
+      const choose = () =>
+        group.length > 1 && leaflet.getZoom() < MOST
+          ? leaflet.setView(at(group[0]!.point), leaflet.getZoom() + 2)
+          : emit('chosen', group[0]!.code)
+      L.marker(at(group[0]!.point), { icon, title: group.map(each => each.label).join('\n') })
+        .on('click', choose)
+        .on('keypress', ({ originalEvent }) => /^(Enter| )$/.test(originalEvent.key) && choose())
+        .addTo(marked)
+    }
+  }
+
   function boundsOfPlaces() {
-    const spots = places.value.filter(each => isOffered(each) && each.longitude_deg != null)
+    const spots = offered().filter(each => each.longitude_deg != null)
     return L.latLngBounds(spots.length ? spots.map(each => at(each as Point)) : CHINA)
   }
 
@@ -171,6 +215,15 @@ const escaped = (text: string) => text.replace(/[&<>]/g, each => `&#${each.charC
   height: 44px;
   background: var(--seal);
   clip-path: path('M16 44C13 34 0 28 0 16A16 16 0 1 1 32 16C32 28 19 34 16 44ZM16 22A6 6 0 1 0 16 10A6 6 0 1 0 16 22Z');
+}
+.map :deep(.mark) {
+  display: grid;
+  border: 2px solid var(--paper);
+  border-radius: 50%;
+  background: var(--river);
+  color: var(--paper);
+  font-weight: 700;
+  place-items: center;
 }
 .map :deep(path) {
   fill: none;

@@ -16,6 +16,14 @@ export interface MapSource extends Tiles {
   outlines: Outlines
 }
 
+/** A number at a place, which can be chosen. */
+export interface Mark {
+  code: string
+  point: Point
+  count: number
+  label: string
+}
+
 const same: Convert = position => position
 
 /** Read what maps show. Throws: Unreachable. */

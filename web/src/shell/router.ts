@@ -32,6 +32,7 @@ const PHONE: Record<string, Page> = {
 }
 /** One page that knows the addresses of all desks, so that no phone loads their names. */
 const desk: Page = () => import('../desk/Desk.vue')
+const nearby: Page = () => import('../nearby/Page.vue')
 const PAGES: Record<string, Page> = {
   ...PHONE,
   '/volunteers': () => import('../phone/care/Volunteers.vue'),
@@ -40,6 +41,8 @@ const PAGES: Record<string, Page> = {
   '/party': () => import('../phone/party/Offers.vue'),
   '/follow': () => import('./guest/Follow.vue'),
   '/near': () => import('../phone/care/Near.vue'),
+  '/nearby': nearby,
+  '/nearby/:id': nearby,
   '/cards': () => import('../phone/care/Cards.vue'),
   '/card/:id': () => import('../phone/care/Card.vue'),
   '/desk': desk,
@@ -62,7 +65,7 @@ export const wide = matchMedia('(min-width: 60rem)')
 /** Somebody is signed in who works at a desk. */
 export const hasDesk = shallowRef(false)
 /** What somebody opens who cannot sign in yet, or does not have to. */
-const FOR_ANYBODY = ['invitation', 'second-factor', 'signed-in', 'recount', 'near', 'card', 'follow']
+const FOR_ANYBODY = ['invitation', 'second-factor', 'signed-in', 'recount', 'near', 'nearby', 'card', 'follow']
 
 const components = new Map<Page, Component>()
 
@@ -109,5 +112,5 @@ document.addEventListener('click', event => {
   const isOurs = link?.origin === location.origin && !link.target && !/^\/(api|public)(\/|$)/.test(link.pathname)
   if (!isOurs || event.button || event.metaKey || event.ctrlKey || event.shiftKey) return
   event.preventDefault()
-  go(link.pathname + link.hash)
+  go(link.pathname + link.search + link.hash)
 })

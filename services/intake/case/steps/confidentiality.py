@@ -11,14 +11,14 @@ import msgspec
 
 from chassis.lifecycle import Trigger
 from chassis.principal import Principal
-from chassis.refusal import Forbidden, Invalid, Refusal, StaleVersion
+from chassis.refusal import Forbidden, Invalid, Refusal
 from contracts.intake.commands.cases import LiftConfidentiality, MarkConfidential, RedactCase
 from contracts.intake.events import CaseConfidentialityChanged, CaseEvent, CaseRedacted
 from contracts.intake.views.cases import CaseAction, Redaction
 from contracts.vocabulary import WRONGDOING, MediaKind
 from services.intake.case import guards, validation
 from services.intake.case.authority import authorize
-from services.intake.case.case import Actor, Case, Outcome, record_event
+from services.intake.case.case import Actor, Case, Outcome, check_version, record_event
 from services.intake.case.lifecycle import By, Step
 from services.intake.case.masking import masked
 
@@ -32,7 +32,7 @@ def mark(case: Case, command: MarkConfidential, principal: Principal, *, now: da
     Raises: Forbidden, ForeignGrid, StaleVersion.
     """
     by = _authorize_mark(case, principal)
-    _check_version(case, command.expected_version)
+    check_version(case, command.expected_version)
     return apply_mark(case, Actor(by, now, principal.account))
 
 
@@ -50,7 +50,7 @@ def lift(case: Case, command: LiftConfidentiality, principal: Principal, *, now:
     Raises: Forbidden, Invalid, StaleVersion.
     """
     by = _authorize_lift(case, principal)
-    _check_version(case, command.expected_version)
+    check_version(case, command.expected_version)
     changed = msgspec.structs.replace(case, confidential_by=None, redaction=None)
     actor = Actor(by, now, principal.account)
     return _record_step(changed, actor, Step.LIFT_CONFIDENTIALITY, CaseConfidentialityChanged, {})
@@ -62,7 +62,7 @@ def redact(case: Case, command: RedactCase, principal: Principal, *, now: dateti
     Raises: Forbidden, Invalid, StaleVersion, TextTooShort, TextTooLong.
     """
     by = _authorize_redact(case, principal)
-    _check_version(case, command.expected_version)
+    check_version(case, command.expected_version)
     text = validation.cleaned(command.text, "text")
     guards.check_length(text)
     files = (
@@ -119,11 +119,6 @@ def _authorize_redact(case: Case, principal: Principal) -> By:
 def _check_confidential(case: Case) -> None:
     if not case.confidential:
         raise Invalid("this case is not confidential")
-
-
-def _check_version(case: Case, expected: int | None) -> None:
-    if expected is not None and expected != case.version:
-        raise StaleVersion(expected=expected, actual=case.version)
 
 
 def _record_step(

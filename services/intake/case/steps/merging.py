@@ -18,12 +18,13 @@ class Supporter(msgspec.Struct, frozen=True, kw_only=True):
     """A person who follows a case that somebody else reported.
 
     `from_case` is the supporter's own case, which was merged into the followed case. If the supporter joined
-    directly, it is the followed case itself.
+    directly, it is the followed case itself. Somebody who is not `affected` only follows, and is not counted.
     """
 
     account_id: UUID
     since: datetime
     from_case: UUID
+    affected: bool = True
 
 
 Supporters = tuple[Supporter, ...]
@@ -41,6 +42,10 @@ class SupportedCase(NamedTuple):
 
     case: Case
     supporters: Supporters
+
+    def entry_of(self, account: UUID | None) -> Supporter | None:
+        """Return an account's entry among the supporters, if it has one."""
+        return next((each for each in self.supporters if each.account_id == account), None)
 
 
 def merge(
@@ -91,8 +96,9 @@ def _combined_supporters(master: SupportedCase, added: Iterable[Supporter], *, n
     """Return the main case's supporters plus `added`, without duplicates or the main case's reporter."""
     by_account = {each.account_id: each for each in master.supporters}
     for each in added:
-        if each.account_id != master.case.reporter_id:
-            by_account.setdefault(each.account_id, msgspec.structs.replace(each, since=now))
+        known = by_account.get(each.account_id)
+        if each.account_id != master.case.reporter_id and (known is None or each.affected > known.affected):
+            by_account[each.account_id] = msgspec.structs.replace(each, since=now)
     return tuple(by_account.values())
 
 
@@ -118,8 +124,9 @@ def support(
     facts = GuardInput(by=actor.by, now=now, kind=case.kind, confidential=case.confidential)
     row = transition(case.state, Step.SUPPORT, facts)
     account = own_account(principal)
-    if account in {case.reporter_id, *(each.account_id for each in joined.supporters)}:
+    own = joined.entry_of(account)
+    if account == case.reporter_id or (own is not None and own.affected):
         return None
     new = Supporter(account_id=account, since=now, from_case=case.case_id)
     outcome = advance(case, row, actor, changes={}, detail={}, event_fields={"supporter_id": account})
-    return MergeOutcome(outcome, (*joined.supporters, new))
+    return MergeOutcome(outcome, (*(each for each in joined.supporters if each != own), new))

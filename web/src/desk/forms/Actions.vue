@@ -11,7 +11,7 @@ const chosen = defineModel<string>({ default: '' })
 const emit = defineEmits<{ done: [receipt: unknown] }>()
 
 /** These are offered beside the thing that they are about. */
-const ELSEWHERE = ['remove_evidence']
+const ELSEWHERE = ['remove_evidence', 'release_picture', 'withdraw_picture']
 const steps = computed(() =>
   (props.view.actions ?? [])
     .map(({ step }) => step)

@@ -1,5 +1,5 @@
 import { now } from '../../api/time'
-import type { AgendaItem, CaseView, OrderView, Point, WorkItem } from '../../api/types'
+import type { AgendaItem, CaseView, Evidence, OrderView, Point, WorkItem } from '../../api/types'
 import type { Faults, Problem } from '../../api/call'
 import forms from './forms.json'
 
@@ -53,6 +53,7 @@ export type View = { [Name in keyof ViewFields]?: ViewFields[Name] | undefined }
 type ViewFields = Pick<CaseView, 'version' | 'case_id'> &
   Pick<OrderView, 'order_id' | 'parts' | 'cycle'> &
   Pick<AgendaItem, 'meeting_id' | 'item_id'> &
+  Pick<Evidence, 'media_id'> &
   OfVote & { actions: { step: string; needs?: string[]; most_days?: number | null; working_days?: boolean }[] }
 
 interface OfVote {

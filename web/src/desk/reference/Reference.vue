@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref, watch } from 'vue'
 import { attempt } from '../../api/attempt'
+import { t as nearby } from '../../nearby/words'
 import { nameOf, words } from '../../words/words'
 import { useChoice } from '../choice'
 import DistrictForm from '../district/DistrictForm.vue'
@@ -14,6 +15,7 @@ import { changes, itemOf, items, keyOf, nameOfCode, readReference, years, type I
 import FilePage from './File.vue'
 import Hours from './Hours.vue'
 import ItemPage from './ItemPage.vue'
+import PublicCategories from './PublicCategories.vue'
 import ReadyTexts from './ReadyTexts.vue'
 import { t } from './words'
 import Year from './Year.vue'
@@ -22,6 +24,7 @@ const HOURS = 'time/hours'
 const FILE = 'file'
 const OUTLINES = 'outlines'
 const REPLIES = 'replies'
+const PUBLIC = 'public'
 const DISTRICT = 'district'
 const DEPARTMENTS = 'departments'
 const NEW = 'new'
@@ -39,7 +42,7 @@ const item = computed(() => itemOf(kind.value, code.value))
 const year = computed(() => years.value.find(each => `time/${each.year}` === chosen.value))
 const isKnown = computed(
   () =>
-    [HOURS, FILE, OUTLINES, REPLIES, DISTRICT, DEPARTMENTS].includes(chosen.value) ||
+    [HOURS, FILE, OUTLINES, REPLIES, PUBLIC, DISTRICT, DEPARTMENTS].includes(chosen.value) ||
     code.value === NEW ||
     !!item.value ||
     !!year.value,
@@ -114,6 +117,7 @@ watch(chosen, key => (kind.value = kindOf(key) ?? kind.value))
           <button type="button" class="button" @click="choose(FILE)">{{ t.fromFile }}</button>
           <button type="button" class="button" @click="choose(OUTLINES)">{{ outlines.title }}</button>
           <button type="button" class="button" @click="choose(REPLIES)">{{ t.replies }}</button>
+          <button type="button" class="button" @click="choose(PUBLIC)">{{ nearby.categories }}</button>
           <button type="button" class="button" @click="choose(DISTRICT)">{{ ofDistrict.title }}</button>
           <button type="button" class="button" @click="choose(DEPARTMENTS)">{{ t.manageDepartments }}</button>
           <a class="button" href="/desk/danger-rules">{{ t.dangerRules }}</a>
@@ -137,6 +141,7 @@ watch(chosen, key => (kind.value = kindOf(key) ?? kind.value))
       <OutlineFile />
     </article>
     <ReadyTexts v-else-if="chosen === REPLIES" />
+    <PublicCategories v-else-if="chosen === PUBLIC" />
     <article v-else-if="chosen === DISTRICT" class="page">
       <header><h2>{{ ofDistrict.title }}</h2></header>
       <DistrictForm @saved="load" />

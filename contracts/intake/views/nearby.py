@@ -1,0 +1,76 @@
+"""Views of public matters 身边事: what anybody may know of the cases in a neighbourhood."""
+
+from datetime import datetime
+from uuid import UUID
+
+import msgspec
+
+from contracts.vocabulary import Building, Evidence, Name
+
+
+class PublicMatter(msgspec.Struct, frozen=True, kw_only=True):
+    """A case of a public category, without anybody's words, address or position.
+
+    `due_at` ends its current step. `reports` counts the reporter and those who have the same problem.
+    `picture` is a photo that staff have released, and `preview` a small copy of it as a data URL.
+    """
+
+    case_id: UUID
+    category: str
+    community: str
+    grid: str
+    building: Building | None
+    state: str
+    lead: str | None
+    reported_at: datetime
+    closed_at: datetime | None
+    due_at: datetime | None
+    overdue: bool
+    reports: int
+    urged_at: datetime | None = None
+    picture: Evidence | None = None
+    preview: str | None = None
+
+
+class PublicMatters(msgspec.Struct, frozen=True, kw_only=True):
+    """The newest open matters of a place, then those closed last; with `more`, some open ones are left out.
+
+    `community` and `grid` are those whose matters are listed. `within` has the codes of the place that was
+    asked for and of all above it. `names` has the names of the matters' codes.
+    """
+
+    items: tuple[PublicMatter, ...]
+    more: bool = False
+    community: str | None = None
+    grid: str | None = None
+    within: tuple[str, ...] = ()
+    names: dict[str, Name] = {}
+
+
+class MatterFollowing(msgspec.Struct, frozen=True, kw_only=True):
+    """What the caller has to do with a public matter.
+
+    A reporter (`mine`) and whoever is `affected` also `follow` it.
+    """
+
+    mine: bool
+    affected: bool
+    follows: bool
+    may_unfollow: bool
+    may_urge: bool
+    urged_today: bool
+
+
+class PublicCategories(msgspec.Struct, frozen=True, kw_only=True):
+    """The categories whose cases are public, and all that may be. Version 1 is the built-in list."""
+
+    version: int
+    categories: tuple[str, ...]
+    eligible: tuple[str, ...]
+    saved_at: datetime | None = None
+
+
+class PublicCategoriesReceipt(msgspec.Struct, frozen=True, kw_only=True):
+    """The version of the list that was saved."""
+
+    version: int

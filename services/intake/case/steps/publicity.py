@@ -1,0 +1,151 @@
+"""Public matters 身边事: following one, and releasing a photo of it. Pure.
+
+These steps have no rows in the life-cycle table, because they change no state.
+"""
+
+from collections.abc import Collection, Iterator
+from datetime import datetime
+
+import msgspec
+
+from chassis.lifecycle import Trigger
+from chassis.principal import Principal, own_account
+from chassis.refusal import Forbidden, IllegalTransition, NotFound, Refusal
+from contracts.intake.commands.nearby import ReleasePicture, WithdrawPicture
+from contracts.intake.events import CaseFollowingChanged, CasePictureChanged
+from contracts.intake.views.cases import CaseAction
+from contracts.vocabulary import MediaKind
+from services.intake.case.authority import authorize
+from services.intake.case.case import Actor, Case, Outcome, check_version, event_of, record_event
+from services.intake.case.errors import NotPublic
+from services.intake.case.guards import VISIBLE_KINDS
+from services.intake.case.lifecycle import SIX_STEPS, STILL_OPEN, By, State, Step, roles_of
+from services.intake.case.steps.merging import MergeOutcome, SupportedCase, Supporter
+
+# Before its classification nobody knows whether a case concerns others.
+PUBLIC_STATES = frozenset(state for state, step in SIX_STEPS.items() if step >= SIX_STEPS[State.CLASSIFIED])
+FOLLOWERS = roles_of(Step.SUPPORT, State.CLASSIFIED)
+RELEASERS = frozenset({By.DISPATCHER, By.GRID_WORKER, By.CLERK})
+
+
+def is_public(case: Case, categories: Collection[str]) -> bool:
+    """Return whether anybody may know of a case, given the district's public categories."""
+    is_listed = case.category in categories and case.kind in VISIBLE_KINDS
+    return is_listed and case.state in PUBLIC_STATES and not case.confidential
+
+
+def follow(
+    joined: SupportedCase, principal: Principal, categories: Collection[str], *, now: datetime
+) -> MergeOutcome | None:
+    """关注: add the caller as a follower; None if they hear of the case already.
+
+    Raises: NotFound, Forbidden, ForeignGrid, IllegalTransition.
+    """
+    case, account = joined.case, own_account(principal)
+    if not is_public(case, categories):
+        raise NotFound
+    authorize(principal, FOLLOWERS, case.access_scope)
+    if case.state not in STILL_OPEN:
+        raise IllegalTransition(case.state, Step.SUPPORT)
+    if case.is_reported_by(account) or joined.entry_of(account):
+        return None
+    new = Supporter(account_id=account, since=now, from_case=case.case_id, affected=False)
+    outcome = _unrecorded(case, {"account_id": account, "follows": True}, now)
+    return MergeOutcome(outcome, (*joined.supporters, new))
+
+
+def unfollow(joined: SupportedCase, principal: Principal, *, now: datetime) -> MergeOutcome:
+    """取消关注: remove the caller. The timeline, which has recorded a support, also records its end.
+
+    Raises: NotFound for somebody who does not follow; Forbidden for one who follows by a merged report.
+    """
+    case, own = joined.case, joined.entry_of(principal.account)
+    if own is None:
+        raise NotFound
+    if own.from_case != case.case_id:
+        raise Forbidden
+    fields = {"account_id": own.account_id, "follows": False}
+    others = tuple(each for each in joined.supporters if each != own)
+    if not own.affected or case.state not in STILL_OPEN:
+        return MergeOutcome(_unrecorded(case, fields, now), others)
+    outcome = record_event(
+        case,
+        Actor(By.GRID_WORKER if principal.has(By.GRID_WORKER) else By.RESIDENT, now, own.account_id),
+        step=Step.WITHDRAW_SUPPORT,
+        emits=CaseFollowingChanged,
+        detail={},
+        event_fields=fields,
+        kind=Trigger.COMMAND,
+    )
+    return MergeOutcome(outcome, others)
+
+
+def release_picture(
+    case: Case, command: ReleasePicture, principal: Principal, categories: Collection[str], *, now: datetime
+) -> Outcome:
+    """公开照片: show one photo to anybody.
+
+    Raises: Forbidden, ForeignGrid, NotPublic, NotFound, StaleVersion.
+    """
+    by = _authorize_release(case, principal, categories)
+    check_version(case, command.expected_version)
+    photo = next((each for each in case.documents if each.media_id == command.media_id), None)
+    if photo is None or photo.kind is not MediaKind.PHOTO:
+        raise NotFound
+    changed = msgspec.structs.replace(case, released_picture=photo.media_id)
+    return _record(changed, Actor(by, now, principal.account), Step.RELEASE_PICTURE, photo.sha256)
+
+
+def withdraw_picture(case: Case, command: WithdrawPicture, principal: Principal, *, now: datetime) -> Outcome:
+    """撤下照片: show no photo any more. Raises: Forbidden, ForeignGrid, StaleVersion."""
+    by = _authorize_withdrawal(case, principal)
+    check_version(case, command.expected_version)
+    if case.released_photo is None:
+        return Outcome(case, (), ())
+    changed = msgspec.structs.replace(case, released_picture=None)
+    actor = Actor(by, now, principal.account)
+    return _record(changed, actor, Step.WITHDRAW_PICTURE, case.released_photo.sha256)
+
+
+def actions_of(case: Case, principal: Principal, categories: Collection[str]) -> Iterator[CaseAction]:
+    """Yield what the caller may do with the case's public photo now."""
+    try:
+        _authorize_withdrawal(case, principal)
+        if case.released_photo is not None:
+            yield CaseAction(step=Step.WITHDRAW_PICTURE)
+        _authorize_release(case, principal, categories)
+    except Refusal:
+        return
+    if any(each.kind is MediaKind.PHOTO for each in case.documents):
+        yield CaseAction(step=Step.RELEASE_PICTURE)
+
+
+def _authorize_release(case: Case, principal: Principal, categories: Collection[str]) -> By:
+    by = authorize(principal, RELEASERS, case.access_scope)
+    if not is_public(case, categories):
+        raise NotPublic
+    return by
+
+
+def _authorize_withdrawal(case: Case, principal: Principal) -> By:
+    if case.is_reported_by(principal.account):
+        return By.REPORTER
+    return authorize(principal, RELEASERS, case.access_scope)
+
+
+def _record(case: Case, actor: Actor, step: Step, sha256: str) -> Outcome:
+    return record_event(
+        case,
+        actor,
+        step=step,
+        emits=CasePictureChanged,
+        detail={"sha256": sha256},
+        event_fields={"released": step is Step.RELEASE_PICTURE},
+        kind=Trigger.COMMAND,
+    )
+
+
+def _unrecorded(case: Case, fields: dict[str, object], now: datetime) -> Outcome:
+    """Return the event of a change of followers, without a timeline entry."""
+    updated = msgspec.structs.replace(case, emitted=case.emitted + 1)
+    return Outcome(updated, (event_of(CaseFollowingChanged, updated, now, fields),), ())

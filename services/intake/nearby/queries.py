@@ -1,0 +1,150 @@
+"""Query handlers for public matters and the list of public categories."""
+
+from collections.abc import Sequence
+from datetime import datetime, timedelta
+from uuid import UUID
+
+import sqlalchemy as sa
+from sqlalchemy import Connection
+
+from chassis.data.clock import cell_now
+from chassis.data.engine import Database
+from chassis.principal import Principal
+from chassis.processing.queries import answer, answer_anyone
+from chassis.refusal import NotFound
+from contracts.intake.queries import (
+    GetMatterFollowing,
+    GetPublicCategories,
+    GetPublicMatter,
+    ListPublicMatters,
+)
+from contracts.intake.views.nearby import MatterFollowing, PublicCategories, PublicMatter, PublicMatters
+from contracts.vocabulary import Evidence
+from services.intake.case import reads
+from services.intake.case.case import Case
+from services.intake.case.repository import CaseStore, WaitStore
+from services.intake.case.steps import urging
+from services.intake.case.steps.publicity import PUBLIC_STATES, is_public
+from services.intake.case.time_limits import Wait
+from services.intake.reference.public_categories import eligible_codes, latest_list, public_codes
+
+MOST_OPEN, MOST_CLOSED = 300, 50
+CLOSED_SHOWN_FOR = timedelta(days=30)
+
+# Both follow an index in its order, and end at their limit.
+_LISTED = "WHERE category = ANY(%(categories)s) AND state = ANY(%(states)s) AND confidential_by IS NULL"
+_OPEN = "AND closed_at IS NULL AND aside_at IS NULL ORDER BY reported_at DESC, case_id DESC LIMIT %(open)s"
+_CLOSED = "AND closed_at > %(since)s ORDER BY closed_at DESC LIMIT %(closed)s"
+_IN_GRID, _IN_COMMUNITY = "AND grid = %(grid)s", "AND community = %(community)s"
+_OWN_ENTRY = sa.text(
+    "SELECT affected, from_case FROM case_supporter WHERE case_id = :case_id AND account_id = :account_id"
+)
+
+
+def list_matters(database: Database, query: ListPublicMatters) -> PublicMatters:
+    """Return the public matters of a grid, a community or the district."""
+    within = _IN_GRID if query.grid else _IN_COMMUNITY if query.community else ""
+    with database.reading() as connection:
+        now, categories = cell_now(connection), public_codes(connection)
+        params = {
+            "categories": sorted(categories),
+            "states": sorted(PUBLIC_STATES),
+            "grid": query.grid,
+            "community": query.community,
+            "since": now - CLOSED_SHOWN_FOR,
+            "open": MOST_OPEN + 1,
+            "closed": MOST_CLOSED,
+        }
+        still_open = CaseStore.read(connection, f"{_LISTED} {within} {_OPEN}", params)
+        closed = CaseStore.read(connection, f"{_LISTED} {within} {_CLOSED}", params)
+        # A case may be closed between the two statements.
+        cases = {each.case_id: each for each in (*still_open[:MOST_OPEN], *closed)}.values()
+        items = _matters(connection, [each for each in cases if is_public(each, categories)], now)
+    return PublicMatters(items=items, more=len(still_open) > MOST_OPEN)
+
+
+def get_matter(database: Database, query: GetPublicMatter) -> PublicMatters:
+    """Return a public matter, or the one that it was merged into. Raises: NotFound."""
+    with database.reading() as connection:
+        case, categories = reads.case_of(connection, query.case_id), public_codes(connection)
+        was_public = case is not None and case.category in categories and not case.confidential
+        if case is not None and was_public and (main_id := reads.main_of(connection, case)):
+            case = reads.case_of(connection, main_id)
+        if case is None or not is_public(case, categories):
+            raise NotFound
+        items = _matters(connection, [case], cell_now(connection))
+    return PublicMatters(items=items)
+
+
+def get_following(database: Database, principal: Principal, query: GetMatterFollowing) -> MatterFollowing:
+    """Return what the caller has to do with a public matter. Raises: NotFound."""
+    account = principal.account
+    with database.reading() as connection:
+        case, now = _public_case(connection, query.case_id), cell_now(connection)
+        wait = WaitStore.find(connection, [case.case_id]).get(case.case_id)
+        own = connection.execute(_OWN_ENTRY, {"case_id": case.case_id, "account_id": account}).one_or_none()
+    mine = case.is_reported_by(account)
+    follows = mine or own is not None
+    return MatterFollowing(
+        mine=mine,
+        affected=own is not None and own.affected,
+        follows=follows,
+        may_unfollow=own is not None and own.from_case == case.case_id,
+        may_urge=urging.may_urge(case, wait, account, follows=follows, now=now),
+        urged_today=account in urging.urged_today_by(case, now),
+    )
+
+
+def get_categories(database: Database, _query: GetPublicCategories) -> PublicCategories:
+    """Return the list of public categories."""
+    with database.reading() as connection:
+        latest, eligible = latest_list(connection), eligible_codes(connection)
+    return PublicCategories(
+        version=latest.version,
+        categories=tuple(each for each in eligible if each in latest.categories),
+        eligible=eligible,
+        saved_at=latest.saved_at,
+    )
+
+
+def _public_case(connection: Connection, case_id: UUID) -> Case:
+    case = reads.case_of(connection, case_id)
+    if case is None or not is_public(case, public_codes(connection)):
+        raise NotFound
+    return case
+
+
+def _matters(connection: Connection, cases: Sequence[Case], now: datetime) -> tuple[PublicMatter, ...]:
+    ids = [each.case_id for each in cases]
+    waits, support = WaitStore.find(connection, ids), reads.support_of_each(connection, ids, None)
+    return tuple(_matter(each, waits.get(each.case_id), support[each.case_id].number, now) for each in cases)
+
+
+def _matter(case: Case, wait: Wait | None, supporters: int, now: datetime) -> PublicMatter:
+    photo = case.released_photo
+    return PublicMatter(
+        case_id=case.case_id,
+        category=case.category or "",
+        community=case.community,
+        grid=case.grid,
+        building=case.building,
+        state=case.state,
+        lead=case.lead,
+        reported_at=case.reported_at,
+        closed_at=case.closed_at,
+        due_at=urging.deadline_of(case, wait).due_at,
+        overdue=urging.is_overdue(case, wait, now),
+        reports=supporters + 1,
+        urged_at=case.urged_at,
+        picture=None
+        if photo is None
+        else Evidence(media_id=photo.media_id, sha256=photo.sha256, kind=photo.kind),
+    )
+
+
+QUERIES = (
+    answer_anyone(ListPublicMatters, list_matters),
+    answer_anyone(GetPublicMatter, get_matter),
+    answer(GetMatterFollowing, get_following),
+    answer_anyone(GetPublicCategories, get_categories),
+)
