@@ -68,6 +68,13 @@ class CommunityLife:
             point = {"longitude_deg": east, "latitude_deg": north}
             facility = {"kind": kind, "point": point, "hours": "7:00-20:00", "step_free": kind != "repair"}
             self._post(_CLERK, "/directory", {"name": name, "facility": facility})
+        for at, community in enumerate(COMMUNITIES, 1):
+            # No area has the code 0000, so these numbers ring nowhere.
+            hours = {"hours": "周一至周五 8:30-17:30，周六上午"}
+            centre = {"number": f"0000-000{at:02}00", "location": "党群服务中心一层", **hours}
+            self._post(f"clerk-{community}", f"/offices/{community}", centre)
+            grid = {"number": f"0000-000{at:02}01", **hours}
+            self._post(f"clerk-{community}", f"/offices/{community}-g01", grid)
         for use, name, area_m2 in _ROOMS:
             rooms = {"use": use, "area_hundredths_m2": 100 * area_m2, "tenure": "lent", "step_free": True}
             self._post(_CLERK, "/directory", {"name": name, "premises": rooms})

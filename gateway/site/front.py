@@ -10,6 +10,7 @@ from contracts.governance.queries import ListAssemblies, ListDecidedWork, ListHe
 from contracts.governance.views.assemblies import AssemblyState, AssemblySummary
 from contracts.governance.views.hearings import HearingState, HearingSummary
 from contracts.intake.queries import GetFigures
+from contracts.registry.queries.announcements import ListPublicAnnouncements
 from gateway.app_services import app_services, send_query
 from gateway.site.pages import page
 from gateway.site.rates import FIGURES, format_figure
@@ -63,6 +64,7 @@ def front(_words: Words, community: str | None = None) -> dict[str, Any]:
             (FIGURES[name], figures[name], format_figure(figures[name])) for name in _RATES if name in figures
         ],
         "work": send_query(ListDecidedWork(community=here, limit=_WORK)).items,
+        "announcements": send_query(ListPublicAnnouncements(place=here)).items,
         "coming": _upcoming_events(here),
         "communities": sorted(set((app_services().places.get() or {}).values())),
         "community": here,

@@ -29,6 +29,9 @@ still_open: { zh: "还在办，{count}件", en: "Still being worked on: {count}"
 of_many: { zh: "{all}件中的{part}件", en: "{part} of {all}" }
 also_others: { zh: "以上各项也包括居民、热线和窗口上报的事。", en: "These also count what residents, the hotline and the service centre have reported." }
 decided: { zh: "决定了什么，办得怎样", en: "What was decided, and what became of it" }
+announcement: { zh: "通知", en: "Announcement" }
+warning: { zh: "紧急通知", en: "Warning" }
+places_in_all: { zh: "共{count}处", en: "{count} places in all" }
 near: { zh: "近期的投票和听证", en: "Votes and hearings to come" }
 done: { zh: "办好了", en: "Done" }
 vote_ends: { zh: "投票截止", en: "The vote ends" }

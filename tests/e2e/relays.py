@@ -172,8 +172,8 @@ RELAYS: dict[str, tuple[Step, ...]] = {
     ),
     "a merge": (
         reported(category=None),
-        Move(DISPATCHER, "merge_case", {"master": Answer(another_case)}, RESIDENT, "并案", line="并案"),
-        Move(DISPATCHER, "unmerge_case", {"reason": word()}, RESIDENT, "撤销并案"),
+        Move(DISPATCHER, "merge_case", {"master": Answer(another_case)}, RESIDENT, "并案", line="合并办理"),
+        Move(DISPATCHER, "unmerge_case", {"reason": word()}, RESIDENT, "撤销并案", line="改回单独办理"),
     ),
     "a split": (
         reported(category=None),

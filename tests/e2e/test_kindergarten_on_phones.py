@@ -86,7 +86,7 @@ def heard(people: Estate, topic: str) -> None:
     must_wait(people, topic)
     pages = people.open(path, INTERESTED)
     for number, page in enumerate(pages):
-        page.get_by_text(("利害关系人", "公众代表")[number % 2], exact=True).click()
+        page.get_by_text(("这事和我直接有关", "关心这事的居民")[number % 2], exact=True).click()
         page.get_by_text(("赞成", "反对")[number % 2], exact=True).click()
     has_no_barriers(pages[0])
     press(pages, "报名")

@@ -56,7 +56,7 @@ def test_the_committed_client_is_what_its_source_makes() -> None:
 
 
 def test_the_first_page_of_the_phone_is_at_most_70_kb_of_compressed_javascript() -> None:
-    """What a phone fetches before somebody can write a report."""
+    """What a phone fetches before a resident sees their community."""
     assert first_load_kb(built("Home").name) <= PHONE_GZIP_KB
 
 

@@ -91,12 +91,14 @@ class CaseSummary(CaseBase, frozen=True, kw_only=True):
 
     `excerpt` is the beginning of its text, `address` is None if the caller may not know the exact place,
     and `mine` says whether the caller reported it. `picture` is the id of its first photo or video, and
-    `preview` that picture as a `data:` URL of at most 1,200 bytes, which the gateway adds.
+    `preview` that picture as a `data:` URL of at most 1,200 bytes, which the gateway adds. `asks_you` is
+    true while a question waits for the caller's answer.
     """
 
     excerpt: str = ""
     address: str | None = None
     mine: bool = False
+    asks_you: bool = False
     picture: UUID | None = None
     preview: str | None = None
 

@@ -19,6 +19,7 @@ class Announce(RegistryCommand[AnnouncementReceipt]):
     places: Places
     text: Text
     danger: Annotated[bool, described("It is sent at once, also at night.")] = False
+    public: Annotated[bool, described("Anybody can read it until it is ended, without signing in.")] = False
 
 
 class EndAnnouncement(RegistryCommand[AnnouncementReceipt]):

@@ -3,10 +3,19 @@
 from typing import Annotated, ClassVar
 from uuid import UUID
 
-from contracts.limits import described, limited, words
+from contracts.limits import Code, described, limited, words
 from contracts.registry.commands.base import RegistryCommand
-from contracts.registry.views.community import ContactCounted, Facility, ListingReceipt, Premises, Provider
+from contracts.registry.views.community import (
+    ContactCounted,
+    Facility,
+    ListingReceipt,
+    OfficeReceipt,
+    Premises,
+    Provider,
+)
+from contracts.registry.views.district import LONGEST_NUMBER
 
+LONGEST_HOURS, LONGEST_LOCATION = 80, 80
 _Name = Annotated[str, limited(minLength=2, maxLength=60)]
 
 
@@ -38,3 +47,14 @@ class CountContact(RegistryCommand[ContactCounted]):
     method: ClassVar[str] = "count_contact"
     command_id: UUID
     settled: Annotated[bool, described("Whether it was settled at this first contact.")]
+
+
+class SaveOffice(RegistryCommand[OfficeReceipt]):
+    """Set the public number, hours and location of your service centre, or of a grid of your community."""
+
+    method: ClassVar[str] = "save_office"
+    command_id: UUID
+    code: Code
+    number: Annotated[str, limited(maxLength=LONGEST_NUMBER), described("Never a private number.")] = ""
+    hours: Annotated[str, limited(maxLength=LONGEST_HOURS)] = ""
+    location: Annotated[str, limited(maxLength=LONGEST_LOCATION)] = ""

@@ -2,9 +2,15 @@
 
 from typing import Annotated, ClassVar
 
-from contracts.limits import limited
+from contracts.limits import Code, described, limited
 from contracts.registry.queries.base import RegistryQuery
-from contracts.registry.views.announcements import LONGEST, AnnouncementPreview, Announcements, Places
+from contracts.registry.views.announcements import (
+    LONGEST,
+    AnnouncementPreview,
+    Announcements,
+    Places,
+    PublicAnnouncements,
+)
 
 
 class ListAnnouncements(RegistryQuery[Announcements]):
@@ -20,3 +26,12 @@ class PreviewAnnouncement(RegistryQuery[AnnouncementPreview]):
     places: Places
     text: Annotated[str, limited(maxLength=LONGEST)] = ""
     danger: bool = False
+
+
+class ListPublicAnnouncements(RegistryQuery[PublicAnnouncements]):
+    """The ongoing announcements that anybody may read."""
+
+    method: ClassVar[str] = "public_announcements"
+    place: (
+        Annotated[Code, described("Only those for this place, a part of it, or what it lies in.")] | None
+    ) = None

@@ -6,7 +6,7 @@ from uuid import UUID
 
 from contracts.limits import Code, Cursor, PageSize
 from contracts.registry.queries.base import RegistryQuery
-from contracts.registry.views.community import CommunityLife, Directory
+from contracts.registry.views.community import CommunityLife, Directory, Offices
 from contracts.registry.views.rounds import (
     DiaryPage,
     Doorsteps,
@@ -122,4 +122,11 @@ class GetCommunityLife(RegistryQuery[CommunityLife]):
     """A community's facilities, their coverage, and its service figures for the last six months."""
 
     method: ClassVar[str] = "community_life"
+    code: Code
+
+
+class GetOffices(RegistryQuery[Offices]):
+    """The service centre and the grid workers of a community, a grid or a building, and how to reach them."""
+
+    method: ClassVar[str] = "offices"
     code: Code

@@ -35,6 +35,7 @@ class AnnouncementView(msgspec.Struct, frozen=True, kw_only=True):
     made_at: datetime
     ending: str | None
     ended_at: datetime | None
+    public: bool = False
 
 
 class Announcements(msgspec.Struct, frozen=True, kw_only=True):
@@ -55,3 +56,19 @@ class AnnouncementPreview(msgspec.Struct, frozen=True, kw_only=True):
     sms: str | None
     wechat: str | None
     not_before: datetime | None
+
+
+class PublicAnnouncement(msgspec.Struct, frozen=True, kw_only=True):
+    """An announcement as anybody may read it."""
+
+    announcement_id: UUID
+    places: tuple[Name, ...]
+    text: str
+    danger: bool
+    made_at: datetime
+
+
+class PublicAnnouncements(msgspec.Struct, frozen=True, kw_only=True):
+    """Up to a hundred ongoing announcements: dangers first, then the latest."""
+
+    items: tuple[PublicAnnouncement, ...]

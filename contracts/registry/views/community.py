@@ -8,7 +8,7 @@ from uuid import UUID
 import msgspec
 
 from contracts.limits import limited
-from contracts.vocabulary import Point
+from contracts.vocabulary import Name, Point
 
 _Name = Annotated[str, limited(minLength=2, maxLength=60)]
 
@@ -123,3 +123,30 @@ class CommunityLife(msgspec.Struct, frozen=True, kw_only=True):
     listings: tuple[Listing, ...]
     coverage: tuple[Coverage, ...]
     figures: tuple[CommunityFigure, ...]
+
+
+class PublicOffice(msgspec.Struct, frozen=True, kw_only=True):
+    """How to reach a community's service centre or a grid; what was not entered is empty.
+
+    `workers` are those who look after a grid today.
+    """
+
+    code: str
+    name: Name
+    number: str
+    hours: str
+    location: str
+    workers: tuple[str, ...]
+
+
+class Offices(msgspec.Struct, frozen=True, kw_only=True):
+    """The service centre of a place, and its grid; all grids if the place is a community."""
+
+    centre: PublicOffice
+    grids: tuple[PublicOffice, ...]
+
+
+class OfficeReceipt(msgspec.Struct, frozen=True, kw_only=True):
+    """The place whose office was saved."""
+
+    code: str

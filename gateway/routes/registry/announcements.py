@@ -5,10 +5,14 @@ from typing import Any
 from flask import Response
 
 from contracts.registry.commands.announcements import Announce, EndAnnouncement
-from contracts.registry.queries.announcements import ListAnnouncements, PreviewAnnouncement
+from contracts.registry.queries.announcements import (
+    ListAnnouncements,
+    ListPublicAnnouncements,
+    PreviewAnnouncement,
+)
 from contracts.registry.views.announcements import AnnouncementPreview
 from gateway.app_services import send_query
-from gateway.auth.access import DISPATCHER, SIGNED_IN
+from gateway.auth.access import DISPATCHER, PUBLIC, SIGNED_IN
 from gateway.http.responses import answer
 from gateway.routes.common import WORDS
 from gateway.routing.routes import Routes
@@ -19,6 +23,7 @@ routes = Routes("announcements", "One text for everybody who lives in some place
 _EXAMPLE = {"places": ["c02-g01"], "text": "供水主管爆裂，停水到今晚8点。小区东门有送水车。"}
 
 routes.query("/announcements", ListAnnouncements, SIGNED_IN)
+routes.query("/announcements/public", ListPublicAnnouncements, PUBLIC)
 routes.command(
     "/announcements",
     Announce,

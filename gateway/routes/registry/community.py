@@ -5,6 +5,7 @@ from contracts.registry.queries.rounds import (
     GetCertificate,
     GetCommunityLife,
     GetDirectory,
+    GetOffices,
     GetVolunteering,
     ListWatches,
 )
@@ -135,3 +136,11 @@ routes.command(
     example={"reason": "已停业"},
 )
 routes.command("/window/contacts", community.CountContact, CLERK, example={"settled": True})
+routes.query("/offices/<string:code>", GetOffices, PUBLIC, problems=("not_found",))
+routes.command(
+    "/offices/<string:code>",
+    community.SaveOffice,
+    CLERK,
+    problems=("not_found", "text_too_long"),
+    example={"number": "010-12345678", "hours": "周一至周五 8:30-17:30", "location": "3号楼一层"},
+)

@@ -55,7 +55,7 @@ from services.intake.case.disclosure import (
     merged_disclosure,
 )
 from services.intake.case.errors import ReporterUnknown
-from services.intake.case.lifecycle import CASE, Step
+from services.intake.case.lifecycle import CASE, UNRESOLVED, Step
 from services.intake.case.lists import reads as list_reads
 from services.intake.case.lists.conditions import Listing
 from services.intake.case.lists.department_search import handled_cases
@@ -324,6 +324,7 @@ def _with_excerpt(summary: CaseSummary, case: Case, principal: Principal) -> Cas
         address=excerpt.address,
         picture=excerpt.picture,
         mine=case.is_reported_by(principal.account),
+        asks_you=case.is_reported_by(principal.account) and case.question_open and case.state in UNRESOLVED,
         confidential=case.confidential,
     )
 

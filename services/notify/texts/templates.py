@@ -270,12 +270,12 @@ CATALOGUE: dict[Template, Text] = {
         "We did not get your reply, so case {subject} was cancelled. You can report it again.",
     ),
     Template.MERGED: Text(
-        "您反映的问题{subject}与另一案件是同一件事，已并案办理。请查看主案进展。",
+        "您反映的问题{subject}与另一案件是同一件事，已合在一起办理。请打开查看进展。",
         "Your case {subject} was merged with another about the same problem. "
         "Follow the main case for progress.",
     ),
     Template.SUPPORTED_MERGED: Text(
-        "您关注的案件{subject}已与另一案件并案办理。请查看主案进展。",
+        "您关注的问题{subject}已与另一件合在一起办理。请打开查看进展。",
         "Case {subject}, which you follow, was merged with another. Follow the main case for progress.",
     ),
     Template.REFUSED: Text(

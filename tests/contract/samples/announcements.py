@@ -1,7 +1,11 @@
 """One fixed instance of each message about announcements."""
 
 from contracts.registry.commands.announcements import Announce, EndAnnouncement
-from contracts.registry.queries.announcements import ListAnnouncements, PreviewAnnouncement
+from contracts.registry.queries.announcements import (
+    ListAnnouncements,
+    ListPublicAnnouncements,
+    PreviewAnnouncement,
+)
 from contracts.registry.views import announcements as said
 from contracts.vocabulary import Name
 from tests.contract.samples.common import AT, COMMAND, LATER, an_id
@@ -12,7 +16,11 @@ COMMANDS = (
     Announce(command_id=COMMAND, announcement_id=_ID, places=("c02-g01",), text=_TEXT, danger=True),
     EndAnnouncement(command_id=COMMAND, announcement_id=_ID, text=_ENDING),
 )
-QUERIES = (ListAnnouncements(), PreviewAnnouncement(places=("c02-g01",), text=_TEXT, danger=True))
+QUERIES = (
+    ListAnnouncements(),
+    ListPublicAnnouncements(place="c02"),
+    PreviewAnnouncement(places=("c02-g01",), text=_TEXT, danger=True),
+)
 _VIEW = said.AnnouncementView(
     announcement_id=_ID,
     places=(Name(zh="第1网格", en="Grid 1"),),
@@ -26,5 +34,12 @@ _VIEW = said.AnnouncementView(
 ANSWERS = (
     said.AnnouncementReceipt(announcement_id=_ID, persons=7),
     said.Announcements(items=(_VIEW,)),
+    said.PublicAnnouncements(
+        items=(
+            said.PublicAnnouncement(
+                announcement_id=_ID, places=_VIEW.places, text=_TEXT, danger=False, made_at=AT
+            ),
+        )
+    ),
     said.AnnouncementPreview(households=3, persons=7, unreached=1, sms=_TEXT, wechat=None, not_before=LATER),
 )

@@ -2,7 +2,7 @@
 
 from contracts.registry import events as registry
 from contracts.registry.commands import volunteers
-from contracts.registry.commands.community import CountContact, RemoveListing, SaveListing
+from contracts.registry.commands.community import CountContact, RemoveListing, SaveListing, SaveOffice
 from contracts.registry.commands.watches import AgreeWatch, LeaveWatch, ReportAway, SeeWell
 from contracts.registry.queries import rounds as asked
 from contracts.registry.views import community, rounds, watches
@@ -45,6 +45,8 @@ _ENTRY = {
     "provider": community.Provider(credit_code="91350100M000100Y43", services="保洁", phone="12000000000"),
 }
 _LISTING = community.Listing(community="c02", checked_on=DAY, **_ENTRY)
+_REACHED = {"number": "010-12345678", "hours": "8:30-17:30", "location": "3号楼一层"}
+_OFFICE = community.PublicOffice(code="c02", name=_NAME, workers=("网格员",), **_REACHED)
 _DWELLER = rounds.Dweller(person_id=PERSON, name="王*", age=81)
 _CARD = rounds.ServiceCard(code="5f2c", doorway=_NAME, building="c02-g01-s01", workers=("网格员",))
 
@@ -78,6 +80,7 @@ COMMANDS = (
     volunteers.RecordHours(given=(volunteers.TimeGiven(person_id=PERSON, minutes=90),), **_STEP),
     SaveListing(command_id=COMMAND, replaces=ORDER, **_ENTRY),
     RemoveListing(command_id=COMMAND, listing_id=MASTER, reason="已停业"),
+    SaveOffice(command_id=COMMAND, code="c02", **_REACHED),
     CountContact(command_id=COMMAND, settled=True),
 )
 QUERIES = (
@@ -89,6 +92,7 @@ QUERIES = (
     asked.GetVolunteering(),
     asked.GetCertificate(person_id=PERSON),
     asked.GetDirectory(),
+    asked.GetOffices(code="c02"),
     asked.GetCommunityLife(code="c02"),
 )
 _WATCHED = watches.WatchView(
@@ -133,6 +137,8 @@ ANSWERS = (
         lines=(ServiceLine(on=DAY, task="上门理发", minutes=90, issuer=_NAME),),
     ),
     community.ListingReceipt(listing_id=MASTER),
+    community.OfficeReceipt(code="c02"),
+    community.Offices(centre=_OFFICE, grids=(_OFFICE,)),
     community.ContactCounted(day=DAY),
     community.Directory(items=(_LISTING,)),
     community.CommunityLife(

@@ -9,7 +9,11 @@ from chassis.principal import Principal
 from contracts.governance.events import CourtyardChanged
 from contracts.registry.commands.announcements import Announce, EndAnnouncement
 from contracts.registry.events import CourtyardTold
-from contracts.registry.queries.announcements import ListAnnouncements, PreviewAnnouncement
+from contracts.registry.queries.announcements import (
+    ListAnnouncements,
+    ListPublicAnnouncements,
+    PreviewAnnouncement,
+)
 from contracts.vocabulary import CourtyardNews
 from services.registry.messaging import sender as delivery
 from services.registry.messaging.announcements import handlers, queries
@@ -161,3 +165,24 @@ def test_a_warning_that_still_waits_for_the_vendor_does_not_follow_its_end(town,
     to_many(town, ["19900000001"])
     end(town)
     assert delivery.send_due(town, SMS) == 0
+
+
+def in_public(town, place=None):
+    found = queries.public_announcements(town, ListPublicAnnouncements(place=place))
+    return [each.text for each in found.items]
+
+
+def test_a_public_announcement_is_shown_above_and_below_its_place_until_it_ends(town):
+    made = Announce(command_id=uuid4(), announcement_id=ID, places=("c02-g01-s01",), text=TEXT, public=True)
+    do(town, made, by=DISPATCHER)
+    for place in (None, "c02", "c02-g01", "c02-g01-s01", DOORWAY):
+        assert in_public(town, place) == [TEXT]
+    for place in ("c01", "c02-g02", "c02-g01-s02", HOME, "nowhere"):
+        assert in_public(town, place) == []
+    end(town)
+    assert in_public(town) == []
+
+
+def test_an_announcement_is_not_public_unless_its_writer_says_so(town):
+    announce(town, "c02")
+    assert in_public(town) == in_public(town, "c02") == []

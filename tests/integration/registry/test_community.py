@@ -3,11 +3,18 @@ from uuid import uuid4
 
 import pytest
 
-from contracts.registry.commands.community import CountContact, RemoveListing, SaveListing
-from contracts.registry.queries.rounds import GetCommunityLife, GetDirectory, GetServiceCard, ListServiceCards
+from chassis.refusal import Invalid
+from contracts.registry.commands.community import CountContact, RemoveListing, SaveListing, SaveOffice
+from contracts.registry.queries.rounds import (
+    GetCommunityLife,
+    GetDirectory,
+    GetOffices,
+    GetServiceCard,
+    ListServiceCards,
+)
 from contracts.registry.views.community import Facility, FacilityKind, Premises, Provider
 from contracts.vocabulary import Point
-from services.registry.care.community import queries
+from services.registry.care.community import offices, queries
 from services.registry.care.community.coverage import Building, coverage
 from services.registry.care.rounds import cards
 from tests.integration.registry.test_people import (
@@ -93,3 +100,29 @@ def test_a_card_keeps_its_code_and_names_the_worker(staffed):
     assert (card.building, len(card.workers)) == ("c02-g01-s01", 1)
     assert refused(lambda: cards.card(staffed, GetServiceCard(code="c02-g01-s01-d1"))) == "not_found"
     assert figure(staffed, "grid_days_staffed") == (140, 140)
+
+
+def save_office(database, code, by=CLERK, **given):
+    return do(database, SaveOffice(command_id=uuid4(), code=code, **given), by=by)[0]
+
+
+def test_a_building_is_told_the_numbers_of_its_grid_and_its_centre_as_last_saved(estate):
+    save_office(estate, "c02", number="010-1111", location="3号楼")
+    save_office(estate, "c02", number="０１０-2222", hours=" 8:30-17:30 ")
+    save_office(estate, "c02-g01", number="010-3333")
+    found = offices.offices(estate, GetOffices(code="c02-g01-s01"))
+    assert (found.centre.number, found.centre.hours, found.centre.location) == ("010-2222", "8:30-17:30", "")
+    assert [(each.code, each.number) for each in found.grids] == [("c02-g01", "010-3333")]
+    assert len(offices.offices(estate, GetOffices(code="c02")).grids) == 10
+
+
+def test_an_office_is_saved_by_its_own_centre_with_a_number_that_can_be_dialled(estate):
+    assert save_office(estate, "c02", FOREIGNER, number="010-1111")["code"] == "not_found"
+    assert save_office(estate, "c02-g01", WORKER, number="010-1111")["code"] == "forbidden"
+    assert save_office(estate, "c02", number="问小王")["code"] == Invalid.code
+    assert offices.offices(estate, GetOffices(code="c02")).centre.number == ""
+
+
+@pytest.mark.parametrize("code", ["nowhere", "c02-g01-s01-d1-h101"])
+def test_offices_do_not_tell_which_flats_exist(estate, code):
+    assert refused(lambda: offices.offices(estate, GetOffices(code=code))) == "not_found"

@@ -1,32 +1,41 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { read } from '../api/answers'
+import { url } from '../api/routes'
+import type { PublicAnnouncement } from '../api/types'
 import { since } from '../words/time'
-import { words } from '../words/words'
+import { inWords, words } from '../words/words'
+import { t } from './home/words'
 
-/** On the first page: what was announced for where one lives, until it is over. */
-const { answer } = read(() => '/announcements')
-const running = computed(() => answer.value?.items.filter(each => !each.ended_at) ?? [])
+/** What was announced, until it is over: to oneself, or to anybody for a `place`. */
+const props = defineProps<{ place?: string }>()
+const NAMED = 3
+const own = props.place ? null : read(() => '/announcements').answer
+const open = props.place ? read(() => url('/announcements/public', { place: props.place! })).answer : null
+const running = computed(() => open?.value?.items ?? own?.value?.items.filter(each => !each.ended_at) ?? [])
+const whereOf = ({ places }: PublicAnnouncement): string =>
+  [...places.slice(0, NAMED).map(inWords), ...(places.length > NAMED ? [t.inAll(places.length)] : [])].join(' · ')
 </script>
 
 <template>
-  <div aria-live="polite">
+  <div class="stack" :class="{ unseen: !running.length }" aria-live="polite">
     <p v-for="each in running" :key="each.announcement_id" :class="{ danger: each.danger }">
       <strong>{{ each.danger ? words.warning : words.announcement }} · {{ since(Date.parse(each.made_at)) }}</strong>{{ each.text }}
+      <small v-if="place">{{ whereOf(each) }}</small>
     </p>
   </div>
 </template>
 
 <style scoped>
 p {
-  margin-bottom: var(--gap-4);
   padding: var(--gap-3) var(--gap-4);
   border-radius: var(--rounder);
   background: var(--lantern-pale);
   overflow-wrap: anywhere;
   white-space: pre-line;
 }
-strong {
+strong,
+small {
   display: block;
   color: var(--lantern);
   font-size: var(--size-s);
@@ -34,7 +43,8 @@ strong {
 .danger {
   background: var(--seal-pale);
 }
-.danger strong {
+.danger strong,
+.danger small {
   color: var(--seal);
 }
 </style>

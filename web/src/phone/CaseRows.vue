@@ -22,7 +22,6 @@ const noteOf = ({ grid, category, excerpt, reported_at: reportedAt }: CasePage['
       v-for="each in page?.items"
       :key="each.case_id"
       :href="`/cases/${each.case_id}`"
-      :step="each.step"
       :preview="each.preview"
       :title="caseTitle(each.excerpt, each.category)"
       :note="noteOf(each)"

@@ -27,7 +27,6 @@ const isLate = (due: string | null | undefined) => !!due && Date.parse(due) < no
       v-for="each in rows"
       :key="each.case_id"
       :href="`/cases/${each.case_id}`"
-      :step="each.step"
       :preview="each.preview"
       :title="caseTitle(each.excerpt, each.category)"
       :note="each.address || named(page?.names, each.category)"

@@ -5,6 +5,7 @@ import { isAtRisk } from '../outbox/store'
 import { path } from '../shell/router'
 import { account, may, places, renewing } from '../shell/session'
 import { nameOf, words } from '../words/words'
+import UnreadBadge from './home/UnreadBadge.vue'
 
 /** What surrounds every page of the phone: the place, the state of the connection, the tabs. */
 defineProps<{ back?: string }>()
@@ -67,6 +68,7 @@ function tabsOf(): (keyof typeof ICONS)[] {
         <svg viewBox="0 0 24 24" width="24" height="24" aria-hidden="true"><path :d="ICONS[tab.name]" /></svg>
         {{ words.tabs[tab.name] ?? words[tab.name] }}
         <span v-if="tab.name === 'records' && unfinished" class="count">{{ unfinished }}</span>
+        <UnreadBadge v-if="tab.name === 'messages' && may('resident')" class="count" />
       </a>
     </nav>
   </div>
@@ -94,6 +96,7 @@ function tabsOf(): (keyof typeof ICONS)[] {
 }
 .notice {
   display: flex;
+  flex-wrap: wrap;
   align-items: center;
   justify-content: space-between;
   gap: var(--gap-3);
@@ -104,6 +107,9 @@ function tabsOf(): (keyof typeof ICONS)[] {
   color: var(--lantern);
   font-size: var(--size-s);
   line-height: 1.5;
+}
+.notice p {
+  flex: 1 1 10rem;
 }
 .notice strong {
   display: block;
@@ -131,14 +137,19 @@ nav a {
   display: grid;
   flex: 1;
   gap: 2px;
+  min-width: 0;
   max-width: 10rem;
-  padding: var(--gap-2) var(--gap-1);
+  padding: var(--gap-2) 0;
   color: var(--ink-soft);
-  font-size: 0.75rem;
+  font-size: min(0.75rem, 5.5vw);
   line-height: 1.4;
   text-align: center;
   text-decoration: none;
   justify-items: center;
+}
+/* Five tabs must stand side by side in any size of letters. */
+nav a:lang(en) {
+  font-size: min(0.75rem, 3.6vw);
 }
 nav [aria-current] {
   color: var(--river);
@@ -153,14 +164,14 @@ nav svg {
 }
 .count {
   position: absolute;
-  top: var(--gap-1);
-  left: calc(50% + 0.5rem);
-  min-width: 1.125rem;
-  padding: 0 0.25rem;
+  top: 2px;
+  right: max(0px, 50% - 32px);
+  min-width: 1.6em;
+  padding: 0 4px;
   border-radius: 1rem;
   background: var(--lantern);
   color: var(--paper);
-  font-size: 0.6875rem;
-  line-height: 1.125rem;
+  font-size: min(0.6875rem, 4.5vw);
+  line-height: 1.6;
 }
 </style>

@@ -64,6 +64,7 @@ ul {
 }
 li {
   display: flex;
+  flex-wrap: wrap;
   align-items: center;
   justify-content: space-between;
   gap: var(--gap-4);
@@ -72,6 +73,7 @@ li {
   background: var(--paper);
 }
 li > div {
+  flex: 1 1 8rem;
   min-width: 0;
 }
 li .button {

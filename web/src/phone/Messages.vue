@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { watch } from 'vue'
 import { read, readList } from '../api/answers'
 import { callerId } from '../api/call'
 import { api } from '../api/client'
@@ -11,8 +12,10 @@ import Listing from '../ui/Listing.vue'
 import { since } from '../words/time'
 import { inChinese, words } from '../words/words'
 import Frame from './Frame.vue'
+import { unread } from './home/unread'
 
 const messages = readList(url('/messages', { everything: true }))
+watch(messages.answer, page => page && (unread.value = page.unread))
 const announcements = may('resident') ? read(() => '/announcements').answer : null
 
 /** What was announced, in the dispatcher's own words. */

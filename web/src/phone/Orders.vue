@@ -60,7 +60,6 @@ const stateOf = (order: Order) =>
           v-for="order in orders"
           :key="order.order_id"
           :href="`/orders/${order.order_id}`"
-          :step="isOpen(order) ? 3 : 4"
           :preview="order.preview"
           :title="inOneLanguage(order.excerpt ?? '') || named(names, order.category)"
           :note="[named(names, order.grid), order.address].filter(Boolean).join(' ')"

@@ -19,6 +19,7 @@ import { likelyCategories } from '../words/likely'
 import { caseTitle } from '../words/title'
 import { nameOf, words } from '../words/words'
 import Frame from './Frame.vue'
+import { ERRAND } from './home/errand'
 
 const OFFERED = 3
 const VISIBLE_KINDS = ['E', 'C']
@@ -189,7 +190,7 @@ usePageClass('has-sticky-buttons')
 <template>
   <Frame :back="account ? '' : '/'">
     <form novalidate @submit.prevent="submit">
-      <h1>{{ words.whatIsIt }}</h1>
+      <h1>{{ fields.category === ERRAND ? words.whichErrand : words.whatIsIt }}</h1>
       <div v-if="fields.joined && !id" class="card" role="status">
         <p>{{ words.joinedDraft }}</p>
         <button type="button" class="button" @click="form.clear">{{ words.clearDraft }}</button>
@@ -269,7 +270,7 @@ form {
 .kinds {
   display: grid;
   gap: var(--gap-2);
-  grid-template-columns: 1fr 1fr;
+  grid-template-columns: repeat(auto-fit, minmax(max(6rem, 40%), 1fr));
 }
 .kinds .button {
   width: 100%;
@@ -294,7 +295,7 @@ form {
 }
 .last {
   position: sticky;
-  bottom: calc(3.75rem + env(safe-area-inset-bottom));
+  bottom: calc(min(3.75rem, 64px) + env(safe-area-inset-bottom));
   margin: 0 calc(-1 * var(--gap-4));
   padding: var(--gap-3) var(--gap-4);
   background: linear-gradient(transparent, var(--ground) 0.75rem);

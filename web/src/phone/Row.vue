@@ -1,6 +1,4 @@
 <script setup lang="ts">
-import Loop from '../ui/Loop.vue'
-
 /** One line of a list: a picture, what it is, where it stands. */
 defineProps<{
   href?: string | undefined
@@ -8,7 +6,6 @@ defineProps<{
   title: string
   note?: string
   state: string
-  step?: number
   tone?: 'done' | 'waits' | 'late'
 }>()
 </script>
@@ -17,7 +14,7 @@ defineProps<{
   <li>
     <component :is="href ? 'a' : 'div'" class="row" :href="href" :data-tone="tone ?? 'done'">
       <img v-if="preview" :src="preview" alt="" width="64" height="64">
-      <div v-else class="none"><Loop :step="step ?? 1" /></div>
+      <div v-else class="none"><svg viewBox="0 0 24 24" width="28" height="28" aria-hidden="true"><path d="M6 3h9l4 4v14H6ZM9 11h7M9 15h7" /></svg></div>
       <div class="said">
         <p class="text">{{ title }}</p>
         <p v-if="note" class="soft">{{ note }}</p>
@@ -38,14 +35,14 @@ li {
   display: grid;
   gap: var(--gap-3);
   padding: var(--gap-3);
-  grid-template-columns: 4rem 1fr;
+  grid-template-columns: 64px 1fr;
   color: inherit;
   text-decoration: none;
 }
 img,
 .none {
-  width: 4rem;
-  height: 4rem;
+  width: 64px;
+  height: 64px;
   border-radius: var(--round);
   object-fit: cover;
 }
@@ -53,6 +50,12 @@ img,
   display: grid;
   background: var(--sunk);
   place-items: center;
+}
+svg {
+  fill: none;
+  stroke: var(--edge);
+  stroke-linejoin: round;
+  stroke-width: 1.5;
 }
 .said {
   min-width: 0;

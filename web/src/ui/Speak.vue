@@ -3,7 +3,7 @@ import { onBeforeUnmount, ref } from 'vue'
 import { inChinese, words } from '../words/words'
 
 /** Reads a text aloud, where the device has a voice. */
-const props = defineProps<{ text: string }>()
+const props = defineProps<{ text: string; label?: string }>()
 const speaking = ref(false)
 const has = 'speechSynthesis' in self
 
@@ -24,7 +24,7 @@ onBeforeUnmount(() => has && speechSynthesis.cancel())
 <template>
   <button v-if="has" type="button" class="button" :aria-pressed="speaking" @click="toggle">
     <svg viewBox="0 0 24 24" width="20" height="20" aria-hidden="true"><path d="M4 10v4h4l5 4V6l-5 4ZM16 9a4 4 0 0 1 0 6M18.5 6.5a8 8 0 0 1 0 11" /></svg>
-    {{ speaking ? words.stopReading : words.readAloud }}
+    {{ speaking ? words.stopReading : (label ?? words.readAloud) }}
   </button>
 </template>
 

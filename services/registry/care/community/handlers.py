@@ -8,11 +8,12 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import local_day
 from chassis.processing.commands import CommandRoute, command
 from chassis.refusal import Invalid, NotFound
-from contracts.registry.commands.community import CountContact, RemoveListing, SaveListing
+from contracts.registry.commands.community import CountContact, RemoveListing, SaveListing, SaveOffice
 from contracts.registry.views.community import ContactCounted, ListingReceipt
 from services.registry.care.community.authority import own_community
 from services.registry.care.community.counts import Count, Counts
 from services.registry.care.community.listing import StoredListing
+from services.registry.care.community.offices import save_office
 from services.registry.care.community.repository import Listings
 from services.registry.care.rounds.commitment import LONGEST_ABOUT, SHORTEST_ABOUT
 from services.wording import fit_text
@@ -88,5 +89,6 @@ def count_contact(command: CountContact, uow: UnitOfWork) -> ContactCounted:
 COMMANDS: tuple[CommandRoute, ...] = (
     command(SaveListing, save_listing),
     command(RemoveListing, remove_listing),
+    command(SaveOffice, save_office),
     command(CountContact, count_contact),
 )

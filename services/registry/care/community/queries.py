@@ -11,7 +11,7 @@ from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_anyone
 from chassis.refusal import Forbidden, NotFound
 from contracts.registry.events import Tier
-from contracts.registry.queries.rounds import GetCommunityLife, GetDirectory
+from contracts.registry.queries.rounds import GetCommunityLife, GetDirectory, GetOffices
 from contracts.registry.views.community import CommunityFigure, CommunityLife, Directory, PremisesUse
 from contracts.vocabulary import Role
 from services.registry.accounts import staff_reads
@@ -19,6 +19,7 @@ from services.registry.accounts.grids import in_charge
 from services.registry.care.community import repository
 from services.registry.care.community.coverage import coverage
 from services.registry.care.community.listing import is_in_use
+from services.registry.care.community.offices import offices
 from services.registry.places.organisation.repository import places_on
 
 _HALF_A_YEAR, _DAYS_AHEAD = timedelta(days=183), 14
@@ -79,4 +80,8 @@ def _staffing_figure(connection: Connection, code: str, today: date) -> Communit
     return CommunityFigure(name="grid_days_staffed", numerator=sum(staffed), denominator=len(staffed))
 
 
-QUERIES = (answer_anyone(GetDirectory, directory), answer(GetCommunityLife, community))
+QUERIES = (
+    answer_anyone(GetOffices, offices),
+    answer_anyone(GetDirectory, directory),
+    answer(GetCommunityLife, community),
+)

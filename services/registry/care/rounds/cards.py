@@ -1,5 +1,8 @@
 """Service cards 服务卡: a random code posted at each doorway that identifies today's grid worker."""
 
+from collections.abc import Iterable
+from datetime import date
+
 import sqlalchemy as sa
 from sqlalchemy import Connection
 
@@ -13,7 +16,7 @@ from contracts.registry.queries.rounds import GetServiceCard, ListServiceCards
 from contracts.registry.views.rounds import ServiceCard, ServiceCards
 from contracts.vocabulary import Name
 from services.registry.accounts import staff_reads
-from services.registry.accounts.grids import in_charge
+from services.registry.accounts.grids import InCharge, in_charge
 from services.registry.care.rounds.authority import require_carer
 from services.registry.care.rounds.queries import grids_in_care
 
@@ -51,20 +54,21 @@ def _load_cards(connection: Connection, *, grids: list[str], code: str) -> tuple
     rows = connection.execute(_CARDS, {"grids": grids, "code": code}).all()
     today = local_day(cell_now(connection))
     charges = in_charge(staff_reads.open_accounts(connection), today) if rows else {}
-
-    def workers(grid: str) -> tuple[str, ...]:
-        present = [each for each in charges.get(grid, ()) if (each.first_day or today) <= today]
-        return tuple(each.name for each in [each for each in present if each.stands_in] or present)
-
     return tuple(
         ServiceCard(
             code=row.code,
             doorway=Name(zh=row.name_zh, en=row.name_en),
             building=row.building,
-            workers=workers(row.grid),
+            workers=workers_on(today, charges.get(row.grid, ())),
         )
         for row in rows
     )
+
+
+def workers_on(day: date, charges: Iterable[InCharge]) -> tuple[str, ...]:
+    """Return the names of those who look after a grid on a day: stand-ins, if there are any."""
+    present = [each for each in charges if (each.first_day or day) <= day]
+    return tuple(each.name for each in [each for each in present if each.stands_in] or present)
 
 
 QUERIES = (answer(ListServiceCards, cards), answer_anyone(GetServiceCard, card))

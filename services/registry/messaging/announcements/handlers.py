@@ -53,6 +53,7 @@ def announce(command: Announce, uow: UnitOfWork) -> AnnouncementReceipt:
         persons=len(persons),
         made_by=by,
         made_at=uow.now,
+        public_at=command.places if command.public else (),
     )
     for each in persons:
         uow.store(Recipients).append(Recipient(made.announcement_id, each))

@@ -6,10 +6,20 @@ from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.local_time import local_day
 from chassis.principal import Principal
-from chassis.processing.queries import answer
+from chassis.processing.queries import answer, answer_anyone
 from chassis.refusal import Forbidden
-from contracts.registry.queries.announcements import ListAnnouncements, PreviewAnnouncement
-from contracts.registry.views.announcements import AnnouncementPreview, Announcements, AnnouncementView
+from contracts.registry.queries.announcements import (
+    ListAnnouncements,
+    ListPublicAnnouncements,
+    PreviewAnnouncement,
+)
+from contracts.registry.views.announcements import (
+    AnnouncementPreview,
+    Announcements,
+    AnnouncementView,
+    PublicAnnouncement,
+    PublicAnnouncements,
+)
 from contracts.vocabulary import Role
 from services.quiet_hours import by_day, is_day
 from services.registry.messaging.announcements import repository
@@ -26,6 +36,15 @@ def announcements(database: Database, principal: Principal, _query: ListAnnounce
     with database.reading() as connection:
         found = repository.latest(connection, told_to=None if is_staff else principal.account)
     return Announcements(items=msgspec.convert(found, tuple[AnnouncementView, ...], from_attributes=True))
+
+
+def public_announcements(database: Database, query: ListPublicAnnouncements) -> PublicAnnouncements:
+    """Return what anybody may read; no sign-in is needed."""
+    with database.reading() as connection:
+        found = repository.public(connection, query.place)
+    return PublicAnnouncements(
+        items=msgspec.convert(found, tuple[PublicAnnouncement, ...], from_attributes=True)
+    )
 
 
 def preview(database: Database, principal: Principal, query: PreviewAnnouncement) -> AnnouncementPreview:
@@ -50,4 +69,8 @@ def preview(database: Database, principal: Principal, query: PreviewAnnouncement
     )
 
 
-QUERIES = (answer(ListAnnouncements, announcements), answer(PreviewAnnouncement, preview))
+QUERIES = (
+    answer(ListAnnouncements, announcements),
+    answer(PreviewAnnouncement, preview),
+    answer_anyone(ListPublicAnnouncements, public_announcements),
+)

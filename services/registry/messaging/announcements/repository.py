@@ -30,6 +30,7 @@ announcements = sa.Table(
     sa.Column("made_at", _TIME, nullable=False),
     sa.Column("ending", sa.Text),
     sa.Column("ended_at", _TIME),
+    sa.Column("public_at", JSONB, nullable=False, server_default="[]"),
 )
 recipients = sa.Table(
     "announced_to",
@@ -64,10 +65,29 @@ WHERE announcement_id = %(id)s AND died_on IS NULL
 """
 _LATEST = "ORDER BY ended_at DESC NULLS FIRST, made_at DESC LIMIT 100"
 _OF_PERSON = f"JOIN announced_to USING (announcement_id) WHERE person_id = %(person_id)s {_LATEST}"
+# Flats are left out: no announcement names one, and which of them exist is not public.
+_PUBLIC = """
+WHERE ended_at IS NULL AND public_at <> '[]' AND (%(place)s::text IS NULL OR public_at ?| ARRAY(
+    WITH RECURSIVE asked AS (SELECT code, parent FROM place WHERE code = %(place)s AND tier <> 'household'),
+    above AS (
+        SELECT code, parent FROM asked
+        UNION SELECT p.code, p.parent FROM place p JOIN above ON p.code = above.parent
+    ), below AS (
+        SELECT code, '' AS tier FROM asked
+        UNION SELECT p.code, p.tier::text FROM place p JOIN below ON p.parent = below.code
+        WHERE below.tier <> 'doorway' AND p.tier <> 'household'
+    )
+    SELECT code::text FROM above UNION SELECT code::text FROM below
+))
+ORDER BY danger DESC, made_at DESC LIMIT 100
+"""
 
 
 class Announcement(msgspec.Struct, frozen=True, kw_only=True):
-    """An announcement, with the names that its places had when it was made."""
+    """An announcement, with the names that its places had when it was made.
+
+    `public_at` has the codes of its places if anybody may read it.
+    """
 
     announcement_id: UUID
     places: tuple[Name, ...]
@@ -78,6 +98,12 @@ class Announcement(msgspec.Struct, frozen=True, kw_only=True):
     made_at: datetime
     ending: str | None = None
     ended_at: datetime | None = None
+    public_at: tuple[str, ...] = ()
+
+    @property
+    def public(self) -> bool:
+        """Whether anybody may read it."""
+        return bool(self.public_at)
 
 
 class Recipient(NamedTuple):
@@ -139,3 +165,8 @@ def latest(connection: Connection, *, told_to: UUID | None) -> list[Announcement
     If `told_to` is given, only the announcements sent to that person are returned.
     """
     return AnnouncementStore.read(connection, _OF_PERSON if told_to else _LATEST, {"person_id": told_to})
+
+
+def public(connection: Connection, place: str | None) -> list[Announcement]:
+    """Return the ongoing public announcements that concern a place, or those of the whole district."""
+    return AnnouncementStore.read(connection, _PUBLIC, {"place": place})

@@ -49,13 +49,22 @@ def place_of(command: NameDistrict) -> Place:
 
 def checked_phones(given: Iterable[PhoneEntry]) -> tuple[DistrictPhone, ...]:
     """Return the phone numbers as they are shown. Raises: Invalid."""
-    phones = tuple(DistrictPhone(label=each.label.strip(), number=_half_width(each.number)) for each in given)
+    phones = tuple(
+        DistrictPhone(label=each.label.strip(), number=checked_number(each.number, "phones"))
+        for each in given
+    )
     for each in phones:
         if not is_words(each.label, limits.LONGEST_LABEL):
             raise Invalid("say in a few words what each number is for", field="phones")
-        if not _NUMBER.fullmatch(each.number):
-            raise Invalid("write a phone number in digits, such as 010-12345678", field="phones")
     return phones
+
+
+def checked_number(typed: str, field: str) -> str:
+    """Return a public phone number as it is shown. Raises: Invalid."""
+    number = _half_width(typed)
+    if not _NUMBER.fullmatch(number):
+        raise Invalid("write a phone number in digits, such as 010-12345678", field=field)
+    return number
 
 
 def check_emblem(content: bytes) -> None:

@@ -8,6 +8,7 @@ import { draft } from '../../outbox/draft'
 import { entries, keep, type Submission } from '../../outbox/outbox'
 import { unready } from '../../outbox/photo'
 import Photos from '../../ui/Photos.vue'
+import Speak from '../../ui/Speak.vue'
 import { caseTitle } from '../../words/title'
 import { words } from '../../words/words'
 import { addedSinceResult, type Line } from '../story'
@@ -85,6 +86,7 @@ function submit() {
     <template v-if="mode === 'answer'">
       <h2>{{ words.question }}</h2>
       <p>{{ props.case.question }}</p>
+      <Speak :text="props.case.question ?? ''" :label="words.readQuestion" />
       <Photos v-model="shots.evidence!" />
     </template>
     <template v-else-if="mode === 'rate'">

@@ -24,7 +24,7 @@ const end = () =>
   <li class="card">
     <p class="soft">
       <strong :class="{ running: !shown.ended_at }">{{ shown.ended_at ? t.over : t.running }}</strong>
-      · {{ [moment(shown.made_at), ...shown.places.map(inWords), t.sent(shown.persons)].join(' · ') }}
+      · {{ [moment(shown.made_at), ...shown.places.map(inWords), t.sent(shown.persons), shown.public && t.isPublic].filter(Boolean).join(' · ') }}
     </p>
     <p>{{ shown.text }}</p>
     <p v-if="shown.ended_at" class="soft">{{ moment(shown.ended_at) }} · {{ shown.ending }}</p>

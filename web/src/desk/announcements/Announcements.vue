@@ -20,7 +20,7 @@ import { t } from './words'
 
 /** 通知: one text for everybody who lives in some places. The button says how many they are. */
 const TYPING_MS = 300
-const form = draft('announcement', { places: [] as string[], text: '', danger: false }, [])
+const form = draft('announcement', { places: [] as string[], text: '', danger: false, public: true }, [])
 const fields = form.fields
 const earlier = read(() => '/announcements')
 const preview = ref<AnnouncementPreview | null>(null)
@@ -42,7 +42,8 @@ watch(
 )
 watch(
   fields,
-  (body, _, onCleanup) => {
+  ({ places: where, text, danger }, _, onCleanup) => {
+    const body = { places: where, text, danger }
     if (!body.places.length) return
     let isCurrent = true
     const timer = setTimeout(() => {
@@ -87,9 +88,10 @@ usePageClass('has-sticky-buttons')
           <p id="text-how" class="soft">{{ t.textHow }}</p>
         </div>
         <label class="tick"><input v-model="fields.danger" type="checkbox"><span>{{ t.danger }}<small class="soft">{{ t.dangerHow }}</small></span></label>
+        <label class="tick"><input v-model="fields.public" type="checkbox"><span>{{ t.public }}<small class="soft">{{ t.publicHow }}</small></span></label>
         <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
         <div class="last">
-          <button class="button main" :disabled="sending.busy || preview?.persons === 0 || !fields.places.length">{{ t.send(preview?.persons ?? 0) }}</button>
+          <button class="button main" :disabled="sending.busy || (preview?.persons === 0 && !fields.public) || !fields.places.length">{{ t.send(preview?.persons ?? 0) }}</button>
           <p role="status">{{ recipients && !fields.places.length ? t.sent(recipients) : '' }}</p>
         </div>
       </form>

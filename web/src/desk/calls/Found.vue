@@ -33,7 +33,6 @@ const stateOf = (each: CaseSummary) => {
         v-for="each in calls.answer.value?.items"
         :key="each.case_id"
         :href="`/cases/${each.case_id}`"
-        :step="each.step"
         :title="caseTitle(each.excerpt, each.category)"
         :note="noteOf(each)"
         :state="stateOf(each)"

@@ -15,6 +15,7 @@ import { nameOf } from '../../words/words'
 import Frame from '../Frame.vue'
 import { communities, nameOfCode, readNames } from '../queue/names'
 import ListingForm from './ListingForm.vue'
+import Offices from './Offices.vue'
 import { t } from './words'
 
 /** A community for those who plan it: its figures, who walks too far, and its directory. */
@@ -61,6 +62,7 @@ function saved() {
       <Listing :reading="reading" :empty="false" nothing="">
         <template v-if="found">
           <dl class="card"><div v-for="each in found.figures" :key="each.name"><dt class="soft">{{ t.figures[each.name] }}</dt><dd>{{ valueOf(each) }}</dd></div></dl>
+          <Offices :community="code" />
           <section class="card columns">
             <div>
               <h3>{{ t.circle }}</h3>

@@ -1,17 +1,23 @@
 <script setup lang="ts">
+import { watch } from 'vue'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
+import { chooseNeighbourhood, neighbourhood } from '../../place/chosen'
 import { goWith } from '../../shell/prefill'
 import { id } from '../../shell/router'
 import Listing from '../../ui/Listing.vue'
 import { inWords } from '../../words/words'
+import Announced from '../Announced.vue'
 import Frame from '../Frame.vue'
+import Offices from '../home/Offices.vue'
 import { t } from './words'
 
 /** Where the code at a doorway leads, for anybody. */
 const code = id.value
 const reading = read(() => url('/cards/{code}', { code }))
 const card = reading.answer
+// Whoever is on no register most likely lives at the first doorway that they scan.
+watch(card, found => found && !neighbourhood.value && chooseNeighbourhood(found.building))
 </script>
 
 <template>
@@ -19,9 +25,10 @@ const card = reading.answer
     <Listing :reading="reading" :empty="false" nothing="">
       <div v-if="card" class="stack">
         <h1>{{ inWords(card.doorway) }}</h1>
-        <div class="card"><div><p class="soft">{{ t.yourWorker }}</p><h2>{{ card.workers.join(' · ') || t.centre }}</h2></div></div>
+        <Announced :place="card.building" />
         <button type="button" class="button main" @click="goWith('/report', { grid: card.building, address: card.doorway.zh })">{{ t.reportHere }}</button>
         <a class="button" href="/near">{{ t.near }}</a>
+        <Offices :place="card.building" />
       </div>
     </Listing>
   </Frame>

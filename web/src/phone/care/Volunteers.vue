@@ -24,21 +24,22 @@ const wish = form.fields
 const household = ref<string | null>(null)
 const person = ref<string | null>(null)
 const name = ref('')
-const isDone = ref(false)
+const told = ref('')
 const sending = attempt()
 
-const send = <T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>, then?: () => void) =>
+const send = <T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>, receipt: string, then: () => void) =>
   sending.run(async () => {
-    isDone.value = false
+    told.value = ''
     await take<T>(path, body)
-    then?.()
+    then()
     await reading.refresh()
-    isDone.value = true
+    told.value = receipt
   })
 const ask = () =>
   send(
     '/volunteers/tasks',
     { ...wish.value, ...(isCarer && { place: household.value ?? account.value?.grid ?? null }) },
+    t.asked,
     form.clear,
   )
 </script>
@@ -57,7 +58,7 @@ const ask = () =>
         </form>
       </details>
       <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
-      <p v-else-if="isDone" role="status">{{ t.done }}</p>
+      <p v-else-if="told" role="status">{{ told }}</p>
       <h2>{{ t.tasks }}</h2>
       <Listing :reading="reading" :empty="!found?.tasks.length" :nothing="t.noTasks">
         <ul v-if="found?.tasks.length" class="stack"><Task v-for="each in found.tasks" :key="each.commitment_id" :shown="each" :teams="found.teams" :person="person" @changed="reading.refresh" /></ul>
@@ -66,7 +67,7 @@ const ask = () =>
         <h2>{{ t.teams }}</h2>
         <ul class="stack"><Team v-for="each in found.teams" :key="each.team_id" :team="each" :person="person" @changed="reading.refresh" /></ul>
       </template>
-      <form v-if="may('clerk')" class="wrap" @submit.prevent="send('/volunteers/teams', { name }, () => (name = ''))">
+      <form v-if="may('clerk')" class="wrap" @submit.prevent="send('/volunteers/teams', { name }, t.founded, () => (name = ''))">
         <input v-model="name" class="input team" v-bind="FoundTeamLimits.name" required :aria-label="t.newTeam" :placeholder="t.newTeam">
         <button class="button">{{ t.found }}</button>
       </form>

@@ -20,31 +20,4 @@ const until = ({ closes_at: end }: VoteSummary): string => (end ? t.until(moment
   </ul>
 </template>
 
-<style scoped>
-ul {
-  display: grid;
-  gap: var(--gap-2);
-  margin-bottom: var(--gap-4);
-}
-a {
-  display: flex;
-  align-items: center;
-  justify-content: space-between;
-  gap: var(--gap-3);
-  padding: var(--gap-3) var(--gap-4);
-  border-radius: var(--rounder);
-  background: var(--lantern-pale);
-  color: var(--lantern);
-  text-decoration: none;
-}
-small {
-  display: block;
-  font-size: var(--size-s);
-}
-.go {
-  flex: none;
-  font-weight: 600;
-  text-decoration: underline;
-  text-underline-offset: 0.25em;
-}
-</style>
+<style scoped src="../home/waiting.css" />

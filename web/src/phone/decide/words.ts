@@ -34,7 +34,7 @@ const zh = {
   modes: { secret: '无记名', open: '记名' },
   protects: { secret: '投票结束以后，没有人能查出谁选了什么。', open: '每张票都和名册核对，冒投、重复投会被发现。' },
   doesNot: {
-    secret: '但挡不住旁边看您屏幕的人；投票结束以前，数据库管理员也能查到。',
+    secret: '但挡不住旁边看您屏幕的人；投票结束以前，维护系统的技术人员也能查到。',
     open: '但您的选择不保密：其他业主、居委会和区指导中心都能看到。',
   },
   byMandate: '这一票是您受托代投的，请按委托人的意思选。',
@@ -151,7 +151,7 @@ const en: typeof zh = {
   },
   doesNot: {
     secret:
-      'But it does not protect you from somebody who sees your screen, nor, until the vote ends, from a database administrator.',
+      'But it does not protect you from somebody who sees your screen, nor, until the vote ends, from the technicians who run the system.',
     open: 'But your choice is not secret: other owners, the committee and the guidance centre can see it.',
   },
   byMandate: 'You cast this vote for somebody else. Choose as they told you.',

@@ -1,23 +1,84 @@
 <script setup lang="ts">
-import { defineAsyncComponent } from 'vue'
+import { computed, defineAsyncComponent, ref } from 'vue'
+import { neighbourhood } from '../../place/chosen'
+import { goWith } from '../../shell/prefill'
+import { account, categories, isOffered, places } from '../../shell/session'
 import { words } from '../../words/words'
 import Announced from '../Announced.vue'
 import Frame from '../Frame.vue'
+import { ERRAND } from './errand'
+import Offices from './Offices.vue'
+import Questions from './Questions.vue'
+import { t } from './words'
 
-/** A resident's first page. */
+/** A resident's first page, also for those who are on no register. */
 const Waiting = defineAsyncComponent(() => import('../decide/Waiting.vue'))
 const Watches = defineAsyncComponent(() => import('../care/Watches.vue'))
+const ChooseHome = defineAsyncComponent(() => import('./ChooseHome.vue'))
+
+const isRegistered = computed(() => !!account.value?.community)
+const isChoosing = ref(false)
+/** Somebody's building stays on their phone: the system is asked about its grid. */
+const area = computed(() => {
+  const place = places.value.find(({ code }) => code === neighbourhood.value)
+  return place?.tier === 'building'
+    ? place.parent!
+    : places.value.length || isRegistered.value
+      ? neighbourhood.value
+      : ''
+})
+const hasErrands = computed(() => categories.value.some(each => each.code === ERRAND && isOffered(each)))
 </script>
 
 <template>
   <Frame>
     <div class="stack">
       <h1>{{ words.home }}</h1>
-      <Announced />
-      <Watches />
-      <Waiting />
-      <a class="button main" href="/report">{{ words.report }}</a>
-      <p class="choice"><a class="button" href="/near">{{ words.whatIsNear }}</a><a class="button" href="/volunteers">{{ words.volunteers }}</a></p>
+      <Announced v-if="isRegistered" />
+      <Announced v-else-if="area" :place="area" />
+      <Questions />
+      <template v-if="isRegistered"><Waiting /><Watches /></template>
+      <a class="button main" href="/report">{{ t.report }}</a>
+      <section class="services" :aria-label="t.services">
+        <a class="button" href="/nearby">{{ t.nearby }}</a>
+        <a class="button" href="/near">{{ t.near }}</a>
+        <button v-if="hasErrands" type="button" class="button" @click="goWith('/report', { category: ERRAND })">{{ t.errand }}</button>
+        <a v-if="isRegistered" class="button" href="/volunteers">{{ t.volunteers }}</a>
+        <a class="button" href="/public/">{{ t.site }}</a>
+      </section>
+      <Offices :place="area">
+        <template v-if="!isRegistered">
+          <p v-if="!area">{{ t.chooseHow }}</p>
+          <button type="button" class="button" aria-haspopup="dialog" @click="isChoosing = true">{{ area ? t.change : t.choose }}</button>
+        </template>
+      </Offices>
     </div>
+    <ChooseHome v-if="!isRegistered" v-model="isChoosing" />
   </Frame>
 </template>
+
+<style scoped>
+.main {
+  min-height: 4rem;
+  font-size: var(--size-xl);
+  line-height: 1.3;
+  text-align: center;
+}
+.services {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--gap-2);
+}
+.services .button {
+  flex: 1 1 9rem;
+  padding: var(--gap-2);
+  line-height: 1.3;
+  text-align: center;
+}
+a.button:not(.main) {
+  color: inherit;
+}
+.stack > ul {
+  margin-block: 0;
+}
+</style>

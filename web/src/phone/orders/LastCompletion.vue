@@ -17,7 +17,7 @@ const pageOf = (path: string) => /\/orders\/[^/]+/.exec(path)?.[0]
 
 <template>
   <ul v-if="last">
-    <Row :href="pageOf(last.path)" :step="4" :title="last.title" :note="`${t.arrived} · ${since(last.keptAt)}`" :state="last.path.endsWith('/parts') ? t.lead : t.check" />
+    <Row :href="pageOf(last.path)" :title="last.title" :note="`${t.arrived} · ${since(last.keptAt)}`" :state="last.path.endsWith('/parts') ? t.lead : t.check" />
   </ul>
 </template>
 

@@ -41,7 +41,7 @@ const isDrawn = computed(() => props.hearing.panel > 0)
     <fieldset>
       <legend class="label">{{ t.capacity }}</legend>
       <div class="choice">
-        <label v-for="(name, code) in t.capacities" :key="code"><input v-model="capacity" class="unseen" type="radio" name="capacity" required :value="code"><span class="button">{{ name }}</span></label>
+        <label v-for="(name, code) in t.ownCapacities" :key="code"><input v-model="capacity" class="unseen" type="radio" name="capacity" required :value="code"><span class="button">{{ name }}</span></label>
       </div>
     </fieldset>
     <fieldset>

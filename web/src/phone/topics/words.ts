@@ -79,6 +79,13 @@ const zh = {
   nameIsSeen: '居委会和服务中心能看到您的姓名，公开时只写席号。',
   capacity: '您是',
   capacities: { interested: '利害关系人', public: '公众代表', specialist: '专业人士', organisation: '单位代表' },
+  /** The same for those who sign up; the legal terms are for the chair and the minutes. */
+  ownCapacities: {
+    interested: '这事和我直接有关',
+    public: '关心这事的居民',
+    specialist: '专业人士',
+    organisation: '单位代表',
+  },
   side: '您的态度',
   sides: { for: '赞成', against: '反对', neutral: '中立' },
   isRegistered: '您已报名',
@@ -194,6 +201,12 @@ const en: typeof zh = {
   capacities: {
     interested: 'Concerned yourself',
     public: 'From the public',
+    specialist: 'A specialist',
+    organisation: 'From an organisation',
+  },
+  ownCapacities: {
+    interested: 'Directly affected',
+    public: 'An interested resident',
     specialist: 'A specialist',
     organisation: 'From an organisation',
   },

@@ -1,0 +1,22 @@
+"""The numbers and hours of service centres and grids, and where an announcement is shown to anybody."""
+
+from alembic import op
+
+revision = "0063"
+down_revision = "0062"
+branch_labels = None
+depends_on = None
+
+
+def upgrade() -> None:
+    op.execute("""
+        CREATE TABLE IF NOT EXISTS office (
+            code text PRIMARY KEY, number text NOT NULL, hours text NOT NULL, location text NOT NULL
+        )
+    """)
+    op.execute("ALTER TABLE announcement ADD COLUMN IF NOT EXISTS public_at jsonb NOT NULL DEFAULT '[]'")
+
+
+def downgrade() -> None:
+    op.execute("ALTER TABLE announcement DROP COLUMN public_at")
+    op.execute("DROP TABLE office")

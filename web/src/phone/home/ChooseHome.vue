@@ -1,0 +1,27 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { read } from '../../api/answers'
+import { url } from '../../api/routes'
+import { chooseNeighbourhood } from '../../place/chosen'
+import PlaceFinder from '../../place/PlaceFinder.vue'
+import { isOffered, places } from '../../shell/session'
+import Sheet from '../../ui/Sheet.vue'
+import { t } from './words'
+
+/** Whoever is on no register says where they live; only this phone keeps it. */
+const isOpen = defineModel<boolean>({ required: true })
+const communities = read(() => url('/reference/places', { tier: 'community' }), { isPushed: true }).answer
+const among = computed(() => [
+  ...(communities.value?.items ?? []).filter(({ code }) => places.value.some(({ parent }) => parent === code)),
+  ...places.value.filter(each => each.tier === 'building' && isOffered(each)),
+])
+
+function choose({ key }: { key: string }) {
+  chooseNeighbourhood(key)
+  isOpen.value = false
+}
+</script>
+
+<template>
+  <Sheet v-model="isOpen" :title="t.choose"><PlaceFinder :among="among" @chosen="choose" /></Sheet>
+</template>

@@ -1,0 +1,20 @@
+<script setup lang="ts">
+import { read } from '../../api/answers'
+import { nameOf } from '../../words/words'
+import LocalOffices from './LocalOffices.vue'
+import Office from './Office.vue'
+import { t } from './words'
+
+/** Whom to ring or visit for a `place`, for anybody. The district's numbers need no place. */
+defineProps<{ place: string }>()
+const district = read(() => '/district', { isPushed: true }).answer
+</script>
+
+<template>
+  <section class="card stack">
+    <h2>{{ t.whom }}</h2>
+    <LocalOffices v-if="place" :place="place" />
+    <Office v-for="each in district?.phones" :key="each.number" :of="nameOf(district!)" :name="each.label" :office="each" />
+    <slot />
+  </section>
+</template>

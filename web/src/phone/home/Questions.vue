@@ -1,0 +1,27 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { readList } from '../../api/answers'
+import { url } from '../../api/routes'
+import { caseTitle } from '../../words/title'
+import { t } from './words'
+
+/** One's own reports that wait for an answer or a rating. */
+const LOOKED_AT = 100
+const cases = readList(url('/cases', { mine: true }), LOOKED_AT)
+const waiting = computed(
+  () => cases.answer.value?.items.filter(each => each.asks_you || (each.mine && each.state === 'checked')) ?? [],
+)
+</script>
+
+<template>
+  <ul v-if="waiting.length" :aria-label="t.waits">
+    <li v-for="each in waiting" :key="each.case_id">
+      <a :href="`/cases/${each.case_id}`">
+        <span><strong>{{ each.asks_you ? t.question : t.rating }}</strong><small>{{ caseTitle(each.excerpt, each.category) }}</small></span>
+        <span class="go">{{ each.asks_you ? t.answer : t.rate }}</span>
+      </a>
+    </li>
+  </ul>
+</template>
+
+<style scoped src="./waiting.css" />
