@@ -103,7 +103,8 @@ def compose_email(sender: Address, message_id: UUID, *, to: str, subject: str, t
     message["Message-ID"] = f"<{message_id}@{sender.domain}>"
     # RFC 3834: no holiday notices in return.
     message["Auto-Submitted"] = "auto-generated"
-    message.set_content(text)
+    # RFC 6152: eight-bit text needs an extension that not every server has.
+    message.set_content(text, cte="base64")
     return message.as_bytes(policy=SMTP)
 
 

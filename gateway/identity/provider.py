@@ -6,10 +6,12 @@ one.
 
 import ssl
 import time
+from base64 import b64encode
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from threading import BoundedSemaphore
 from typing import Any
+from urllib.parse import quote
 
 import structlog
 from authlib.integrations.base_client import BaseApp, OAuth2Mixin, OAuthError, OpenIDMixin
@@ -35,6 +37,8 @@ _KEPT_S = 3600.0
 _ALGORITHMS = ("RS256", "RS384", "RS512", "PS256", "PS384", "PS512", "ES256", "ES384", "ES512", "EdDSA")
 _ENDPOINTS = ("authorization_endpoint", "token_endpoint", "jwks_uri")
 _USERINFO = "userinfo_endpoint"
+# RFC 6749, 5.2; Keycloak answers the second to a wrong secret.
+_WRONG_CLIENT = ("invalid_client", "unauthorized_client")
 _BASIC, _IN_BODY = "client_secret_basic", "client_secret_post"
 
 
@@ -91,9 +95,16 @@ class IdentityProvider:
         )
 
     def problem(self) -> str:
-        """Return why the provider cannot be used, or an empty string if its metadata is valid."""
+        """Return why the provider cannot be used, or an empty string.
+
+        It is offered a code that it has not issued: by its refusal it shows whether it accepts the client.
+        """
         try:
             self._client.fetch_jwk_set()
+            self._client.fetch_access_token("https://localhost/", code="none", code_verifier="0" * 43)
+        except OAuthError as error:
+            if error.error in _WRONG_CLIENT:
+                return f"it refuses the client's id or secret ({error.error})"
         except InvalidMetadataError as error:
             return str(error)
         except (RequestException, ValueError) as error:
@@ -126,6 +137,16 @@ class _Session(OAuth2Session):  # type: ignore[misc]
         super().__init__(*arguments, default_timeout=_TIMEOUTS_S, **options)
         self.max_redirects = 0
         self.mount("https://", _TlsAdapter())
+        self.register_client_auth_method((_BASIC, _basic_authentication))
+
+
+def _basic_authentication(
+    client: Any, _method: str, uri: str, headers: dict[str, str], body: str
+) -> tuple[str, dict[str, str], str]:
+    """RFC 6749, 2.3.1: id and secret are form-encoded first, which Authlib leaves out."""
+    pair = ":".join(quote(each, safe="") for each in (client.client_id, client.client_secret))
+    headers["Authorization"] = f"Basic {b64encode(pair.encode()).decode()}"
+    return uri, headers, body
 
 
 class _TlsAdapter(HTTPAdapter):

@@ -14,7 +14,7 @@ import requests
 
 from ops.waiting import wait_until
 
-CLIENT = {"oidc_client_id": "qiaotou", "oidc_client_secret": "a secret of a test"}
+CLIENT = {"oidc_client_id": "qiaotou", "oidc_client_secret": "a+secret/of:a test%41"}
 
 
 class Provider:

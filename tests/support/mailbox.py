@@ -33,7 +33,9 @@ class Mailbox:
         self.controller: Controller
 
     async def handle_DATA(self, server: Any, _session: Any, envelope: Any) -> str:  # noqa: N802 - aiosmtpd's
-        """Take a letter."""
+        """Take a letter. RFC 6152: one with eight-bit data must have been announced as such."""
+        if not envelope.content.isascii() and "BODY=8BITMIME" not in envelope.mail_options:
+            return "554 5.6.1 8-bit data without BODY=8BITMIME"
         if self.answer.startswith("250") or not self.answer:
             self.letters.append(message_from_bytes(envelope.content, policy=default))  # type: ignore[arg-type]
             self.recipients += envelope.rcpt_tos

@@ -8,6 +8,7 @@ import time
 from collections.abc import Iterator
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import Any
+from urllib.parse import unquote_plus
 
 from joserfc import jwt
 from joserfc.jwk import ECKey, OctKey
@@ -77,6 +78,12 @@ class Issuer:
         return jwt.encode(header, told, self.signed_by, algorithms=[self.algorithm])
 
 
+def _is_our_client(authorization: str | None) -> bool:
+    """RFC 6749, 2.3.1: id and secret are form-encoded before they are joined."""
+    pair = base64.b64decode((authorization or "").removeprefix("Basic ")).decode().split(":", 1)
+    return [unquote_plus(each) for each in pair] == list(CLIENT.values())
+
+
 def _encoded(part: dict[str, Any]) -> str:
     return base64.urlsafe_b64encode(json.dumps(part).encode()).decode().rstrip("=")
 
@@ -89,9 +96,12 @@ def issuing() -> Iterator[Issuer]:
     class Handler(BaseHTTPRequestHandler):
         def do_GET(self) -> None:
             self.rfile.read(int(self.headers.get("Content-Length") or 0))
-            body = json.dumps(issuer.answer(self.path)).encode()
+            is_refused = self.path == "/token" and not _is_our_client(self.headers["Authorization"])
+            body = json.dumps(
+                {"error": "invalid_client"} if is_refused else issuer.answer(self.path)
+            ).encode()
             with contextlib.suppress(ConnectionError):  # who did not want to wait
-                self.send_response(200)
+                self.send_response(401 if is_refused else 200)
                 self.send_header("Content-Length", str(len(body)))
                 self.end_headers()
                 self.wfile.write(body)
