@@ -132,8 +132,14 @@ REASONS = {
         "还没有这一年的放假安排，请导入文件",
     ),
     "not_one_year": Text(
-        "are not the days of one year, each named once", "一个文件只能写同一年的日期，每天只写一次"
+        "are not the days of one year, each named once",
+        "一个文件只能写同一年（和上一年12月）的日期，每天只写一次",
     ),
+    "notice_without_year": Text("names no year; paste it with its title", "没有找到年份，请连同标题一起粘贴"),
+    "notice_unclear": Text(
+        "has days that do not add up, at “{words}”", "“{words}”这里的日期读不懂或天数对不上，请对照原文核对"
+    ),
+    "notice_is_pdf": Text("is a PDF; open it, and paste its text", "不能读取 PDF，请复制其中的文字再粘贴"),
     "weekday_worked": Text(
         "makes no difference: it is a working day anyway", "本来就是工作日；“上班”只填调休的周六、周日"
     ),

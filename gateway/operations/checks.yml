@@ -1,5 +1,5 @@
 # What the page of operators warns of besides the alerts of deploy/prometheus/rules.yml, in the same form.
-# parts.py, upkeep.py and mailing.py work out these measures, which Prometheus does not have.
+# parts.py, upkeep.py and mailing.py work out most of these measures, which Prometheus does not have.
 groups:
   - name: operations
     rules:
@@ -35,3 +35,8 @@ groups:
         expr: qiaotou_backup_age_seconds > 2 * 86400
         labels: { severity: ticket }
         annotations: { runbook_url: docs/runbook/backup-old.md }
+
+      - alert: HolidaysMissing
+        expr: qiaotou_calendar_unpublished_years > 0
+        labels: { severity: ticket }
+        annotations: { runbook_url: docs/runbook/holidays-missing.md }

@@ -216,3 +216,11 @@ BackupOld:
   advice:
     zh: "机器坏了，上次备份以后的内容就找不回来。请看每晚的备份为什么没有运行，并现在就做一次：./qiaotou backup。"
     en: "If the machine breaks, everything since the last one is lost. Find out why the nightly backup did not run, and make one now: ./qiaotou backup."
+
+HolidaysMissing:
+  title:
+    zh: "还没有录入放假安排"
+    en: "The notice of holidays has not been entered"
+  advice:
+    zh: "录入之前，办理期限不算调休。请把国务院办公厅的放假通知粘贴到“基础数据”的日历页，核对后公布。"
+    en: "Until then, time limits ignore make-up days. Paste the State Council’s notice on the calendar’s page of the reference data, check it, and publish it."

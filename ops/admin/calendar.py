@@ -6,17 +6,15 @@ from contextlib import contextmanager
 from sqlalchemy import Connection, text
 from sqlalchemy.exc import OperationalError
 
-from chassis.data.clock import cell_now
 from chassis.data.engine import Database
-from chassis.working_calendar import OFFICE_HOURS, Year
+from chassis.working_calendar import Year
 from ops.errors import OperatorError
 from ops.failures import describe
 from ops.runtime.draining import UrlSource
 from services.registry.places.calendar.handlers import load_years
-from services.registry.places.calendar.repository import all_years
+from services.registry.places.calendar.repository import all_years, unpublished_years
 
 OWNER, FOLLOWERS = "registry", ("intake", "dispatch")
-_DECEMBER = 12
 _VERSIONS = text("SELECT year, version FROM working_year")
 
 
@@ -39,10 +37,7 @@ class CellCalendar:
     def missing(self) -> list[int]:
         """Return the unpublished years among the current year and, from December on, the next year."""
         with self._database(OWNER) as database, database.reading() as connection:
-            settled = {each.year for each in all_years(connection) if not each.provisional}
-            now = cell_now(connection).astimezone(OFFICE_HOURS.zone)
-        needed = [now.year, now.year + 1] if now.month == _DECEMBER else [now.year]
-        return [year for year in needed if year not in settled]
+            return unpublished_years(connection)
 
     def behind(self) -> dict[str, list[int]]:
         """Return, for each service whose calendar differs from the registry's, the years that differ."""

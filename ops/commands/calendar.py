@@ -1,7 +1,7 @@
 """`./qiaotou calendar`: shows and loads working days."""
 
 import json
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from datetime import date
 from pathlib import Path
 
@@ -15,11 +15,11 @@ from ops.commands.common import cell_option, existing_cell, is_help
 from ops.errors import OperatorError
 from ops.runtime.display import Display
 from ops.servers.servers import Servers
+from services.registry.places.calendar.notice import changed_days, notice_of, years_after
 from services.registry.places.calendar.published import (
     known_years,
     provisional_year,
     published_year,
-    year_of_file,
 )
 from services.registry.places.organisation.errors import ReferenceDataError
 
@@ -49,12 +49,26 @@ def commands(context: click.Context, folder: Path) -> None:
     "--file",
     "path",
     type=click.Path(exists=True, dir_okay=False, path_type=Path),
-    help="Table (CSV or workbook) of one year with the columns date and works (yes, no).",
+    help="The notice of holidays as text or Word file, or a table with the columns date and works.",
 )
+@click.option("--dry-run", is_flag=True, help="Show the days that would change, and save nothing.")
 @click.pass_obj
-def load(calendar: CellCalendar, year: int | None, path: Path | None) -> None:
+def load(calendar: CellCalendar, year: int | None, path: Path | None, *, dry_run: bool) -> None:
     """Publish calendar years: all that chinesecalendar contains, one of them, or one from a file."""
-    changed = calendar.load(_years_to_load(year, path))
+    stored = {each.year: each for each in calendar.years()}
+
+    def known(number: int) -> Year:
+        return stored.get(number) or provisional_year(number)
+
+    years = _years_to_load(year, path, known)
+    if path is not None or dry_run:
+        taken = [each for each in years if not each.provisional or known(each.year).provisional]
+        for day, works in changed_days(taken, known).items():
+            click.echo(f"{day:%Y-%m-%d %a}  becomes a {'working day' if works else 'day off'}")
+    if dry_run:
+        click.echo("Nothing was saved.")
+        return
+    changed = calendar.load(years)
     for each in changed:
         click.echo(_summary_line(each))
     click.echo("What is due by now stays due." if changed else "Nothing has changed.")
@@ -76,13 +90,13 @@ def show(calendar: CellCalendar, year: int | None, *, as_json: bool) -> None:
         _print_year(found[0] if found else provisional_year(year))
 
 
-def _years_to_load(year: int | None, path: Path | None) -> list[Year]:
+def _years_to_load(year: int | None, path: Path | None, known: Callable[[int], Year]) -> list[Year]:
     try:
         if path is not None:
-            found = year_of_file(path.read_bytes())
+            found = notice_of(path.read_bytes())
             if year not in {None, found.year}:
                 raise OperatorError(f"{path} is of {found.year}, not of {year}.")
-            return [found]
+            return years_after(found, known)
         return known_years() if year is None else [published_year(year)]
     except ReferenceDataError as error:
         raise OperatorError(f"Nothing was loaded: {error}.") from error

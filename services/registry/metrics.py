@@ -29,6 +29,10 @@ URGENT_FAILING = Gauge(
     "Urgent messages of the last half hour that a channel has refused or left unaccepted for over a minute",
     ["channel"],
 )
+UNPUBLISHED_YEARS = Gauge(
+    "qiaotou_calendar_unpublished_years",
+    "In a production cell, how many of this year and, from December on, the next lack their holidays",
+)
 IMPORTED = Counter("qiaotou_imported_rows_total", "Rows that were taken from files", ["kind"])
 
 

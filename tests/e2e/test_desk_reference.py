@@ -157,20 +157,25 @@ def test_a_grid_names_its_workers_and_its_open_cases(desk: Page) -> None:
     desk.get_by_role("heading", name="涉及").wait_for()
 
 
-def test_a_year_is_read_from_a_file_and_published(district: District, desk: Page) -> None:
+def test_a_year_is_read_from_a_pasted_notice_and_published(district: District, desk: Page) -> None:
     year = today(district).year + LAST_YEAR_SHOWN
     day = next(each for each in (date(year, 3, n) for n in range(1, 8)) if each.weekday() == 0)
     desk.get_by_label("种类").select_option("time")
     desk.get_by_role("searchbox").fill("")
     desk.get_by_role("button", name=f"{year}年工作日").click()
-    file = {"name": "year.csv", "mimeType": "text/csv", "buffer": f"date,works\n{day},no\n".encode()}
-    desk.get_by_label("从文件读取").set_input_files([file])
-    desk.get_by_label("3月").get_by_role("button", name=f"{day.day} 休息", exact=True).wait_for()
+    desk.get_by_role("textbox", name="放假通知").fill(
+        f"关于{year}年放假的通知\n一、纪念日：3月{day.day}日放假1天。"
+    )
+    desk.get_by_role("button", name="读取通知").click()
+    changes = desk.get_by_role("region", name=f"{year}年的通知：有1天要改")
+    expect(changes).to_contain_text(f"其余日期保持不变。{year}年3月{day.day}日星期一 改为休息")
     check(desk)
-    desk.get_by_role("button", name="公布这一年").click()
+    assert district.person("operator").get(f"/calendar/{year}").json()["provisional"]
+    desk.get_by_role("button", name="核对无误，公布").click()
     desk.get_by_text("新的期限马上按它计算").wait_for()
+    desk.get_by_label("3月").get_by_role("button", name=f"{day.day} 休息", exact=True).wait_for()
     published = eventually(
         lambda: district.person("operator").get(f"/calendar/{year}").json(),
         lambda found: not found["provisional"],
     )
-    assert published["holidays"] == [day.isoformat()]
+    assert published["holidays"][0] < day.isoformat() < published["holidays"][-1]

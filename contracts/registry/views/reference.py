@@ -83,11 +83,18 @@ class DepartmentView(msgspec.Struct, frozen=True, kw_only=True):
     browser_only: bool | UnsetType = UNSET
 
 
+class ChangedDay(msgspec.Struct, frozen=True, kw_only=True):
+    """A day that becomes a working day, or a day off."""
+
+    day: date
+    works: bool
+
+
 class CalendarView(msgspec.Struct, frozen=True, kw_only=True):
     """The working days of a year: Monday to Friday, except `holidays`, and `working_weekends`.
 
     The calendar of a `provisional` year is not published yet. `working_days` is the number for the whole
-    year.
+    year. The answer to a notice has its `changes`, and `is_partial` if it leaves the other days as they are.
     """
 
     year: int
@@ -97,6 +104,8 @@ class CalendarView(msgspec.Struct, frozen=True, kw_only=True):
     working_weekends: tuple[date, ...]
     working_days: int
     working_hours: str = ""
+    changes: tuple[ChangedDay, ...] = ()
+    is_partial: bool = False
 
 
 class ReferenceKind(StrEnum):

@@ -177,8 +177,8 @@ def reference_table(table: str) -> Response:
 def load_year(form: dict[str, Any]) -> Response:
     """Publish the working days of a year from a file, sent as the part `file`.
 
-    Its columns are `date` and `works`. With `dry_run` nothing is published, and the answer is the year as the
-    file has it.
+    It is the State Council's notice as text, web page or Word file, or a table with the columns `date` and
+    `works`. A file with only some holidays changes only those. With `dry_run` nothing is published.
     """
     command, content = command_id(principal().subject), only_file(request).stream.read()
     if form["dry_run"]:

@@ -12,7 +12,7 @@ from openpyxl import Workbook
 
 from contracts.details import detail_of
 from contracts.registry.views.people import ImportKind
-from services.registry.places.calendar.published import year_of_file
+from services.registry.places.calendar.notice import notice_of
 from services.registry.places.organisation.errors import ReferenceDataError
 from services.registry.places.reference.errors import UnfitReference
 from services.registry.places.reference.tables import definitions_of, table_of
@@ -60,7 +60,7 @@ SAMPLES: dict[str, Rows] = {
 def imported(kind: str, content: bytes) -> Any:
     """Return what a file means, without the numbers of its rows."""
     if kind == "calendar":
-        return year_of_file(content)
+        return notice_of(content)
     if kind not in list(ImportKind):
         return list(definitions_of(table_of(content), on=TODAY, known=lambda *_: None).values())
     faults, table = Faults(), read(content, LAYOUTS[ImportKind(kind)], most_rows=10, largest_bytes=100_000)

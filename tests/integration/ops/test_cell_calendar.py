@@ -92,9 +92,12 @@ def test_one_year_is_loaded(district: District) -> None:
 def test_a_file_settles_its_year(district: District, tmp_path: Path, encoding: str) -> None:
     path = tmp_path / "2027.csv"
     path.write_text(NOTICE, encoding=encoding)
+    shown = district.qiaotou(load, "--file", str(path), "--dry-run").output
+    assert ("2027-02-20 Sat  becomes a working day" in shown, district.calendar.years()) == (True, [])
     assert "2027  published" in district.qiaotou(load, "--file", str(path)).output
     (year,) = district.calendar.years()
-    assert year == Year(year=2027, holidays=(date(2027, 2, 5),), working_weekends=(date(2027, 2, 20),))
+    assert date(2027, 2, 20) in year.working_weekends
+    assert {date(2027, 2, 5), date(2027, 10, 1)} <= set(year.holidays)
 
 
 @pytest.mark.parametrize(

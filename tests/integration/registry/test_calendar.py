@@ -1,6 +1,6 @@
 from collections.abc import Iterable
 from concurrent.futures import ThreadPoolExecutor
-from datetime import date
+from datetime import date, datetime
 
 import pytest
 
@@ -10,8 +10,9 @@ from chassis.working_calendar import Year
 from contracts.envelope import decode_data
 from contracts.registry.events import CalendarPublished
 from contracts.registry.queries.reference import GetCalendarYear
-from services.registry import seed
-from services.registry.places.calendar.handlers import load_years
+from services.registry import metrics, seed
+from services.registry.places.calendar import repository
+from services.registry.places.calendar.handlers import load_years, measure_unpublished
 from services.registry.places.calendar.published import known_years, published_year
 from services.registry.places.calendar.queries import calendar_year
 from tests.support.messages import rows, sent
@@ -103,3 +104,16 @@ def test_a_year_is_shown_and_one_that_nobody_has_loaded_is_provisional(founded: 
 def test_a_year_that_is_none_is_not_found(database: Database, year: int) -> None:
     with pytest.raises(NotFound):
         calendar_year(database, GetCalendarYear(year=year))
+
+
+def test_operators_are_reminded_of_the_next_year_from_december_on(founded, monkeypatch) -> None:
+    def missing(day: str) -> float:
+        monkeypatch.setattr(repository, "cell_now", lambda _: datetime.fromisoformat(f"{day}T00:30+08:00"))
+        measure_unpublished(founded)
+        (sample,) = metrics.UNPUBLISHED_YEARS.collect()[0].samples
+        return sample.value
+
+    monkeypatch.setenv("QIAOTOU_MODE", "production")
+    assert [missing(each) for each in ("2026-11-30", "2026-12-01", "2027-01-04")] == [0, 1, 1]
+    load_years(founded, [NOTICE])
+    assert missing("2026-12-01") == 0

@@ -333,10 +333,11 @@ def test_a_year_is_read_from_a_file_and_counts_once_it_is_loaded(district: Datab
     content = "日期,是否上班\n2027-01-01,否\n2027-02-20,是\n".encode("gb18030")
     context = Context(principal=OPERATOR, correlation_id="t")
     read = queries.check_year(district, context, CheckYear(content=content))
-    assert (read.holidays, read.working_weekends) == ((date(2027, 1, 1),), (date(2027, 2, 20),))
+    assert [(each.day, each.works) for each in read.changes] == [(date(2027, 2, 20), True)]
+    assert (date(2027, 10, 1) in read.holidays, read.is_partial) == (True, True)
     assert calendar_year(district, GetCalendarYear(year=2027)).provisional
     assert change(district, LoadYear(command_id=uuid4(), content=content)) == read
-    assert calendar_year(district, GetCalendarYear(year=2027)) == read
+    assert calendar_year(district, GetCalendarYear(year=2027)).version == read.version
     with pytest.raises(Refusal) as refused:
         change(district, LoadYear(command_id=uuid4(), content="日期,是否上班\n2027-13-01,否\n".encode()))
     assert (refused.value.code, refused.value.fields) == (

@@ -6,12 +6,12 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from chassis.working_calendar import Calendar, Year
+from services.registry.places.calendar.notice import notice_of, years_after
 from services.registry.places.calendar.published import (
     UnpublishedYearError,
     known_years,
     provisional_year,
     published_year,
-    year_of_file,
 )
 from services.registry.places.organisation.errors import ReferenceDataError
 
@@ -75,7 +75,10 @@ def test_a_file_names_a_holiday_with_the_weekends_in_it() -> None:
 2027-02-08,no,春节
 2027-02-20,yes,春节调休
 """
-    assert year_of_file(text.encode("gb18030")) == Year(
+    (year,) = years_after(
+        notice_of(text.encode("gb18030")), lambda number: Year(year=number, holidays=(), working_weekends=())
+    )
+    assert year == Year(
         year=2027,
         holidays=(date(2027, 1, 1), date(2027, 2, 8)),
         working_weekends=(date(2027, 2, 20),),
@@ -98,7 +101,7 @@ def test_a_file_names_a_holiday_with_the_weekends_in_it() -> None:
 )
 def test_a_file_that_is_not_one_year_is_refused_with_the_reason(text: str, reason: str) -> None:
     with pytest.raises(ReferenceDataError, match=reason):
-        year_of_file(text.encode())
+        notice_of(text.encode())
 
 
 @pytest.mark.parametrize(
@@ -112,4 +115,4 @@ def test_a_file_that_is_not_one_year_is_refused_with_the_reason(text: str, reaso
 )
 def test_a_day_that_cannot_be_read_is_named_with_its_cause(day: str, reason: str) -> None:
     with pytest.raises(ReferenceDataError, match=f"row 3.*{reason}"):
-        year_of_file(f"date,works\n2027-01-01,no\n{day},no\n".encode())
+        notice_of(f"date,works\n2027-01-01,no\n{day},no\n".encode())

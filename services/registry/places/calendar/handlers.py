@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable
 
+from chassis.config import Settings
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
@@ -9,7 +10,8 @@ from chassis.principal import the_system
 from chassis.working_calendar import Year
 from contracts.envelope import uuid7
 from contracts.registry.events import CalendarPublished
-from services.registry.places.calendar.repository import YearStore
+from services.registry import metrics
+from services.registry.places.calendar.repository import YearStore, unpublished_years
 from services.registry.places.organisation.repository import lock_definitions
 
 
@@ -56,3 +58,10 @@ def _calendar_event(year: Year) -> CalendarPublished:
         holidays=year.holidays,
         working_weekends=year.working_weekends,
     )
+
+
+def measure_unpublished(database: Database) -> None:
+    """Update the gauge by which operators are reminded of the notice; a demo has nobody to remind."""
+    if Settings.from_env().mode == "production":
+        with database.reading() as connection:
+            metrics.UNPUBLISHED_YEARS.set(len(unpublished_years(connection)))

@@ -3,6 +3,8 @@
 import sqlalchemy as sa
 from sqlalchemy import Connection
 
+from chassis.data.clock import cell_now
+from chassis.local_time import local_day
 from chassis.working_calendar import Year
 from services.registry.definitions import DefinitionStore
 from services.registry.places.organisation.hours import WorkingHours
@@ -53,3 +55,10 @@ def district_hours(connection: Connection) -> str | None:
     """Return the working hours that the district has set, or None."""
     found = WorkingHoursStore.read(connection, "", {})
     return found[0].value.hours if found else None
+
+
+def unpublished_years(connection: Connection) -> list[int]:
+    """Return the unpublished years among the current year and, from December on, the next year."""
+    settled = {each.year for each in all_years(connection) if not each.provisional}
+    today = local_day(cell_now(connection))
+    return [year for year in range(today.year, today.year + 1 + today.month // 12) if year not in settled]

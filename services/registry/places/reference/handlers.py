@@ -4,6 +4,7 @@ from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from datetime import date
 
+import msgspec
 from msgspec.structs import replace
 
 from chassis.context import Context
@@ -20,11 +21,18 @@ from contracts.registry.commands import reference as asks
 from contracts.registry.commands.outlines import LoadOutlines
 from contracts.registry.events import Tier
 from contracts.registry.views.imports import ImportState
-from contracts.registry.views.reference import CalendarView, ReferenceChange, ReferenceChanges, ReferenceKind
+from contracts.registry.views.reference import (
+    CalendarView,
+    ChangedDay,
+    ReferenceChange,
+    ReferenceChanges,
+    ReferenceKind,
+)
 from contracts.vocabulary import Role
 from services.refusals import UnknownDepartment
 from services.registry.places.calendar.handlers import publish_year
-from services.registry.places.calendar.published import year_of_file
+from services.registry.places.calendar.notice import changed_days, notice_of, years_after
+from services.registry.places.calendar.published import provisional_year
 from services.registry.places.calendar.queries import view
 from services.registry.places.calendar.repository import YearStore, district_hours
 from services.registry.places.organisation.category import Category
@@ -140,12 +148,21 @@ def publish(command: asks.PublishYear, uow: UnitOfWork) -> CalendarView:
 
 
 def load_year(command: asks.LoadYear, uow: UnitOfWork) -> CalendarView:
-    """Publish the calendar year that a file contains. Raises: Forbidden, UnfitReference."""
+    """Publish what a notice of holidays says. Raises: Forbidden, UnfitReference."""
     _authorize(uow)
     with _refusing():
-        year = year_of_file(command.content)
-    publish_year(year, uow)
-    return view(year, hours=district_hours(uow.connection))
+        notice = notice_of(command.content)
+
+    def known(number: int) -> Year:
+        stored = uow.store(YearStore).get(number)
+        return provisional_year(number) if stored is None else stored.value
+
+    years = years_after(notice, known)
+    changes = tuple(ChangedDay(day=day, works=works) for day, works in changed_days(years, known).items())
+    for year in years:
+        publish_year(year, uow)
+    published = view(years[-1], hours=district_hours(uow.connection))
+    return msgspec.structs.replace(published, changes=changes, is_partial=not notice.is_whole)
 
 
 def load(command: asks.LoadReference, uow: UnitOfWork) -> ReferenceChanges:

@@ -1,20 +1,26 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { attempt } from '../../api/attempt'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { CalendarView } from '../../api/types'
 import { uuid } from '../../outbox/ids'
 import { monthsOf, isWeekend } from './days'
+import HolidayNotice from './HolidayNotice.vue'
 import Touched from './Touched.vue'
 import { t } from './words'
 
-/** Which days of a year are worked: chosen one by one or read from a file, and then published. */
+/** Which days of a year are worked: read from the notice or chosen one by one, and then published. */
 const props = defineProps<{ year: CalendarView }>()
 const emit = defineEmits<{ saved: [] }>()
 
 /** The days that differ from Monday to Friday. */
-const unusual = ref(new Set([...props.year.holidays, ...props.year.working_weekends]))
+const published = () => new Set([...props.year.holidays, ...props.year.working_weekends])
+const unusual = ref(published())
+watch(
+  () => props.year.version,
+  () => (unusual.value = published()),
+)
 const sending = attempt()
 const done = ref('')
 const months = computed(() => monthsOf(props.year.year))
@@ -42,18 +48,6 @@ const publish = () =>
     done.value = t.publishedNow
     emit('saved')
   })
-
-const readFile = (event: Event) =>
-  run(async () => {
-    const input = event.target as HTMLInputElement
-    const body = new FormData()
-    body.append('dry_run', 'true')
-    body.append('file', input.files![0]!)
-    input.value = ''
-    const found = await api.post('/calendar', { key: uuid(), body })
-    if (found.year !== props.year.year) return void (sending.fault = t.otherYear(found.year))
-    unusual.value = new Set([...found.holidays, ...found.working_weekends])
-  })
 </script>
 
 <template>
@@ -63,6 +57,7 @@ const readFile = (event: Event) =>
       <p class="soft">{{ year.provisional ? t.provisional : t.published }} · {{ t.workingDays(year.working_days) }}</p>
     </header>
     <Touched kind="time" code="" />
+    <HolidayNotice @saved="emit('saved')" />
     <form @submit.prevent="publish">
       <p class="soft">{{ t.daysHow }}</p>
       <ul class="legend soft"><li><i class="free" />{{ t.off }}</li><li><i class="worked" />{{ t.makeUp }}</li></ul>
@@ -84,11 +79,6 @@ const readFile = (event: Event) =>
             </button>
           </div>
         </section>
-      </div>
-      <div class="field">
-        <label for="year-file">{{ t.yearFile }}</label>
-        <input id="year-file" type="file" class="input" :disabled="sending.busy" aria-describedby="year-file-how" @change="readFile">
-        <p id="year-file-how" class="soft">{{ t.yearFileHow }}</p>
       </div>
       <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
       <p v-if="done" role="status">{{ done }}</p>

@@ -1,0 +1,152 @@
+"""A notice of holidays that an operator hands in, and what it changes in the calendar. Pure."""
+
+import html
+import io
+import re
+import zipfile
+import zlib
+from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
+from datetime import date
+from typing import NamedTuple
+
+from chassis.working_calendar import Year, is_weekend
+from services.registry.places.calendar.notice_text import UnreadableYearError, days_of_notice, is_notice
+from services.registry.places.organisation.errors import UnreadableCellError, UnreadableTableError
+from services.registry.tables.cells import compact
+from services.registry.tables.errors import UnfitFile, Unreadable
+from services.registry.tables.heading import Layout
+from services.registry.tables.reader import Line, read
+from services.registry.tables.text_file import decode
+from services.registry.tables.values import day_of
+
+_MOST_DAYS, _LARGEST_BYTES = 1_000, 1024 * 1024
+_LAYOUT = Layout(
+    {"date": ("日期",), "works": ("是否上班", "上班", "是否工作日", "工作日")}, needed=("date", "works")
+)
+_WORKS = dict.fromkeys(("yes", "true", "是", "上班", "班", "工作日"), True) | dict.fromkeys(
+    ("no", "false", "否", "休息", "休", "放假", "休息日", "节假日"), False
+)
+_DECEMBER = 12
+# Seven festivals lie in at least five months.
+_MONTHS_OF_A_WHOLE = 5
+_TAG = re.compile(r"<[^<>]*>")
+
+
+class HolidayNotice(NamedTuple):
+    """Days, and whether each is worked. They are of one year, or of the December before it."""
+
+    year: int
+    days: Mapping[date, bool]
+
+    @property
+    def is_whole(self) -> bool:
+        """Whether it has the holidays of the whole year, so that a day which it does not name is ordinary."""
+        return (
+            len({day.month for day, works in self.days.items() if not works} - {_DECEMBER})
+            >= _MONTHS_OF_A_WHOLE
+        )
+
+
+def notice_of(content: bytes) -> HolidayNotice:
+    """Read a notice: its words as text, web page or Word file, or a table with `date` and `works`.
+
+    Raises: ReferenceDataError.
+    """
+    if content.startswith(b"%PDF"):
+        raise UnreadableYearError("the notice", "notice_is_pdf")
+    text = _words_of(content)
+    notice = HolidayNotice(*days_of_notice(text)) if is_notice(text) else _notice_of_table(content)
+    first, last = date(notice.year - 1, _DECEMBER, 1), date(notice.year, _DECEMBER, 31)
+    if not all(first <= day <= last for day in notice.days):
+        raise UnreadableYearError(str(sorted({day.year for day in notice.days})), "not_one_year")
+    if weekdays := [day for day, works in notice.days.items() if works and not is_weekend(day)]:
+        raise UnreadableYearError(str(weekdays[0]), "weekday_worked")
+    return notice
+
+
+def years_after(notice: HolidayNotice, known: Callable[[int], Year]) -> list[Year]:
+    """Return the years that a notice names days of, its own last.
+
+    A partial notice changes only its days. A whole one replaces its year up to November: December belongs
+    to the next notice.
+    """
+    years = []
+    for number in sorted({notice.year, *(day.year for day in notice.days)}):
+        before, is_own = known(number), number == notice.year
+        days = {
+            day: works
+            for day, works in _unusual_days(before).items()
+            if not (is_own and notice.is_whole) or day.month == _DECEMBER
+        } | {day: works for day, works in notice.days.items() if day.year == number}
+        years.append(
+            Year(
+                year=number,
+                provisional=before.provisional and not is_own,
+                holidays=tuple(
+                    sorted(day for day, works in days.items() if not works and not is_weekend(day))
+                ),
+                working_weekends=tuple(sorted(day for day, works in days.items() if works)),
+            )
+        )
+    return years
+
+
+def changed_days(years: Sequence[Year], known: Callable[[int], Year]) -> dict[date, bool]:
+    """Return the days on which years differ from those known, in order, and whether they are now worked."""
+    changed = {}
+    for year in years:
+        now = _unusual_days(year)
+        for day in sorted(now.keys() ^ _unusual_days(known(year.year)).keys()):
+            changed[day] = now.get(day, not is_weekend(day))
+    return changed
+
+
+def _unusual_days(year: Year) -> dict[date, bool]:
+    return dict.fromkeys(year.holidays, False) | dict.fromkeys(year.working_weekends, True)
+
+
+def _words_of(content: bytes) -> str:
+    """Return the text of a file without its markup; empty if it is of another kind, or too large."""
+    if len(content) > _LARGEST_BYTES:
+        return ""
+    with (
+        suppress(zipfile.BadZipFile, KeyError, zlib.error, RuntimeError, EOFError),
+        zipfile.ZipFile(io.BytesIO(content)) as word,
+        word.open("word/document.xml") as document,
+    ):
+        content = document.read(_LARGEST_BYTES)
+    try:
+        return html.unescape(_TAG.sub("", decode(content)))
+    except UnfitFile:
+        return ""
+
+
+def _notice_of_table(content: bytes) -> HolidayNotice:
+    lines, days = _read_lines(content), {}
+    for line in lines:
+        day, works = _parse_date(line), _WORKS.get(compact(line.text("works") or "").lower())
+        if works is None:
+            raise UnreadableCellError(line.number, "works", "not_yes_or_no")
+        days[day] = works
+    if len(days) != len(lines):
+        raise UnreadableYearError(str(sorted({day.year for day in days})), "not_one_year")
+    return HolidayNotice(max(days).year, days)
+
+
+def _read_lines(content: bytes) -> list[Line]:
+    try:
+        return read(content, _LAYOUT, most_rows=_MOST_DAYS, largest_bytes=_LARGEST_BYTES).lines
+    except UnfitFile as error:
+        raise UnreadableTableError("the table", error) from error
+
+
+def _parse_date(line: Line) -> date:
+    text, code = line.text("date"), "not_a_date"
+    try:
+        day = day_of(text or "")
+    except Unreadable as error:
+        day, code = None, error.code
+    if day is None:
+        raise UnreadableCellError(line.number, "date", "required" if text is None else code)
+    return day
