@@ -17,8 +17,9 @@ class GatewaySettings(Settings, frozen=True, kw_only=True):
 
     `observed` lists the processes' metrics addresses, such as
     `intake=127.0.0.1:9101,rabbitmq=127.0.0.1:15692`. `backup_record` is the file with the time of the last
-    backup, and `alerts_record` the file of alerts already e-mailed. `map_…` are the URL, coordinate system
-    and attribution of a map service's tiles. For `oidc_…` see `gateway.identity.settings`.
+    backup, and `alerts_record` the file of alerts already e-mailed. `map_…` describe a map service's tiles.
+    `verification_files` are those by which WeChat and WeCom check that the domain is the district's.
+    For `oidc_…` see `gateway.identity.settings`.
     """
 
     http_bind: str = "127.0.0.1:8080"
@@ -37,6 +38,10 @@ class GatewaySettings(Settings, frozen=True, kw_only=True):
     map_tiles: str = ""
     map_coordinates: Coordinates = Coordinates.WGS_84
     map_credit: str = ""
+    map_key: str = ""
+    map_subdomains: str = "a,b,c"
+    map_last_zoom: int = 19
+    verification_files: str = ""
     oidc_issuer: str = ""
     oidc_client_id: str = ""
     oidc_client_secret: str = ""

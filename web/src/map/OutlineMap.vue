@@ -5,6 +5,7 @@ import { onMounted, onUnmounted, ref } from 'vue'
 import { words } from '../words/words'
 import { middleOf } from './shapes'
 import { readTiles, type Tiles } from './source'
+import { addTiles } from './tiles'
 
 type Pair = [number, number]
 export interface NamedOutline {
@@ -44,7 +45,7 @@ function drawn(element: HTMLElement, source: Tiles | undefined): L.Map {
     ),
   )
   leaflet.fitBounds(areas.getBounds(), { padding: [CHARACTER_PX, CHARACTER_PX] })
-  if (source?.tiles.tiles) L.tileLayer(source.tiles.tiles, { maxZoom: MOST }).addTo(leaflet)
+  if (source) addTiles(leaflet, source.tiles, MOST)
   areas.addTo(leaflet)
 
   const spots = props.outlines.map(each => ({ ...each, spot: at(middleOf(each.polygons).at) }))

@@ -8,6 +8,7 @@ import { isOffered, places } from '../shell/session'
 import { nameOf, words } from '../words/words'
 import { isWithin } from './shapes'
 import { pairOf, pointOf, readSource, type MapSource, type Mark } from './source'
+import { addTiles } from './tiles'
 
 /** Circles around facilities, and the buildings outside of them. */
 interface Reach {
@@ -98,7 +99,7 @@ function drawn(element: HTMLElement, { outlines, tiles, onMap, stored }: MapSour
     })
   else leaflet.fitBounds(outlines.features.length ? (meant ?? outlined).getBounds() : boundsOfPlaces())
 
-  if (tiles.tiles) L.tileLayer(tiles.tiles, { maxZoom: MOST }).addTo(leaflet)
+  addTiles(leaflet, tiles, MOST)
   outlined.addTo(leaflet)
   for (const each of props.reach?.around ?? [])
     L.circle(at(each), { radius: props.reach!.metres, className: 'meant', interactive: false }).addTo(leaflet)
