@@ -298,6 +298,8 @@ SENTENCES = {
     "this is for people on the register; the community service centre can add you": (
         "此功能只对已登记的居民开放，请到社区服务中心登记"
     ),
+    "this channel is not set up": "这个渠道还没有设置",
+    "link your own account first, at Notifications": "请先在该应用里打开桥头，到“通知”页关联账号",
     "many reports are arriving; try again": "正在提交的人较多，请稍后再试",
     "a window code only lets you report and follow reports; sign in by phone, or ask at the window": (
         "用窗口登录码登录，只能上报和查看办理进展；其他事项请用手机验证码登录，或到社区服务中心办理"

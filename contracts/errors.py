@@ -164,6 +164,11 @@ CODES: dict[str, Problem] = {
         "or 110",
         "今天的验证码已发完。不登录也可以反映问题。情况紧急请拨打119、120或110",
     ),
+    "not_linked": Problem(
+        401,
+        "This WeChat account is not linked; sign in with your phone number",
+        "这个微信还没有关联，请用手机号登录",
+    ),
     "wrong_lookup_code": Problem(
         401,
         "No report has this lookup code; compare it with your note",

@@ -180,7 +180,11 @@ def install_services(
 
 
 def _install_middleware(app: Flask, settings: GatewaySettings) -> None:
-    pages = WebClient(MethodOverride(app.wsgi_app), pictures_from=origin_of(map_of(settings)))
+    pages = WebClient(
+        MethodOverride(app.wsgi_app),
+        pictures_from=origin_of(map_of(settings)),
+        verification_files=settings.verification_files,
+    )
     wrapped: Any = SecurityHeaders(pages, over_tls=settings.secure_cookies)
     if settings.trusted_proxies:
         wrapped = ProxyFix(wrapped, x_for=settings.trusted_proxies, x_proto=settings.trusted_proxies)

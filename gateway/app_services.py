@@ -39,6 +39,8 @@ T = TypeVar("T")
 TIMEOUT_S = 5.0
 # Passwords are hashed two at a time, so in a rush each waits for its turn. The web client waits 30 s.
 PASSWORD_TIMEOUT_S = 25.0
+# For a request that waits for WeChat, a provider of text messages or the mail server.
+VENDOR_TIMEOUT_S = 25.0
 _NAME = "qiaotou"
 
 

@@ -2,6 +2,7 @@
 
 import gzip
 import mimetypes
+import re
 from collections.abc import Callable, Iterable, Mapping
 from pathlib import Path
 from typing import Any
@@ -24,6 +25,7 @@ _COMPRESSED = ("text/", "application/manifest+json", "image/svg+xml")
 # The names of these files have a hash of their content.
 _ASSETS = "/assets/"
 _IMMUTABLE, _REVALIDATED = "public, max-age=31536000, immutable", "no-cache"
+_VERIFICATION = re.compile(r"(?P<name>(?:MP|WW)_verify_(?P<token>\w+)\.txt)(?:=(?P<content>\w+))?", re.ASCII)
 _TYPES = {".webmanifest": "application/manifest+json", ".js": "text/javascript"}
 
 
@@ -38,10 +40,13 @@ class StaticFile(msgspec.Struct, frozen=True, kw_only=True):
 class WebClient:
     """A WSGI application that serves the files of the web client, and passes other requests on to the API."""
 
-    def __init__(self, api: Application, folder: Path = DIST, *, pictures_from: str = "") -> None:
+    def __init__(
+        self, api: Application, folder: Path = DIST, *, pictures_from: str = "", verification_files: str = ""
+    ) -> None:
         self._api = api
         policy = _CONTENT_POLICY.format(pictures=f" {pictures_from}" if pictures_from else "")
-        self._pages = _load_files(folder, policy) if (folder / "index.html").is_file() else {}
+        client = _load_files(folder, policy) if (folder / "index.html").is_file() else {}
+        self._pages = {**client, **_verification_files(verification_files)}
 
     def __call__(self, environ: dict[str, Any], start_response: Any) -> Iterable[bytes]:
         """Answer a request."""
@@ -64,6 +69,24 @@ class WebClient:
         # Paths such as `/cases/…` are pages of the client's router, which all start with the index.
         wants_html = "text/html" in environ.get("HTTP_ACCEPT", "")
         return self._pages.get(path) or (self._pages.get("/") if wants_html and "." not in path else None)
+
+
+def _verification_files(names: str) -> Mapping[str, StaticFile]:
+    """Return the files that WeChat and WeCom fetch, by their paths. Raises: ValueError.
+
+    Each holds the letters of its name, unless it is given as `NAME=CONTENT`. No other is answered, since
+    anybody could then claim the domain for an account of their own.
+    """
+    files = {}
+    for each in names.replace(",", " ").split():
+        found = _VERIFICATION.fullmatch(each)
+        if found is None:
+            raise ValueError("QIAOTOU_VERIFICATION_FILES must look like MP_verify_AbC123.txt")
+        body = (found["content"] or found["token"]).encode()
+        files[f"/{found['name']}"] = StaticFile(
+            body=body, compressed=None, headers=(("Content-Type", "text/plain"),)
+        )
+    return files
 
 
 def _load_files(folder: Path, policy: str) -> Mapping[str, StaticFile]:

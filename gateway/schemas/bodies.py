@@ -193,6 +193,12 @@ class WindowCodeSignIn(_OnDevice):
     code = Text(required=True, load_only=True, validate=_length_validator(1, 32))
 
 
+class WechatSignIn(_OnDevice):
+    """What WeChat's web authorization calls `code`."""
+
+    authorization_code = Text(required=True, load_only=True, validate=_length_validator(1, 512))
+
+
 class NewGuest(_OnDevice):
     """The device of somebody who reports without an account."""
 

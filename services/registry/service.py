@@ -30,6 +30,7 @@ from services.registry.accounts import (
 from services.registry.accounts import handlers as accounts
 from services.registry.accounts import queries as accounts_queries
 from services.registry.accounts.codes import queries as codes
+from services.registry.accounts.codes import wechat
 from services.registry.accounts.codes import window as window_codes
 from services.registry.accounts.sessions import handlers as sessions
 from services.registry.accounts.sessions import queries as session_queries
@@ -47,7 +48,7 @@ from services.registry.care.volunteers import handlers as volunteers
 from services.registry.care.volunteers import queries as volunteer_queries
 from services.registry.care.watches import handlers as watches
 from services.registry.care.watches import queries as watch_queries
-from services.registry.messaging import contact_queries
+from services.registry.messaging import contact_queries, trial
 from services.registry.messaging import sender as delivery
 from services.registry.messaging.announcements import handlers as announcements
 from services.registry.messaging.announcements import queries as announcement_queries
@@ -57,6 +58,7 @@ from services.registry.messaging.delivery.settings import any_configured, config
 from services.registry.messaging.notices import handlers as notices
 from services.registry.places import locating
 from services.registry.places.calendar import queries as calendar
+from services.registry.places.calendar.handlers import measure_unpublished
 from services.registry.places.departments import handlers as departments
 from services.registry.places.district import handlers as district
 from services.registry.places.district import queries as district_queries
@@ -131,6 +133,8 @@ QUERIES = QueryProcessor(
         *provider_queries.QUERIES,
         *codes.QUERIES,
         *window_codes.QUERIES,
+        *wechat.QUERIES,
+        *trial.QUERIES,
         *session_queries.QUERIES,
         *organisation.QUERIES,
         *district_queries.QUERIES,
@@ -320,6 +324,11 @@ class RegistryService:
     def measure_delivery_failures(self) -> None:
         """Update the gauges of delivery failures for each channel."""
         delivery.measure_failures(self.database)
+
+    @every(seconds=60.0)
+    def measure_calendar(self) -> None:
+        """Update the gauge of years whose holidays are missing."""
+        measure_unpublished(self.database)
 
     @every(seconds=20.0, eager=True)
     def tell_reach(self) -> None:

@@ -3,6 +3,7 @@
 import contextlib
 import hmac
 import json
+import re
 import threading
 from collections.abc import Iterator
 from datetime import UTC, datetime
@@ -18,6 +19,12 @@ ILLEGAL = "19900000404"
 NOTICES = {"case.answered": "SMS_1", "case.asked": "SMS_2", "daily": "SMS_3"}
 ANNOUNCEMENTS = {f"announcement.{each}": f"SMS_{each}" for each in ("made", "over", "danger", "danger_over")}
 NOTICES |= ANNOUNCEMENTS
+# What a variable must not hold: help.aliyun.com, 通知短信模板规范, and document 101346.
+_FORBIDDEN = {
+    "(?s).{36}": "isv.PARAM_LENGTH_LIMIT",
+    r"https?:|www\.|\w\.(com|cn)": "isv.PARAM_NOT_SUPPORT_URL",
+    r"[【】]|(?<!\d)(1[3-9]\d{9}|0\d{2,3}-?\d{7,8})(?!\d)": "isv.TEMPLATE_PARAMS_ILLEGAL",
+}
 
 
 class SmsProvider(ThreadingHTTPServer):
@@ -36,6 +43,8 @@ class SmsProvider(ThreadingHTTPServer):
         self.asked: list[str] = []
         self.behaviour = "accept"
         self.status = 3
+        # TemplateStatus of GetSmsTemplate: 0 under review, 1 approved, 2 rejected.
+        self.review = "1"
         self.content = "您反映的问题${number}有了进展。"
 
     @property
@@ -71,9 +80,19 @@ class SmsProvider(ThreadingHTTPServer):
             known = given["TemplateCode"] in (TEMPLATE, *NOTICES.values())
             content = "您的验证码为${code}。" if given["TemplateCode"] == TEMPLATE else self.content
             content = "社区通知：${text}" if given["TemplateCode"] in ANNOUNCEMENTS.values() else content
-            return {"Code": "OK" if known else "isv.SMS_TEMPLATE_ILLEGAL", "TemplateContent": content}
+            code = "OK" if known else "isv.SMS_TEMPLATE_ILLEGAL"
+            return {"Code": code, "TemplateContent": content, "TemplateStatus": self.review}
         if action == "QuerySendDetails":
             return {"Code": "OK", "SmsSendDetailDTOs": {"SmsSendDetailDTO": self._details(given)}}
+        return self._send(given)
+
+    def _send(self, given: dict[str, str]) -> dict[str, Any]:
+        values = json.loads(given["TemplateParam"]).values()
+        for rule, code in _FORBIDDEN.items():
+            if any(re.search(rule, each) for each in values):
+                return {"Code": code}
+        if self.review != "1":
+            return {"Code": "isv.SMS_TEMPLATE_ILLEGAL"}
         if given["SignName"] != SIGN_NAME or given["TemplateCode"] not in (TEMPLATE, *NOTICES.values()):
             return {"Code": "isv.SMS_SIGNATURE_ILLEGAL", "Message": given["PhoneNumbers"]}
         if self.behaviour.startswith(("isv.", "isp.", "Throttling")):

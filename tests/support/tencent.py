@@ -2,6 +2,7 @@
 
 import contextlib
 import json
+import re
 import threading
 import time
 from collections.abc import Iterator
@@ -13,6 +14,19 @@ SECRET = "a secret"
 UNKNOWN_USER = "nobody"
 # What the browser of either brings back from their authorization.
 CODE = "a code"
+TEMPLATES = {
+    "ANSWERED": "工单编号:{{character_string1.DATA}}\n工单名称:{{thing2.DATA}}\n处理时间:{{time3.DATA}}\n"
+    "处理结果:{{phrase4.DATA}}\n处理单位:{{thing5.DATA}}",
+    "WITH_CHOICE": "事项:{{thing1.DATA}}\n状态:{{const2.DATA}}\n预计完成时间:{{time3.DATA}}",
+}
+# developers.weixin.qq.com, 模板消息: 参数值内容限制说明. A `const` takes what was approved for it.
+_RULES = {
+    "thing": r"[^\x00-\x1f]{1,20}",
+    "character_string": r"[!-~]{1,32}",
+    "time": r"(\d{4}年\d\d?月\d\d?日 )?\d\d:\d\d",
+    "phrase": r"[\u4e00-\u9fff]{1,5}",
+    "const": "已处理",
+}
 
 
 class TencentServer(ThreadingHTTPServer):
@@ -28,9 +42,10 @@ class TencentServer(ThreadingHTTPServer):
     def __init__(self) -> None:
         super().__init__(("127.0.0.1", 0), _Handler)
         self.sent: list[dict[str, Any]] = []
-        self.tokens = 0
+        self.tokens = self.token_requests = 0
         self.behaviour = "accept"
         self.token_error = 0
+        self.is_followed = True
 
     @property
     def variables(self) -> dict[str, str]:
@@ -48,31 +63,55 @@ class TencentServer(ThreadingHTTPServer):
         }
 
     def end_tokens(self) -> None:
-        """Let every token that was given out be invalid, as when another program has asked for one."""
+        """Let every token that was given out be invalid, as after two hours."""
         self.tokens += 1
 
     def answer(self, path: str, query: dict[str, str], body: dict[str, Any]) -> dict[str, Any] | None:
         """Return the answer, None to hang up."""
         if path in ("/cgi-bin/token", "/cgi-bin/gettoken"):
-            return self._token(query)
+            return self._token(query, is_stable=path.endswith("gettoken"))
+        if path == "/cgi-bin/stable_token":
+            return self._token(body, is_stable=True) if body else {"errcode": 43002, "errmsg": "require POST"}
         if path == "/sns/oauth2/access_token":
             return {"openid": "oABC"} if query["code"] == CODE else {"errcode": 40029}
         if query.get("access_token") != f"token {self.tokens}":
             return {"errcode": 42001, "errmsg": "access_token expired"}
+        return self._answer_with_token(path, query, body)
+
+    def _answer_with_token(
+        self, path: str, query: dict[str, str], body: dict[str, Any]
+    ) -> dict[str, Any] | None:
+        if path == "/cgi-bin/template/get_all_private_template":
+            return {
+                "template_list": [{"template_id": key, "content": each} for key, each in TEMPLATES.items()]
+            }
+        if path == "/cgi-bin/user/info":
+            return {"subscribe": int(self.is_followed), "openid": query["openid"]}
         if path == "/cgi-bin/auth/getuserinfo":
             return {"errcode": 0, "userid": "zhangsan"} if query["code"] == CODE else {"errcode": 40029}
         if self.behaviour.lstrip("-").isdecimal():
             return {"errcode": int(self.behaviour), "errmsg": f"{body['touser']} …"}
+        if "template_id" in body and (code := self._fault_of(body)):
+            return {"errcode": code}
         return self._accept(body) if self.behaviour != "hang up" else None
 
-    def _token(self, query: dict[str, str]) -> dict[str, Any]:
+    def _fault_of(self, body: dict[str, Any]) -> int:
+        if body["template_id"] not in TEMPLATES:
+            return 40037
+        for name, kind in re.findall(r"\{\{(([a-z_]+)\d+)\.DATA", TEMPLATES[body["template_id"]]):
+            if not re.fullmatch(_RULES[kind], body["data"].get(name, {}).get("value", "")):
+                return 47003
+        return 0 if self.is_followed else 43004
+
+    def _token(self, query: dict[str, str], *, is_stable: bool) -> dict[str, Any]:
         if SECRET not in query.values():
             return {"errcode": 40001, "errmsg": "invalid credential"}
         if self.token_error:
             return {"errcode": self.token_error}
         # Long enough for other requests to come meanwhile.
         time.sleep(0.05)
-        self.tokens += 1
+        self.token_requests += 1
+        self.tokens += not is_stable
         return {"access_token": f"token {self.tokens}", "expires_in": 7200}
 
     def _accept(self, body: dict[str, Any]) -> dict[str, Any] | None:

@@ -25,6 +25,7 @@ from contracts.registry.views.accounts import (
     SecondFactorOffered,
     StaffAccount,
     StaffPage,
+    TrialOutcome,
     UndeliveredList,
 )
 from contracts.vocabulary import DeliveryChannel, Role
@@ -199,6 +200,14 @@ class AcceptLink(RegistryWritingQuery[OwnContacts]):
     channel: DeliveryChannel
     authorization_code: Given
     state: Given
+
+
+class SendTrial(RegistryWritingQuery[TrialOutcome]):
+    """Send a test message `to` a phone or an e-mail address; on WeChat and WeCom, to your own account."""
+
+    method: ClassVar[str] = "send_trial"
+    channel: DeliveryChannel
+    to: Given | None = None
 
 
 class RemoveLink(RegistryWritingQuery[OwnContacts]):

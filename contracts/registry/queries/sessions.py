@@ -61,6 +61,13 @@ class SignInByWindowCode(RegistryWritingQuery[AccountView]):
     code: str
 
 
+class SignInByWechat(RegistryWritingQuery[AccountView]):
+    """Sign in the resident who has linked the WeChat user that `authorization_code` stands for."""
+
+    method: ClassVar[str] = "sign_in_by_wechat"
+    authorization_code: str
+
+
 class GetAccountRevision(RegistryQuery[int]):
     """A counter that increases whenever any resident's session must be updated or ended."""
 

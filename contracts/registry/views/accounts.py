@@ -215,11 +215,21 @@ class OwnContacts(msgspec.Struct, frozen=True, kw_only=True):
     """The caller's contact channels.
 
     `linkable` are those that they can link themselves, and `connected` all that the district has set up.
+    Just after linking WeChat, `must_follow` says that the caller does not follow the official account yet.
     """
 
     items: tuple[ContactView, ...]
     linkable: tuple[DeliveryChannel, ...]
     connected: tuple[DeliveryChannel, ...] = ()
+    must_follow: bool = False
+
+
+class TrialOutcome(msgspec.Struct, frozen=True, kw_only=True):
+    """What a vendor has answered to a test message: its `reason` for a refusal, or its `receipt`."""
+
+    state: str
+    reason: str
+    receipt: str
 
 
 class Undelivered(msgspec.Struct, frozen=True, kw_only=True):

@@ -1,6 +1,7 @@
 """Views of announcements 通知 to everyone who lives in certain places."""
 
 from datetime import datetime
+from enum import StrEnum
 from typing import Annotated
 from uuid import UUID
 
@@ -44,6 +45,15 @@ class Announcements(msgspec.Struct, frozen=True, kw_only=True):
     items: tuple[AnnouncementView, ...]
 
 
+class SmsChange(StrEnum):
+    """A rule of the providers for which a text message differs from the announcement."""
+
+    LINK = "link"
+    PHONE = "phone"
+    BRACKETS = "brackets"
+    LENGTH = "length"
+
+
 class AnnouncementPreview(msgspec.Struct, frozen=True, kw_only=True):
     """An announcement's audience, and its text as shortened for each configured channel.
 
@@ -56,6 +66,7 @@ class AnnouncementPreview(msgspec.Struct, frozen=True, kw_only=True):
     sms: str | None
     wechat: str | None
     not_before: datetime | None
+    sms_changes: tuple[SmsChange, ...] = ()
 
 
 class PublicAnnouncement(msgspec.Struct, frozen=True, kw_only=True):

@@ -62,6 +62,10 @@ class WindowCode(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class CodeDelivery(msgspec.Struct, frozen=True, kw_only=True):
-    """Whether codes can be sent to phones. If not, residents get one at the window."""
+    """Whether codes can be sent to phones. If not, residents get one at the window.
+
+    With a `wechat_app_id`, residents who have linked WeChat can sign in by its web authorization.
+    """
 
     by_phone: bool
+    wechat_app_id: str | None = None

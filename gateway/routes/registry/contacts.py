@@ -11,10 +11,11 @@ from contracts.registry.queries.accounts import (
     ListOwnContacts,
     ListUndelivered,
     RemoveLink,
+    SendTrial,
 )
-from contracts.registry.views.accounts import LinkBegun, OwnContacts
+from contracts.registry.views.accounts import LinkBegun, OwnContacts, TrialOutcome
 from contracts.vocabulary import DeliveryChannel
-from gateway.app_services import public_url, send_query
+from gateway.app_services import VENDOR_TIMEOUT_S, public_url, send_query
 from gateway.auth.access import OPERATOR, SIGNED_IN
 from gateway.http.responses import answer
 from gateway.routing.routes import Routes
@@ -27,6 +28,21 @@ _PROBLEMS = ("not_found", "proof_needed", "unavailable")
 
 routes.query("/me/contacts", ListOwnContacts, SIGNED_IN)
 routes.query("/operations/undelivered", ListUndelivered, OPERATOR)
+
+
+@routes.view(
+    "POST",
+    "/operations/trials",
+    OPERATOR,
+    body=body_of(SendTrial),
+    answer=TrialOutcome,
+    keyed=False,
+    problems=("not_found",),
+    example={"channel": "sms", "to": "12000000000"},
+)
+def send_trial(body: dict[str, Any]) -> Response:
+    """Send a test message on one channel, and return the vendor's answer. A repeat sends another."""
+    return answer(send_query(SendTrial(**body), timeout_s=VENDOR_TIMEOUT_S))
 
 
 @routes.view("POST", f"{_LINK}/link", SIGNED_IN, answer=LinkBegun, keyed=False, problems=_PROBLEMS)
@@ -47,7 +63,9 @@ def begin_link(channel: str) -> Response:
 )
 def accept_link(body: dict[str, Any], channel: str) -> Response:
     """Finish linking within ten minutes, with the parameters that the redirect from `url` returned."""
-    return answer(send_query(AcceptLink(channel=_linkable_channel(channel), **body)))
+    return answer(
+        send_query(AcceptLink(channel=_linkable_channel(channel), **body), timeout_s=VENDOR_TIMEOUT_S)
+    )
 
 
 @routes.view("DELETE", _LINK, SIGNED_IN, answer=OwnContacts, problems=("not_found",))

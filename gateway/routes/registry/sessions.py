@@ -13,6 +13,7 @@ from contracts.registry.queries.sessions import (
     ListPhoneHolders,
     RequestCode,
     SignInByCode,
+    SignInByWechat,
     SignInByWindowCode,
 )
 from contracts.registry.views.accounts import AccountView
@@ -28,7 +29,14 @@ from gateway.auth.sessions import STAFF, Session
 from gateway.http.responses import answer
 from gateway.routing.authentication import COOKIE
 from gateway.routing.routes import Routes
-from gateway.schemas.bodies import CodeRequest, CodeSignIn, Credentials, OneTimeCode, WindowCodeSignIn
+from gateway.schemas.bodies import (
+    CodeRequest,
+    CodeSignIn,
+    Credentials,
+    OneTimeCode,
+    WechatSignIn,
+    WindowCodeSignIn,
+)
 
 routes = Routes("sessions", "Signing in and out.")
 
@@ -155,6 +163,25 @@ def open_window_session(body: dict[str, Any]) -> Response:
     """Sign a resident in by a window code. The session can only report and follow reports."""
     found = send_query(SignInByWindowCode(code=body["code"]))
     return start_session(found, body["device"], by_window_code=True)
+
+
+@routes.view(
+    "POST",
+    "/sessions/wechat",
+    PUBLIC,
+    body=WechatSignIn,
+    answer=SessionOpened,
+    status=201,
+    keyed=False,
+    problems=("not_linked", "too_many_requests"),
+    headers=("Set-Cookie",),
+    example={"authorization_code": "what WeChat calls code"},
+)
+@limits.guarded
+def open_wechat_session(body: dict[str, Any]) -> Response:
+    """Sign in a resident who has linked WeChat. The caller has to compare WeChat's `state` with its own."""
+    asked = SignInByWechat(authorization_code=body["authorization_code"])
+    return start_session(send_query(asked), body["device"])
 
 
 @routes.view("GET", "/me", SIGNED_IN, answer=Me)

@@ -5,6 +5,8 @@ from datetime import datetime, timedelta
 from urllib.parse import urlencode
 from uuid import UUID
 
+from msgspec.structs import replace
+
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.principal import Principal
@@ -94,7 +96,8 @@ def accept_link(database: Database, context: Context, query: AcceptLink) -> OwnC
     with database.writing(context) as uow:
         contact_repository.save(uow.connection, Contact(account_id, query.channel, address))
     publish_reach_changes(database)
-    return own_contacts(database, principal, ListOwnContacts())
+    must_follow = isinstance(client, Wechat) and client.is_not_followed(address)
+    return replace(own_contacts(database, principal, ListOwnContacts()), must_follow=must_follow)
 
 
 def remove_link(database: Database, context: Context, query: RemoveLink) -> OwnContacts:

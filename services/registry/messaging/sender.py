@@ -29,6 +29,7 @@ from services.registry.messaging.delivery import alibaba_cloud, contact_reposito
 from services.registry.messaging.delivery.alibaba_cloud import AlibabaCloud
 from services.registry.messaging.delivery.mail import MailServer
 from services.registry.messaging.delivery.message import (
+    NOT_FOLLOWED,
     Channel,
     Content,
     Email,
@@ -182,7 +183,8 @@ def _record_outcomes(
     if failed:
         with database.writing(_system_context()) as uow:
             repository.record(uow.connection, results)
-            send_by_fallback(failed, uow)
+            unreached = [one.notice for one, end, _ in results if one.notice and end.reason == NOT_FOLLOWED]
+            send_by_fallback(failed, uow, unreached=unreached)
     else:
         # A statement by itself takes one round trip, a unit of work four.
         with database.autocommitting() as connection:

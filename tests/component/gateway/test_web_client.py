@@ -62,7 +62,7 @@ def test_pictures_come_from_the_configured_map_service_and_from_nowhere_else(tmp
     "tiles",
     [
         "tiles.example/{z}/{x}/{y}.png",
-        "https://{s}.tiles.example/{z}/{x}/{y}.png",
+        "https://*.tiles.example/{z}/{x}/{y}.png",
         "https://tiles.example/{z}/{x}.png",
         "https://tiles.example; script-src *//{z}/{x}/{y}.png",
         "https://tiles.example/{z}/{x}/{y}.png; script-src *",
@@ -71,6 +71,45 @@ def test_pictures_come_from_the_configured_map_service_and_from_nowhere_else(tmp
 def test_an_address_of_tiles_that_would_open_the_policy_is_refused(tiles: str) -> None:
     with pytest.raises(ValueError, match="QIAOTOU_MAP_TILES"):
         map_of(GatewaySettings(map_tiles=tiles))
+
+
+@pytest.mark.parametrize(
+    ("tiles", "origins"),
+    [
+        (
+            "https://{s}.t.example/{z}/{x}/{y}.png",
+            "https://a.t.example https://b.t.example https://c.t.example",
+        ),
+        # GeoServer's manual, GeoWebCache: WMTS and TMS.
+        (
+            "https://g.example/gwc/service/wmts?layer=q:b&tilematrix=EPSG:900913:{z}&tilecol={x}&tilerow={y}",
+            "https://g.example",
+        ),
+        (
+            "http://g:8080/geoserver/gwc/service/tms/1.0.0/qu:base@EPSG:900913@png/{z}/{x}/{-y}.png",
+            "http://g:8080",
+        ),
+    ],
+)
+def test_subdomains_and_geoservers_addresses_are_accepted(tiles: str, origins: str) -> None:
+    assert origin_of(map_of(GatewaySettings(map_tiles=tiles))) == origins
+
+
+@pytest.mark.parametrize("wrong", [{"map_key": ""}, {"map_coordinates": "gcj-02"}])
+def test_tianditu_needs_a_key_and_no_shift(wrong: dict[str, str]) -> None:
+    given = {"map_tiles": "tianditu", "map_key": "abc"} | wrong
+    with pytest.raises(ValueError, match=f"QIAOTOU_{next(iter(wrong)).upper()}"):
+        map_of(GatewaySettings.from_env({f"QIAOTOU_{name.upper()}": value for name, value in given.items()}))
+
+
+def test_the_districts_verification_file_is_served_and_no_other(tmp_path: Path) -> None:
+    """WeChat's console, 网页授权域名: the file must be at the root of the domain."""
+    client = WebClient(api, tmp_path, verification_files="MP_verify_AbC123.txt,WW_verify_x.txt=y")
+    assert [get(client, path)[2] for path in ("/MP_verify_AbC123.txt", "/WW_verify_x.txt")] == [
+        b"AbC123",
+        b"y",
+    ]
+    assert get(client, "/MP_verify_Other.txt") == get(client, "/api/v1/anything")
 
 
 def test_a_file_named_by_its_content_is_kept_for_ever_and_sent_compressed(client: WebClient) -> None:

@@ -19,7 +19,7 @@ from services.registry.messaging.delivery.message import Channel, Delivery, Emai
 from services.registry.messaging.delivery.repository import Deliveries
 from services.registry.service import COMMANDS
 from tests.integration.registry.delivering import configure, forget_settings
-from tests.integration.registry.test_codes import CLERK, HOME, NOBODY, PHONE, UNKNOWN
+from tests.integration.registry.test_codes import CLERK, HOME, NOBODY, PHONE
 from tests.support.mailbox import Mailbox
 from tests.support.messages import a_command, rows
 from tests.support.sms_provider import SmsProvider, sms_provider
@@ -98,8 +98,8 @@ def test_a_resident_signs_in_by_the_code_that_the_provider_was_given(
     assert sender.send_due(district, Channel.SMS) == 0
 
 
-def test_nothing_is_sent_to_an_unknown_phone(district: Database, provider: SmsProvider) -> None:
-    ask(district, UNKNOWN)
+def test_nothing_is_sent_to_an_unknown_landline(district: Database, provider: SmsProvider) -> None:
+    ask(district, "03532021234")
     sender.send_due(district, Channel.SMS)
     assert provider.asked == []
 

@@ -14,6 +14,7 @@ from services.registry.messaging import sender as delivery
 from services.registry.messaging.delivery import contact_repository
 from services.registry.messaging.delivery.contact_repository import Contact
 from services.registry.messaging.delivery.message import TemplateMessage
+from services.registry.messaging.delivery.settings import read
 from tests.integration.registry.delivering import configure, forget_settings
 from tests.integration.registry.test_deliveries import let_time_pass, set_the_clock
 from tests.integration.registry.test_notices import NUMBER, a_notice, hear
@@ -59,15 +60,18 @@ def outcomes(database: Database) -> list[tuple[str, str, str]]:
     ]
 
 
-def test_wechat_sends_the_number_in_the_template_and_leads_to_the_case(
+def test_wechat_fills_every_field_of_the_template_and_leads_to_the_case(
     database: Database, tencent: TencentServer
 ) -> None:
+    """WeChat, 模板消息: an empty field is refused with 47003."""
     link(database, WECHAT, "oABC")
     tell(database, WECHAT)
     (message,) = tencent.sent
     assert message["touser"] == "oABC"
     assert (message["template_id"], message["url"]) == ("ANSWERED", "https://q.example/cases/1")
-    assert message["data"] == {"character_string1": {"value": NUMBER}}
+    values = {name: each["value"] for name, each in message["data"].items()}
+    assert (values["character_string1"], values["phrase4"]) == (NUMBER, "已处理")
+    assert values["time3"].endswith("日 12:00")
     assert "oABC" not in repr(rows(database, "SELECT * FROM delivery, contact"))
 
 
@@ -89,7 +93,7 @@ def test_a_token_is_kept_and_replaced_once_it_has_ended(
     link(database, channel, "somebody")
     tell(database, channel)
     tell(database, channel)
-    assert tencent.tokens == 1
+    assert tencent.token_requests == 1
     tencent.end_tokens()
     tell(database, channel)
     assert {state for _, state, _ in outcomes(database)} == {"accepted"}
@@ -133,11 +137,11 @@ def test_a_refusal_is_final_unless_the_vendor_is_busy(
 def test_what_is_mandatory_goes_by_the_next_channel_after_a_failure_and_nothing_else_does(
     database: Database, tencent: TencentServer
 ) -> None:
-    tencent.behaviour = "43004"
+    tencent.behaviour = "40003"
     link(database, WECHAT, "oABC")
     link(database, WECOM, "zhangsan")
-    tell(database, WECHAT, mandatory=False)
-    assert outcomes(database) == [("wechat", "failed", "errcode_43004")]
+    tell(database, WECHAT, WECOM, mandatory=False)
+    assert outcomes(database) == [("wechat", "failed", "errcode_40003")]
     hear(database, a_notice(person_id=SOMEBODY, channels=(WECHAT, WECOM), mandatory=True))
     delivery.send_due(database, WECHAT)
     tencent.behaviour = "accept"
@@ -164,10 +168,10 @@ def test_what_fails_in_the_evening_is_not_tried_again_at_night(
 
 def test_requests_under_way_share_one_new_token(tencent):
     client = delivery.clients()[TemplateMessage]
-    message = TemplateMessage(open_id="oABC", template="case.answered", number=NUMBER, link="")
+    message = TemplateMessage(open_id="oABC", template="case.answered", number=NUMBER, link="", at="12:00")
     with ThreadPoolExecutor(16) as threads:
         found = set(threads.map(lambda _: client.send(uuid4(), message).state, range(16)))
-    assert (found, tencent.tokens) == ({"accepted"}, 1)
+    assert (found, tencent.token_requests) == ({"accepted"}, 1)
 
 
 def test_somebody_whom_wecom_does_not_know_has_not_been_told(
@@ -195,3 +199,36 @@ def test_operators_see_the_vendors_reason_how_often_and_the_latest_case(
     assert found.case_number == NUMBER
     with pytest.raises(Forbidden):
         contact_queries.undelivered(database, NOBODY, query)
+
+
+def test_whoever_does_not_follow_the_account_gets_even_optional_news_by_the_next_channel(database, tencent):
+    """WeChat, 全局返回码: 43004 需要接收者关注."""
+    tencent.is_followed = False
+    link(database, WECHAT, "oABC")
+    link(database, WECOM, "zhangsan")
+    tell(database, WECHAT, WECOM, mandatory=False)
+    assert outcomes(database) == [("wecom", "accepted", ""), ("wechat", "failed", "errcode_43004")]
+
+
+def wechat_with(tencent, templates):
+    return delivery.clients_of(read(tencent.variables | {"QIAOTOU_WECHAT_TEMPLATES": templates}))[
+        TemplateMessage
+    ]
+
+
+def test_doctor_does_not_end_the_token_with_which_registry_sends(database, tencent):
+    """WeChat, api_getstableaccesstoken: unlike `token`, `stable_token` leaves the present one valid."""
+    link(database, WECHAT, "oABC")
+    tell(database, WECHAT)
+    assert wechat_with(tencent, "case.answered=ANSWERED:character_string1").problem() == ""
+    tell(database, WECHAT)
+    assert (len(tencent.sent), tencent.token_requests) == (2, 2)
+
+
+def test_doctor_names_the_fields_that_stay_empty_and_the_templates_that_do_not_exist(tencent):
+    """WeChat, api_getalltemplates."""
+    found = wechat_with(tencent, "case.answered=WITH_CHOICE:thing1,daily=GONE:thing1").problem()
+    assert "cannot fill: const2, time3" in found
+    assert "no template GONE for daily" in found
+    client = wechat_with(tencent, "case.answered=WITH_CHOICE:const2=已处理")
+    assert "cannot fill: time3" in client.problem()

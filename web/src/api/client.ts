@@ -26,6 +26,8 @@ export async function download(target: string, options: object = {}): Promise<vo
   const link = document.createElement('a')
   link.href = URL.createObjectURL(await response.blob())
   link.download = response.headers.get('Content-Disposition')?.split('"')[1] ?? ''
-  link.click()
+  // Inside WeChat the page has to see the click.
+  document.body.appendChild(link).click()
+  link.remove()
   setTimeout(() => URL.revokeObjectURL(link.href), 60_000)
 }

@@ -11,6 +11,7 @@ import { words } from '../words/words'
 import Comfort from './Comfort.vue'
 import PhoneSignIn from './PhoneSignIn.vue'
 import { account, leaveForProvider, signIn, TRIED_AGAIN_AFTER_MS, type Farewell } from './session'
+import { isInsideWechat } from './wechat/inside'
 
 let isOpen = true
 onScopeDispose(() => (isOpen = false))
@@ -44,6 +45,10 @@ ask(
   answer => {
     byPhone.value = answer.by_phone
     atWindow.value ||= !answer.by_phone
+    const app = answer.wechat_app_id
+    // Whoever has not linked WeChat signs in as usual.
+    if (app && isInsideWechat && !/wxwork/i.test(navigator.userAgent) && !asStaff.value && !account.value)
+      import('./wechat/signIn').then(({ signInByWechat }) => signInByWechat(app)).catch(() => {})
   },
 )
 const action = computed(() => (asStaff.value || atWindow.value || requested.value ? words.signIn : words.sendCode))

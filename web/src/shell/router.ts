@@ -109,7 +109,11 @@ addEventListener('popstate', () => (path.value = location.pathname))
 // A link stays a plain link: it can be copied, opened in a tab and read aloud.
 document.addEventListener('click', event => {
   const link = (event.target as Element).closest?.('a')
-  const isOurs = link?.origin === location.origin && !link.target && !/^\/(api|public)(\/|$)/.test(link.pathname)
+  const isOurs =
+    link?.origin === location.origin &&
+    !link.target &&
+    !link.hasAttribute('download') &&
+    !/^\/(api|public)(\/|$)/.test(link.pathname)
   if (!isOurs || event.button || event.metaKey || event.ctrlKey || event.shiftKey) return
   event.preventDefault()
   go(link.pathname + link.search + link.hash)

@@ -91,6 +91,8 @@ export async function signOut(): Promise<void> {
   })
   await learn('account', undefined)
   localStorage.removeItem('lookupCode')
+  // WeChat would sign them in again at once.
+  sessionStorage.wechat = '{}'
   await eraseCopies(callerId())
   location.assign('/')
 }

@@ -28,3 +28,9 @@ class NoMoreCodes(Refusal):
     """The district has sent all the codes that it pays for in a day."""
 
     code = "no_more_codes"
+
+
+class NotLinked(Refusal):
+    """No resident, or more than one, has linked this WeChat user."""
+
+    code = "not_linked"

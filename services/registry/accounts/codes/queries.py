@@ -109,7 +109,11 @@ def _is_mobile(phone: str) -> bool:
 
 def code_delivery(_database: Database, _query: GetCodeDelivery) -> CodeDelivery:
     """Return whether codes can be sent to phones."""
-    return CodeDelivery(by_phone=_channel() is not None or sink() is not None)
+    wechat = delivery_settings().wechat
+    return CodeDelivery(
+        by_phone=_channel() is not None or sink() is not None,
+        wechat_app_id=None if wechat is None else wechat.app_id,
+    )
 
 
 def _channel() -> Channel | None:

@@ -26,6 +26,7 @@ from services.registry.messaging.announcements import repository
 from services.registry.messaging.announcements.handlers import require_dispatcher
 from services.registry.messaging.delivery.message import ANNOUNCED, WARNED, Channel, fit_to_channel
 from services.registry.messaging.delivery.settings import delivery_settings
+from services.registry.messaging.delivery.sms_variables import as_variable, changes_to
 
 
 def announcements(database: Database, principal: Principal, _query: ListAnnouncements) -> Announcements:
@@ -63,7 +64,8 @@ def preview(database: Database, principal: Principal, query: PreviewAnnouncement
         households=audience.households,
         persons=audience.persons,
         unreached=audience.households - audience.reached,
-        sms=fit_to_channel(query.text, Channel.SMS) if Channel.SMS in channels else None,
+        sms=as_variable(query.text) if Channel.SMS in channels else None,
+        sms_changes=changes_to(query.text) if Channel.SMS in channels else (),
         wechat=fit_to_channel(query.text, Channel.WECHAT) if Channel.WECHAT in channels else None,
         not_before=None if query.danger or is_day(now) else by_day(now),
     )

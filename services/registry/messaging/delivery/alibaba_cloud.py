@@ -27,8 +27,11 @@ _OK = "OK"
 _VARIABLE = re.compile(r"\$\{(\w+)\}")
 # The variable of each kind of text; the others have none.
 _FILLED_IN = {"code": "code", "case": "number", "order": "number", "daily": "number", "announcement": "text"}
-# The request was not carried out and may be repeated: one code a minute for each phone, requests a second.
-_AGAIN = ("isv.BUSINESS_LIMIT_CONTROL", "Throttling")
+# The request was not carried out and may be repeated: one code a minute for each phone, requests a second,
+# a fault at the provider.
+_AGAIN = ("isv.BUSINESS_LIMIT_CONTROL", "Throttling", "isp.SYSTEM_ERROR")
+# TemplateStatus of GetSmsTemplate; 1 is approved.
+_UNAPPROVED = {"0": "is still under review", "2": "was rejected", "10": "was withdrawn from review"}
 OF_ONE_PHONE = ("isv.MOBILE_NUMBER_ILLEGAL", "isv.BUSINESS_LIMIT_CONTROL")
 # SendStatus of QuerySendDetails: 1 no receipt yet, 2 failed, 3 delivered.
 _RECEIPTS = {1: State.ACCEPTED, 2: State.FAILED, 3: State.DELIVERED}
@@ -70,8 +73,9 @@ class AlibabaCloud:
     def problem(self) -> str:
         """Check the templates without sending anything; return an error code, or an empty string.
 
-        A template with a variable that we do not fill in would fail with every message.
+        A template that is not approved, or has a variable unknown to us, would fail with every message.
         """
+        found = []
         for text, template in self._settings.templates.items():
             answer = self._call("GetSmsTemplate", {"TemplateCode": template})
             if isinstance(answer, Outcome):
@@ -81,8 +85,11 @@ class AlibabaCloud:
                 return code
             known = "subject" if text in self._settings.by_subject else _FILLED_IN.get(text.partition(".")[0])
             if unknown := set(_VARIABLE.findall(answer.get("TemplateContent", ""))) - {known}:
-                return f"{template} with the unknown variable {min(unknown)}"
-        return ""
+                found.append(f"{template} with the unknown variable {min(unknown)}")
+            if status := _UNAPPROVED.get(str(answer.get("TemplateStatus"))):
+                why = (answer.get("AuditInfo") or {}).get("RejectInfo")
+                found.append(f"that {template} for {text} {status}" + (f" ({why})" if why else ""))
+        return "; ".join(found)
 
     def inquire(self, delivery_id: UUID, message: TextMessage, *, on: date) -> Outcome | None:
         """Return the provider's status of a message sent on the day `on`, or None if it has none."""

@@ -21,12 +21,26 @@ contacts = sa.Table(
     sa.Column("account_id", sa.UUID, nullable=False),
     sa.Column("channel", sa.Text, nullable=False),
     sa.Column("sealed", BYTEA, nullable=False),
+    # Of a WeChat link, which signs its resident in: a keyed hash, and the last sign-out before it was made.
+    sa.Column("address_index", BYTEA),
+    sa.Column("last_sign_out", sa.BigInteger, nullable=False, server_default="0"),
+    sa.Index("contact_address", "address_index", postgresql_where=sa.text("channel = 'wechat'")),
 )
 
 _KEEP = sa.text(
-    "INSERT INTO contact (contact_id, account_id, channel, sealed) "
-    "VALUES (:contact_id, :account_id, :channel, :sealed) "
-    "ON CONFLICT (contact_id) DO UPDATE SET sealed = EXCLUDED.sealed"
+    "INSERT INTO contact (contact_id, account_id, channel, sealed, last_sign_out) "
+    "SELECT :contact_id, :account_id, :channel, :sealed, coalesce(max(position), 0) "
+    "FROM sign_out WHERE person_id = :account_id ON CONFLICT (contact_id) DO UPDATE "
+    "SET sealed = EXCLUDED.sealed, address_index = NULL, last_sign_out = EXCLUDED.last_sign_out"
+)
+_UNINDEXED = sa.text(
+    "SELECT contact_id, sealed FROM contact WHERE channel = 'wechat' AND address_index IS NULL "
+    "ORDER BY contact_id FOR UPDATE"
+)
+_INDEX = sa.text("UPDATE contact SET address_index = :index WHERE contact_id = :contact_id")
+_LINKED = sa.text(
+    "SELECT account_id FROM contact c WHERE channel = 'wechat' AND address_index = :index "
+    "AND NOT EXISTS (SELECT FROM sign_out WHERE person_id = c.account_id AND position > c.last_sign_out)"
 )
 _FORGET = sa.text("DELETE FROM contact WHERE account_id = :account_id AND channel = :channel")
 _OF = sa.text("SELECT contact_id, account_id, channel, sealed FROM contact WHERE account_id = ANY(:ids)")
@@ -66,6 +80,24 @@ def contacts_in(connection: Connection, account_ids: Collection[UUID]) -> Iterat
     for contact_id, account_id, channel, sealed in connection.execute(_OF, {"ids": list(account_ids)}):
         address = person_settings().vault.open(bytes(sealed), _column_ref(contact_id))
         yield Contact(account_id, Channel(channel), address)
+
+
+def linked_to(connection: Connection, open_id: str) -> list[UUID]:
+    """Return the accounts that have linked a WeChat user, and were not signed out everywhere since.
+
+    Links get their keyed hash here, so that those of earlier versions are found too.
+    """
+    vault = person_settings().vault
+    hashed = [
+        {
+            "contact_id": key,
+            "index": vault.index(vault.open(bytes(sealed), _column_ref(key)), column="wechat"),
+        }
+        for key, sealed in connection.execute(_UNINDEXED)
+    ]
+    if hashed:
+        connection.execute(_INDEX, hashed)
+    return list(connection.scalars(_LINKED, {"index": vault.index(open_id, column="wechat")}))
 
 
 def delete_for_closed_accounts(connection: Connection) -> None:

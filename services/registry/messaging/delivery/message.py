@@ -45,12 +45,19 @@ class Email(msgspec.Struct, frozen=True, kw_only=True, tag="email"):
 
 
 class TemplateMessage(msgspec.Struct, frozen=True, kw_only=True, tag="wechat"):
-    """A template message 模板消息 of WeChat to `open_id`; `number` fills its one field."""
+    """A template message 模板消息 of WeChat to `open_id`, with what its fields are filled from.
+
+    `subject` is the place and category of a case, `sender` the district, and `at` the local time in words.
+    """
 
     open_id: str
     template: str
     number: str
     link: str
+    subject: str = ""
+    text: str = ""
+    sender: str = ""
+    at: str = ""
 
 
 class StaffMessage(msgspec.Struct, frozen=True, kw_only=True, tag="wecom"):
@@ -132,6 +139,9 @@ class Outcome(NamedTuple):
 
 # It was taken out of the settings while the message waited.
 NO_TEMPLATE = Outcome(State.FAILED, reason="no_template")
+
+# WeChat sends nothing to somebody who does not follow the official account.
+NOT_FOLLOWED = "errcode_43004"
 
 _FIRST_PAUSE_S, _LONGEST_PAUSE_S, _DOUBLINGS = 5, 900, 8
 _LONGEST_URGENT_PAUSE_S = 60

@@ -114,14 +114,8 @@ class DeliverySettings(NamedTuple):
 
     @property
     def by_subject(self) -> dict[Channel, frozenset[str]]:
-        """For those channels, the texts whose template takes words; of WeChat's fields, a `thing` does."""
-        wechat = {} if self.wechat is None else self.wechat.templates
-        return {
-            Channel.SMS: frozenset() if self.sms is None else self.sms.by_subject,
-            Channel.WECHAT: frozenset(
-                text for text, each in wechat.items() if each.field.startswith("thing")
-            ),
-        }
+        """For those channels, the texts whose template names a case in words."""
+        return {Channel.SMS: frozenset() if self.sms is None else self.sms.by_subject}
 
 
 def read(environ: Mapping[str, str]) -> DeliverySettings:

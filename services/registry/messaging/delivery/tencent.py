@@ -1,8 +1,8 @@
 """An HTTPS client for the APIs of WeChat and WeCom, which share their conventions.
 
-An access token is valid for two hours, and ends earlier when another program asks for a new one. Sources:
-developers.weixin.qq.com, document api_getaccesstoken; developer.work.weixin.qq.com, documents 91039 (token)
-and 90455 (error codes).
+An access token is valid for two hours. Both give the present one to whoever asks again, so that several
+programs can share an account. Sources: developers.weixin.qq.com, document api_getstableaccesstoken;
+developer.work.weixin.qq.com, documents 91039 (token) and 90455 (error codes).
 """
 
 import json
@@ -26,11 +26,12 @@ _AGAIN = (-1, 45009, 45011, 45033)
 
 
 class Account(NamedTuple):
-    """The vendor's endpoint, and the path and query that fetch an access token."""
+    """The vendor's endpoint, and the path and query or body that fetch an access token."""
 
     endpoint: str
     token_path: str
     token_query: dict[str, str]
+    token_body: dict[str, str] | None = None
 
 
 class Tencent:
@@ -77,7 +78,7 @@ class Tencent:
         return token.reason if isinstance(token, Outcome) else ""
 
     def _current_token(self) -> str | Outcome:
-        # A new token ends the one before, so only one of the requests under way asks for it.
+        # Requests for tokens are limited, so only one of the requests under way asks for it.
         if not self._renewing.acquire(timeout=_RENEWAL_S):
             return Outcome(State.WAITING, reason="no_token")
         try:
@@ -86,7 +87,7 @@ class Tencent:
             self._renewing.release()
 
     def _renew_token(self) -> str | Outcome:
-        answer = self.ask(self._account.token_path, self._account.token_query)
+        answer = self.ask(self._account.token_path, self._account.token_query, self._account.token_body)
         if isinstance(answer, Outcome):
             # Nothing has been sent yet, whatever has become of this request.
             return Outcome(State.WAITING, reason=answer.reason)

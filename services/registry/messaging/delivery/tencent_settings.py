@@ -11,10 +11,14 @@ Refuse = Callable[[str], Exception]
 
 
 class WechatTemplate(NamedTuple):
-    """A template 模板 of the official account, and its field for the number of the case."""
+    """A template 模板 of the official account, with the values that the operator has `fixed` for fields.
+
+    A `field` is named by settings from version 0.2.0, and is filled if WeChat does not list the template.
+    """
 
     template_id: str
     field: str
+    fixed: Mapping[str, str]
 
 
 class WechatSettings(NamedTuple):
@@ -43,10 +47,14 @@ def wechat_settings(environ: Mapping[str, str], refuse: Refuse) -> WechatSetting
     templates = {}
     for each in given[2].replace(",", " ").split():
         text, _, template = each.partition("=")
-        template_id, _, field = template.partition(":")
-        if not (text and template_id and field):
-            raise refuse(f"{_WECHAT[2]} must look like case.answered=TEMPLATE_ID:character_string1")
-        templates[text] = WechatTemplate(template_id, field)
+        template_id, *fields = template.split(":")
+        if not (text and template_id and all(fields)):
+            raise refuse(
+                f"{_WECHAT[2]} must look like case.answered=TEMPLATE_ID or …=TEMPLATE_ID:const4=已处理"
+            )
+        fixed = {name: value for name, _, value in (field.partition("=") for field in fields)}
+        named = next((name for name, value in fixed.items() if not value), "")
+        templates[text] = WechatTemplate(template_id, named, fixed)
     endpoint = environ.get(_ENDPOINTS[0], "") or "https://api.weixin.qq.com"
     return WechatSettings(given[0], given[1], templates, endpoint.rstrip("/"))
 

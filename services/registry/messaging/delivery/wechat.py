@@ -1,16 +1,21 @@
 """Template messages 模板消息 by the district's WeChat official account 微信公众号.
 
 For ten minutes WeChat sends one message for each pair of recipient and `client_msg_id`. Source:
-developers.weixin.qq.com/doc/service/api/notify/template/api_sendtemplatemessage.
+developers.weixin.qq.com/doc/service/api/notify/template/api_sendtemplatemessage and api_getalltemplates.
 """
 
+import threading
+import time
 from uuid import UUID
 
 from services.registry.messaging.delivery.message import NO_TEMPLATE, Channel, Outcome, State, TemplateMessage
 from services.registry.messaging.delivery.tencent import Account, Tencent
-from services.registry.messaging.delivery.tencent_settings import WechatSettings
+from services.registry.messaging.delivery.tencent_settings import WechatSettings, WechatTemplate
+from services.registry.messaging.delivery.wechat_fields import Field, fields_of, filled
 
-_SEND = "/cgi-bin/message/template/send"
+_SEND, _TEMPLATES = "/cgi-bin/message/template/send", "/cgi-bin/template/get_all_private_template"
+_KEPT_S = 3600.0
+_SAMPLE = TemplateMessage(open_id="", template="", number="1", link="", text="-", at="00:00")
 
 
 class Wechat:
@@ -21,20 +26,27 @@ class Wechat:
     def __init__(self, settings: WechatSettings) -> None:
         self._settings = settings
         self.app_id = settings.app_id
-        query = {"grant_type": "client_credential", "appid": settings.app_id, "secret": settings.secret}
-        self._tencent = Tencent(Account(settings.endpoint, "/cgi-bin/token", query))
+        body = {"grant_type": "client_credential", "appid": settings.app_id, "secret": settings.secret}
+        self._tencent = Tencent(Account(settings.endpoint, "/cgi-bin/stable_token", {}, body))
+        self._listed: dict[str, tuple[Field, ...]] = {}
+        self._listed_until = 0.0
+        self._listing = threading.Lock()
 
     def send(self, delivery_id: UUID, message: TemplateMessage) -> Outcome:
         """Send a message."""
         template = self._settings.templates.get(message.template)
         if template is None:
             return NO_TEMPLATE
+        fields = self._fields(template)
+        if isinstance(fields, Outcome):
+            return fields
+        values = filled(fields or fields_of(f"{{{{{template.field}.DATA}}}}"), message, template.fixed)
         body = {
             "touser": message.open_id,
             "template_id": template.template_id,
             "url": message.link,
             "client_msg_id": delivery_id.hex,
-            "data": {template.field: {"value": message.number}},
+            "data": {name: {"value": value} for name, value in values.items()},
         }
         answer = self._tencent.call(_SEND, body)
         if isinstance(answer, Outcome):
@@ -50,8 +62,46 @@ class Wechat:
             "grant_type": "authorization_code",
         }
         answer = self._tencent.ask("/sns/oauth2/access_token", query)
-        return answer if isinstance(answer, Outcome) else str(answer.get("openid", ""))
+        # In the preview 快照页 of a page, WeChat names a made-up user.
+        if isinstance(answer, Outcome) or answer.get("is_snapshotuser"):
+            return answer if isinstance(answer, Outcome) else ""
+        return str(answer.get("openid", ""))
+
+    def is_not_followed(self, open_id: str) -> bool:
+        """Return whether WeChat says that a user does not follow the official account."""
+        answer = self._tencent.call("/cgi-bin/user/info", openid=open_id)
+        return not isinstance(answer, Outcome) and answer.get("subscribe") == 0
 
     def problem(self) -> str:
-        """Return why the account cannot be used, or an empty string."""
-        return self._tencent.problem()
+        """Return why the account or its templates cannot be used, or an empty string."""
+        self._listed_until = 0.0
+        if reason := self._tencent.problem():
+            return reason
+        found = []
+        for text, template in self._settings.templates.items():
+            fields = self._fields(template)
+            if isinstance(fields, Outcome):
+                return fields.reason
+            values = filled(fields, _SAMPLE, template.fixed)
+            if not fields:
+                found.append(f"that it has no template {template.template_id} for {text}")
+            elif empty := [each.name for each in fields if each.name not in values]:
+                found.append(
+                    f"that the template for {text} has fields that Qiaotou cannot fill: {', '.join(empty)} "
+                    f"(choose another, or give a value, as in {text}={template.template_id}:{empty[0]}=…)"
+                )
+        return "; ".join(found)
+
+    def _fields(self, template: WechatTemplate) -> tuple[Field, ...] | Outcome:
+        """Return the fields that WeChat lists for a template; an earlier list will do if it is away."""
+        with self._listing:
+            if time.monotonic() >= self._listed_until:
+                answer = self._tencent.call(_TEMPLATES)
+                if not isinstance(answer, Outcome):
+                    listed = answer.get("template_list", ())
+                    self._listed = {each["template_id"]: fields_of(each["content"]) for each in listed}
+                elif not self._listed and answer.state is not State.FAILED:
+                    # Nothing has been sent yet, whatever has become of this request.
+                    return Outcome(State.WAITING, reason=answer.reason)
+                self._listed_until = time.monotonic() + _KEPT_S
+            return self._listed.get(template.template_id, ())

@@ -17,6 +17,7 @@ from services.registry.messaging.delivery.message import (
     WebhookMessage,
     fit_to_channel,
 )
+from services.registry.messaging.delivery.sms_variables import as_variable
 
 Contacts = Mapping[Channel, str]
 
@@ -26,8 +27,8 @@ class ChannelConfig(NamedTuple):
 
     For each channel that requires approved templates, `approved` lists the texts that have a template, and
     `by_subject` those whose template names a case in words. `site` is the web client's URL, for links.
-    `signature` ends an e-mail, and `district` is the name for WeCom and the webhook. Approved templates have
-    no variable for it: their vendors name the sender.
+    `signature` ends an e-mail, and `district` is the name for WeChat, WeCom and the webhook. `time` is the
+    local time, as WeChat takes it.
     """
 
     channels: Collection[Channel]
@@ -36,6 +37,7 @@ class ChannelConfig(NamedTuple):
     site: str = ""
     signature: str = ""
     district: str = ""
+    time: str = ""
 
 
 class ComposedMessage(NamedTuple):
@@ -72,9 +74,16 @@ def _format_for_channel(
             values = _template_values(notice, by_subject=by_subject)
             return TextMessage(phone=contact, template=notice.template, values=values, mailing=mailing)
         case Channel.WECHAT:
-            subject = fit_to_channel(notice.subject_zh, channel) if by_subject else ""
-            value = subject or notice.number or fit_to_channel(notice.text_zh, channel)
-            return TemplateMessage(open_id=contact, template=notice.template, number=value, link=link)
+            return TemplateMessage(
+                open_id=contact,
+                template=notice.template,
+                number=notice.number,
+                link=link,
+                subject=notice.subject_zh,
+                text=fit_to_channel(notice.text_zh, channel),
+                sender=config.district,
+                at=config.time,
+            )
         case Channel.WECOM:
             sender = f"【{config.district}】" if config.district else ""
             return StaffMessage(user_id=contact, text=sender + notice.text_zh, link=link)
@@ -99,8 +108,8 @@ def _format_for_channel(
 def _template_values(notice: Notice, *, by_subject: bool) -> dict[str, str]:
     """Return the variables of an SMS template; case numbers drop the district prefix to fit."""
     if notice.announcement_id is not None:
-        return {"text": fit_to_channel(notice.text_zh, Channel.SMS)}
+        return {"text": as_variable(notice.text_zh)}
     district, _, rest = notice.number.partition("-")
     if by_subject:
-        return {"subject": fit_to_channel(notice.subject_zh, Channel.SMS) or rest or district}
+        return {"subject": as_variable(notice.subject_zh) or rest or district}
     return {"number": rest or district} if notice.number else {}

@@ -12,6 +12,7 @@ from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.principal import the_system
 from chassis.processing.events import EventRoute, on
+from chassis.working_calendar import OFFICE_HOURS
 from contracts.envelope import uuid7
 from contracts.notify.events import Notice, NoticesChosen, NoticesDue
 from contracts.registry.events import ReachChanged
@@ -31,7 +32,7 @@ log = structlog.get_logger()
 # Nobody needs yesterday's news twice over: after that it stays in the list of messages.
 LIFETIME = timedelta(days=1)
 PERSONS_AT_ONCE = 1000
-_NAMING_THE_DISTRICT = frozenset({Channel.EMAIL, Channel.WECOM, Channel.WEBHOOK})
+_NAMING_THE_DISTRICT = frozenset({Channel.EMAIL, Channel.WECHAT, Channel.WECOM, Channel.WEBHOOK})
 
 
 def send(event: NoticesDue, uow: UnitOfWork) -> None:
@@ -39,15 +40,16 @@ def send(event: NoticesDue, uow: UnitOfWork) -> None:
     _queue_deliveries(event.notices, uow)
 
 
-def send_by_fallback(failed: Sequence[Notice], uow: UnitOfWork) -> None:
-    """Queue the mandatory ones among these failed notices on their next channel."""
-    if again := [each for each in failed if each.mandatory and each.channels]:
+def send_by_fallback(failed: Sequence[Notice], uow: UnitOfWork, *, unreached: Sequence[Notice] = ()) -> None:
+    """Queue notices on their next channel: the mandatory ones that failed, and all that were `unreached`."""
+    mandatory = (each for each in failed if each.mandatory and each not in unreached)
+    if again := [each for each in (*mandatory, *unreached) if each.channels]:
         _queue_deliveries(again, uow)
 
 
 def _queue_deliveries(notices: Sequence[Notice], uow: UnitOfWork) -> None:
     contacts = contacts_of(uow.connection, {each.person_id for each in notices})
-    can, deliveries = _channel_config(uow), uow.store(Deliveries)
+    can, deliveries = channel_config(uow), uow.store(Deliveries)
     for notice in _with_announcement_texts(notices, uow):
         found = compose(notice, contacts.get(notice.person_id, {}), can)
         if found is None:
@@ -115,14 +117,17 @@ def publish_reach_changes(database: Database) -> int:
             return total
 
 
-def _channel_config(uow: UnitOfWork) -> ChannelConfig:
+def channel_config(uow: UnitOfWork) -> ChannelConfig:
+    """Return what composing needs to know of this cell."""
     settings = delivery_settings()
     channels = _usable_channels()
     config = ChannelConfig(channels, settings.approved, settings.by_subject, settings.site)
     if _NAMING_THE_DISTRICT.isdisjoint(channels):
         return config
     district = district_of(uow.connection)
-    return config._replace(signature=signature_of(district), district=district.name_zh)
+    now = uow.now.astimezone(OFFICE_HOURS.zone)
+    time = f"{now.year}年{now.month}月{now.day}日 {now:%H:%M}"
+    return config._replace(signature=signature_of(district), district=district.name_zh, time=time)
 
 
 def _usable_channels() -> tuple[Channel, ...]:

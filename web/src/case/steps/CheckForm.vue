@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { isInsideWechat } from '../../shell/wechat/inside'
 import { computed, onMounted, ref } from 'vue'
 import { FailCheckLimits, PassCheckLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
@@ -33,6 +34,8 @@ const addedSince = computed(() => addedSinceResult(props.lines))
 const way = computed(() => here.value && props.case.point && wayTo(here.value, props.case.point))
 const map = computed(() => {
   const point = props.case.point
+  if (point && isInsideWechat)
+    return `https://uri.amap.com/marker?position=${point.longitude_deg},${point.latitude_deg}&coordinate=wgs84`
   return point && `geo:${point.latitude_deg},${point.longitude_deg}?q=${point.latitude_deg},${point.longitude_deg}`
 })
 onMounted(async () => (here.value = await whereAmI()))

@@ -105,6 +105,7 @@ usePageClass('has-sticky-buttons')
         <template v-for="channel in (['sms', 'wechat'] as const)" :key="channel">
           <div v-if="preview?.[channel]"><p class="soft">{{ t[channel] }}</p><p class="shown">{{ preview[channel] }}</p></div>
         </template>
+        <p v-for="each in preview?.sms_changes" :key="each" class="soft">{{ t.smsChanges[each] }}</p>
         <p v-if="preview?.not_before">{{ t.notBefore(moment(preview.not_before)) }}</p>
       </section>
       <section class="history">

@@ -16,6 +16,12 @@ const zh = {
   audience: (households: number, persons: number): string => `${households}户，${persons}人`,
   unreached: (households: number): string => `其中${households}户只有打开桥头才能看到，请网格员上门或张贴。`,
   sms: '短信里显示',
+  smsChanges: {
+    link: '短信里不能带网址，已换成“见详情”。',
+    phone: '短信里不能带电话号码，已换成“见详情”。',
+    brackets: '短信里不能用【】，已去掉。',
+    length: '短信放不下全文，请把最要紧的写在前面。',
+  },
   wechat: '微信里显示',
   notBefore: (when: string): string => `现在是夜间，${when}才会发到手机上。`,
   send: (persons: number): string => (persons ? `通知${persons}人` : '发通知'),
@@ -46,6 +52,12 @@ const en: typeof zh = {
   unreached: households =>
     `${households} of the households see it only if they open Qiaotou. Ask the grid workers to knock, or to put up a notice.`,
   sms: 'A text message shows',
+  smsChanges: {
+    link: 'A text message cannot hold a link, so it refers to the details.',
+    phone: 'A text message cannot hold a phone number, so it refers to the details.',
+    brackets: 'A text message cannot hold 【】, so they are left out.',
+    length: 'A text message cannot hold it all: put what matters first.',
+  },
   wechat: 'WeChat shows',
   notBefore: when => `It is night. Phones get it at ${when}.`,
   send: persons => (persons ? `Tell ${persons} people` : 'Announce'),

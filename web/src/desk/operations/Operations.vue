@@ -11,6 +11,7 @@ import Problems from './Problems.vue'
 import Runbook from './Runbook.vue'
 import { readOperations } from './state'
 import Texts from './Texts.vue'
+import Trial from './Trial.vue'
 import Undelivered from './Undelivered.vue'
 import { t } from './words'
 
@@ -40,6 +41,7 @@ const isOpen = computed({ get: () => !!page.value, set: wanted => !wanted && (pa
           <Parked v-if="state.services.some(({ parked }) => parked)" :state="state" />
           <Parts :state="state" @open="page = $event" />
           <Undelivered />
+          <Trial />
           <CaseMessages :state="state" />
           <Texts />
         </template>

@@ -6,7 +6,7 @@ import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { NotificationSettings } from '../../api/types'
 import { uuid } from '../../outbox/ids'
-import { go, id } from '../../shell/router'
+import { id } from '../../shell/router'
 import { may } from '../../shell/session'
 import Switch from '../../ui/Switch.vue'
 import { words } from '../../words/words'
@@ -23,6 +23,7 @@ const now = computed(() => settings.answer.value)
 const sending = attempt({ concurrent: true })
 const problem = computed(() => settings.problem.value ?? contacts.problem.value)
 const isSaved = ref(false)
+const mustFollow = ref(false)
 
 /** Only their own browsers know who somebody is at WeChat and WeCom. */
 const browser: Channel | null = /wxwork/i.test(navigator.userAgent)
@@ -84,10 +85,12 @@ async function comeBack() {
   const authorization_code = query.get('code')
   if (!id.value || !authorization_code) return
   const path = url('/me/contacts/{channel}/accept', { channel: id.value })
-  go('/notifications', 'replaceState')
-  await update(async () =>
-    contacts.take(await api.post(path, { body: { authorization_code, state: query.get('state') ?? '' } })),
-  )
+  history.replaceState(null, '', '/notifications')
+  await update(async () => {
+    const linked = await api.post(path, { body: { authorization_code, state: query.get('state') ?? '' } })
+    contacts.take(linked)
+    mustFollow.value = !!linked.must_follow
+  })
 }
 
 void comeBack()
@@ -99,6 +102,7 @@ void comeBack()
     <p class="how">{{ t.how }}</p>
     <p v-if="!now || !contacts.answer.value" class="soft" role="status">{{ problem ? explain(problem) : words.loading }}</p>
     <template v-else>
+      <p v-if="mustFollow" class="fault" role="alert">{{ t.mustFollow }}</p>
       <section>
         <h2>{{ t.channels }}</h2>
         <p v-if="channels.length > 1" class="soft">{{ t.order }}</p>
@@ -113,7 +117,7 @@ void comeBack()
             <Switch :on="on" :label="t.names[channel] ?? channel" @toggle="toggle(channel, on)" />
           </li>
           <li v-for="channel in toLink" :key="channel">
-            <div><p class="label">{{ t.names[channel] }}</p><p v-if="browser !== channel" class="soft">{{ t.openThere(t.names[channel] ?? channel) }}</p></div>
+            <div><p class="label">{{ t.names[channel] }}</p><p v-if="browser !== channel" class="soft">{{ t.openThere(t.names[channel] ?? channel) }}</p><p v-if="channel === 'wechat'" class="soft">{{ t.follow }}</p></div>
             <button v-if="browser === channel" type="button" class="button" @click="link(channel)">{{ t.link }}</button>
           </li>
           <li v-if="advice"><p>{{ t.advice[advice] }}</p></li>

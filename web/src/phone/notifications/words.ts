@@ -10,6 +10,8 @@ const zh = {
   >,
   first: (name: string): string => `先用${name}`,
   toFront: '先用它',
+  follow: '关注本区的公众号后才能收到微信提醒。关联后，在微信里打开不用再输验证码。',
+  mustFollow: '已关联，但您还没有关注本区的公众号。关注之前，提醒会改用下一种方式。',
   link: '关联',
   unlink: '取消关联',
   openThere: (name: string): string => `在${name}里打开桥头，就可以关联。`,
@@ -50,6 +52,9 @@ const en: typeof zh = {
   },
   first: name => `Use ${name} first`,
   toFront: 'Use first',
+  follow:
+    'Messages arrive only if you follow the district’s official account. Once linked, you need no code in WeChat.',
+  mustFollow: 'Linked, but you do not follow the official account yet. Until you do, we use your next channel.',
   link: 'Link',
   unlink: 'Remove the link',
   openThere: name => `Open Qiaotou in ${name} to link it.`,

@@ -1,0 +1,90 @@
+"""Fills the fields of a WeChat template, each within the limits of its type. Pure.
+
+WeChat refuses a message (47003) if one field is empty or breaks its rule. Source: developers.weixin.qq.com,
+模板消息, table 参数值内容限制说明.
+"""
+
+import re
+from collections.abc import Mapping
+from typing import NamedTuple
+
+from services.registry.messaging.delivery.message import Channel, TemplateMessage, fit_to_channel
+
+_FIELD = re.compile(r"(?P<label>[^\n{}]*)\{\{\s*(?P<name>(?P<kind>[a-z_]+?)[0-9]*)\.DATA\s*\}\}")
+_CODE = re.compile(r"[!-~]{1,32}")
+# Templates from before the types, which test accounts still have, take any text.
+_TEXTS = ("thing", "keyword", "first", "remark")
+# We know when something has happened, not when it is due or planned.
+_LATER = re.compile("截止|期限|时限|预计|预约|计划|到期|开始|结束")
+_ASKS_FOR_STATE, _ASKS_FOR_SENDER = (
+    re.compile("状态|进度|进展|结果"),
+    re.compile("单位|部门|机构|(处理|办理|负责|发布)[人方]"),
+)
+_ASKS_FOR_NUMBER = re.compile("编号|单号")
+# At most five characters, by the name of notify's text.
+_STATES = {
+    "case.answered": "已处理",
+    "case.asked": "请补充情况",
+    "case.checked": "已核查",
+    "case.closed": "已结案",
+    "case.refused": "不予受理",
+    "case.danger": "紧急",
+    "order.danger": "紧急",
+    "order.offered": "待签收",
+    "announcement.danger": "紧急",
+    "announcement.over": "已结束",
+    "announcement.danger_over": "已解除",
+}
+
+
+class Field(NamedTuple):
+    """A field such as `工单编号:{{character_string1.DATA}}`; its `kind` is the name without the digits."""
+
+    label: str
+    name: str
+    kind: str
+
+
+def fields_of(content: str) -> tuple[Field, ...]:
+    """Return the fields of a template's content."""
+    return tuple(Field(**each.groupdict()) for each in _FIELD.finditer(content))
+
+
+def filled(fields: tuple[Field, ...], message: TemplateMessage, fixed: Mapping[str, str]) -> dict[str, str]:
+    """Return a value for each field that we can fill; `fixed` are those that the operator has chosen."""
+    # The first field for free text names the matter, and the others say what has happened.
+    words = iter(filter(None, (message.subject,)))
+    values = {}
+    for field in fields:
+        value = fixed.get(field.name) or _by_type(field, message)
+        if value is None and field.kind in _TEXTS:
+            text = _by_label(field.label, message) or next(words, message.text) or message.number
+            value = fit_to_channel(text, Channel.WECHAT)
+        if value:
+            values[field.name] = value
+    return values
+
+
+def _by_type(field: Field, message: TemplateMessage) -> str | None:
+    match field.kind:
+        case "character_string":
+            return message.number if _CODE.fullmatch(message.number) else "-"
+        case "number":
+            return re.sub("[^0-9]", "", message.number)[-32:] or "1"
+        case "time" | "date":
+            return None if _LATER.search(field.label) else message.at
+        case "phrase":
+            return _state_of(message)
+    return None
+
+
+def _by_label(label: str, message: TemplateMessage) -> str:
+    if _ASKS_FOR_STATE.search(label):
+        return _state_of(message)
+    if _ASKS_FOR_NUMBER.search(label):
+        return message.number.partition("-")[2]
+    return message.sender if _ASKS_FOR_SENDER.search(label) else ""
+
+
+def _state_of(message: TemplateMessage) -> str:
+    return _STATES.get(message.template, "请查看")

@@ -1,0 +1,78 @@
+"""Test messages, with which an operator sees whether a channel works. Nothing of them is stored."""
+
+from uuid import UUID, uuid4
+
+import structlog
+
+from chassis.context import Context
+from chassis.data.engine import Database
+from chassis.mail import is_address
+from chassis.principal import own_account
+from chassis.processing.queries import answer_in_context
+from chassis.refusal import Forbidden, Invalid, NotFound
+from contracts.notify.events import Notice
+from contracts.registry.queries.accounts import SendTrial
+from contracts.registry.views.accounts import TrialOutcome
+from contracts.vocabulary import Role
+from services.registry.messaging.delivery.message import Channel, Content, Template, TextMessage
+from services.registry.messaging.delivery.settings import configured
+from services.registry.messaging.notices.composing import ChannelConfig, compose
+from services.registry.messaging.notices.contacts import contacts_of
+from services.registry.messaging.notices.handlers import channel_config
+from services.registry.messaging.sender import clients
+from services.registry.residents.people.caller import parse_phone
+
+log = structlog.get_logger()
+
+
+def send_trial(database: Database, context: Context, query: SendTrial) -> TrialOutcome:
+    """Send a test message at once, and return the vendor's answer. Raises: Forbidden, NotFound, Invalid."""
+    principal, channel = context.required(), query.channel
+    if not principal.has(Role.OPERATOR):
+        raise Forbidden
+    if not configured(channel):
+        raise NotFound("this channel is not set up")
+    operator = own_account(principal)
+    with database.writing(context) as uow:
+        own = contacts_of(uow.connection, [operator]).get(operator, {})
+        config = channel_config(uow)
+    content = _trial(channel, _address(channel, query.to or "", own.get(channel)), operator, config)
+    outcome = clients()[type(content)].send(uuid4(), content)
+    log.info("delivery.trial", channel=channel.value, state=outcome.state.value, reason=outcome.reason)
+    return TrialOutcome(state=outcome.state.value, reason=outcome.reason, receipt=outcome.receipt)
+
+
+def _address(channel: Channel, typed: str, own: str | None) -> str:
+    if channel in (Channel.WECHAT, Channel.WECOM):
+        if own is None:
+            raise Invalid("link your own account first, at Notifications", field="channel")
+        return own
+    if channel is Channel.EMAIL:
+        if not is_address(typed.strip()):
+            raise Invalid(field="email")
+        return typed.strip()
+    phone = parse_phone(typed, demo=True)
+    return phone if channel is Channel.SMS else f"tel:{phone}"
+
+
+def _trial(channel: Channel, address: str, operator: UUID, config: ChannelConfig) -> Content:
+    if channel is Channel.SMS:
+        # The one template that every district has.
+        return TextMessage(phone=address, template=Template.CODE, values={"code": "000000"})
+    notice = Notice(
+        notice_id=uuid4(),
+        person_id=operator,
+        template=min(config.approved.get(channel, ("trial",))),
+        channels=(channel,),
+        number="TEST",
+        subject_zh="测试消息",
+        text_zh="这是桥头的测试消息，无需处理。",
+        text_en="This is a test message from Qiaotou. There is nothing to do.",
+        path="/",
+    )
+    composed = compose(notice, {channel: address}, config)
+    assert composed is not None, "the channel is set up"
+    return composed.content
+
+
+QUERIES = (answer_in_context(SendTrial, send_trial),)

@@ -1,0 +1,59 @@
+<script setup lang="ts">
+import { computed, ref, useId, watch } from 'vue'
+import { read } from '../../api/answers'
+import { attempt } from '../../api/attempt'
+import { api } from '../../api/client'
+import type { SendTrial, TrialOutcome } from '../../api/types'
+import { t } from './words'
+
+/** Sends a test message on a channel that is set up, and shows what its vendor answers. */
+const contacts = read(() => '/me/contacts')
+const channels = computed(() => contacts.answer.value?.connected ?? [])
+const id = useId()
+const channel = ref<SendTrial['channel']>()
+const to = ref('')
+const outcome = ref<TrialOutcome>()
+const sending = attempt()
+const isToSelf = computed(() => channel.value === 'wechat' || channel.value === 'wecom')
+watch(channels, all => (channel.value ??= all[0]), { immediate: true })
+watch(channel, () => ([outcome.value, sending.fault] = [undefined, '']))
+
+const send = () =>
+  sending.run(async () => {
+    outcome.value = undefined
+    const body = { channel: channel.value!, to: isToSelf.value ? null : to.value }
+    outcome.value = await api.post('/operations/trials', { body })
+  })
+</script>
+
+<template>
+  <form v-if="channels.length" class="card" :aria-label="t.trial" @submit.prevent="send">
+    <h2>{{ t.trial }}</h2>
+    <div class="fields">
+      <div class="field">
+        <label :for="`${id}channel`">{{ t.trialChannel }}</label>
+        <select :id="`${id}channel`" v-model="channel" class="input"><option v-for="each in channels" :key="each" :value="each">{{ t.channels[each] }}</option></select>
+      </div>
+      <div v-if="!isToSelf" class="field">
+        <label :for="id">{{ channel === 'email' ? t.trialAddress : t.trialPhone }}</label>
+        <input :id="id" v-model="to" class="input" autocomplete="off" required>
+      </div>
+      <button class="button" :disabled="sending.busy">{{ t.trialSend }}</button>
+    </div>
+    <p v-if="isToSelf || channel === 'sms'" class="soft">{{ isToSelf ? t.trialToSelf : t.trialCode }}</p>
+    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-else-if="outcome" role="status">{{ t.trialOutcomes[outcome.state] }} {{ t.vendors[outcome.reason] }} <code>{{ outcome.reason || outcome.receipt }}</code></p>
+  </form>
+</template>
+
+<style scoped>
+h2 {
+  font-size: var(--size-l);
+}
+.fields {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: end;
+  gap: var(--gap-3);
+}
+</style>
