@@ -15,14 +15,14 @@ import { readNames } from '../queue/names'
 import Rows, { type Row } from '../Rows.vue'
 import type { Procedure } from '../start/matter'
 import { date } from '../times'
-import Topic from './Topic.vue'
-import Vote from './Vote.vue'
 import { t } from './words'
 
 const Assembly = defineAsyncComponent(() => import('../assembly/Assembly.vue'))
 const Representatives = defineAsyncComponent(() => import('../assembly/Representatives.vue'))
 const Start = defineAsyncComponent(() => import('../start/Start.vue'))
 const Hearing = defineAsyncComponent(() => import('./Hearing.vue'))
+const Topic = defineAsyncComponent(() => import('./Topic.vue'))
+const Vote = defineAsyncComponent(() => import('./Vote.vue'))
 
 /** 议事: the topics, hearings and votes of a community, those first that wait for its committee. */
 const NEW = 'new'
