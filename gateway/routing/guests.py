@@ -33,6 +33,7 @@ _COUNTED = {
     "media.upload": (FILES, GuestFileLimit),
     "uploads.begin_upload": (FILES, GuestFileLimit),
     "cases.support_case": (SUPPORTS, GuestLimit),
+    "nearby.follow_case": (SUPPORTS, GuestLimit),
 }
 
 

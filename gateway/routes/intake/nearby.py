@@ -87,7 +87,7 @@ routes.command(
     f"{_MATTER}/following",
     commands.FollowCase,
     _NEIGHBOURS,
-    problems=("not_found", "key_reused", "foreign_grid", "illegal_transition"),
+    problems=("not_found", "key_reused", "foreign_grid", "illegal_transition", "guest_limit"),
 )
 routes.command(
     f"{_MATTER}/following/end", commands.UnfollowCase, _NEIGHBOURS, problems=("not_found", "key_reused")

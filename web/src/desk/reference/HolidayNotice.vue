@@ -43,12 +43,12 @@ const publish = () =>
 </script>
 
 <template>
-  <form class="stack notice" :aria-label="t.notice" @submit.prevent="previewText">
+  <div class="stack reading">
     <div class="field">
       <label for="notice">{{ t.notice }}</label>
-      <textarea id="notice" v-model="text" class="input" rows="3" :placeholder="t.noticeHow" required @input="read = undefined" />
+      <textarea id="notice" v-model="text" class="input" rows="3" :placeholder="t.noticeHow" @input="read = undefined" />
     </div>
-    <div><button class="button" :disabled="sending.busy">{{ t.readNotice }}</button></div>
+    <div><button type="button" class="button" :disabled="sending.busy || !text.trim()" @click="previewText">{{ t.readNotice }}</button></div>
     <div class="field">
       <label for="year-file">{{ t.yearFile }}</label>
       <input id="year-file" type="file" class="input" :disabled="sending.busy" aria-describedby="year-file-how" @change="previewFile">
@@ -64,11 +64,11 @@ const publish = () =>
       <div><button type="button" class="button main" :disabled="sending.busy" @click="publish">{{ t.publishNotice }}</button></div>
     </section>
     <p v-if="done" role="status">{{ done }}</p>
-  </form>
+  </div>
 </template>
 
 <style scoped>
-.notice {
+.reading {
   padding-bottom: var(--gap-6);
   border-bottom: 1px solid var(--line);
 }

@@ -57,8 +57,8 @@ const publish = () =>
       <p class="soft">{{ year.provisional ? t.provisional : t.published }} · {{ t.workingDays(year.working_days) }}</p>
     </header>
     <Touched kind="time" code="" />
-    <HolidayNotice @saved="emit('saved')" />
     <form @submit.prevent="publish">
+      <HolidayNotice @saved="emit('saved')" />
       <p class="soft">{{ t.daysHow }}</p>
       <ul class="legend soft"><li><i class="free" />{{ t.off }}</li><li><i class="worked" />{{ t.makeUp }}</li></ul>
       <div class="months">
