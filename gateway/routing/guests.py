@@ -19,6 +19,7 @@ from gateway.http.refusals import GuestFileLimit, GuestLimit
 from gateway.routing import window
 
 ALLOWED = window.ALLOWED | {
+    "announcements.announcements",
     "live.changes",
     "messages.list_messages",
     "messages.read_message",

@@ -13,10 +13,11 @@ from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_anyone
 from chassis.refusal import NotFound
 from contracts.registry.queries.rounds import GetServiceCard, ListServiceCards
+from contracts.registry.views.accounts import InCharge
 from contracts.registry.views.rounds import ServiceCard, ServiceCards
 from contracts.vocabulary import Name
 from services.registry.accounts import staff_reads
-from services.registry.accounts.grids import InCharge, in_charge
+from services.registry.accounts.grids import in_charge
 from services.registry.care.rounds.authority import require_carer
 from services.registry.care.rounds.queries import grids_in_care
 

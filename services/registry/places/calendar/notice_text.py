@@ -38,7 +38,8 @@ def days_of_notice(text: str) -> tuple[int, dict[date, bool]]:
     title = _YEAR.search(text)
     if title is None:
         raise UnreadableYearError("the notice", "notice_without_year")
-    year, days = int(title[1]), {}
+    year = int(title[1])
+    days: dict[date, bool] = {}
     for position, part in enumerate(_HOLIDAY.split(text)):
         clauses = list(_CLAUSE.finditer(part))
         if position and not clauses:

@@ -26,6 +26,7 @@ const preview = (file: Blob) =>
     read.value = { file, found: await send(file, true) }
   })
 
+const noonOf = (day: string) => new Date(`${day}T12:00`)
 const previewText = () => preview(new Blob([text.value]))
 
 function previewFile(event: Event) {
@@ -59,7 +60,7 @@ const publish = () =>
       <h3>{{ t.noticeChanges(read.found.year, read.found.changes?.length ?? 0) }}</h3>
       <p v-if="read.found.is_partial">{{ t.noticeIsPartial }}</p>
       <ul class="changes">
-        <li v-for="{ day, works } in read.found.changes" :key="day">{{ t.changedDay(new Date(`${day}T12:00`), works) }}</li>
+        <li v-for="{ day, works } in read.found.changes" :key="day">{{ t.changedDay(noonOf(day), works) }}</li>
       </ul>
       <div><button type="button" class="button main" :disabled="sending.busy" @click="publish">{{ t.publishNotice }}</button></div>
     </section>
