@@ -196,6 +196,7 @@ _LIFE_CYCLES: Mapping[str, tuple[_Words, _Words]] = {
             "draft": ("拟定", "Draft"),
             "edit": ("修改草案", "Edit the draft"),
             "notice": ("公告", "Announce"),
+            "correct_venue": ("更正地点", "Correct the venue"),
             "open_registration": ("开始报名", "Open registration"),
             "register": ("报名", "Register"),
             "withdraw": ("取消报名", "Withdraw the registration"),

@@ -24,6 +24,7 @@ _NAMED = {
     "edit_draft": "edit",
     "edit_hearing": "hearing.edit",
     "notice_hearing": "hearing.notice",
+    "correct_hearing_venue": "hearing.correct_venue",
     "lock_seats": "hearing.lock_seats",
     "write_minutes": "hearing.write_minutes",
     "record_opinion": "hearing.record_opinion",

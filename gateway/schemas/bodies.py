@@ -152,6 +152,7 @@ class PersonSearch(Strict):
     name = Text(load_only=True, validate=_length_validator(2, 64))
     phone = Text(load_only=True, validate=_length_validator(1, 32))
     id_number = Text(load_only=True, validate=_length_validator(1, 32))
+    address = Text(load_only=True, validate=_length_validator(1, 64))
 
 
 class HomeSearch(Strict):

@@ -1,6 +1,7 @@
 """The public pages of topics, hearings, assemblies and votes: their lists, details and outcomes."""
 
 from collections.abc import Callable, Mapping
+from fractions import Fraction
 from typing import Any
 from uuid import UUID
 
@@ -103,7 +104,11 @@ def assembly(words: Words, assembly_id: UUID) -> dict[str, Any]:
     """Show an assembly with its counts."""
     found = send_query(GetAssembly(assembly_id=assembly_id))
     doubts = {each.point_id: _subject_warning(words, each.doubted_subjects) for each in found.agenda}
-    return {"found": found, "doubts": doubts}
+    shares = {
+        each.point_id: results.percent(each.yes or 0, found.present or 0, needed=Fraction(1, 2))
+        for each in found.agenda
+    }
+    return {"found": found, "doubts": doubts, "shares": shares}
 
 
 @page("/votes/<uuid:vote_id>", "vote.html")

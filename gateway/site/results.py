@@ -95,6 +95,15 @@ def verdict_of_election(words: Words, vote: VoteView) -> str | None:
     return words("elected_are", names=elected) if elected else words("nobody_elected")
 
 
+def percent(part: int, whole: int, *, needed: Fraction) -> float:
+    """Return a share in percent, to one decimal; rounded down if it would seem to reach `needed`, or all."""
+    if not whole:
+        return 0.0
+    rounded = (2000 * part + whole) // (2 * whole)
+    misleads = any(Fraction(part, whole) < bar <= Fraction(rounded, 1000) for bar in (needed, Fraction(1)))
+    return (1000 * part // whole if misleads else rounded) / 10
+
+
 def _sentence(words: Words, judged: Judged, roll_kind: RollKind) -> str | None:
     """Return an inequality in words, or None if it compares no share of ballots or areas."""
     share = _SHARE.fullmatch(judged.inequality)
@@ -113,8 +122,7 @@ def _sentence(words: Words, judged: Judged, roll_kind: RollKind) -> str | None:
     return words(
         "share_took_part" if share["part"] in "pP" else "share_agreed",
         amount=amount,
-        # Rounded down, or 74.96% would be "75.0%, less than three quarters".
-        percent=f"{1000 * part // whole / 10:.1f}" if whole else "0.0",
+        percent=f"{percent(part, whole, needed=Fraction(above, below)):.1f}",
         verdict=words(
             bar if judged.holds else f"not_{bar}", share=words(needed) if needed else f"{above}/{below}"
         ),

@@ -37,7 +37,7 @@ done: { zh: "办好了", en: "Done" }
 vote_ends: { zh: "投票截止", en: "The vote ends" }
 vote_begins: { zh: "投票开始", en: "The vote begins" }
 hearing_at: { zh: "听证会", en: "Hearing" }
-assembly_at: { zh: "居民会议", en: "Assembly" }
+assembly_at: { zh: "会议", en: "Assembly" }
 
 by_month: { zh: "按月", en: "By month" }
 month: { zh: "月份", en: "Month" }
@@ -71,11 +71,14 @@ courtyard_corrected: { zh: "{at}更正：{reason}（展开看原文）", en: "Co
 
 topics: { zh: "议题", en: "Topics" }
 hearings: { zh: "听证会", en: "Hearings" }
-assemblies: { zh: "居民会议", en: "Assemblies" }
+assemblies: { zh: "居民会议和代表会议", en: "Assemblies" }
 votes: { zh: "投票", en: "Votes" }
 topic: { zh: "议题", en: "Topic" }
 hearing: { zh: "听证会", en: "Hearing" }
-assembly: { zh: "居民会议", en: "Assembly" }
+assembly: { zh: "会议", en: "Assembly" }
+of_residents: { zh: "居民会议", en: "Residents’ meeting" }
+of_representatives: { zh: "居民代表会议", en: "Representative assembly" }
+venue_before: { zh: "更正前：{earlier}", en: "Before the correction: {earlier}" }
 vote: { zh: "投票", en: "Vote" }
 work: { zh: "交办的事", en: "Work that was assigned" }
 supporters: { zh: "{count}人附议", en: "{count} in support" }
@@ -117,8 +120,9 @@ assembly_counted: { zh: "到会人数由工作人员清点后填写。", en: "St
 assembly_hands: { zh: "赞成{yes}人，占到会人数的{share}%，{reach}", en: "{yes} in favour, {share}% of those present, {reach}" }
 assembly_earlier: { zh: "更正前：到会{present}人，赞成{yes}人，反对{no}人，弃权{abstain}人。更正原因：{reason}", en: "Before the correction: {present} present, {yes} in favour, {no} against, {abstain} abstained. Reason: {reason}" }
 assembly_owner: { zh: "由{owner}负责，{day}前完成。", en: "{owner} is responsible, by {day}." }
-in_favour: { zh: "赞成", en: "Yes" }
-against: { zh: "反对", en: "No" }
+assembly_others: { zh: "反对{no}人，弃权{abstain}人", en: "{no} against, {abstain} abstained" }
+in_favour: { zh: "同意", en: "Yes" }
+against: { zh: "不同意", en: "No" }
 abstained: { zh: "弃权", en: "Abstained" }
 passed: { zh: "通过", en: "Passed" }
 rejected: { zh: "未通过", en: "Not passed" }

@@ -58,12 +58,17 @@ def _take(page: Page, step: str, **answers: str) -> None:
 
 def _announce(page: Page, folder: Path) -> str:
     form = page.get_by_role("form", name="发布听证公告")
-    form.get_by_label("地点").fill("社区活动室")
+    form.get_by_label("地点").fill("社区活动是")
     expect(form.get_by_role("region", name="日程")).to_contain_text(re.compile("报名截止.*不抽签.*开会"))
     check(page)
     assert_plain(page)
     form.get_by_role("button", name="发布听证公告").click()
     page.get_by_role("heading", name="正在报名").wait_for()
+    page.get_by_text("其他操作", exact=True).click()
+    page.get_by_role("button", name="更正地点").click()
+    page.get_by_label("地点", exact=True).fill("社区活动室")
+    page.get_by_label("地点", exact=True).press("Enter")
+    expect(page.locator("article header")).to_contain_text("社区活动室")
     assert "地点：社区活动室" in printed(page, "打印公告", folder / "hearing-notice.pdf")
     return "/hearings/" + page.url.partition("#hearing-")[2]
 
@@ -74,7 +79,7 @@ def _register(page: Page, neighbour: str) -> None:
     for count, (name, capacity) in enumerate(others, start=2):
         section.get_by_label("报名人姓名").fill(name)
         section.get_by_role("button", name="查找").click()
-        section.get_by_role("group", name="是哪一位").get_by_role("radio").first.check()
+        section.get_by_role("button", name=re.compile("(年生|档案中）)$")).first.click()
         section.get_by_label("身份").select_option(label=capacity)
         section.get_by_role("radio", name="赞成").check()
         assert_plain(page)
@@ -139,7 +144,7 @@ def _report(page: Page, folder: Path) -> None:
         line = page.get_by_role("listitem").filter(has_text=opinion)
         line.get_by_role("button", name="答复意见").click()
         line.get_by_text("采纳", exact=True).click()
-        line.get_by_label("原因").fill("写入办园方案。")
+        line.get_by_label("答复内容").fill("写入办园方案。")
         line.get_by_role("button", name="答复意见").click()
         line.get_by_role("button", name="更改答复").wait_for()
     _take(page, "公布报告", 报告=REPORT)

@@ -144,7 +144,7 @@ def voted(people: Estate, vote: str, households: int) -> list[Page]:
     """So many households choose yes, and cast their ballots in the same moment, four of them on phones."""
     pages = people.open(vote, min(households, INTERESTED))
     for page in pages:
-        choose(page, "赞成")
+        choose(page, "同意")
     press(pages, "投出")
     with ThreadPoolExecutor(households) as others:
         list(
@@ -171,7 +171,7 @@ def recounted(people: Estate, vote: str, *, receipt: str) -> None:
     page.get_by_text("还没有和公示栏、您的回执核对").click()
     page.fill("#receipt", receipt)
     page.get_by_role("button", name="再核对").click()
-    expect(page.get_by_role("listitem").filter(has_text="您的回执")).to_contain_text("计入了结果：赞成")
+    expect(page.get_by_role("listitem").filter(has_text="您的回执")).to_contain_text("计入了结果：同意")
 
 
 def objected(people: Estate, vote: str, page: Page) -> None:

@@ -47,7 +47,7 @@ def test_a_ballot_outlives_the_phone_that_dies_while_sending_it(
     sign_in_by_code(phone, people.district, number)
     page = phone.context.pages[0]
     page.get_by_role("link", name="去投票").first.click()
-    page.get_by_text("赞成", exact=True).click()
+    page.get_by_text("同意", exact=True).click()
     has_no_barriers(page)
     if os.environ.get("QIAOTOU_PICTURES"):
         page.screenshot(path=PICTURE)

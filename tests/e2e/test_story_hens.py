@@ -17,7 +17,7 @@ from tests.support import clock
 
 pytestmark = pytest.mark.slow
 
-GRID_NAME, BUILDING, WORK = "段南沟第二网格", "四矿小区11号楼", "请拆除楼前的鸡窝。"
+BUILDING, WORK = "四矿小区11号楼", "请拆除楼前的鸡窝。"
 
 
 @pytest.fixture
@@ -67,9 +67,10 @@ def test_the_hens_take_three_forms(
     page.reload()
     page.get_by_role("button", name="记录结果").click()
     page.get_by_role("button", name="添加一项").click()
-    pick(page, "网格", GRID_NAME)
-    pick(page, "类别", "0306")
     publish(page, 到场人数="14", 大家的意见="清晨鸡叫扰民。", 商定的办法="月底前把鸡送走。", 要办的事=WORK)
+    expect(page.get_by_role("alert")).to_contain_text("第1项交办事项：请选择类别")
+    pick(page, "类别", "养鸡")
+    publish(page)
     assert "月底前把鸡送走。" in printed(page, "打印结果", tmp_path / "result.pdf")
     assert_plain(page)
     assert len(forms) == 3

@@ -8,13 +8,13 @@ from typing import Any
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.e2e.committee import FOR_PROGRAMS, assert_plain, begin, pick, printed
+from tests.e2e.committee import FOR_PROGRAMS, assert_plain, begin, printed
 from tests.e2e.conftest import SitDown
 from tests.e2e.desk import check
 from tests.e2e.district import eventually
 from tests.e2e.hearings import REPORT, SPECIALIST, hear
 from tests.e2e.neighbours import heads_of, seeded, signed_in
-from tests.e2e.test_kindergarten import CLERK, COMMITTEE, GRID, PRESCHOOL, Neighbourhood, made
+from tests.e2e.test_kindergarten import CLERK, COMMITTEE, GRID, Neighbourhood
 from tests.support import clock
 
 pytestmark = pytest.mark.slow
@@ -55,9 +55,20 @@ def keep_register(page: Page, names: list[str]) -> None:
         members.first.get_by_role("button").click()
         expect(members).to_have_count(left)
     for name in names:
-        press(page, "查找", 按姓名添加=name)
+        press(page, "查找", 按姓名添加=f"{name} 号楼")
         register.get_by_role("button", name="年生").first.click()
         expect(members.last).to_contain_text(name)
+
+
+def follow_the_links(page: Page) -> None:
+    """From the assembly to its topic and on to the hearing; one character finds them in the list."""
+    page.get_by_role("link", name="查看议题").click()
+    course = page.get_by_role("region", name="议事经过")
+    expect(course).to_contain_text(f"{RESOLUTION} 由区教育局负责")
+    course.get_by_role("link", name="听证会").click()
+    page.get_by_role("region", name="下一步").get_by_role("heading", name="归档").wait_for()
+    page.get_by_label("查找标题").fill("鼋")
+    page.get_by_text("没有这样的标题。").wait_for()
 
 
 def sign_in_and_open(page: Page, names: list[str]) -> None:
@@ -76,6 +87,22 @@ def sign_in_and_open(page: Page, names: list[str]) -> None:
     page.get_by_text("有人迟到或离开").click()
     page.get_by_role("checkbox", name=names[4]).check()
     page.get_by_text("已到5人。").wait_for()
+
+
+def object_at(window: Page) -> None:
+    window.reload()
+    window.get_by_role("button", name=TITLE).first.click()
+    press(window, "登记异议", 哪里不对="赞成的是四人。")
+    window.get_by_text("异议已提交").wait_for()
+
+
+def hand_on(page: Page) -> None:
+    """Grid and category are filled in from the resolution and its responsible unit."""
+    press(page, "确认结果")
+    press(page, "交办")
+    page.get_by_text(re.compile("将派给：.*教育局")).wait_for()
+    press(page, "交办")
+    page.get_by_role("link", name=RESOLUTION).wait_for()
 
 
 def uphold_and_correct(page: Page) -> None:
@@ -109,7 +136,8 @@ def test_the_kindergarten_is_heard_and_decided_on_screen_and_reaches_the_bureau(
 ) -> None:
     page = sit_down(COMMITTEE, "/desk/decisions")
     begin(page, "在锅炉房旧址兴办幼儿园", "public_facility")
-    hearing = hear(people, page, tmp_path, window=sit_down(CLERK, "/desk/window"))
+    window = sit_down(CLERK, "/desk/window")
+    hearing = hear(people, page, tmp_path, window=window)
     expect(page.get_by_role("radio", name="居民会议或代表会议")).to_be_checked()
     page.get_by_role("button", name="下一步").click()
     page.get_by_label("第1项议程").fill("是否在锅炉房旧址兴办幼儿园？")
@@ -124,8 +152,10 @@ def test_the_kindergarten_is_heard_and_decided_on_screen_and_reaches_the_bureau(
     people.pass_days(12)
     sign_in_and_open(page, names)
     press(page, "登记举手表决")
-    hands = {"赞成人数": "1", "反对人数": "4", "弃权人数": "0"}
+    hands = {"赞成人数": "2", "反对人数": "4", "弃权人数": "0", "负责单位": "区教育局"}
     press(page, "登记举手表决", **hands, 决议内容=RESOLUTION, 办完日期=people.at(days=60)[:10])
+    page.get_by_text("超过了到会人数").wait_for()
+    press(page, "登记举手表决", 赞成人数="1")
     page.get_by_text("赞成1人，占到会人数的20%，未过半数，未通过。").wait_for()
     press(page, "保存会议记录", 发言和讨论情况=SAID)
     page.get_by_role("button", name="修改会议记录").wait_for()
@@ -137,24 +167,24 @@ def test_the_kindergarten_is_heard_and_decided_on_screen_and_reaches_the_bureau(
     press(page, "闭会并公示结果")
     page.get_by_text("此后可以确认结果").wait_for()
 
-    made(people.residents[0], f"{assembly}/objections", {"text": "赞成的是四人。"})
+    expect(page.get_by_role("button", name="确认结果")).to_be_disabled()
+    object_at(window)
     page.reload()
     uphold_and_correct(page)
     page.get_by_text("赞成4人，占到会人数的80%，超过半数，通过。").wait_for()
     check(page)
-    assert "超过半数，通过" in printed(page, "打印结果", tmp_path / "result.pdf")
+    result = printed(page, "打印结果", tmp_path / "result.pdf")
+    assert all(each in result for each in ("超过半数，通过", "居民委员会", "窗口"))
 
     people.pass_days(31)
-    press(page, "确认结果")
-    press(page, "交办")
-    pick(page, "网格", "段南沟第二网格")
-    pick(page, "类别", PRESCHOOL)
-    press(page, "交办")
-    page.get_by_role("link", name=RESOLUTION).wait_for()
+    page.reload()
+    hand_on(page)
     (work,) = eventually(
         lambda: people.committee.get(assembly).json()["work"], lambda found: found[0]["case_state"]
     )
     order = people.order_of(work["case_id"])
     assert (order["department"], order["state"]) == ("JYJ", "offered")
+    assert all(each in work["text"] for each in (TITLE, "是否在锅炉房旧址兴办幼儿园", RESOLUTION))
+    follow_the_links(page)
 
     read_the_public_pages(page, people.district.base, hearing, assembly, names)

@@ -176,7 +176,8 @@ class CorrectHands(AssemblyCommand):
 class ObjectToAssembly(AssemblyCommand):
     """提出异议: object to a result of your community while it is published.
 
-    Your text is published as it stands, without your name: do not name anybody in it.
+    Your text is published as it stands, without your name: do not name anybody in it. The committee and
+    the service centre record the objections that residents make in person.
     """
 
     method: ClassVar[str] = "object_to_assembly"

@@ -33,7 +33,8 @@ class NameCandidates(VoteCommand):
     """公布候选人: publish the candidates once the roll is frozen; there must be more candidates than seats.
 
     Their codes are the options of a ballot. For a run-off, send an empty list: the candidates are those
-    remaining from the election who are still on the roll.
+    remaining from the election who are still on the roll. In an election that `repeats` another, an empty
+    list keeps those who stood there and did not withdraw. No two names may read alike.
     """
 
     method: ClassVar[str] = "name_candidates"

@@ -85,6 +85,13 @@ class NoticeHearing(HearingCommand):
     ]
 
 
+class CorrectHearingVenue(HearingCommand):
+    """更正地点: correct the venue until the hearing opens. The earlier one stays public."""
+
+    method: ClassVar[str] = "correct_hearing_venue"
+    venue: Annotated[str, words(2, 200)]
+
+
 class AnnounceHearing(HearingCommand):
     """发布听证公告: draft and announce a hearing on an admitted topic at once.
 

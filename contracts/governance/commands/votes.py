@@ -92,7 +92,10 @@ class VoteContent(GovernanceCommand[VoteReceipt]):
         Annotated[
             tuple[Code, ...],
             limited(minItems=0, maxItems=200),
-            described("For a question only: the doorways, buildings, estates or grids of `place` that vote."),
+            described(
+                "For a question or an election of representatives: the doorways, buildings, estates or grids "
+                "of `place` that vote. A run-off has those of its election."
+            ),
         ]
         | UnsetType
     ) = UNSET

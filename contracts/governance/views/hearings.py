@@ -140,6 +140,7 @@ class HearingView(HearingSummary, frozen=True, kw_only=True):
 
     `signed_at_window` counts those whose signature staff recorded, and `absent_at_signing` those who had
     left. `automatic`: it was begun by `announce_hearing`. `without_draw`: all who registered were seated.
+    `earlier_venues` is what the notice said before its venue was corrected.
     """
 
     speech_minutes: int
@@ -150,6 +151,7 @@ class HearingView(HearingSummary, frozen=True, kw_only=True):
     signed_at_window: int = 0
     absent_at_signing: int = 0
     automatic: bool = False
+    earlier_venues: tuple[str, ...] = ()
     without_draw: bool = False
     speeches: tuple[SpeechView, ...]
     opinions: tuple[OpinionView, ...]

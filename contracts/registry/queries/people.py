@@ -6,6 +6,8 @@ Passwords and personal data are only sent by RPC, which is not persistent, and a
 from typing import Annotated, ClassVar
 from uuid import UUID
 
+from msgspec import UNSET, UnsetType
+
 from contracts.limits import Code, Cursor, PageSize, described, limited
 from contracts.registry.queries.base import RegistryQuery, RegistryWritingQuery
 from contracts.registry.views.people import (
@@ -73,13 +75,15 @@ class ListPersons(RegistryQuery[PersonPage]):
 class FindPersons(RegistryQuery[PersonPage]):
     """Search your community by name, phone or identity number; returns up to fifty persons, masked.
 
-    Part of a name is enough. Persons who have left or died are included.
+    Part of a name is enough. Persons who have left or died are included, unless `address` names a part of
+    the address where they must live now.
     """
 
     method: ClassVar[str] = "find_persons"
     name: Annotated[str, limited(minLength=2, maxLength=64)] | None = None
     phone: Annotated[str, limited(minLength=1, maxLength=32)] | None = None
     id_number: Annotated[str, limited(minLength=1, maxLength=32)] | None = None
+    address: Annotated[str, limited(minLength=1, maxLength=64)] | UnsetType = UNSET
 
 
 class RevealPerson(RegistryWritingQuery[PersonRevealed]):

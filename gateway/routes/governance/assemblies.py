@@ -10,8 +10,9 @@ from contracts.governance.commands import assemblies, representatives
 from contracts.governance.queries import GetAssembly, GetAssemblyRecord, GetRepresentatives, ListAssemblies
 from contracts.governance.views.assemblies import AssemblyReceipt
 from contracts.registry.queries.people import FindAdults, PreviewRoll
+from contracts.vocabulary import Role
 from gateway.app_services import principal, send_command, send_query
-from gateway.auth.access import COMMITTEE, PUBLIC, RESIDENT
+from gateway.auth.access import COMMITTEE, PUBLIC, only
 from gateway.http.headers import command_id, derived_id
 from gateway.http.responses import answer
 from gateway.routes.common import WORDS
@@ -200,7 +201,7 @@ routes.command(
 routes.command(
     f"{_ASSEMBLY}/objections",
     assemblies.ObjectToAssembly,
-    RESIDENT,
+    only(Role.RESIDENT, Role.COMMITTEE, Role.CLERK),
     makes="objection",
     problems=(*_STEP, *WORDS, "objection_period_over"),
     example={"text": "到会人数统计有误, 请复核。"},

@@ -81,6 +81,13 @@ routes.command(
     example={"title": "阳光小区兴办幼儿园听证会", "seats": 30, "speech_minutes": 3},
 )
 routes.command(
+    f"{HEARING}/venue",
+    hearings.CorrectHearingVenue,
+    COMMITTEE,
+    problems=(*STEP, *WORDS),
+    example={"venue": "社区活动室"},
+)
+routes.command(
     f"{HEARING}/notice",
     hearings.NoticeHearing,
     COMMITTEE,

@@ -139,6 +139,7 @@ def find_persons(body: dict[str, Any]) -> Response:
     """Find up to fifty persons of your community by name, phone or identity number. Results are masked.
 
     Send one of the three; a part of the name is enough. Persons who have left or died are included.
+    With `address`, such as `11号楼`, only those who live there now are found.
     """
     return answer(send_query(FindPersons(**body)))
 

@@ -121,7 +121,7 @@ def published_long_enough(facts: GuardInput) -> None:
     """The result has been published for as many days as the rule says. Raises: TooEarly."""
     until = facts.existing.certifiable_from
     if until is None or facts.now < until:
-        raise TooEarly
+        raise TooEarly(not_before=until.isoformat() if until else None)
 
 
 def while_published(facts: GuardInput) -> None:

@@ -22,6 +22,7 @@ from services.governance.assembly.repository import Assemblies, SignIns
 from services.governance.authority import Actor, actor, authorize
 from services.governance.decided_work.handlers import commission_all
 from services.governance.decided_work.work import Origin, Source
+from services.governance.hearing.handlers import refer_to_assembly
 from services.governance.live_notices import notify_pages
 from services.governance.record import Record, RecordEntry
 from services.governance.reference.reorganisations import has_representatives, refuse_if_ended
@@ -49,6 +50,8 @@ def convene_assembly(message: commands.ConveneAssembly, uow: UnitOfWork) -> Asse
         if point.topic_id is not None:
             topic = require_decidable(uow.store(Topics).get(point.topic_id), by.community)
             deciding.check_not_for_owners(point, topic.subject)
+            if topic.hearing_id is not None:
+                refer_to_assembly(topic.hearing_id, assembly.title, uow, by=by)
         else:
             deciding.check_not_for_owners(point, point.topic_subject)
             deciding.check_needs_no_hearing(point)

@@ -63,7 +63,8 @@ TABLE: tuple[Row, ...] = (
                for state in (State.OPEN, State.CLOSED)),
     command(State.OPEN, Step.CLOSE, State.CLOSED, _COMMITTEE, guard=(guards.every_point_counted,)),
     command(State.CLOSED, Step.PUBLISH, State.PUBLISHED, _COMMITTEE),
-    command(State.PUBLISHED, Step.OBJECT, State.PUBLISHED, _RESIDENT, guard=(guards.while_published,)),
+    command(State.PUBLISHED, Step.OBJECT, State.PUBLISHED, _RESIDENT | _STAFF,
+            guard=(guards.while_published,)),
     command(State.PUBLISHED, Step.ANSWER_OBJECTION, State.PUBLISHED, _COMMITTEE),
     # What was upheld is corrected and published anew; if no number can mend it, the assembly is cancelled.
     command(State.PUBLISHED, Step.CORRECT_HANDS, State.PUBLISHED, _COMMITTEE,

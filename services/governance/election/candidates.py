@@ -1,9 +1,11 @@
 """The candidates for a residents' committee. Pure. Articles are those of 居委会组织法 (2026)."""
 
 import re
+import unicodedata
 from collections.abc import Collection, Sequence
 from uuid import UUID
 
+from chassis.refusal import Invalid
 from contracts.governance.commands.elections import Candidate
 from contracts.governance.views.elections import NominatedBy, RunOff
 from services.governance.vote.errors import (
@@ -30,13 +32,16 @@ def slate(
 
     `running` holds the accounts of the election committee 居民选举委员会.
 
-    Raises: TooFewCandidates, CandidateTwice, CodeUnfit, NotEligible, RunsTheElection, TooFewNominators.
+    Raises: TooFewCandidates, CandidateTwice, CodeUnfit, NotEligible, RunsTheElection, TooFewNominators,
+    Invalid for names that a voter cannot tell apart.
     """
     if len(candidates) <= seats:
         raise TooFewCandidates(field="candidates", at_least=seats + 1)
     for names in ({each.code for each in candidates}, {each.account for each in candidates}):
         if len(names) < len(candidates):
             raise CandidateTwice(field="candidates")
+    if len({_as_read(each.name) for each in candidates}) < len(candidates):
+        raise Invalid("two candidates have the same name; add what tells them apart", field="candidates")
     for each in candidates:
         _check_candidate(each, electors=electors, running=running)
     return tuple(sorted(candidates, key=lambda each: each.code))
@@ -53,6 +58,10 @@ def run_off_slate(
     if not standing:
         raise TooFewCandidates(field="candidates", at_least=1)
     return tuple(sorted(standing, key=lambda each: each.code))
+
+
+def _as_read(name: str) -> str:
+    return "".join(unicodedata.normalize("NFKC", name).casefold().split())
 
 
 def _check_candidate(candidate: Candidate, *, electors: Collection[UUID], running: Collection[UUID]) -> None:

@@ -31,13 +31,14 @@ def name_candidates(command: NameCandidates, uow: UnitOfWork) -> VoteReceipt:
     Raises: UnknownVote, and the refusals of `naming.name_candidates`.
     """
     vote = load_for_command(command, uow)
+    earlier = vote.run_off_of or vote.repeats
     named = naming.name_candidates(
         vote,
         command,
         uow.principal,
         electors=_accounts_on_roll(vote, uow),
         holders={each.holder for each in uow.store(MandateStore).get(vote.id) or ()},
-        election=None if vote.run_off_of is None else load(vote.run_off_of, uow),
+        election=None if earlier is None else load(earlier, uow),
         now=uow.now,
     )
     return save(named, uow)

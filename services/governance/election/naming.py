@@ -33,9 +33,9 @@ def name_candidates(
 ) -> StepOutcome:
     """公布候选人: publish the candidates.
 
-    A run-off takes its candidates from the original `election`. `electors` holds the accounts on the roll,
-    and `holders` the accounts that hold a mandate. Neither a mandate holder nor the caller, who runs the
-    election, can be a candidate.
+    A run-off takes its candidates from the original `election`, and so does a repetition that names none.
+    `electors` holds the accounts on the roll, and `holders` the accounts that hold a mandate. Neither a
+    mandate holder nor the caller, who runs the election, can be a candidate.
 
     Raises: Forbidden, IllegalTransition, NoElection, NamedAlready, NoRunOff, HoldsMandate, TextTooShort,
     TextTooLong, and the refusals of `slate`.
@@ -46,6 +46,8 @@ def name_candidates(
     else:
         running = {*command.running, account_of(principal)}
         fit = [_with_checked_name(each) for each in command.candidates]
+        if not fit and election is not None:
+            fit = [each for each in election.candidates if each.code not in election.withdrawn]
         candidates = slate(fit, seats=vote.seats, electors=electors, running=running)
     for each in candidates:
         if each.account in holders:

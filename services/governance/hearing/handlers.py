@@ -86,6 +86,16 @@ def notice_hearing(message: commands.NoticeHearing, uow: UnitOfWork) -> HearingR
     return save(noticed.hearing, uow, step=Step.NOTICE, by=by)
 
 
+def correct_venue(message: commands.CorrectHearingVenue, uow: UnitOfWork) -> HearingReceipt:
+    """更正地点: correct the venue.
+
+    Raises: Forbidden, UnknownHearing, IllegalTransition, Invalid, TextTooShort, TextTooLong.
+    """
+    hearing, by = load_for_step(message.hearing_id, Step.CORRECT_VENUE, uow)
+    corrected = stages.correct_venue(hearing, message.venue, guard_input(hearing, by, uow))
+    return save(corrected, uow, step=Step.CORRECT_VENUE, by=by)
+
+
 def lock_seats(message: commands.LockSeats, uow: UnitOfWork) -> HearingReceipt:
     """确定代表: draw the panel.
 
@@ -157,6 +167,15 @@ def dispatch_hearing(message: commands.DispatchHearing, uow: UnitOfWork) -> Hear
     source = Source(Origin.HEARING, hearing.id, hearing.community, by.account_id, uow.now)
     commission_all(message.actions, source, uow)
     return save(dispatched, uow, step=Step.DISPATCH, by=by)
+
+
+def refer_to_assembly(hearing_id: UUID, title: str, uow: UnitOfWork, *, by: Actor) -> None:
+    """提交居民会议: record the outcome of an automatic hearing whose topic has come on an agenda."""
+    hearing = uow.store(Hearings).get(hearing_id)
+    if hearing is not None and hearing.automatic and hearing.state is HearingState.REPORT_PUBLISHED:
+        facts = guard_input(hearing, by, uow)
+        referred = stages.take_plain_step(hearing, commands.PlainStep.TO_ASSEMBLY, title, facts)
+        save(referred, uow, step=Step.TO_ASSEMBLY, by=by)
 
 
 def record_follow_up(message: commands.RecordFollowUp, uow: UnitOfWork) -> HearingReceipt:
@@ -242,6 +261,7 @@ COMMANDS: tuple[CommandRoute, ...] = (
     command(commands.AnnounceHearing, announce_hearing, loads=((Topics, attrgetter("topic_id")), HEARING)),
     command(commands.EditHearing, edit_hearing, loads=(HEARING,)),
     command(commands.NoticeHearing, notice_hearing, loads=(HEARING,)),
+    command(commands.CorrectHearingVenue, correct_venue, loads=(HEARING,)),
     command(commands.LockSeats, lock_seats, loads=(HEARING,)),
     command(commands.MoveHearing, move_hearing, loads=(HEARING,)),
     command(commands.WriteMinutes, write_minutes, loads=(HEARING,)),

@@ -126,6 +126,7 @@ class Hearing(msgspec.Struct, frozen=True, kw_only=True):
     evidence: tuple[Evidence, ...] = ()
     notes: tuple[Note, ...] = ()
     automatic: bool = False
+    earlier_venues: tuple[str, ...] = ()
     version: int = 1
 
     @property

@@ -22,6 +22,7 @@ class Step(StrEnum):
     DRAFT = "draft"  # 拟定
     EDIT = "edit"  # 修改草案
     NOTICE = "notice"  # 公告
+    CORRECT_VENUE = "correct_venue"  # 更正地点
     OPEN_REGISTRATION = "open_registration"  # 开始报名
     REGISTER = "register"  # 报名
     WITHDRAW = "withdraw"  # 取消报名
@@ -85,6 +86,8 @@ TABLE: tuple[Row, ...] = (
     # It had no draft to correct, and reaches the check-in only on its day.
     *list[Row](command(state, Step.ADJOURN, State.ADJOURNED, _COMMITTEE, when=guards.is_automatic)
                for state in (State.REGISTRATION, State.SEATS_LOCKED)),
+    *list[Row](command(state, Step.CORRECT_VENUE, state, _COMMITTEE)
+               for state in (State.NOTICED, State.REGISTRATION, State.SEATS_LOCKED, State.CHECK_IN)),
     # The hearing 会中
     command(State.CHECK_IN, Step.OPEN, State.OPEN, _COMMITTEE,
             guard=(guards.not_before_its_time, guards.quorum)),

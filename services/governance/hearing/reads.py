@@ -45,6 +45,7 @@ _ALIKE = (
     "reason",
     "led_to",
     "automatic",
+    "earlier_venues",
 )
 _LINE = """
 SELECT h.id AS hearing_id, h.topic_id, h.community, h.title, h.state, h.sitting, h.seats, h.noticed_at,

@@ -96,6 +96,19 @@ def notice(hearing: Hearing, command: NoticeHearing, facts: GuardInput) -> Stage
     return StageOutcome(noticed, tuple(free))
 
 
+def correct_venue(hearing: Hearing, venue: str, facts: GuardInput) -> Hearing:
+    """更正地点: correct the venue, and keep what the notice said before.
+
+    Raises: IllegalTransition, Invalid, TextTooShort, TextTooLong.
+    """
+    row = transition(hearing.state, Step.CORRECT_VENUE, facts)
+    corrected = fit_text(venue, "venue", SHORTEST_TITLE, LONGEST_TITLE)
+    if corrected == hearing.venue:
+        raise Invalid("the notice names this venue already", field="venue")
+    earlier = (*hearing.earlier_venues, hearing.venue)[-MOST_CORRECTIONS:]
+    return apply_row(hearing, row, venue=corrected, earlier_venues=earlier)
+
+
 def seat_everybody(hearing: Hearing, facts: GuardInput) -> StageOutcome:
     """确定代表: seat all who registered, in the order in which they did; there are seats enough.
 

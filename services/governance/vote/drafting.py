@@ -112,15 +112,16 @@ def _check_draft(
 def _draft_fields(command: commands.VoteContent, before: RelatedVotes) -> dict[str, Any]:
     """Validate and return the fields of a draft.
 
-    Only a question can be put to some places; all else has the roll that the law gives it. Raises: Invalid,
-    UnknownSubject, TextTooShort, TextTooLong.
+    A question can be put to some places, and a residents' group 居民小组 elects its own representatives;
+    all else has the roll that the law gives it. Raises: Invalid, UnknownSubject, TextTooShort, TextTooLong.
     """
     left = required_run_off(before.election)
-    if command.places and command.subject is not Subject.QUESTION:
+    is_of_group = _office_of(command, before) is Office.REPRESENTATIVES
+    if command.places and command.subject is not Subject.QUESTION and not is_of_group:
         raise Invalid(field="places", reason="not_one_of_these")
     return {
         "place": command.place,
-        "places": tuple(sorted(set(command.places or ()))),
+        "places": before.election.places if before.election else tuple(sorted(set(command.places or ()))),
         "automatic": bool(command.automatic),
         "subject": command.subject,
         "roll_kind": command.roll_kind,
@@ -174,6 +175,7 @@ def _run_off_mismatch(command: commands.VoteContent, election: Vote | None) -> s
     same = {
         "run_off_of": command.subject is Subject.RUN_OFF,
         "place": command.place == election.place,
+        "places": not command.places or set(command.places) == set(election.places),
         "roll_kind": command.roll_kind is election.roll_kind,
     }
     return next((name for name, holds in same.items() if not holds), None)

@@ -33,6 +33,7 @@ CALLED: dict[str, Any] = {
         ("clerk", "attendance", "record_attendance", {"present": 187}),
         ("committee", "steps", "move_assembly", {"step": "open"}),
         ("committee", f"agenda/{ONE}/hands", "count_hands", HANDS),
+        ("clerk", "objections", "object_to_assembly", {"text": "到会人数有误"}),
         ("resident", "objections", "object_to_assembly", {"text": "到会人数有误"}),
         ("committee", f"objections/{ONE}/answer", "answer_assembly_objection", {"answer": "已核对"}),
         ("committee", f"agenda/{ONE}/dispatch", "dispatch_point", {"actions": [ACTION]}),

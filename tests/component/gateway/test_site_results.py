@@ -32,7 +32,7 @@ def shown(cell, language="zh", **changes):
 @pytest.mark.parametrize(
     ("language", "said"),
     [
-        ("zh", "参加投票11人，占全部的91.6%，达到三分之二。"),
+        ("zh", "参加投票11人，占全部的91.7%，达到三分之二。"),
         ("zh", "同意的面积660.00平方米，占参加投票的75.0%，达到四分之三。"),
         ("zh", "同意8人，占参加投票的72.7%，未达四分之三。"),
         ("en", "In favour: 8 of the voters, 72.7% of those who took part, less than three quarters."),
@@ -49,7 +49,9 @@ def test_a_lift_that_fails_says_which_share_was_missed(cell, language, said):
     ("counts", "said"),
     [
         (Counts(n=30, p=16, y=8), "同意8户，占参加投票的50.0%，未超过半数。"),
-        (Counts(n=30, p=16, y=9), "同意9户，占参加投票的56.2%，超过半数。"),
+        (Counts(n=30, p=16, y=9), "同意9户，占参加投票的56.3%，超过半数。"),
+        (Counts(n=3, p=3, y=2), "同意2户，占参加投票的66.7%，超过半数。"),
+        (Counts(n=3000, p=2501, y=1250), "同意1,250户，占参加投票的49.9%，未超过半数。"),
         (Counts(n=30, p=0, y=0), "参加投票0户，占全部的0.0%，未超过半数。"),
     ],
 )
@@ -103,7 +105,7 @@ def test_a_corrected_result_says_what_it_replaced(cell):
         outcome=decide(RULE["CN-2026.residents"], Counts(n=30, p=16, y=8)),
     )
     text = shown(cell, corrections=(VoteCorrection(reason="一张纸质选票录错", count=count),))
-    assert "一张纸质选票录错 更正前：赞成8票，反对8票，弃权0票；未通过。" in text
+    assert "一张纸质选票录错 更正前：同意8票，不同意8票，弃权0票；未通过。" in text
 
 
 def test_the_count_of_a_void_vote_is_said_to_have_no_effect(cell):

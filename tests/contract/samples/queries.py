@@ -213,7 +213,9 @@ QUERIES = (
     registry.RevealPerson(
         person_id=WORKER, fields=(Revealable.PHONE,), reason="电话回访, 核实漏水情况", confidential=True
     ),
-    registry.FindPersons(name="王小花", phone="12000000000", id_number="990303197001010011"),
+    registry.FindPersons(
+        name="王小花", phone="12000000000", id_number="990303197001010011", address="11号楼"
+    ),
     homes.FindHomes(address="1号楼101"),
     homes.ListHomes(place="c02-g01-s01"),
     registry.ListReveals(person_id=WORKER),

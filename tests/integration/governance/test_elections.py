@@ -306,3 +306,25 @@ def test_representatives_may_have_more_than_nine_seats_and_their_run_off_is_thei
     assert (found.office, len(found.elected.elected)) == (Office.REPRESENTATIVES, 10)
     ask(database, drafting(**AGAIN))
     assert seen(database, RUN_OFF).office is Office.REPRESENTATIVES
+
+
+def test_an_election_that_is_held_again_can_keep_its_candidates(database: Database) -> None:
+    assert hold(database, *[("c0",)] * 6) == "failed_quorum"
+    again = an_id("again")
+    freeze(database, vote_id=again, repeats=VOTE)
+    name(database, vote=again)
+    assert seen(database, again).candidates == seen(database).candidates != ()
+
+
+def test_a_group_of_doorways_elects_representatives_and_holds_their_run_off(database: Database) -> None:
+    group = ("c01-g01-s01-d1", "c01-g01-s01-d2")
+    assert ask(database, drafting(**ELECTION, places=group))[0]["code"] == "invalid"
+    freeze(database, office=Office.REPRESENTATIVES, places=group)
+    name(database, 0, 1, 2)
+    open_vote(database)
+    cast_all(database, *[("c0",)] * 8, ("c1",), ("c2",))
+    count(database)
+    assert make_final(database) == "certified"
+    assert ask(database, drafting(**AGAIN, places=group[:1]))[0].get("state") is None
+    ask(database, drafting(**AGAIN))
+    assert seen(database).places == seen(database, RUN_OFF).places == group

@@ -42,13 +42,16 @@ ROUTES: dict[type[Any], str] = {
     topics.AdmitTopic: f"{_TOPIC}/admission",
     topics.DeclineTopic: f"{_TOPIC}/decline",
     hearings.DraftHearing: "/hearings",
+    hearings.AnnounceHearing: "/hearings/announcements",
     hearings.EditHearing: f"{_HEARING}/draft",
+    hearings.CorrectHearingVenue: f"{_HEARING}/venue",
     hearings.NoticeHearing: f"{_HEARING}/notice",
     hearings.MoveHearing: f"{_HEARING}/steps",
     hearings.RegisterForHearing: f"{_HEARING}/registrations",
     hearings.WithdrawRegistration: f"{_HEARING}/registrations/<uuid:registration_id>/withdrawal",
     hearings.LockSeats: f"{_HEARING}/seats",
     hearings.CheckIn: f"{_HEARING}/check-ins",
+    hearings.UndoCheckIn: f"{_HEARING}/check-ins/withdrawal",
     hearings.AskFloor: f"{_HEARING}/floor/requests",
     hearings.GiveFloor: f"{_HEARING}/floor",
     hearings.SubmitEvidence: f"{_HEARING}/evidence",
@@ -162,14 +165,16 @@ def test_every_command_has_its_route_and_every_route_its_command() -> None:
     routes = {path for method, path in POLICY if method == "POST" and path.startswith(rooms)}
     # Who may move money is tried with the ledger.
     of_money = {f"/api/v1/tasks/<uuid:task_id>/{each}" for each in ("arrivals", "returns", "pause")}
-    assert {f"/api/v1{path}" for path in ROUTES.values()} == routes - of_money
+    # Reports on a task need one, and are tried in test_news.py.
+    of_tasks = {f"/api/v1/tasks/<uuid:task_id>/{each}" for each in ("completion", "reopening")}
+    assert {f"/api/v1{path}" for path in ROUTES.values()} == routes - of_money - of_tasks
     decided = {
         each
         for each in COMMANDS.routes
         if not each.__module__.endswith((".conference", ".courtyard", ".funds", ".representatives"))
     }
     # Operators ask every service for what it has parked.
-    assert set(ROUTES) == decided - {ReplayParked}
+    assert set(ROUTES) == decided - {ReplayParked, tasks.ReportTaskDone, tasks.ReopenTask}
 
 
 @pytest.mark.parametrize("command", ROUTES, ids=lambda each: each.__name__)

@@ -54,3 +54,14 @@ def test_only_those_who_keep_the_persons_of_a_community_find_them(estate: Databa
 @pytest.mark.parametrize("known", [{}, {"name": NAME, "phone": PHONE}, {"name": "王"}])
 def test_one_thing_must_be_known(estate: Database, known: dict[str, str]) -> None:
     assert refused(lambda: found(estate, **known)) == "invalid"
+
+
+def test_an_address_reaches_a_namesake_beyond_those_that_one_answer_holds(
+    estate: Database, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("services.registry.residents.people.search.MOST", 1)
+    flower(estate)
+    (other,) = do(estate, registering(HOME.replace("h101", "h102"), name=NAME))
+    assert found(estate, name=NAME, address="1号楼102") == [other["person_id"]]
+    assert found(estate, name=NAME, address="1号楼101") not in ([], [other["person_id"]])
+    assert found(estate, name=NAME, address="11号楼") == []

@@ -97,7 +97,7 @@ def test_the_message_that_a_result_is_published_leads_to_its_recount(page: Page,
 def test_a_voter_finds_their_receipt_and_what_it_counts_for(page: Page) -> None:
     content = a_secret_bundle()
     receipt = Bundle(content).receipts[0].hex()
-    chosen = {"yes": "赞成", "no": "反对", "abstain": "弃权"}[content["ballots"][0]["choice"][0]]
+    chosen = {"yes": "同意", "no": "不同意", "abstain": "弃权"}[content["ballots"][0]["choice"][0]]
     choose(page, content)
     page.get_by_text("还没有和公示栏、您的回执核对").click()
     page.fill("#receipt", receipt)

@@ -3,6 +3,7 @@ from uuid import UUID, uuid5
 import msgspec
 import pytest
 
+from chassis.refusal import Invalid
 from contracts.governance.commands.elections import Candidate
 from contracts.governance.views.elections import NominatedBy, RunOff
 from contracts.governance.views.rules import Counts, Subject
@@ -192,3 +193,11 @@ def test_the_scan_of_a_mandate_is_named_by_its_hash(sha256: str) -> None:
 def test_no_other_decision_knows_mandates(rule: str) -> None:
     with pytest.raises(errors.NoMandates):
         mandated(9, 20, rule=rule)
+
+
+@pytest.mark.parametrize("other", ["高小红（1962年生）", "高小红 (1962年生)"])
+def test_candidates_whom_a_voter_cannot_tell_apart_are_refused(other: str) -> None:
+    one = a_candidate(0, name="高小红（1962年生）")
+    with pytest.raises(Invalid, match="same name"):
+        standing(one, a_candidate(1, name=other))
+    assert standing(one, a_candidate(1, name="高小红（11号楼）"))

@@ -287,3 +287,12 @@ def test_what_is_written_is_neither_empty_nor_endless(write: Callable[[str], obj
         with pytest.raises(refusal):
             write(text)
     write("写得正好")
+
+
+def test_a_mistyped_venue_is_corrected_without_another_sitting_and_the_earlier_one_is_kept() -> None:
+    before = a_hearing(State.REGISTRATION)
+    after = stages.correct_venue(before, "二楼会议室", facts(before))
+    assert (after.venue, after.earlier_venues) == ("二楼会议室", (before.venue,))
+    assert (after.state, after.sitting, after.held_at) == (before.state, before.sitting, before.held_at)
+    with pytest.raises(Invalid):
+        stages.correct_venue(after, "二楼会议室", facts(after))

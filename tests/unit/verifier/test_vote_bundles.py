@@ -278,7 +278,7 @@ def test_the_command_prints_one_line_a_check_in_both_languages(tmp_path: Path) -
 
 def test_chinese_lines_name_answers_in_chinese_and_leave_candidates_alone(tmp_path: Path) -> None:
     ran = CliRunner().invoke(main, ["vote", written(tmp_path, a_secret_bundle()), "--lang", "zh"])
-    assert "✓ 计票：赞成 6，反对 2，弃权 1，废票 1" in ran.output.splitlines()
+    assert "✓ 计票：同意 6，不同意 2，弃权 1，废票 1" in ran.output.splitlines()
     assert say("zh", "included", receipt="ab", choice="li-no") == "回执 ab 已计入：li-no"
 
 

@@ -155,7 +155,7 @@ const print = () => window.print()
         <h2>{{ isLong ? titleOf(text) : text }}</h2>
       </header>
       <aside :aria-label="t.mayNow">
-        <Due v-if="span" :span="span" :provisional="!!about.provisional" :category="category" />
+        <Due v-if="span" :span="span" :provisional="!!about.provisional" :is-decided="!!view?.decision?.due_on" :category="category" />
         <div class="now unprinted">
           <Parts v-if="atHand" :order="atHand" :names="names" />
           <CallReporter v-if="order" :order="order" />

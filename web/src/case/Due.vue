@@ -8,7 +8,12 @@ import type { Span } from './course'
 import { t } from './words'
 
 /** How much time is left, until when, and why. */
-const props = defineProps<{ span: Span; provisional: boolean; category: CategoryView | undefined }>()
+const props = defineProps<{
+  span: Span
+  provisional: boolean
+  isDecided: boolean
+  category: CategoryView | undefined
+}>()
 
 const LEAST_SHOWN = 0.02
 const left = computed(() => props.span.due - now())
@@ -18,6 +23,7 @@ const gone = computed(() =>
 )
 const due = computed(() => new Date(props.span.due).toISOString())
 const why = computed(() => {
+  if (props.isDecided && props.span.reason === 'initial') return t.asDecided
   const [, number, unit] = /^(\d+)(\w+)$/.exec(props.category?.limit ?? '') ?? []
   const isOwn = props.span.reason === 'initial' && number && unit
   return isOwn ? t.limit(nameOf(props.category), t.within(number, unit)) : t.because[props.span.reason]

@@ -10,6 +10,7 @@ const zh = {
   late: '已超期',
   due: (date: string, weekday: string, clock: string): string => `${date}${weekday} ${clock} 到期`,
   provisional: '期限暂定：新一年的放假安排尚未公布，元旦调休也可能涉及12月底',
+  asDecided: '按议定的日期。',
   because: {
     reported: '上报后4个工作小时内分类。',
     awaiting_reporter: '请上报人在2个工作日内补充。',
@@ -277,6 +278,7 @@ const en: typeof zh = {
   late: 'Overdue',
   due: (date, weekday, clock) => `Due ${weekday} ${date}, ${clock}`,
   provisional: "Provisional: the new year's holidays are not published yet, and can affect the end of December too",
+  asDecided: 'The date that was decided.',
   because: {
     reported: 'To be classified within 4 working hours of the report.',
     awaiting_reporter: 'The reporter has 2 working days to answer.',

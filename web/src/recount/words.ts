@@ -1,7 +1,7 @@
 import { bilingual } from '../words/words'
 import type { CheckName } from './checks/check'
 
-const ANSWERS_ZH: Record<string, string> = { yes: '赞成', no: '反对', abstain: '弃权', invalid: '废票', all: '合计' }
+const ANSWERS_ZH: Record<string, string> = { yes: '同意', no: '不同意', abstain: '弃权', invalid: '废票', all: '合计' }
 const ANSWERS_EN: Record<string, string> = {
   yes: 'Yes',
   no: 'No',

@@ -1,5 +1,6 @@
 /** A vote's count in words. The public site says the same in `gateway/site/results.py`. */
 import type { PreliminaryResult, VoteView } from '../api/types'
+import { percentOf } from './percent'
 import { t } from './words'
 
 export type Count = PreliminaryResult
@@ -38,8 +39,7 @@ export function sentences({ roll_kind }: Vote, { outcome }: Count): string[] {
       of === '_area'
         ? t.area((part / 100).toFixed(2))
         : t[roll_kind === 'households' ? 'households' : 'people'](String(part))
-    // Rounded down, or 74.96% would be "75.0%, less than three quarters".
-    const percent = (whole ? Math.floor((1000 * part) / whole) / 10 : 0).toFixed(1)
+    const percent = percentOf(part, whole, Number(above || 1) / Number(below || 1)).toFixed(1)
     const fraction = `${above || 1}/${below || 1}`
     const bar = t[sign === '>' ? 'above' : 'atLeast'](holds, t.shares[fraction] ?? fraction)
     return t[letter.toLowerCase() === 'p' ? 'tookPart' : 'agreed'](amount, percent, bar)

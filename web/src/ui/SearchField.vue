@@ -3,7 +3,11 @@ import { onScopeDispose, ref, watch } from 'vue'
 import { ListCasesQueryLimits } from '../api/lengths'
 
 /** A field for words to search for; the model is empty while it is no search. */
-defineProps<{ label: string }>()
+const props = defineProps<{
+  label: string
+  /** The page searches by itself, so one character is enough. */
+  isLocal?: boolean
+}>()
 const wanted = defineModel<string>({ required: true })
 
 const PAUSE_MS = 100
@@ -16,7 +20,7 @@ let changedAt = -Infinity
 // An input method hands over a whole word, which is searched for at once. Letters in quick succession wait for a pause.
 watch(typed, text => {
   clearTimeout(timer)
-  const search = () => (wanted.value = SEARCH.test(text) ? text.trim() : '')
+  const search = () => (wanted.value = props.isLocal || SEARCH.test(text) ? text.trim() : '')
   if (performance.now() - changedAt > PAUSE_MS) search()
   else timer = setTimeout(search, PAUSE_MS)
   changedAt = performance.now()

@@ -139,7 +139,7 @@ TEXTS: dict[str, tuple[str, str]] = {
 }
 
 # What Chinese lines call the values of a bundle, by the placeholder that holds them.
-_ANSWERS = {"yes": "赞成", "no": "反对", "abstain": "弃权", "invalid": "废票", "all": "全部选票"}
+_ANSWERS = {"yes": "同意", "no": "不同意", "abstain": "弃权", "invalid": "废票", "all": "全部选票"}
 WORDS: dict[str, dict[str, str]] = {
     "mode": {"open": "记名投票", "secret": "无记名投票"},
     "kind": {"adults": "成年居民", "households": "户", "owners": "业主"},

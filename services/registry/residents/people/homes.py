@@ -51,6 +51,13 @@ def list_homes(database: Database, principal: Principal, query: ListHomes) -> Ho
     return _load_homes(database, query.place, "", limit=MOST_WITHIN)
 
 
+def households_at(database: Database, community: str, address: str) -> set[str]:
+    """Return the codes of all homes of a community that match an address. Raises: Invalid."""
+    given = {"place": community, "like": pattern_of(address), "limit": None}
+    with database.reading() as connection:
+        return set(connection.scalars(_HOMES, given))
+
+
 def pattern_of(address: str) -> str:
     """Return a regular expression for an address: its words and its whole numbers, in this order.
 

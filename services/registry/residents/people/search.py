@@ -14,6 +14,7 @@ from contracts.registry.views.people import PersonPage
 from services.registry.residents.people import reads
 from services.registry.residents.people.authority import managed_community
 from services.registry.residents.people.documents import number_of
+from services.registry.residents.people.homes import households_at
 from services.registry.residents.people.queries import view_of
 from services.registry.residents.people.sealed import decrypt_column
 from services.registry.residents.people.settings import person_settings
@@ -31,14 +32,22 @@ def find_persons(database: Database, principal: Principal, query: FindPersons) -
     if len(given) != 1:
         raise Invalid("a name, a phone or an identity number", field="name")
     ((column, text),) = given.items()
+    homes = households_at(database, community, query.address) if query.address else None
     with database.reading() as connection:
         found = (
             _find_by_name(connection, community, text)
             if column == "name"
             else _find_by_number(connection, column, text)
         )
+        if homes is not None:
+            found = (each for each in found if _household_of(connection, each) in homes)
         rows = [reads.person(connection, each) for each in _filter_by_community(connection, found, community)]
     return PersonPage(items=tuple(view_of(row) for row in rows if row is not None), next_cursor=None)
+
+
+def _household_of(connection: Connection, person_id: UUID) -> str | None:
+    row = reads.person(connection, person_id)
+    return None if row is None else view_of(row).household
 
 
 def _find_by_number(connection: Connection, column: str, text: str) -> Iterable[UUID]:

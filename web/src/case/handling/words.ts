@@ -22,7 +22,7 @@ const zh = {
     conference: '联席会议决议交办。',
     hearing: '居民听证会交办。',
     small_hearing: '楼院听证商定交办。',
-    assembly: '居民会议决议交办。',
+    assembly: '会议表决通过后交办。',
     vote: '居民表决通过后交办。',
   } as Record<string, string>,
   by: (day: string): string => `议定${dayIn('zh-CN', day)}前办完。`,

@@ -4,6 +4,7 @@ import { read } from '../../api/answers'
 import { attempt, explain } from '../../api/attempt'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
+import { now } from '../../api/time'
 import { uuid } from '../../outbox/ids'
 import { may } from '../../shell/session'
 import Listing from '../../ui/Listing.vue'
@@ -20,6 +21,7 @@ import Prints from './Prints.vue'
 import { entitled, quorum } from './quorum'
 import { attendance, origin } from './sentences'
 import SignIn from './SignIn.vue'
+import TakeObjection from './TakeObjection.vue'
 import { t } from './words'
 
 /** One assembly, from its notice to the work that it has led to. */
@@ -58,6 +60,7 @@ const upheld = computed(() => {
   const corrected = assembly.value?.agenda.flatMap(({ earlier = [] }) => earlier.map(each => each.objection_id))
   return assembly.value?.objections.find(each => each.upheld && !corrected?.includes(each.objection_id))?.objection_id
 })
+const isOnDisplay = computed(() => now() < Date.parse(assembly.value!.certifiable_from ?? ''))
 const isCounted = computed(() => assembly.value?.agenda.every(({ passed }) => passed !== null))
 const others = computed(() => {
   const steps: Record<string, string[]> = {
@@ -128,7 +131,11 @@ const publish = () =>
       </section>
       <section v-else-if="assembly.state === 'published'" class="next">
         <p>{{ upheld ? t.correctFirst : t.publishedUntil(moment(assembly.certifiable_from!)) }}</p>
-        <button v-if="!upheld" type="button" class="button main" :disabled="sending.busy" @click="run(() => move('certify'))">{{ t.certify }}</button>
+        <button v-if="!upheld" type="button" class="button main" :disabled="sending.busy || isOnDisplay" @click="run(() => move('certify'))">{{ t.certify }}</button>
+        <details v-if="isOnDisplay">
+          <summary>{{ t.inPerson }}</summary>
+          <TakeObjection :assembly-id="assemblyId" @taken="reread" />
+        </details>
       </section>
       <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
       <section>

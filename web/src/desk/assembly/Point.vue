@@ -1,17 +1,21 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import type { AssemblyView, PointView } from '../../api/types'
+import RowLink from '../decisions/RowLink.vue'
 import ActionForm from '../forms/ActionForm.vue'
 import type { View } from '../forms/form'
 import { t as ofForms } from '../forms/words'
+import { useProposal } from '../forms/work'
 import { dayOf } from '../queue/days'
 import { percent } from './quorum'
+import { orderOf } from './sentences'
 import { t } from './words'
 
 /** One item of the agenda: its result in words, and the step that it is ready for. `upheld` is an objection that still needs its correction. */
 const props = defineProps<{ assembly: AssemblyView; point: PointView; upheld: string | undefined }>()
 const emit = defineEmits<{ changed: [] }>()
 const isOpen = ref(false)
+const propose = useProposal()
 
 const step = computed(() => {
   const [{ state }, { passed }] = [props.assembly, props.point]
@@ -21,8 +25,8 @@ const step = computed(() => {
 })
 const view = computed<View>(() => {
   const { assembly_id, present, work } = props.assembly
-  const { point_id, yes, no, abstain, resolution } = props.point
-  const actions = [{ grid: '', category: '', text: resolution ?? '' }]
+  const { point_id, yes, no, abstain, resolution, question, owner } = props.point
+  const actions = [{ ...propose(`${question} ${resolution}`, owner ?? ''), text: orderOf(props.assembly, props.point) }]
   const isFurther = step.value === 'assembly.dispatch' && work.some(each => each.origin_id === point_id)
   return {
     assembly_id,
@@ -41,6 +45,7 @@ function finish() {
 <template>
   <li>
     <h4>{{ point.question }}</h4>
+    <p v-if="point.topic_id"><RowLink :to="`topic-${point.topic_id}`">{{ t.toTopic }}</RowLink></p>
     <p v-if="point.doubted_subjects?.length" class="soft">{{ t.doubted }}</p>
     <template v-if="point.passed !== null">
       <p><strong>{{ t.result(point.yes!, percent(point.yes!, assembly.present!), point.passed) }}</strong> {{ t.others(point.no!, point.abstain!) }}</p>

@@ -3,6 +3,7 @@ import { computed } from 'vue'
 import type { AssemblyRecord, AssemblyView } from '../../api/types'
 import Letterhead from '../../district/Letterhead.vue'
 import QrCode from '../../ui/QrCode.vue'
+import Issuer from '../print/Issuer.vue'
 import PrintOut from '../print/PrintOut.vue'
 import { clock } from '../times'
 import type { Names } from './names'
@@ -39,6 +40,7 @@ const page = computed(() => `/public/assemblies/${props.assembly.assembly_id}`)
         <p v-for="(each, at) in assembly.agenda" :key="at">{{ t.numbered(at + 1, each.question) }}</p>
         <p>{{ t.scanNotice }}</p>
         <QrCode :to="page" />
+        <Issuer :community="assembly.community" />
       </section>
     </PrintOut>
     <PrintOut v-if="!isIn('adjourned', 'cancelled')" :label="t.printSheet" :prepare="names.load">
@@ -53,6 +55,7 @@ const page = computed(() => `/public/assemblies/${props.assembly.assembly_id}`)
             <tr v-for="line in blank" :key="line"><td>{{ listed.length + line }}</td><td /><td /><td /><td /></tr>
           </tbody>
         </table>
+        <Issuer :community="assembly.community" />
       </section>
     </PrintOut>
     <PrintOut v-if="isIn('open', 'closed', 'published', 'certified')" :label="t.printMinutes" :prepare="names.load">
@@ -72,6 +75,7 @@ const page = computed(() => `/public/assemblies/${props.assembly.assembly_id}`)
         </template>
         <p v-if="minutes && record.minutes.length > 1">{{ t.minutesCorrected(when(minutes.written_at)) }}</p>
         <p class="signatures">{{ t.signatures }}</p>
+        <Issuer :community="assembly.community" />
       </section>
     </PrintOut>
     <PrintOut v-if="isIn('published', 'certified')" :label="t.printResult">
@@ -86,6 +90,7 @@ const page = computed(() => `/public/assemblies/${props.assembly.assembly_id}`)
         </template>
         <p>{{ assembly.state === 'certified' ? t.isCertified : t.objectUntil(when(assembly.certifiable_from!)) }}</p>
         <QrCode :to="page" />
+        <Issuer :community="assembly.community" />
       </section>
     </PrintOut>
   </div>

@@ -9,7 +9,7 @@ import { date } from '../times'
 import './assembly.css'
 import { countsOf, readRegister } from './entitled'
 import { useNames } from './names'
-import PersonField from './PersonField.vue'
+import PersonField from '../naming/PersonField.vue'
 import { t } from './words'
 
 /** 居民代表名册: the members of the representative assembly, kept by name. */
@@ -39,7 +39,7 @@ const remove = (person_id: string) =>
   <section v-else class="stack" :aria-label="t.register">
     <p role="status">{{ counts ? t.inRegister(counts.reps!, counts.m! - counts.reps!) : t.emptyRegister }}</p>
     <label class="tick"><input v-model="isOfficer" type="checkbox"> {{ t.addOfficer }}</label>
-    <PersonField :label="t.addByName" :pick="add" />
+    <PersonField :label="t.addByName" :pick="({ account }) => add(account)" />
     <p v-if="sending.fault || names.fault()" class="fault" role="alert">{{ sending.fault || names.fault() }}</p>
     <ol class="attendees">
       <li v-for="each in register.members" :key="each.person_id">

@@ -5,7 +5,7 @@ import { url } from '../../api/routes'
 import type { AssemblyRecord, AssemblyView } from '../../api/types'
 import { take } from '../queue/step'
 import type { Names } from './names'
-import PersonField from './PersonField.vue'
+import PersonField from '../naming/PersonField.vue'
 import { t } from './words'
 
 /** 签到: members are ticked off the register, residents are found by name. Each is saved at once. */
@@ -40,7 +40,7 @@ async function tick(personId: string, present: boolean) {
 
 <template>
   <section class="stack" :aria-label="t.signIn">
-    <PersonField v-if="!record.members.length" :label="t.signInByName" :pick="send" />
+    <PersonField v-if="!record.members.length" :label="t.signInByName" :pick="({ account }) => send(account)" />
     <div v-if="record.members.length || record.signed_in.length" class="field">
       <label :for="id">{{ record.members.length ? t.findMember : t.findArrival }}</label>
       <input :id="id" v-model="wanted" class="input" type="search" autocomplete="off">

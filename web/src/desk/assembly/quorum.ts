@@ -1,4 +1,5 @@
 import type { Counts } from '../../api/types'
+import { percentOf } from '../../result/percent'
 
 /** The rules under which an assembly is called today, and the days of notice that they ask. */
 const OF_REPRESENTATIVES = 'CN-2026.assembly'
@@ -18,5 +19,5 @@ export const quorum = (rule: string, counts: Counts): number =>
 export const hasEnoughRepresentatives = (representatives: number, members: number): boolean =>
   5 * representatives >= 4 * members
 
-/** A share in percent, cut after one decimal so that it never seems to reach what it misses. */
-export const percent = (part: number, whole: number): number => (whole ? Math.floor((1000 * part) / whole) / 10 : 0)
+/** A share of those present in percent; more than half must agree. */
+export const percent = (part: number, whole: number): number => percentOf(part, whole, 1 / 2)

@@ -29,3 +29,9 @@ export function outcome({ present }: AssemblyView, point: PointView): string[] {
     ...(point.earlier ?? []).map(each => t.earlier(each.yes, each.no, each.abstain, each.present, each.reason)),
   ]
 }
+
+/** Return a resolution for a department, which was not in the room: who decided, on what, and how. */
+export function orderOf({ title, counts }: AssemblyView, { question, resolution }: PointView): string {
+  const body = counts.m ? t.bodies.representatives : t.bodies.residents
+  return t.order(title.includes(body) ? title : t.meeting(title, body), question, resolution ?? '')
+}

@@ -47,6 +47,13 @@ const zh = {
   correctFirst: '有异议成立：请在下面更正票数；更正不了的，取消会议后重新召集。',
   objections: '异议',
   objectHow: '哪里不对？内容会公开，不署名，请不要写任何人的姓名。',
+  inPerson: '有居民当面提出异议',
+  takeObjection: '登记异议',
+  toTopic: '查看议题',
+  bodies: { representatives: '居民代表会议', residents: '居民会议' },
+  order: (meeting: string, question: string, resolution: string): string =>
+    `${meeting}就“${question}”决定：${resolution}`,
+  meeting: (title: string, body: string): string => `${body}（${title}）`,
   objected: '异议已提交。居委会的答复会显示在这次会议的页面上。',
   upheld: '异议成立',
   dismissed: '异议不成立',
@@ -96,11 +103,6 @@ const zh = {
   electedAdded: (n: number): string => `已加入，名册上现有居民代表${n}人。卸任的代表请在“居民代表名册”中移出。`,
   nameless: '（姓名不可查）',
   hasLeft: '已不住在本社区',
-  find: '查找',
-  typeName: '请输入姓名，至少两个字。',
-  notFound: '本社区没有这个姓名的居民。请核对写法，或先登记居民档案。',
-  moreOfName: '还有更多人，请输入完整的姓名。',
-  person: (name: string, home: string, bornIn: number): string => `${name}，${home}，${bornIn}年生`,
   signIn: '签到',
   lateOrLeft: '有人迟到或离开',
   signInByName: '按姓名签到',
@@ -134,7 +136,8 @@ const zh = {
   notSignedIn: (names: string[]): string => `未签到${names.length}人：${names.join('、')}`,
   signatures: '主持人签名：＿＿＿＿＿＿＿＿　记录人签名：＿＿＿＿＿＿＿＿',
   isCertified: '公示期已满，结果已确认。',
-  objectUntil: (when: string): string => `公示到${when}。有异议的，请在此之前用手机登录，在“议事”中提出。`,
+  objectUntil: (when: string): string =>
+    `公示到${when}。有异议的，请在此之前到社区服务中心窗口或居委会提出，也可以用手机登录，在“议事”中提出。`,
 }
 
 const en: typeof zh = {
@@ -180,6 +183,12 @@ const en: typeof zh = {
   correctFirst: 'An objection was upheld: correct the numbers below, or cancel the assembly and convene it again.',
   objections: 'Objections',
   objectHow: 'What is wrong? Your text is published without your name; do not name anybody.',
+  inPerson: 'A resident objects in person',
+  takeObjection: 'Record the objection',
+  toTopic: 'See the topic',
+  bodies: { representatives: 'Representative assembly', residents: 'Residents’ meeting' },
+  order: (meeting, question, resolution) => `${meeting}, on “${question}”: ${resolution}`,
+  meeting: (title, body) => `${body} (${title})`,
   objected: 'Your objection was handed in. The answer will be on the page of this assembly.',
   upheld: 'Upheld',
   dismissed: 'Dismissed',
@@ -232,11 +241,6 @@ const en: typeof zh = {
   electedAdded: n => `Added. Representatives in the register: ${n}. Remove those whose term has ended there.`,
   nameless: '(name not available)',
   hasLeft: 'No longer lives in this community',
-  find: 'Find',
-  typeName: 'Type at least two characters of the name.',
-  notFound: 'No resident of this community has that name. Check the spelling, or register them first.',
-  moreOfName: 'There are more. Type the whole name.',
-  person: (name, home, bornIn) => `${name}, ${home}, born ${bornIn}`,
   signIn: 'Sign-in',
   lateOrLeft: 'Somebody came late or has left',
   signInByName: 'Sign in by name',
@@ -270,7 +274,8 @@ const en: typeof zh = {
   notSignedIn: names => `Not signed in (${names.length}): ${names.join(', ')}`,
   signatures: 'Chair: ____________________   Minute-taker: ____________________',
   isCertified: 'The days of publication are over, and the result is certified.',
-  objectUntil: when => `Published until ${when}. To object, sign in on your phone before then and open Decide.`,
+  objectUntil: when =>
+    `Published until ${when}. Until then you can object at the service centre, to the committee, or on your phone at Decide.`,
 }
 
 /** The texts of assemblies. */

@@ -6,6 +6,8 @@ import { url } from '../../api/routes'
 import type { SmallHearingView, WorkItem } from '../../api/types'
 import { take } from '../../desk/queue/step'
 import { t as shared } from '../../phone/courtyard/words'
+import { lackOfWork } from '../forms/form'
+import { t as ofForms } from '../forms/words'
 import WorkField from '../forms/WorkField.vue'
 import { t } from './words'
 
@@ -18,6 +20,8 @@ const actions = ref<WorkItem[]>([])
 const sending = attempt()
 
 async function send() {
+  const lack = lackOfWork(actions.value)
+  if (lack) throw new Error(ofForms.workLacks(...lack))
   const body = { ...form, attended: attended.value!, actions: actions.value }
   await take(url('/small-hearings/{small_hearing_id}/record', props.hearing), body)
   emit('done')
@@ -30,7 +34,7 @@ async function send() {
     <label class="field"><span class="label">{{ t.attended }}</span><input v-model.number="attended" class="input" type="number" required></label>
     <label class="field"><span class="label">{{ shared.heard }}</span><textarea v-model="form.heard" class="input" required v-bind="limits.heard" /></label>
     <label class="field"><span class="label">{{ shared.agreement }}</span><textarea v-model="form.agreement" class="input" v-bind="limits.agreement" /></label>
-    <div><p class="label">{{ shared.work }}</p><WorkField id="work" v-model="actions" /></div>
+    <div><p class="label">{{ shared.work }}</p><WorkField id="work" v-model="actions" :grid="hearing.places[0]?.grid ?? undefined" /></div>
     <label v-if="hearing.state === 'recorded'" class="field"><span class="label">{{ t.reason }}</span><input v-model="form.reason" class="input" required v-bind="limits.reason"></label>
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
     <button class="button main" :disabled="sending.busy">{{ t.publish }}</button>

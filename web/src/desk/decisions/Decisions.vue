@@ -4,6 +4,8 @@ import { readList } from '../../api/answers'
 import { url } from '../../api/routes'
 import { now } from '../../api/time'
 import type { HearingReceipt, TopicView } from '../../api/types'
+import { readMatters } from '../../phone/courtyard/matters'
+import { t as ofCourtyards } from '../../phone/courtyard/words'
 import { account, may } from '../../shell/session'
 import { go } from '../../shell/router'
 import Listing from '../../ui/Listing.vue'
@@ -15,11 +17,12 @@ import { readNames } from '../queue/names'
 import Rows, { type Row } from '../Rows.vue'
 import type { Procedure } from '../start/matter'
 import { date } from '../times'
-import { t } from './words'
+import { kindOf, t } from './words'
 
 const Assembly = defineAsyncComponent(() => import('../assembly/Assembly.vue'))
 const Representatives = defineAsyncComponent(() => import('../assembly/Representatives.vue'))
 const Start = defineAsyncComponent(() => import('../start/Start.vue'))
+const SmallMatter = defineAsyncComponent(() => import('../consultation/Detail.vue'))
 const Hearing = defineAsyncComponent(() => import('./Hearing.vue'))
 const Topic = defineAsyncComponent(() => import('./Topic.vue'))
 const Vote = defineAsyncComponent(() => import('./Vote.vue'))
@@ -34,7 +37,8 @@ const hearings = readList(url('/hearings', { community: own }))
 const drafts = readList('/hearings/drafts')
 const topics = readList(url('/topics/raised', { community: own! }))
 const assemblies = readList(url('/assemblies', { community: own }))
-const all = [assemblies, votes, hearings, drafts, topics]
+const small = readMatters()
+const all = [assemblies, votes, hearings, drafts, topics, { ...small.reading, refresh: small.refresh }]
 const hasMore = (): boolean => all.some(each => each.hasMore())
 const more = (): void => all.forEach(each => each.hasMore() && each.more())
 /** Words are looked for in all of them. */
@@ -45,6 +49,7 @@ void readNames()
 const ASSEMBLY = 'assembly-'
 const HEARING = 'hearing-'
 const TOPIC = 'topic-'
+const SMALL = 'small-'
 /** In these states, a time, another part of the system or residents bring the next step. */
 const RUNNING = new Set(['roll_requested', 'noticed', 'open', 'extended'])
 const ENDED = new Set([
@@ -57,6 +62,7 @@ const ENDED = new Set([
   'declined',
   'withdrawn',
   'decided',
+  'recorded',
 ])
 type Ranked = Row & { rank: number; at: string }
 
@@ -85,7 +91,7 @@ const rows = computed<Row[]>(() =>
     ...(votes.answer.value?.items ?? []).map(each =>
       rowOf(
         each.vote_id,
-        t.vote,
+        kindOf(each),
         each.title,
         each.drafted_at,
         each.state,
@@ -124,6 +130,17 @@ const rows = computed<Row[]>(() =>
         isOnItsWay(each),
       ),
     ),
+    ...small.matters.value.map(({ id, kind, at, view }) =>
+      rowOf(
+        SMALL + id,
+        kind,
+        view.title,
+        at,
+        view.state === 'closed' ? 'recorded' : view.state,
+        ofCourtyards.states[view.state],
+        view.state === 'open',
+      ),
+    ),
   ]
     .filter(({ name }) => name.toLowerCase().includes(search.value.toLowerCase()))
     .sort((one, other) => one.rank - other.rank || other.at.localeCompare(one.at)),
@@ -131,6 +148,8 @@ const rows = computed<Row[]>(() =>
 const topic = computed(() => topics.answer.value?.items.find(each => TOPIC + each.topic_id === chosen.value))
 /** An address may name one that is further down the list. */
 watchEffect(() => void (chosen.value.startsWith(TOPIC) && !topic.value && topics.hasMore() && topics.more()))
+const smallMatter = computed(() => small.matters.value.find(({ id }) => SMALL + id === chosen.value))
+watchEffect(() => void (chosen.value.startsWith(SMALL) && !smallMatter.value && small.reading.more()))
 const refresh = () => Promise.all(all.map(each => each.refresh()))
 
 async function openHearing(receipt: unknown) {
@@ -153,7 +172,7 @@ async function open(procedure: Procedure, id: string) {
         <button v-if="may('committee')" type="button" class="button" @click="choose(NEW)">{{ t.start }}</button>
         <a v-if="may('committee')" class="button plain" href="/desk/courtyard">{{ t.courtyards }}</a>
         <button v-if="may('committee')" type="button" class="button plain" @click="choose(REGISTER)">{{ ofAssemblies.register }}</button>
-        <SearchField v-model="search" :label="t.search" />
+        <SearchField v-model="search" :label="t.search" is-local />
       </div>
       <Listing :reading="{ ...votes, hasMore, more }" :empty="!rows.length" :nothing="search ? t.notFound : t.nothing"><Rows v-if="rows.length" :rows="rows" :chosen="chosen" @choose="choose" /></Listing>
     </template>
@@ -162,7 +181,8 @@ async function open(procedure: Procedure, id: string) {
     <Assembly v-else-if="chosen.startsWith(ASSEMBLY)" :key="chosen" :assembly-id="chosen.slice(ASSEMBLY.length)" @changed="refresh" />
     <Topic v-else-if="topic" :key="chosen" :topic="topic" @changed="refresh" @drafted="openHearing" @begun="open" />
     <Hearing v-else-if="chosen.startsWith(HEARING)" :key="chosen" :hearing-id="chosen.slice(HEARING.length)" @changed="refresh" @topic="choose(TOPIC + $event)" />
-    <Vote v-else-if="chosen && !chosen.startsWith(TOPIC)" :key="chosen" :vote-id="chosen" @changed="refresh" />
+    <SmallMatter v-else-if="smallMatter" :id="smallMatter.id" :key="chosen" class="new" :matter="smallMatter.view" @changed="refresh" />
+    <Vote v-else-if="chosen && !chosen.startsWith(TOPIC) && !chosen.startsWith(SMALL)" :key="chosen" :vote-id="chosen" @changed="refresh" />
     <p v-else class="aside">{{ t.choose }}</p>
   </Panes>
 </template>

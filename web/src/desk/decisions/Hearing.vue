@@ -11,6 +11,7 @@ import Floor from '../hearing/Floor.vue'
 import { readParticipants } from '../hearing/participants'
 import Prints from '../hearing/Prints.vue'
 import { dayAndTime, t as ofHearings } from '../hearing/words'
+import Course from './Course.vue'
 import './decisions.css'
 import { givenForHearing } from './defaults'
 import Next from './Next.vue'
@@ -55,6 +56,7 @@ function written(step: string): Answers {
   if (step === 'hearing.edit') return { title: offered.value!.title, ...offered.value!.draft }
   if (step === 'hearing.write_minutes') return { text: people.value.minutes?.text ?? '' }
   const { venue = '', draw_source = '' } = hearing.value ?? {}
+  if (step === 'hearing.correct_venue') return { venue }
   return step === 'hearing.notice' ? { venue, draw_source } : {}
 }
 const view = computed<View>(() => ({
@@ -91,6 +93,7 @@ async function refresh() {
       <Next v-else-if="action" :key="action.step" :action="action" :form="`hearing.${action.step}`" :view="view" @done="refresh" />
       <section v-else class="next" :aria-label="t.next"><h3>{{ t.hearingStates[offered.state] }}</h3></section>
       <p v-if="hearing && action?.step === 'lock_seats' && !waiting">{{ ofHearings.drawnBy(hearing.draw_source) }}</p>
+      <Course v-if="hearing?.report" :topic-id="hearing.topic_id" :without="hearingId" />
       <Prints v-if="hearing" :hearing="hearing" :people="people" :reveal="reveal" />
       <Attendance v-if="hearing" :hearing="hearing" :people="people" @changed="readAgain" />
       <Opinions v-if="hearing && (hearing.opinions.length || ['open', 'closed', 'minutes_signed'].includes(hearing.state))" :hearing="hearing" :people="people.panel" @answered="refresh" />

@@ -7,10 +7,18 @@ import type { Count } from '../../result/wording'
 import QrCode from '../../ui/QrCode.vue'
 import Issuer from '../print/Issuer.vue'
 import PrintOut from '../print/PrintOut.vue'
+import { clock, fullDate } from '../times'
 import { t } from './words'
 
 /** What was counted. Once it is public, it can be printed for the notice board. */
-defineProps<{ vote: VoteView; count: Count }>()
+const props = defineProps<{ vote: VoteView; count: Count }>()
+const DAY_MS = 86_400_000
+
+function endOfPublication(): string {
+  const { published_at, rule_data } = props.vote
+  const end = new Date(Date.parse(published_at!) + rule_data!.publication_days * DAY_MS).toISOString()
+  return `${fullDate(end)} ${clock(end)}`
+}
 </script>
 
 <template>
@@ -25,7 +33,7 @@ defineProps<{ vote: VoteView; count: Count }>()
           <p v-if="vote.text !== vote.title">{{ vote.text }}</p>
           <Concerns :vote="vote" />
           <VoteResult :vote="vote" :count="count" />
-          <p>{{ vote.state === 'published' ? t.mayObject(vote.rule_data!.publication_days) : t.scanResult }}</p>
+          <p>{{ vote.state === 'published' ? t.mayObject(endOfPublication()) : t.scanResult }}</p>
           <QrCode :to="`/public/votes/${vote.vote_id}`" />
           <Issuer :community="vote.community" />
         </section>

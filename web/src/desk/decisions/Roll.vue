@@ -7,8 +7,9 @@ import { url } from '../../api/routes'
 import type { VoteView } from '../../api/types'
 import { may, places } from '../../shell/session'
 import { nameOf, words } from '../../words/words'
+import { buildingOf } from '../people/found'
 import { date } from '../times'
-import { find, inBuilding, isWithin, type OnRoll } from './onRoll'
+import { find, inBuilding, isWithin, wholeRoll, type OnRoll } from './onRoll'
 import { t } from './words'
 
 /** Who may vote: looked through building by building, or searched by address and name; beside it candidates and mandates. */
@@ -21,9 +22,17 @@ const loading = attempt({ concurrent: true })
 
 const rollId = computed(() => props.vote.roll!.roll_id)
 const mandates = props.vote.candidates.length ? read(() => url('/votes/{vote_id}/mandates', props.vote)).answer : null
-const buildings = computed(() =>
-  places.value.filter(({ tier, code }) => tier === 'building' && isWithin(code, props.vote.place)),
-)
+/** A roll of this length is shown at once. */
+const SHORT = 50
+const isShort = (props.vote.roll!.count ?? 0) <= SHORT
+if (isShort) void loading.run(async () => void (found.value = await wholeRoll(props.vote)))
+const buildings = computed(() => {
+  const held = props.vote.places?.length ? props.vote.places : null
+  const votes = (code: string) =>
+    held?.some(each => (buildingOf(each) ? buildingOf(each)!.code === code : isWithin(code, each))) ??
+    isWithin(code, props.vote.place)
+  return places.value.filter(({ tier, code }) => tier === 'building' && votes(code))
+})
 
 const search = () =>
   loading.run(async () => {
@@ -43,7 +52,7 @@ watch(
 <template>
   <section class="roll">
     <p class="soft">{{ t.rollOf(vote.roll!.count ?? 0, date(vote.roll!.as_of)) }}</p>
-    <div class="ways">
+    <div v-if="!isShort" class="ways">
       <form v-if="may('committee') || may('clerk')" role="search" @submit.prevent="search">
         <input v-model="typed" class="input" type="search" :aria-label="t.findOnRoll" :placeholder="t.findOnRoll" v-bind="HomeSearchLimits.address" autocomplete="off" required>
         <button class="button" :disabled="loading.busy">{{ t.find }}</button>

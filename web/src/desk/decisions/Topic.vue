@@ -11,6 +11,7 @@ import './decisions.css'
 import { t } from './words'
 
 const NewHearing = defineAsyncComponent(() => import('../hearing/NewHearing.vue'))
+const Course = defineAsyncComponent(() => import('./Course.vue'))
 const Start = defineAsyncComponent(() => import('../start/Start.vue'))
 
 /** A topic: the committee admits it or not, prepares its hearing, and chooses how it is decided. */
@@ -37,6 +38,7 @@ async function refresh() {
     </header>
     <div class="now">
       <p class="tally"><strong>{{ topic.supporters }}</strong> {{ t.supporters }}</p>
+      <Course :topic-id="topic.topic_id" />
       <section v-if="steps.length" class="next" :aria-label="t.next">
         <p class="soft">{{ t.next }}</p>
         <h3>{{ isToBeHeard ? t.prepare : t.judge }}</h3>

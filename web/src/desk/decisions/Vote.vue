@@ -6,6 +6,7 @@ import type { DecisionAction } from '../../api/types'
 import Concerns from '../../result/Concerns.vue'
 import { countOf } from '../../result/wording'
 import { moment } from '../../words/time'
+import { may } from '../../shell/session'
 import Listing from '../../ui/Listing.vue'
 import Actions from '../forms/Actions.vue'
 import { formOf, type View } from '../forms/form'
@@ -18,7 +19,7 @@ import Papers from './Papers.vue'
 import Path from './Path.vue'
 import Result from './Result.vue'
 import Roll from './Roll.vue'
-import { t } from './words'
+import { kindOf, t } from './words'
 
 /** One vote as a path: what is done, and the next step with its day by law, what it lacks, and its form. */
 const props = defineProps<{ voteId: string }>()
@@ -27,6 +28,7 @@ const emit = defineEmits<{ changed: [] }>()
 const Prints = defineAsyncComponent(() => import('../vote/Prints.vue'))
 // Few votes need it, and it brings the phone's texts along.
 const DoubtedSubjects = defineAsyncComponent(() => import('../../phone/decide/DoubtedSubjects.vue'))
+const Again = defineAsyncComponent(() => import('../vote/Again.vue'))
 const Election = defineAsyncComponent(() => import('../election/Election.vue'))
 
 const found = read(() => url('/votes/{vote_id}', { vote_id: props.voteId }))
@@ -73,7 +75,9 @@ const POLL_MS = 2500
 const polling = setInterval(() => {
   const isMoving = vote.value && (action.value ? !!action.value.lacks?.length : vote.value.state in t.waiting)
   const isCounted = vote.value?.automatic && ['closed', 'counting', 'preliminary'].includes(vote.value.state)
-  if ((isMoving || isCounted) && !document.hidden) void refresh()
+  // The two readings can fall on either side of a step.
+  const isBehind = vote.value?.state === 'roll_requested' || vote.value?.version !== offered.answer.value?.version
+  if ((isMoving || isCounted || (isBehind && offered.answer.value)) && !document.hidden) void refresh()
 }, POLL_MS)
 onScopeDispose(() => clearInterval(polling))
 
@@ -87,7 +91,7 @@ async function refresh() {
   <Listing v-if="!vote" :reading="found" :empty="false" nothing="" />
   <article v-else class="decision">
     <header>
-      <p class="soft">{{ t.vote }} · {{ t.states[vote.state] }}</p>
+      <p class="soft">{{ kindOf(vote) }} · {{ t.states[vote.state] }}</p>
       <h2>{{ vote.title }}</h2>
       <p v-if="vote.text !== vote.title">{{ vote.text }}</p>
       <Concerns :vote="vote" />
@@ -106,6 +110,8 @@ async function refresh() {
         <p v-if="vote.roll?.count && vote.opens_at" class="tally"><strong>{{ vote.participated }}</strong>/{{ vote.roll.count }} {{ t.participated }}</p>
       </section>
       <Prints v-if="vote.roll?.count && !count && !isOver" :vote="vote" />
+      <p v-if="vote.opens_at && !count && !isOver" class="soft">{{ t.papersHow }}</p>
+      <Again v-if="vote.state === 'failed_quorum' && vote.subject === 'question' && may('committee')" :vote="vote" @begun="emit('changed')" />
       <Papers v-if="vote.participated" :vote-id="voteId" />
       <Result v-if="count" :vote="vote" :count="count" />
       <Election v-if="vote.subject !== 'question'" :vote="vote" :actions="offered.answer.value?.actions ?? []" @changed="refresh" />

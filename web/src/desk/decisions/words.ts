@@ -5,6 +5,7 @@ const zh = {
   vote: '表决',
   hearing: '听证会',
   topic: '议题',
+  election: '选举',
   topicStates: {
     raised: '待受理',
     admitted: '已受理',
@@ -40,7 +41,7 @@ const zh = {
   courtyards: '楼院里的事',
   decide: '选择怎样议决',
   toTopic: '回到议题，提交会议或表决',
-  nothing: '还没有议题、听证会或表决。',
+  nothing: '还没有议事。',
   search: '查找标题',
   notFound: '没有这样的标题。',
   choose: '请在左边选择。',
@@ -132,8 +133,8 @@ const zh = {
   notPublicYet: '结果尚未公示，居民还看不到。',
   printResult: '打印结果',
   resultOf: (title: string): string => `${title}：结果公示`,
-  mayObject: (days: number): string =>
-    `公示期${days}天。对结果有异议的，请在公示期内向居委会提出。扫码可查看详情、自行核对。`,
+  mayObject: (until: string): string =>
+    `公示到${until}。对结果有异议的，请在此之前向居委会提出。扫码可查看详情、自行核对。`,
   scanResult: '扫码可查看详情、自行核对。',
   publicResult: '查看公示页',
   objections: '异议',
@@ -152,6 +153,8 @@ const zh = {
   mandates: '委托投票',
   mandate: (giver: string, holder: string): string => `${giver}委托${holder}`,
   noMandates: '没有委托。',
+  papersHow:
+    '纸质选票由社区服务中心办理：工作人员用自己的账号在“纸质选票”页登记信封，投票结束后由两人分别录入。居委会不用录入。',
   papers: '纸质选票',
   about: { roll: '对名册', result: '对结果' },
   upheld: '成立',
@@ -163,6 +166,7 @@ const en: typeof zh = {
   vote: 'Vote',
   hearing: 'Hearing',
   topic: 'Topic',
+  election: 'Election',
   topicStates: {
     raised: 'To be admitted',
     admitted: 'Admitted',
@@ -198,7 +202,7 @@ const en: typeof zh = {
   courtyards: 'In the courtyards',
   decide: 'Choose how it is decided',
   toTopic: 'Put the topic to an assembly or a vote',
-  nothing: 'No topics, hearings or votes yet.',
+  nothing: 'No matters yet.',
   search: 'Find a title',
   notFound: 'No title like this.',
   choose: 'Choose from the list.',
@@ -290,8 +294,7 @@ const en: typeof zh = {
   notPublicYet: 'Residents cannot see this result until you publish it.',
   printResult: 'Print the result',
   resultOf: title => `Result: ${title}`,
-  mayObject: days =>
-    `Objections can be made to the committee within ${days} days of publication. Scan the code to check the count.`,
+  mayObject: until => `Objections can be made to the committee until ${until}. Scan the code to check the count.`,
   scanResult: 'Scan the code to check the count.',
   publicResult: 'See the public page',
   objections: 'Objections',
@@ -310,6 +313,8 @@ const en: typeof zh = {
   mandates: 'Mandates',
   mandate: (giver, holder) => `${holder} votes for ${giver}`,
   noMandates: 'None.',
+  papersHow:
+    'The service centre handles paper ballots: its clerks register envelopes at “Paper ballots”, and two of them enter the slips after the end. The committee enters none.',
   papers: 'Paper ballots',
   about: { roll: 'To the roll', result: 'To the result' },
   upheld: 'Upheld',
@@ -318,3 +323,6 @@ const en: typeof zh = {
 
 /** The texts of the committee's decisions. */
 export const t = bilingual(zh, en)
+
+export const kindOf = ({ subject }: { subject: string }): string =>
+  ['election', 'run_off'].includes(subject) ? t.election : t.vote

@@ -20,7 +20,14 @@ const submit = () =>
       ? ({ ...same, title: t.runOffOf(title), subject: 'run_off', run_off_of: vote_id } as const)
       : run_off_of
         ? ({ ...same, subject: 'run_off', run_off_of } as const)
-        : ({ ...same, subject: 'election', seats, office: props.vote.office ?? 'committee', repeats: vote_id } as const)
+        : ({
+            ...same,
+            subject: 'election',
+            seats,
+            office: props.vote.office ?? 'committee',
+            repeats: vote_id,
+            places: props.vote.places ?? [],
+          } as const)
     const id = await begin(draft, run_off?.rule ?? rule_data!.code, day.value)
     emit('begun')
     location.hash = id

@@ -5,6 +5,7 @@ import { attempt } from '../../api/attempt'
 import { DraftVoteLimits } from '../../api/lengths'
 import { account, isOffered, places } from '../../shell/session'
 import { nameOf } from '../../words/words'
+import Concerned from '../start/Concerned.vue'
 import { date } from '../times'
 import { begin, DAY_MS, dayIn, ELECTION_RULE } from './begin'
 import './election.css'
@@ -22,6 +23,8 @@ const office = ref<keyof typeof MOST_SEATS>(
   /代表|representative/i.test(props.matter?.title ?? '') ? 'representatives' : 'committee',
 )
 const group = ref(groups.value.find(({ code }) => props.matter?.places.includes(code))?.code ?? community)
+const SOME = 'some'
+const chosenPlaces = ref<string[]>([])
 const title = ref(props.matter?.title || t.titles[office.value])
 const text = ref(props.matter?.text || t.texts[office.value])
 watch(office, (chosen, before) => {
@@ -48,8 +51,16 @@ const dates = computed(() => {
 
 const submit = () =>
   sending.run(async () => {
-    const place = office.value === 'committee' ? community : group.value
-    const about = { place, office: office.value, title: title.value, text: text.value }
+    const isSome = office.value === 'representatives' && group.value === SOME
+    if (isSome && !chosenPlaces.value.length) throw new Error(t.needsPlaces)
+    const place = office.value === 'committee' || isSome ? community : group.value
+    const about = {
+      place,
+      places: isSome ? chosenPlaces.value : [],
+      office: office.value,
+      title: title.value,
+      text: text.value,
+    }
     const draft = { ...about, subject: 'election', seats: seats.value, roll_kind: kind.value } as const
     emit('done', await begin(draft, ELECTION_RULE, day.value))
   })
@@ -65,8 +76,10 @@ const submit = () =>
       <select v-model="group" class="input">
         <option :value="community">{{ t.wholeCommunity }}</option>
         <option v-for="each in groups" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
+        <option :value="SOME">{{ t.someBuildings }}</option>
       </select>
     </label>
+    <Concerned v-if="office === 'representatives' && group === SOME" is-part @chosen="chosenPlaces = $event" />
     <label class="asked">{{ t.title }}<input v-model.trim="title" class="input" v-bind="DraftVoteLimits.title" required></label>
     <label class="asked">{{ t.text }}<textarea v-model.trim="text" class="input" v-bind="DraftVoteLimits.text" required /></label>
     <label class="asked">{{ t.seats }}<input v-model.number="seats" class="input" type="number" min="1" :max="MOST_SEATS[office]" required></label>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import { read } from '../../api/answers'
 import { attempt } from '../../api/attempt'
 import { Problem } from '../../api/call'
 import { url } from '../../api/routes'
@@ -7,6 +8,7 @@ import type { VoteView } from '../../api/types'
 import { draft } from '../../outbox/draft'
 import ElectorField from './ElectorField.vue'
 import type { Elector } from './electors'
+import { markOf } from './labels'
 import { take } from '../queue/step'
 import { t } from './words'
 
@@ -17,6 +19,8 @@ const emit = defineEmits<{ done: [] }>()
 interface Nominee extends Elector {
   by: 'party' | 'electors'
   nominators: Elector[]
+  /** What the committee has typed to tell namesakes apart. */
+  mark?: string
 }
 
 const FEWEST_NOMINATORS = 10
@@ -25,6 +29,9 @@ const nominees = computed(() => fields.value.nominees)
 const isRunOff = props.vote.subject === 'run_off'
 const sending = attempt()
 const twice = ref('')
+const { repeats } = props.vote
+const before = repeats ? read(() => url('/votes/{vote_id}', { vote_id: repeats })).answer : null
+const stoodBefore = computed(() => before?.value?.candidates.filter(each => !each.withdrawn) ?? [])
 
 function add<Some extends Elector>(list: Some[], one: Some) {
   twice.value = list.some(({ account }) => account === one.account) ? t.twice(one.name) : ''
@@ -34,10 +41,13 @@ function add<Some extends Elector>(list: Some[], one: Some) {
 /** Ballots list candidates in the order of their codes. */
 const codeOf = (place: number): string => `c${String(place + 1).padStart(2, '0')}`
 const hasNamesake = (one: Nominee): boolean => nominees.value.some(each => each !== one && each.name === one.name)
+const markFor = (one: Nominee): string => one.mark ?? markOf(one, nominees.value, t.born)
+const labelOf = (one: Nominee): string =>
+  hasNamesake(one) && markFor(one).trim() ? t.namesake(one.name, markFor(one).trim()) : one.name
 const candidates = () =>
   nominees.value.map((each, place) => ({
     code: codeOf(place),
-    name: hasNamesake(each) ? t.namesake(each.name, each.bornIn) : each.name,
+    name: labelOf(each),
     account: each.account,
     nominated_by: each.by,
     nominators: each.by === 'electors' ? each.nominators.map(({ account }) => account) : [],
@@ -45,9 +55,23 @@ const candidates = () =>
 
 function lack(): string {
   if (nominees.value.length <= props.vote.seats) return t.tooFew(props.vote.seats)
+  const alike = nominees.value.find((one, at, all) => all.findIndex(each => labelOf(each) === labelOf(one)) < at)
+  if (alike) return t.alike(alike.name)
   const short = nominees.value.find(({ by, nominators }) => by === 'electors' && nominators.length < FEWEST_NOMINATORS)
   return short ? t.tooFewNominators(short.name, FEWEST_NOMINATORS - short.nominators.length) : ''
 }
+
+const keep = () =>
+  sending.run(
+    async () => {
+      await take(url('/votes/{vote_id}/candidates', props.vote), { candidates: [] })
+      emit('done')
+    },
+    error => {
+      const about = error instanceof Problem && stoodBefore.value.find(({ code }) => code === error.faults.candidate)
+      if (about) sending.fault = t.about(about.name, error.message)
+    },
+  )
 
 function submit() {
   sending.fault = isRunOff ? '' : lack()
@@ -69,6 +93,10 @@ function submit() {
   <form class="election" novalidate @submit.prevent="submit">
     <p v-if="isRunOff">{{ t.runOffCandidates }}</p>
     <template v-else>
+      <template v-if="stoodBefore.length && !vote.candidates.length">
+        <p>{{ t.stoodBefore(stoodBefore.map(each => each.name)) }}</p>
+        <div><button type="button" class="button" :disabled="sending.busy" @click="keep">{{ t.keep }}</button></div>
+      </template>
       <p class="soft">{{ vote.candidates.length ? t.replaces : t.nominationHow(vote.seats) }}</p>
       <ol v-if="nominees.length" class="people" :aria-label="t.nominees">
         <li v-for="(each, place) in nominees" :key="each.account">
@@ -76,6 +104,10 @@ function submit() {
             <strong>{{ each.name }}</strong><span class="soft">{{ each.home }}</span>
             <button type="button" class="button plain last" @click="nominees.splice(place, 1)">{{ t.remove }}</button>
           </div>
+          <template v-if="hasNamesake(each)">
+            <label class="asked">{{ t.mark }}<input class="input" :value="markFor(each)" @input="each.mark = ($event.target as HTMLInputElement).value"></label>
+            <p class="soft">{{ t.onBallot(labelOf(each)) }}</p>
+          </template>
           <div class="beside">
             <label v-for="(name, by) in t.nominatedBy" :key="by"><input v-model="each.by" type="radio" :name="`by ${place}`" :value="by"> {{ name }}</label>
           </div>

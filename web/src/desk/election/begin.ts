@@ -6,7 +6,13 @@ import { take } from '../queue/step'
 
 export type ElectionDraft = Pick<VoteView, 'place' | 'roll_kind' | 'title' | 'text'> &
   (
-    | { subject: 'election'; seats: number; office: NonNullable<VoteView['office']>; repeats?: string }
+    | {
+        subject: 'election'
+        seats: number
+        office: NonNullable<VoteView['office']>
+        repeats?: string
+        places?: string[]
+      }
     | { subject: 'run_off'; run_off_of: string }
   )
 

@@ -3,12 +3,24 @@ import { computed, nextTick, onMounted, ref, useId } from 'vue'
 import { attempt } from '../../api/attempt'
 import { call, signedOut, type Faults } from '../../api/call'
 import { isOffline } from '../../api/network'
+import type { WorkItem } from '../../api/types'
 import { isFinal, upload } from '../../outbox/delivery'
 import { draft } from '../../outbox/draft'
 import { uuid } from '../../outbox/ids'
 import { unready } from '../../outbox/photo'
 import FormField from './FormField.vue'
-import { addressOf, bodyOf, emptyAnswer, faultsOf, fieldOf, formOf, neededIn, type Answers, type View } from './form'
+import {
+  addressOf,
+  bodyOf,
+  emptyAnswer,
+  faultsOf,
+  fieldOf,
+  formOf,
+  lackOfWork,
+  neededIn,
+  type Answers,
+  type View,
+} from './form'
 import { t } from './words'
 
 /**
@@ -73,6 +85,10 @@ async function submit() {
   sending.fault = ''
   const filled = filesIn.filter(name => shots.value[name]!.length)
   faults.value = faultsOf(form, needs.value, answers.value, filled, t)
+  for (const { name, kind } of form.fields) {
+    const lack = kind === 'work' && lackOfWork(answers.value[name] as WorkItem[])
+    if (lack) faults.value[name] = t.workLacks(...lack)
+  }
   if (Object.keys(faults.value).length) return showFaults()
   await sending.run(async () => {
     pending = await prepare()

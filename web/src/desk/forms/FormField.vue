@@ -34,6 +34,8 @@ const isResult = ['complete', 'complete_part'].includes(props.step)
 const cycle = computed(() => props.view.cycle ?? 1)
 
 const FEW = 10
+/** A rule's name is part of its hash, so it is shortened only where it is shown. */
+const ITEMS_OF_THE_LAW = / \((第|items ).*\)$/
 /** The department on which other software is tested; no real case goes there. */
 const SANDBOX = 'SBX'
 const label = computed(
@@ -93,7 +95,7 @@ const choices = computed((): { value: Answer; name: string }[] => {
   if (kind === 'rule')
     return (rules?.value?.items ?? [])
       .filter(({ rule }) => props.view.rules?.includes(rule.code))
-      .map(({ rule }) => ({ value: rule.code, name: nameOf(rule) }))
+      .map(({ rule }) => ({ value: rule.code, name: nameOf(rule).replace(ITEMS_OF_THE_LAW, '') }))
   if (kind === 'place')
     return [
       { value: own!, name: t.wholeCommunity },

@@ -5,7 +5,13 @@ import Sheet from '../../ui/Sheet.vue'
 import { t } from './words'
 
 /** One of a long list, or several of it, found by typing. */
-const props = defineProps<{ id: string; label: string; items: Item[]; several?: boolean }>()
+const props = defineProps<{
+  id: string
+  label: string
+  items: Item[]
+  several?: boolean
+  likely?: (typed: string) => string[]
+}>()
 const chosen = defineModel<string[]>({ required: true })
 const choosing = ref(false)
 
@@ -26,7 +32,7 @@ function choose({ key }: { key: string }) {
       <button type="button" :aria-label="t.remove(nameOf(key))" @click="chosen = chosen.filter(each => each !== key)">×</button>
     </span>
     <button :id="id" type="button" class="button" aria-haspopup="dialog" @click="choosing = true">{{ chosen.length && !several ? t.change : t.choose }}</button>
-    <Sheet v-model="choosing" :title="label"><Finder :items="left" :label="label" @chosen="choose" /></Sheet>
+    <Sheet v-model="choosing" :title="label"><Finder :items="left" :label="label" :likely="likely ?? (() => [])" @chosen="choose" /></Sheet>
   </div>
 </template>
 

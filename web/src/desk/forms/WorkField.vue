@@ -1,31 +1,44 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { read } from '../../api/answers'
 import type { WorkItem } from '../../api/types'
-import { account, categories, isOffered, places } from '../../shell/session'
+import { likelyCategories } from '../../words/likely'
 import { nameOf } from '../../words/words'
 import PickField from './PickField.vue'
 import { t } from './words'
+import { offeredKinds, ownGrids } from './work'
 
 /** Work for departments: each item has a grid, a category and a text, and becomes a case. */
-defineProps<{ id: string }>()
+const props = defineProps<{
+  id: string
+  /** The grid that a new item begins with. */
+  grid?: string | undefined
+}>()
 const items = defineModel<WorkItem[]>({ required: true })
 
-const grids = computed(() =>
-  places.value
-    .filter(each => each.tier === 'grid' && each.parent === account.value?.community && isOffered(each))
-    .map(each => ({ key: each.code, name: nameOf(each), hint: '' })),
-)
+const departments = read(() => '/reference/departments').answer
+const grids = computed(() => ownGrids.value.map(each => ({ key: each.code, name: nameOf(each), hint: '' })))
 const kinds = computed(() =>
-  categories.value
-    .filter(each => each.parent && isOffered(each))
-    .map(each => ({ key: each.code, name: nameOf(each), hint: each.code })),
+  offeredKinds.value.map(each => ({
+    key: each.code,
+    name: nameOf(each),
+    hint: nameOf(departments.value?.items.find(({ code }) => code === each.department)),
+  })),
 )
+const departmentOf = (category: string): string => kinds.value.find(({ key }) => key === category)?.hint ?? ''
+const likely = (typed: string): string[] => [
+  ...kinds.value.filter(({ hint }) => hint.toLowerCase().includes(typed)).map(({ key }) => key),
+  ...likelyCategories(typed, offeredKinds.value),
+]
 
 const change = (at: number, changed: Partial<WorkItem>): void => {
   items.value = items.value.map((each, index) => (index === at ? { ...each, ...changed } : each))
 }
 const add = (): void => {
-  items.value = [...items.value, { grid: grids.value.length === 1 ? grids.value[0]!.key : '', category: '', text: '' }]
+  items.value = [
+    ...items.value,
+    { grid: props.grid ?? (grids.value.length === 1 ? grids.value[0]!.key : ''), category: '', text: '' },
+  ]
 }
 </script>
 
@@ -36,8 +49,10 @@ const add = (): void => {
     <textarea :id="`${id}-text${at}`" class="input" :value="item.text" @input="change(at, { text: ($event.target as HTMLTextAreaElement).value })" />
     <label :for="`${id}-grid${at}`">{{ t.fields.grid }}</label>
     <PickField :id="`${id}-grid${at}`" :model-value="item.grid ? [item.grid] : []" :items="grids" :label="t.fields.grid!" @update:model-value="([grid = '']) => change(at, { grid })" />
+    <p class="soft">{{ t.gridChecks }}</p>
     <label :for="`${id}-kind${at}`">{{ t.fields.category }}</label>
-    <PickField :id="`${id}-kind${at}`" :model-value="item.category ? [item.category] : []" :items="kinds" :label="t.fields.category!" @update:model-value="([category = '']) => change(at, { category })" />
+    <PickField :id="`${id}-kind${at}`" :model-value="item.category ? [item.category] : []" :items="kinds" :likely="likely" :label="t.fields.category!" @update:model-value="([category = '']) => change(at, { category })" />
+    <p v-if="departmentOf(item.category)" role="status">{{ t.goesTo(departmentOf(item.category)) }}</p>
     <button type="button" class="button plain" @click="items = items.filter((_, index) => index !== at)">{{ t.removeTask }}</button>
   </fieldset>
   <button :id="id" type="button" class="button" @click="add">{{ t.addTask }}</button>

@@ -222,3 +222,12 @@ const momentOf = (local: string): string => (local ? `${local}:00+08:00` : new D
 /** A minute by the district's clock, as a field for a time wants it. */
 export const minuteOf = (ms: number): string => new Date(ms + DISTRICT_AHEAD_MS).toISOString().slice(0, 16)
 export const thisMinute = (): string => minuteOf(now())
+
+/** Return the first item of work that lacks something, counted from one, and what it lacks. */
+export function lackOfWork(items: WorkItem[]): [number, 'text' | 'grid' | 'category'] | undefined {
+  for (const [at, item] of items.entries()) {
+    const part = (['text', 'grid', 'category'] as const).find(name => isEmpty(item[name]))
+    if (part) return [at + 1, part]
+  }
+  return undefined
+}

@@ -4,6 +4,8 @@ import { readList } from '../../api/answers'
 import { url } from '../../api/routes'
 import { account } from '../../shell/session'
 import Listing from '../../ui/Listing.vue'
+import TakeObjection from '../assembly/TakeObjection.vue'
+import { t as ofAssemblies } from '../assembly/words'
 import { useChoice } from '../choice'
 import { t as ofDecisions } from '../decisions/words'
 import Panes from '../Panes.vue'
@@ -11,25 +13,46 @@ import Rows from '../Rows.vue'
 import AtWindow from './AtWindow.vue'
 import { dayAndTime, t } from './words'
 
-/** The community's hearings, for those who come to the window about one. */
+/** The community's hearings and the published results of its assemblies, for those who come to the window about one. */
 const { chosen, choose } = useChoice()
 const hearings = readList(url('/hearings', { community: account.value?.community }))
-const rows = computed(() =>
-  (hearings.answer.value?.items ?? []).map(each => ({
+const assemblies = readList(url('/assemblies', { community: account.value?.community }))
+const published = computed(() => assemblies.answer.value?.items.filter(({ state }) => state === 'published') ?? [])
+const assembly = computed(() => published.value.find(each => each.assembly_id === chosen.value))
+const rows = computed(() => [
+  ...published.value.map(each => ({
+    key: each.assembly_id,
+    name: each.title,
+    hint: dayAndTime(each.held_at),
+    state: ofAssemblies.states.published,
+  })),
+  ...(hearings.answer.value?.items ?? []).map(each => ({
     key: each.hearing_id,
     name: each.title,
     hint: dayAndTime(each.held_at!),
     state: ofDecisions.hearingStates[each.state] ?? '',
   })),
-)
+])
 </script>
 
 <template>
-  <Panes :title="ofDecisions.hearing" :chosen="!!chosen" @back="choose('')">
+  <Panes :title="t.atWindow" :chosen="!!chosen" @back="choose('')">
     <template #list>
       <Listing :reading="hearings" :empty="!rows.length" :nothing="t.nothing"><Rows v-if="rows.length" :rows="rows" :chosen="chosen" @choose="choose" /></Listing>
     </template>
-    <AtWindow v-if="chosen" :key="chosen" :hearing-id="chosen" />
+    <article v-if="assembly" :key="assembly.assembly_id" class="stack">
+      <h2>{{ assembly.title }}</h2>
+      <p>{{ ofAssemblies.objectUntil(dayAndTime(assembly.certifiable_from!)) }} <a :href="`/public/assemblies/${chosen}`" target="_blank">{{ ofAssemblies.publicPage }}</a></p>
+      <TakeObjection :assembly-id="chosen" />
+    </article>
+    <AtWindow v-else-if="chosen" :key="chosen" :hearing-id="chosen" />
     <p v-else class="aside">{{ ofDecisions.choose }}</p>
   </Panes>
 </template>
+
+<style scoped>
+article {
+  max-width: 48rem;
+  padding: var(--gap-6);
+}
+</style>

@@ -45,6 +45,7 @@ const present = computed(() => props.people.panel.filter(each => each.present))
           <thead><tr><th>{{ t.askHow }}</th><th>{{ t.name }}</th><th class="capacity">{{ t.capacity }}</th><th class="signature">{{ t.signature }}</th></tr></thead>
           <tbody><tr v-for="each in people.panel" :key="each.registration_id"><td>{{ each.seat }}</td><td>{{ each.name }}</td><td>{{ ofPhones.capacities[each.capacity] }}</td><td /></tr></tbody>
         </table>
+        <Issuer :community="hearing.community" />
       </section>
     </PrintOut>
     <PrintOut v-if="people.minutes" :label="t.printMinutes" :prepare="reveal">
@@ -59,6 +60,7 @@ const present = computed(() => props.people.panel.filter(each => each.present))
           <thead><tr><th>{{ t.askHow }}</th><th>{{ t.name }}</th><th class="signature">{{ t.signature }}</th></tr></thead>
           <tbody><tr v-for="each in present" :key="each.registration_id"><td>{{ each.seat }}</td><td>{{ each.name }}</td><td>{{ signatureOf(each) }}</td></tr></tbody>
         </table>
+        <Issuer :community="hearing.community" />
       </section>
     </PrintOut>
     <PrintOut v-if="hearing.report" :label="t.printReport">

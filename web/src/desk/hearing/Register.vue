@@ -2,14 +2,14 @@
 import { computed, ref, useId } from 'vue'
 import { attempt } from '../../api/attempt'
 import { Problem } from '../../api/call'
-import { api } from '../../api/client'
-import { PersonSearchLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import { now } from '../../api/time'
-import type { HearingView, PersonView, RegisterForHearing } from '../../api/types'
+import type { HearingView, RegisterForHearing } from '../../api/types'
 import { t as ofPhones } from '../../phone/topics/words'
 import { take } from '../queue/step'
-import { describe, type Participant } from './participants'
+import PersonField from '../naming/PersonField.vue'
+import type { Resident } from '../naming/residents'
+import type { Participant } from './participants'
 import { t } from './words'
 
 /** 报名 in person: a resident is found by name, and anybody else is entered under the name that was typed. */
@@ -20,12 +20,8 @@ interface Choice {
   label: string
   who: Pick<RegisterForHearing, 'person_id' | 'name'>
 }
-const MOST_FOUND = 12
 const id = useId()
-const typed = ref('')
-const choices = ref<Choice[]>([])
-const hasMore = ref(false)
-const who = ref<Choice['who']>()
+const chosen = ref<Choice>()
 const capacity = ref<RegisterForHearing['capacity']>('interested')
 const side = ref<RegisterForHearing['side']>()
 const sending = attempt()
@@ -33,25 +29,18 @@ const isOpen = computed(
   () => props.hearing.state === 'registration' && now() < Date.parse(props.hearing.registration_until!),
 )
 
-const choiceOf = async (one: PersonView): Promise<Choice> => ({
-  label: await describe(one),
-  who: { person_id: one.person_id },
-})
-const search = () =>
-  sending.run(async () => {
-    const name = typed.value.trim()
-    const residents = (await api.post('/people/search', { body: { name } })).items.filter(each => each.household)
-    const found = await Promise.all(residents.slice(0, MOST_FOUND).map(choiceOf))
-    choices.value = [...found, { label: t.outsider(name), who: { name } }]
-    hasMore.value = residents.length > MOST_FOUND
-    who.value = found.length > 1 ? undefined : choices.value[0]!.who
-  })
+const pick = ({ account, name, home, bornIn }: Resident) =>
+  (chosen.value = { label: t.found(name, home, bornIn), who: { person_id: account } })
+const outsider = {
+  label: (name: string) => t.outsider(name),
+  pick: (name: string) => (chosen.value = { label: t.outsider(name), who: { name } }),
+}
 const register = () =>
   sending.run(
     async () => {
-      const body = { ...who.value, capacity: capacity.value, side: side.value! }
+      const body = { ...chosen.value!.who, capacity: capacity.value, side: side.value! }
       await take(url('/hearings/{hearing_id}/registrations', props.hearing), body)
-      ;[typed.value, choices.value, side.value] = ['', [], undefined]
+      ;[chosen.value, side.value] = [undefined, undefined]
       emit('changed')
     },
     error => error instanceof Problem && error.code === 'registered_before' && (sending.fault = t.registeredBefore),
@@ -68,19 +57,9 @@ const withdraw = ({ registration_id, name }: Participant) =>
 <template>
   <section class="participants" :aria-label="t.registration">
     <h3>{{ t.registered(hearing.registered, hearing.seats) }}</h3>
-    <form v-if="isOpen" class="field" @submit.prevent="search">
-      <label :for="id">{{ t.whoRegisters }}</label>
-      <div class="line">
-        <input :id="id" v-model="typed" class="input" type="search" autocomplete="off" required v-bind="PersonSearchLimits.name" @input="choices = []">
-        <button class="button" :disabled="sending.busy">{{ t.find }}</button>
-      </div>
-    </form>
-    <form v-if="isOpen && choices.length" class="card" @submit.prevent="register">
-      <fieldset class="field">
-        <legend>{{ t.whichOne }}</legend>
-        <label v-for="(each, at) in choices" :key="at" class="tick"><input v-model="who" type="radio" :name="`${id}who`" :value="each.who" required>{{ each.label }}</label>
-        <p v-if="hasMore" class="soft">{{ t.moreOfName }}</p>
-      </fieldset>
+    <PersonField v-if="isOpen" :label="t.whoRegisters" :pick="pick" :outsider="outsider" />
+    <form v-if="isOpen && chosen" class="card" @submit.prevent="register">
+      <p role="status"><strong>{{ chosen.label }}</strong></p>
       <label class="field"><span class="label">{{ t.capacity }}</span>
         <select v-model="capacity" class="input"><option v-for="(name, code) in ofPhones.capacities" :key="code" :value="code">{{ name }}</option></select>
       </label>

@@ -27,7 +27,7 @@ interface Reading {
 const IN_THE_ROOM = ['check_in', 'open', 'closed']
 
 /** Return a masked name with what tells it from others like it. */
-export async function describe({ name, household, born_in }: PersonView): Promise<string> {
+async function describe({ name, household, born_in }: PersonView): Promise<string> {
   if (!household) return name
   const { items } = await api.get(url('/homes', { place: household }))
   return t.found(name, nameOf(items.find(({ code }) => code === household)), born_in)

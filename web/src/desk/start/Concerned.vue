@@ -11,13 +11,14 @@ import PickField from '../forms/PickField.vue'
 import { t } from './words'
 
 /** Whom a matter concerns: everybody, or any grids, estates, buildings and doorways. */
+const props = defineProps<{ isPart?: boolean }>()
 const emit = defineEmits<{ chosen: [places: string[]] }>()
 
 /** An estate is no place of its own: its buildings share the name before their number. */
 const NUMBER = /[A-Za-z\d一二三四五六七八九十-]+(号楼|栋|幢|号|楼)$/
 const id = useId()
 const { grids, buildings } = readOwnPlaces()
-const isEverybody = ref(true)
+const isEverybody = ref(!props.isPart)
 const picked = ref<string[]>([])
 const ticked = ref<string[]>([])
 const doorways = reactive(new Map<string, PlaceView[]>())
@@ -54,8 +55,8 @@ watchEffect(() =>
 <template>
   <fieldset class="field">
     <legend>{{ t.concerned }}</legend>
-    <label class="tick"><input v-model="isEverybody" type="radio" :name="id" :value="true">{{ t.everybody }}</label>
-    <label class="tick"><input v-model="isEverybody" type="radio" :name="id" :value="false">{{ t.some }}</label>
+    <label v-if="!isPart" class="tick"><input v-model="isEverybody" type="radio" :name="id" :value="true">{{ t.everybody }}</label>
+    <label v-if="!isPart" class="tick"><input v-model="isEverybody" type="radio" :name="id" :value="false">{{ t.some }}</label>
     <template v-if="!isEverybody">
       <label :for="`${id}places`">{{ t.places }}</label>
       <PickField :id="`${id}places`" v-model="picked" :items="offered" :label="t.places" several />

@@ -5,6 +5,7 @@ import { attempt } from '../../api/attempt'
 import { DraftVoteLimits, RecordStudyLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import { now } from '../../api/time'
+import type { VoteView } from '../../api/types'
 import { account } from '../../shell/session'
 import { minuteOf } from '../forms/form'
 import { announcer } from './announcing'
@@ -13,6 +14,8 @@ import { t } from './words'
 /** One form for draft, rule, roll and notice, with a preview of who votes and when. */
 const props = defineProps<{
   matter: { title: string; text: string; subject: string; places: string[]; topic_id?: string }
+  /** The vote that decided nothing, and is held again. */
+  repeats?: VoteView
 }>()
 const emit = defineEmits<{ done: [id: string] }>()
 
@@ -35,12 +38,16 @@ const subjects = read(() => '/topics/subjects').answer
 const rules = read(() => '/decision-rules').answer
 const sizes = read(() => url('/rolls/preview', { places: places.value.join(',') || community })).answer
 
+const before = (Object.keys(ELECTORATES) as Electorate[]).find(
+  each =>
+    ELECTORATES[each].kind === props.repeats?.roll_kind && ELECTORATES[each].rule === props.repeats.rule_data?.code,
+)
 const form = reactive({
   title: props.matter.title,
   text: props.matter.text || props.matter.title,
-  electorate: 'households' as Electorate,
-  isSecret: true,
-  important: false,
+  electorate: before ?? 'households',
+  isSecret: props.repeats?.mode !== 'open',
+  important: !!props.repeats?.important,
   study: { studied_on: dayIn(0), text: '' },
   opens: '',
   closes: '',
@@ -85,6 +92,7 @@ const submit = () =>
       mode: isSecret.value ? ('secret' as const) : ('open' as const),
       topic_id: props.matter.topic_id ?? null,
       topic_subject: props.matter.subject || null,
+      repeats: props.repeats?.vote_id ?? null,
     }
     emit('done', await announce({ draft, rule: chosen.value.rule, study, opens, closes }))
   })

@@ -10,6 +10,7 @@ export interface Plan {
   draft: Pick<VoteView, 'place' | 'places' | 'title' | 'text' | 'roll_kind' | 'mode' | 'important'> & {
     topic_id: string | null
     topic_subject: string | null
+    repeats: string | null
   }
   rule: string
   study: { studied_on: string; text: string }

@@ -25,6 +25,9 @@ const zh = {
   dates: (notice: number, publication: number): string =>
     `今天公告，至少${notice}天后开始投票。投票结束、纸质选票录完后自动计票，结果公示${publication}天，再由您确认。`,
   announce: '发布表决公告',
+  decidedNothing:
+    '参加投票的人不够，这件事还没有决定。可以重新表决：把投票时间留长一些，并上门发放纸质选票。上次的票不再计入。',
+  again: '重新表决',
   announcing: '正在编制名册……',
   rollIsLate: '名册还没有编好。请稍后再点一次“发布表决公告”。',
   printNotice: '打印公告',
@@ -74,6 +77,9 @@ const en: typeof zh = {
   dates: (notice, publication) =>
     `Notice is given today, at least ${notice} days before voting. The vote is counted once it has ended and all paper ballots are entered. You certify the result after ${publication} days of publication.`,
   announce: 'Announce the vote',
+  decidedNothing:
+    'Too few took part, so nothing is decided. You can hold the vote again: allow more days, and take paper ballots to the door. Earlier ballots do not count.',
+  again: 'Hold the vote again',
   announcing: 'Compiling the roll…',
   rollIsLate: 'The roll is not ready yet. Choose “Announce the vote” again in a moment.',
   printNotice: 'Print the notice',

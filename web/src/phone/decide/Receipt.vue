@@ -31,7 +31,7 @@ const check = () =>
       <button v-if="answer === 'unknown'" type="button" class="button" :disabled="checking.busy" @click="check">{{ t.check }}</button>
     </div>
     <details v-if="kept.state !== 'sending' && kept.state !== 'agreed'">
-      <summary>{{ t.receipt }} {{ kept.receipt.slice(0, 8) }}</summary>
+      <summary>{{ t.receipt }}</summary>
       <p class="soft">{{ t.receiptHow }}</p>
       <code>{{ kept.receipt }}</code>
     </details>

@@ -51,7 +51,7 @@ const zh = {
   refusedBy: { voted: '和共有人选的一样，不用再投。', disagrees: '和共有人选的还是不一样，所以没有投出。' },
   choice: '您的选择',
   upTo: (n: number): string => `最多选${n}人`,
-  options: { yes: '赞成', no: '反对', abstain: '弃权' } as Record<string, string>,
+  options: { yes: '同意', no: '不同意', abstain: '弃权' } as Record<string, string>,
   withdrawn: '已退出',
   goOn: '下一步',
   chooseOne: '请先选择。',

@@ -1,0 +1,31 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { read } from '../../api/answers'
+import { url } from '../../api/routes'
+import { t as ofPhones } from '../../phone/topics/words'
+import { t as ofAssemblies } from '../assembly/words'
+import Resolutions from './Resolutions.vue'
+import RowLink from './RowLink.vue'
+import { t } from './words'
+
+/** Where a topic was heard and decided, and its work. A proceeding's own page leaves itself out. */
+const props = defineProps<{ topicId: string; without?: string }>()
+const course = read(() => url('/topics/{topic_id}/course', { topic_id: props.topicId })).answer
+const proceedings = computed(() => course.value?.proceedings.filter(({ about }) => about !== props.without) ?? [])
+const work = computed(() => course.value?.work.filter(({ origin_id }) => origin_id !== props.without) ?? [])
+const PREFIXES: Record<string, string> = { hearing: 'hearing-', assembly: 'assembly-', vote: '' }
+</script>
+
+<template>
+  <section v-if="proceedings.length" class="stack" :aria-label="ofPhones.course">
+    <h3>{{ ofPhones.course }}</h3>
+    <div v-for="({ kind, about, title, cancelled, adopted }, at) in proceedings" :key="at">
+      <p>
+        <RowLink :to="`${PREFIXES[kind] ?? 'small-'}${about}`">{{ kind === 'assembly' ? ofAssemblies.kind : ofPhones.proceedings[kind] }} · {{ title }}</RowLink>
+        {{ ' ' }}<strong v-if="cancelled || adopted !== null">{{ cancelled ? ofPhones.calledOff : adopted ? ofPhones.adopted : ofPhones.notAdopted }}</strong>
+      </p>
+      <Resolutions v-if="kind === 'assembly' && adopted" :assembly-id="about" :topic-id="topicId" />
+    </div>
+    <p v-for="each in work" :key="each.case_id">{{ t.work }} · <a :href="`/cases/${each.case_id}`">{{ each.text }}</a> {{ ofPhones.workEnds[each.case_state ?? ''] ?? ofPhones.workOpen }}</p>
+  </section>
+</template>

@@ -1,0 +1,16 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { read } from '../../api/answers'
+import { url } from '../../api/routes'
+import { t } from '../assembly/words'
+import { dayOf } from '../queue/days'
+
+/** What an assembly has resolved on one topic. */
+const props = defineProps<{ assemblyId: string; topicId: string }>()
+const assembly = read(() => url('/assemblies/{assembly_id}', { assembly_id: props.assemblyId })).answer
+const points = computed(() => assembly.value?.agenda.filter(each => each.topic_id === props.topicId && each.passed))
+</script>
+
+<template>
+  <p v-for="each in points" :key="each.point_id">{{ each.resolution }} {{ t.owner(each.owner!, dayOf(each.due_on!)) }}</p>
+</template>

@@ -1,0 +1,22 @@
+import { computed } from 'vue'
+import { read } from '../../api/answers'
+import type { WorkItem } from '../../api/types'
+import { account, categories, isOffered, places } from '../../shell/session'
+import { likelyCategories } from '../../words/likely'
+
+export const ownGrids = computed(() =>
+  places.value.filter(each => each.tier === 'grid' && each.parent === account.value?.community && isOffered(each)),
+)
+export const offeredKinds = computed(() => categories.value.filter(each => each.parent && isOffered(each)))
+
+/** Return a function that proposes where work for the whole community goes, from its words and the unit that was named. */
+export function useProposal(): (text: string, owner: string) => Pick<WorkItem, 'grid' | 'category'> {
+  const departments = read(() => '/reference/departments').answer
+  return (text, owner) => {
+    const isNamed = (name: string) => !!owner && !!name && (owner.includes(name) || name.includes(owner))
+    const named = departments.value?.items.filter(each => isNamed(each.name_zh) || isNamed(each.name_en)) ?? []
+    const theirs = offeredKinds.value.filter(({ department }) => named.some(({ code }) => code === department))
+    const [likeliest] = likelyCategories(text, theirs.length ? theirs : offeredKinds.value)
+    return { grid: ownGrids.value[0]?.code ?? '', category: likeliest ?? theirs[0]?.code ?? '' }
+  }
+}

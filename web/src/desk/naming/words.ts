@@ -1,0 +1,24 @@
+import { bilingual } from '../../words/words'
+
+const zh = {
+  how: '姓名，可加楼号或门牌',
+  find: '查找',
+  typeName: '请先输入姓名，至少两个字。',
+  notFound: '本社区居民档案中没有找到。请核对姓名和门牌。',
+  narrow: '在姓名后面加上楼号或门牌可以缩小范围，如“王芳 11号楼”。',
+  more: '还有更多人没有列出。',
+  person: (name: string, home: string, year: number): string => `${name}，${home}，${year}年生`,
+}
+
+const en: typeof zh = {
+  how: 'Name, and building or flat if you like',
+  find: 'Find',
+  typeName: 'Begin with at least two characters of the name.',
+  notFound: 'No resident of this community was found. Check the name and the address.',
+  narrow: 'To find fewer, add the number of the building or flat, as in “Wang Fang 11”.',
+  more: 'There are more than these.',
+  person: (name, home, year) => `${name}, ${home}, born ${year}`,
+}
+
+/** The texts of the search for a resident. */
+export const t = bilingual(zh, en)

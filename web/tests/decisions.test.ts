@@ -1,0 +1,34 @@
+import { expect, test } from 'vitest'
+import { markOf } from '../src/desk/election/labels'
+import { nameAndAddress } from '../src/desk/naming/typed'
+import { percentOf } from '../src/result/percent'
+
+test.each([
+  ['朱春生 11号楼', { name: '朱春生', address: '11号楼' }],
+  ['朱春生11-2-101', { name: '朱春生', address: '11-2-101' }],
+  ['朱春生，四矿小区', { name: '朱春生', address: '四矿小区' }],
+  ['Wang Fang 11', { name: 'Wang Fang', address: '11' }],
+  [' Wang Fang ', { name: 'Wang Fang' }],
+])('%s is read as a name and its address', (typed, read) => {
+  expect(nameAndAddress(typed)).toEqual(read)
+})
+
+test('namesakes are told apart by their building, and within one by their year', () => {
+  const all = [
+    { name: '高小红', building: '1号楼', bornIn: 1962 },
+    { name: '高小红', building: '2号楼', bornIn: 1962 },
+    { name: '高小红', building: '2号楼', bornIn: 1980 },
+    { name: '朱春生', building: '2号楼', bornIn: 1980 },
+  ]
+  expect(all.map(each => markOf(each, all, String))).toEqual(['1号楼', '2号楼 1962', '2号楼 1980', ''])
+})
+
+test.each([
+  [2, 3, 1 / 2, 66.7],
+  [2, 3, 2 / 3, 66.7],
+  [6666, 10_000, 2 / 3, 66.6],
+  [7496, 10_000, 3 / 4, 74.9],
+  [9999, 10_000, 1 / 2, 99.9],
+])('%d of %d is rounded, but never up to a share that it misses', (part, whole, needed, shown) => {
+  expect(percentOf(part, whole, needed)).toBe(shown)
+})
