@@ -56,8 +56,10 @@ def test_the_committed_client_is_what_its_source_makes() -> None:
 
 
 def test_the_first_page_of_the_phone_is_at_most_70_kb_of_compressed_javascript() -> None:
-    """What a phone fetches before a resident sees their community."""
-    assert first_load_kb(built("Home").name) <= PHONE_GZIP_KB
+    """What a phone fetches before it shows the community, a doorway's page, the form or the sign-in."""
+    (form,) = (each for each in ASSETS.glob("Report-*.js") if b"forOther" in each.read_bytes())
+    pages = [form, *map(built, ("Home", "Card", "SignIn"))]
+    assert {each.name: size for each in pages if (size := first_load_kb(each.name)) > PHONE_GZIP_KB} == {}
 
 
 def test_the_first_page_of_any_desk_is_at_most_120_kb_of_compressed_javascript() -> None:

@@ -1,11 +1,12 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, defineAsyncComponent, ref } from 'vue'
 import { endReason } from '../api/call'
 import { setElder } from './elder'
-import Renewal from './Renewal.vue'
 import { isForAnybody, page, path } from './router'
 import { account, recall, renewing } from './session'
-import SignIn from './SignIn.vue'
+
+const SignIn = defineAsyncComponent(() => import('./SignIn.vue'))
+const Renewal = defineAsyncComponent(() => import('./Renewal.vue'))
 
 const ready = ref(false)
 void recall().finally(() => (ready.value = true))
