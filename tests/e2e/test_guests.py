@@ -65,6 +65,10 @@ def test_a_stranger_goes_from_the_doorway_to_a_followed_report_in_four_taps(dist
     page.on("response", lambda answer: answer.status == 403 and refused.append(answer.url))
     page.get_by_role("link", name=text).click()
     page.get_by_text("是哪一层的下水道？").first.wait_for()
+    page.get_by_role("button", name="按住说话").wait_for()
+    page.locator("nav a").first.click()
+    expect(page.get_by_role("list", name="等您办理")).to_contain_text(text)
+    page.locator("main a[href^='tel:']").first.wait_for()
     for tab in range(page.locator("nav a").count()):
         page.locator("nav a").nth(tab).click()
         has_no_barriers(page)
@@ -88,6 +92,18 @@ def test_without_text_messages_it_takes_two_taps_and_a_private_link_follows_it(d
         page = another.open(f"/follow#{code.lower().replace('-', '')}")
         page.get_by_role("link", name=text).wait_for()
         assert "#" not in page.url
+
+
+def test_a_confidential_report_does_not_tell_that_its_reporter_is_on_no_register(district):
+    guest, dispatcher = signed_in(district, a_strangers_number()), district.person("dispatcher")
+    path = "/cases/" + guest.post("/cases", a_report(confidential=True)).json()["case_id"]
+    assert dispatcher.post(f"{path}/redaction", {"text": "三号楼前的路灯不亮。"}).ok
+    assert dispatcher.post(f"{path}/classification", {"category": "0202"}).ok
+    readers = (dispatcher, district.person("officer-cgj"))
+    timelines = [
+        eventually(lambda each=each: each.get(f"{path}/timeline"), lambda it: it.ok) for each in readers
+    ]
+    assert ["guest" in each.json()["entries"][0]["detail"] for each in timelines] == [True, False]
 
 
 def test_a_report_for_somebody_else_gives_the_department_her_number(district, phone):

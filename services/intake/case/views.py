@@ -19,6 +19,8 @@ from services.intake.case.time_limits import Wait, current_deadline
 _PICTURES = frozenset({MediaKind.PHOTO, MediaKind.VIDEO})
 # Details of timeline entries that contain what people wrote.
 _FREE_TEXT = frozenset({"reason", "afar_reason", "question", "answer", "text"})
+# That a reporter is not on the register would point to the one tenant of a building.
+_OF_REPORTER = _FREE_TEXT | {"guest"}
 # Details that anybody may read in the published cases too.
 _PUBLIC = frozenset({"department"})
 
@@ -120,7 +122,7 @@ def entry_view(entry: Entry, disclosure: Disclosure) -> TimelineEntry:
         case Access.MASKED:
             detail = {name: masked(value) if name in _FREE_TEXT else value for name, value in detail.items()}
         case Access.REDACTED:
-            detail = {name: value for name, value in detail.items() if name not in _FREE_TEXT}
+            detail = {name: value for name, value in detail.items() if name not in _OF_REPORTER}
         case Access.PROGRESS:
             detail = {name: value for name, value in detail.items() if name in _PUBLIC}
     return msgspec.structs.replace(entry.shown(), detail=detail)

@@ -10,7 +10,8 @@ import { words } from '../words/words'
 /** The top of a phone's page: where the case or the order stands, until when, and what is still on its way. */
 const props = defineProps<{ view: CaseView | null; about: CaseView | OrderView; state: string }>()
 
-const due = computed(() => !(props.about.danger && props.about.state === 'reported') && props.about.due_at)
+const isAlarmed = computed(() => props.about.danger && props.about.state === 'reported')
+const due = computed(() => !isAlarmed.value && props.about.due_at)
 const isLate = computed(() => !!due.value && Date.parse(due.value) < now())
 const pending = computed(() =>
   entries.value.filter(({ caseId, state }) => caseId === props.about.case_id && state === 'waiting'),
@@ -21,7 +22,7 @@ const pending = computed(() =>
   <header>
     <Loop v-if="view" :step="view.step || 6" :late="isLate" :size="56" />
     <div>
-      <h1>{{ state }}</h1>
+      <h1>{{ isAlarmed ? words.dangerReported : state }}</h1>
       <p v-if="due" class="soft" :class="{ late: isLate }">{{ isLate ? words.late : words.dueBy(moment(due)) }}</p>
     </div>
   </header>

@@ -5,7 +5,7 @@ import type { CaseView } from '../api/types'
 import { ActionForm } from '../desk/forms/lazyForm'
 import { t as forms } from '../desk/forms/words'
 import { words } from '../words/words'
-import { decisiveOf, scoreOf, type Line } from './story'
+import { addedSinceResult, decisiveOf, scoreOf, type Line } from './story'
 import Told from './Told.vue'
 import { t } from './words'
 
@@ -30,6 +30,7 @@ const mayObject = computed(() => {
   const { view } = props
   return view.mine && view.state === 'answered' && allows(view, 'add_text') && !allows(view, 'pass_check')
 })
+const hasObjected = computed(() => addedSinceResult(props.lines).length > 0)
 const isObjecting = ref(false)
 
 function objected() {
@@ -48,8 +49,8 @@ function objected() {
     <Told :line="line" />
     <div v-if="mayObject" class="object unprinted">
       <ActionForm v-if="isObjecting" :view="view" step="add_text" @done="objected" @cancel="isObjecting = false" />
-      <button v-else type="button" class="button" @click="isObjecting = true">{{ t.objectNow }}</button>
-      <p class="soft">{{ t.objectHow }}</p>
+      <button v-else type="button" class="button" @click="isObjecting = true">{{ hasObjected ? t.objectMore : t.objectNow }}</button>
+      <p :class="{ soft: !hasObjected }" role="status">{{ hasObjected ? t.objected : t.objectHow }}</p>
     </div>
     <p v-if="isSentBack && view.confidential && !line.quotes.length" class="soft">{{ t.reasonWithheld }}</p>
   </section>

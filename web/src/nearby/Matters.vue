@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { neighbourhood } from '../place/chosen'
 import { computed, ref, watch } from 'vue'
 import { read } from '../api/answers'
 import { Problem } from '../api/call'
@@ -23,7 +24,9 @@ function show(place: string) {
   if (place !== choice.place) Object.assign(choice, { place, category: '', spot: '', progress: '' })
   history.replaceState(history.state, '', listAddress(place))
 }
-show(new URLSearchParams(location.search).get('place') ?? choice.place ?? account.value?.community ?? '')
+show(
+  new URLSearchParams(location.search).get('place') ?? choice.place ?? account.value?.community ?? neighbourhood.value,
+)
 watch(choice, () => (length.value = STEP))
 
 const reading = read(() => url('/nearby', { place: choice.place || null }))

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { now } from '../api/time'
 import type { CasePage } from '../api/types'
 import { stateInList } from '../case/state'
 import { since } from '../words/time'
@@ -10,6 +11,7 @@ import Row from './Row.vue'
 /** The cases of a list: what was reported, when, and where it stands; for the staff also in which grid. */
 const props = defineProps<{ page: CasePage | null; grids?: boolean }>()
 
+const isLate = ({ due_at: due }: CasePage['items'][number]) => !!due && Date.parse(due) < now()
 const noteOf = ({ grid, category, excerpt, reported_at: reportedAt }: CasePage['items'][number]) => {
   const codes = [props.grids && grid, excerpt && category].filter(Boolean) as string[]
   return [...codes.map(code => named(props.page?.names, code)), since(Date.parse(reportedAt))].join(' · ')
@@ -25,8 +27,8 @@ const noteOf = ({ grid, category, excerpt, reported_at: reportedAt }: CasePage['
       :preview="each.preview"
       :title="caseTitle(each.excerpt, each.category)"
       :note="noteOf(each)"
-      :state="[isLiveDanger(each) && words.danger, stateInList(each)].filter(Boolean).join(' · ')"
-      :tone="isLiveDanger(each) ? 'late' : 'done'"
+      :state="[isLiveDanger(each) && words.danger, stateInList(each), isLate(each) && words.late].filter(Boolean).join(' · ')"
+      :tone="isLiveDanger(each) || isLate(each) ? 'late' : 'done'"
     />
   </ul>
 </template>

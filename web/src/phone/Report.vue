@@ -60,7 +60,8 @@ const form = draft<Fields>(
 )
 const { fields, shots } = form
 Object.assign(fields.value, prefilled())
-if (!account.value) void refreshFacts()
+// The last step must open even if the network is gone by then.
+if (!account.value) Promise.all([refreshFacts(), import('../shell/guest/Identify.vue')]).catch(() => {})
 
 /** 长辈模式 asks for a photo and a sentence; the centre finds the rest. */
 const simple = 'elder' in document.documentElement.dataset
@@ -143,6 +144,7 @@ const missing = (): string => {
   return isPlaced ? '' : words.needsPlace
 }
 
+const lacksPlace = computed(() => fault.value === words.needsPlace)
 watch(missing, still => fault.value && (fault.value = still))
 
 /** The numbers would open behind the button that sticks to the bottom. */
@@ -150,7 +152,7 @@ const showNumbers = () => nextTick(() => document.querySelector('.emergency')?.s
 
 async function submit() {
   fault.value = missing()
-  if (fault.value) return document.getElementById('text')?.focus()
+  if (fault.value) return nextTick(() => document.getElementById(lacksPlace.value ? 'place' : 'text')?.focus())
   if (account.value) await send()
   else isIdentifying.value = true
 }
@@ -228,10 +230,10 @@ usePageClass('has-sticky-buttons')
           rows="3"
           v-bind="ReportCaseLimits.text"
           :placeholder="words.inWordsHow"
-          :aria-describedby="fault ? 'fault' : undefined"
-          :aria-invalid="!!fault"
+          :aria-describedby="fault && !lacksPlace ? 'fault' : undefined"
+          :aria-invalid="!!fault && !lacksPlace"
         />
-        <p v-if="fault" id="fault" class="fault" role="alert">{{ fault }}</p>
+        <p v-if="fault && !lacksPlace" id="fault" class="fault" role="alert">{{ fault }}</p>
       </div>
 
       <div v-if="!isSettled" class="field">
@@ -242,6 +244,7 @@ usePageClass('has-sticky-buttons')
       <Nearby v-if="account && !id && !isSettled" :category="fields.category" :point="pointOf(place)" :grid="gridIn(place)" :text="fields.text" @joined="joined" />
 
       <PlaceField v-model="place" :simple="simple" :hint="hasHome && !pointOf(place) ? words.nearHome : ''">
+        <p v-if="lacksPlace" class="fault" role="alert">{{ fault }}</p>
         <Position v-if="!fields.forOther" v-model="place" :begun="isBegun" :corrected="!!id" />
       </PlaceField>
 

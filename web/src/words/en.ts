@@ -130,6 +130,7 @@ export const en: typeof zh = {
   dangerSpoken: 'A life may be in danger. Call now: 119 for fire, 120 for an ambulance, 110 for the police',
   dangerUnsent: 'This has not arrived yet. If somebody is in danger, call:',
   gas: 'If you smell gas: touch no switch, light no flame, and go outside before you call.',
+  dangerReported: 'The guidance centre has been alerted',
   dangerFirst: 'Call for help first:',
   where: 'Exact place',
   whereHow: 'For example: the gate of building 3',

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, nextTick, ref } from 'vue'
+import { computed, defineAsyncComponent, nextTick, ref } from 'vue'
 import { allows } from '../../api/actions'
 import { AnswerQuestionLimits } from '../../api/lengths'
 import { url, type Target } from '../../api/routes'
@@ -17,10 +17,14 @@ import { t } from '../words'
 /** What whoever reported a case can say about it now: answer a question, rate the result, dispute it. */
 const props = defineProps<{ case: CaseView; lines: Line[] }>()
 
+const Recorder = defineAsyncComponent(() => import('../../phone/voice/Recorder.vue'))
+
 const form = draft(`reporter ${props.case.case_id}`, { text: '', solved: null as boolean | null, score: 0 }, [
   'evidence',
+  'sounds',
 ])
 const { fields, shots } = form
+const files = computed(() => [...shots.value.evidence!, ...shots.value.sounds!])
 const fault = ref('')
 /** The problem has come back: only then is there anything to write. */
 const isBack = ref(false)
@@ -52,7 +56,7 @@ const send = <T extends Target<'post'>>(path: T, submission: Pick<Submission<NoI
     path,
     title: caseTitle(props.case.text, props.case.category),
     caseId: props.case.case_id,
-    ...(submission.kind === 'answer' && { shots: shots.value }),
+    ...(submission.kind === 'answer' && { shots: { evidence: files.value } }),
     ...(submission.kind.endsWith('satisfied') && { times: { done_at: Date.now() } }),
     draft: form,
   }).then(() => scrollTo(0, 0))
@@ -62,7 +66,7 @@ function submit() {
   const reason = text.trim()
   fault.value = ''
   if (mode.value === 'answer') {
-    if (reason || shots.value.evidence!.length)
+    if (reason || files.value.length)
       return send(url('/cases/{case_id}/answer', props.case), { kind: 'answer', body: { text: reason } })
   } else if (mode.value === 'reopen') {
     if (reason) return send(url('/cases/{case_id}/reopening', props.case), { kind: 'reopen', body: { reason } })
@@ -87,6 +91,7 @@ function submit() {
       <h2>{{ words.question }}</h2>
       <p>{{ props.case.question }}</p>
       <Speak :text="props.case.question ?? ''" :label="words.readQuestion" />
+      <Recorder v-model="shots.sounds!" />
       <Photos v-model="shots.evidence!" />
     </template>
     <template v-else-if="mode === 'rate'">

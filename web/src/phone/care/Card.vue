@@ -5,8 +5,9 @@ import { url } from '../../api/routes'
 import { chooseNeighbourhood, neighbourhood } from '../../place/chosen'
 import { goWith } from '../../shell/prefill'
 import { id } from '../../shell/router'
+import { account } from '../../shell/session'
 import Listing from '../../ui/Listing.vue'
-import { inWords } from '../../words/words'
+import { inWords, words } from '../../words/words'
 import Announced from '../Announced.vue'
 import Frame from '../Frame.vue'
 import Offices from '../home/Offices.vue'
@@ -27,6 +28,8 @@ watch(card, found => found && !neighbourhood.value && chooseNeighbourhood(found.
         <h1>{{ inWords(card.doorway) }}</h1>
         <Announced :place="card.building" />
         <button type="button" class="button main" @click="goWith('/report', { grid: card.building, address: card.doorway.zh })">{{ t.reportHere }}</button>
+        <a class="button" :href="account ? '/records' : '/follow'">{{ account ? t.ownReports : words.byLookupCode }}</a>
+        <a class="button" :href="`/nearby?place=${card.building}`">{{ t.repairs }}</a>
         <a class="button" href="/near">{{ t.near }}</a>
         <Offices :place="card.building" />
       </div>

@@ -113,6 +113,8 @@ const zh = {
   print: '打印',
 
   near: '便民服务',
+  ownReports: '我反映的问题办到哪了',
+  repairs: '身边事：附近在修什么',
   kinds: {
     shop: '便利店',
     market: '菜市场',
@@ -259,6 +261,8 @@ const en: typeof zh = {
   print: 'Print',
 
   near: 'What is near',
+  ownReports: 'My reports',
+  repairs: 'Repairs nearby',
   kinds: {
     shop: 'Shop',
     market: 'Market',

@@ -7,6 +7,8 @@ import { t } from './words'
 
 /** Whom to ring or visit for a `place`, for anybody. The district's numbers need no place. */
 defineProps<{ place: string }>()
+/** The same in every city, for a district that has entered no number of its own. */
+const HOTLINE = '12345'
 const district = read(() => '/district', { isPushed: true }).answer
 </script>
 
@@ -15,6 +17,7 @@ const district = read(() => '/district', { isPushed: true }).answer
     <h2>{{ t.whom }}</h2>
     <LocalOffices v-if="place" :place="place" />
     <Office v-for="each in district?.phones" :key="each.number" :of="nameOf(district!)" :name="each.label" :office="each" />
+    <Office v-if="district && !district.phones?.length" :of="t.hotlineHow" :name="t.hotline" :office="{ number: HOTLINE }" />
     <slot />
   </section>
 </template>
