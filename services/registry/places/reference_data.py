@@ -7,6 +7,9 @@ from typing import NamedTuple, TypeVar
 
 import msgspec
 
+from chassis.tables.errors import UnfitFile, Unreadable
+from chassis.tables.reader import records
+from chassis.tables.values import day_of, number_of
 from chassis.working_calendar import Year
 from contracts.registry.events import Tier
 from contracts.vocabulary import Kind, Urgency
@@ -15,9 +18,6 @@ from services.registry.places.organisation.category import Category, check_categ
 from services.registry.places.organisation.department import Department, check_departments
 from services.registry.places.organisation.errors import ReferenceDataError, UnreadableTableError
 from services.registry.places.organisation.place import Place, check_tree
-from services.registry.tables.errors import UnfitFile, Unreadable
-from services.registry.tables.reader import records
-from services.registry.tables.values import day_of, number_of
 
 T = TypeVar("T")
 Row = dict[str, str]

@@ -19,6 +19,7 @@ from chassis.principal import Principal, the_system
 from chassis.processing.commands import command
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden, NotFound, Refusal
+from chassis.tables.errors import UnfitFile
 from chassis.yielding import iter_yielding
 from contracts.registry.commands.reference import LoadReference, StartReferenceJob
 from contracts.registry.queries.reference import GetReferenceJob
@@ -35,7 +36,6 @@ from services.registry.reference_jobs.outcome import outcome_of
 from services.registry.reference_jobs.repository import Job, Jobs
 from services.registry.residents.imports.job import AT_A_TIME, MOST_TRIES, TooManyImports
 from services.registry.residents.people.settings import person_settings
-from services.registry.tables.errors import UnfitFile
 
 log = structlog.get_logger()
 T = TypeVar("T")

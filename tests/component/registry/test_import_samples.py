@@ -11,6 +11,9 @@ from click.testing import CliRunner
 from openpyxl import load_workbook
 from openpyxl.worksheet.worksheet import Worksheet
 
+from chassis.tables.cells import Cell
+from chassis.tables.errors import UnfitFile
+from chassis.tables.reader import Table, read
 from contracts.registry.views.people import ImportKind
 from ops.commands.people import sample_
 from services.registry.residents.imports import units
@@ -19,9 +22,6 @@ from services.registry.residents.imports.columns import Faults
 from services.registry.residents.imports.layouts import ADDRESS, LAYOUTS
 from services.registry.residents.imports.newcomer import parse_newcomer
 from services.registry.residents.imports.sample import sample
-from services.registry.tables.cells import Cell
-from services.registry.tables.errors import UnfitFile
-from services.registry.tables.reader import Table, read
 from tests.unit.registry.test_addresses import a_directory
 
 TODAY = date(2026, 6, 1)

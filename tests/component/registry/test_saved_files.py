@@ -10,6 +10,7 @@ from typing import Any
 import pytest
 from openpyxl import Workbook
 
+from chassis.tables.reader import read
 from contracts.details import detail_of
 from contracts.registry.views.people import ImportKind
 from services.registry.places.calendar.notice import notice_of
@@ -20,7 +21,6 @@ from services.registry.residents.imports import units
 from services.registry.residents.imports.columns import Faults
 from services.registry.residents.imports.layouts import LAYOUTS
 from services.registry.residents.imports.newcomer import parse_newcomer
-from services.registry.tables.reader import read
 from tests.unit.registry.neighbours import an_id_number
 
 TODAY = date(2026, 6, 1)

@@ -11,13 +11,13 @@ from typing import Any
 import pytest
 from openpyxl import Workbook
 
+from chassis.tables import text_file
+from chassis.tables.cells import Cell, Row
+from chassis.tables.errors import UnfitFile
+from chassis.tables.heading import Layout
+from chassis.tables.reader import Table, read
+from chassis.tables.workbook import sheets_of
 from contracts.details import detail_of
-from services.registry.tables import text_file
-from services.registry.tables.cells import Cell, Row
-from services.registry.tables.errors import UnfitFile
-from services.registry.tables.heading import Layout
-from services.registry.tables.reader import Table, read
-from services.registry.tables.workbook import sheets_of
 
 FILES = Path(__file__).with_name("files")
 LAYOUT = Layout(

@@ -7,6 +7,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from chassis.tables.errors import UnfitFile
+from chassis.tables.reader import read
 from contracts.registry.events import Tier
 from contracts.registry.views.people import ImportKind
 from contracts.row_faults import REASONS
@@ -18,8 +20,6 @@ from services.registry.residents.imports.addresses.preview import preview
 from services.registry.residents.imports.columns import Faults
 from services.registry.residents.imports.layouts import ADDRESS, LAYOUTS
 from services.registry.residents.imports.plan import lines_of
-from services.registry.tables.errors import UnfitFile
-from services.registry.tables.reader import read
 
 TODAY = date(2026, 6, 1)
 HOME = "幸福小区3号楼2单元101"

@@ -6,6 +6,8 @@ from uuid import uuid4
 import pytest
 from msgspec.structs import replace
 
+from chassis.tables.cells import Cell
+from chassis.tables.reader import Line
 from contracts.registry.views.people import UNKNOWN_BIRTHDAY, IdKind, Relation
 from contracts.row_faults import REASONS
 from services.registry.residents.imports.columns import Faults
@@ -13,8 +15,6 @@ from services.registry.residents.imports.newcomer import parse_newcomer
 from services.registry.residents.people import masking
 from services.registry.residents.people.errors import UnfitPerson
 from services.registry.residents.people.person import Person, Resident, check, merge_details, move
-from services.registry.tables.cells import Cell
-from services.registry.tables.reader import Line
 
 TODAY = date(2026, 3, 2)
 OWNER = Person(

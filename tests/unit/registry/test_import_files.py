@@ -6,16 +6,9 @@ from pathlib import Path
 
 import pytest
 
-from contracts.registry.views.people import ImportKind, Relation
-from contracts.row_faults import COLUMNS, REASONS, row_fault, row_faults
-from services.registry.residents.imports.columns import Faults
-from services.registry.residents.imports.layouts import LAYOUTS
-from services.registry.residents.imports.merged import fill_households
-from services.registry.residents.imports.newcomer import parse_newcomer
-from services.registry.residents.imports.relations import relation_of
-from services.registry.tables.errors import Unreadable
-from services.registry.tables.reader import Line, read
-from services.registry.tables.values import (
+from chassis.tables.errors import Unreadable
+from chassis.tables.reader import Line, read
+from chassis.tables.values import (
     code_of,
     day_of,
     id_number_of,
@@ -23,6 +16,13 @@ from services.registry.tables.values import (
     number_of,
     phone_of,
 )
+from contracts.registry.views.people import ImportKind, Relation
+from contracts.row_faults import COLUMNS, REASONS, row_fault, row_faults
+from services.registry.residents.imports.columns import Faults
+from services.registry.residents.imports.layouts import LAYOUTS
+from services.registry.residents.imports.merged import fill_households
+from services.registry.residents.imports.newcomer import parse_newcomer
+from services.registry.residents.imports.relations import relation_of
 from tests.unit.registry.neighbours import an_id_number
 
 SERVICE = Path(__file__).parents[3] / "services" / "registry"

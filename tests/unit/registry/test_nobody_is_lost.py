@@ -9,13 +9,13 @@ import msgspec
 from hypothesis import given
 from hypothesis import strategies as st
 
+from chassis.tables.cells import Cell
+from chassis.tables.reader import Line
 from services.registry.residents.imports.columns import Faults
 from services.registry.residents.imports.newcomer import parse_newcomer
 from services.registry.residents.imports.persons import ExistingRecords, check
 from services.registry.residents.people.identity import Register, RegisteredPerson
 from services.registry.residents.people.person import Household
-from services.registry.tables.cells import Cell
-from services.registry.tables.reader import Line
 from tests.unit.registry.neighbours import an_id_number
 
 HOMES = {code: Household(code, date(2012, 6, 1), None, "c02") for code in ("h1", "h2", "h3")}

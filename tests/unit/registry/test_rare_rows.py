@@ -4,10 +4,10 @@ from datetime import date
 
 import pytest
 
+from chassis.tables.cells import Cell
+from chassis.tables.reader import Line
 from services.registry.residents.imports.columns import Faults
 from services.registry.residents.imports.newcomer import parse_newcomer
-from services.registry.tables.cells import Cell
-from services.registry.tables.reader import Line
 
 # The example of GB 11643-1999, and its old form.
 NUMBER, OLD_NUMBER = "11010519491231002X", "110105491231002"

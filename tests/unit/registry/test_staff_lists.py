@@ -9,6 +9,7 @@ import pytest
 from msgspec.structs import replace
 from openpyxl import Workbook, load_workbook
 
+from chassis.tables.reader import read
 from contracts.appointments import Appointment
 from contracts.registry.events import Tier
 from contracts.registry.queries.staffing import GetStaffSample
@@ -25,7 +26,6 @@ from services.registry.accounts.staffing.sample import staff_sample
 from services.registry.accounts.staffing.unlisted import unlisted_posts, without
 from services.registry.places.organisation.department import Department
 from services.registry.places.organisation.place import Place
-from services.registry.tables.reader import read
 
 
 def place(code, name):

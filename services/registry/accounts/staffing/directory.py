@@ -4,13 +4,13 @@ import re
 from collections.abc import Iterable, Sequence
 from difflib import get_close_matches
 
+from chassis.tables.cells import compact
 from contracts.registry.events import Tier
 from services.registry.accounts.staffing.faults import RowError
 from services.registry.places.departments.names import department_called
 from services.registry.places.organisation.department import Department
 from services.registry.places.organisation.names import PlaceNames
 from services.registry.places.organisation.place import Place
-from services.registry.tables.cells import compact
 
 _OF_THE_SERVICE_CENTRE = re.compile(r"(党群|便民)?服务(中心|站)$")
 _CENTRE = re.compile(r"(指导|指挥|调度|^区)中心$")

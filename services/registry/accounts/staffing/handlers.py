@@ -11,6 +11,7 @@ from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import local_day
 from chassis.processing.queries import answer, answer_in_context
+from chassis.tables.reader import read
 from contracts.registry.events import Tier
 from contracts.registry.queries.staffing import (
     LARGEST_STAFF_FILE_BYTES,
@@ -46,7 +47,6 @@ from services.registry.messaging.delivery.contact_repository import Contact
 from services.registry.messaging.delivery.message import Channel
 from services.registry.messaging.delivery.settings import configured
 from services.registry.places.organisation.repository import all_departments, lock_definitions, places_on
-from services.registry.tables.reader import read
 
 MOST_ROWS = 1000
 

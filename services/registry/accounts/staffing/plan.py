@@ -8,6 +8,8 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
+from chassis.tables.reader import Line
+from chassis.tables.values import name_of
 from chassis.yielding import iter_yielding
 from contracts.appointments import Appointment
 from contracts.registry.views.staffing import FaultyStaffRow, StaffOutcome
@@ -17,8 +19,6 @@ from services.registry.accounts.staffing.directory import Directory
 from services.registry.accounts.staffing.faults import RowError
 from services.registry.accounts.staffing.logins import login_for
 from services.registry.accounts.staffing.rows import StaffRow, name_in, row_of
-from services.registry.tables.reader import Line
-from services.registry.tables.values import name_of
 
 MOST_APPOINTMENTS = 20
 _MARKS = ("login", "phone", "email")

@@ -2,9 +2,9 @@
 
 import re
 
+from chassis.tables.cells import compact, half_width
 from contracts.vocabulary import Role
 from services.registry.accounts.staffing.faults import RowError
-from services.registry.tables.cells import compact, half_width
 
 # The first word of each role is the one that is recommended.
 WORDS: dict[Role, tuple[str, ...]] = {

@@ -6,16 +6,16 @@ from contextlib import suppress
 from typing import NamedTuple
 
 from chassis.mail import is_address
+from chassis.tables.cells import compact, half_width
+from chassis.tables.heading import Layout
+from chassis.tables.reader import Line
+from chassis.tables.values import name_of
 from contracts.appointments import Appointment
 from contracts.vocabulary import Role
 from services.registry.accounts.account import LONGEST_NAME, is_login
 from services.registry.accounts.staffing.directory import Directory
 from services.registry.accounts.staffing.faults import RowError
 from services.registry.accounts.staffing.posts import has_title, roles_at_centre, roles_of
-from services.registry.tables.cells import compact, half_width
-from services.registry.tables.heading import Layout
-from services.registry.tables.reader import Line
-from services.registry.tables.values import name_of
 from services.wording import is_words
 
 LAYOUT = Layout(

@@ -14,6 +14,7 @@ from chassis.principal import Principal
 from chassis.processing.commands import command
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden, Invalid
+from chassis.tables.cells import compact
 from contracts.registry.commands import departments as asks
 from contracts.registry.queries.reference import ListDepartmentUses
 from contracts.registry.views.reference import (
@@ -41,7 +42,6 @@ from services.registry.places.organisation.version import Version, in_force_on
 from services.registry.places.organisation.version_repository import Versions, all_versions
 from services.registry.places.reference.draft import Draft
 from services.registry.places.reference.errors import UnfitReference
-from services.registry.tables.cells import compact
 from services.wording import is_words
 
 # The guidance centre and the communities get orders that no category gives them.

@@ -3,8 +3,8 @@
 import re
 from collections.abc import Collection
 
+from chassis.tables.cells import compact
 from services.registry.places.organisation.department import Department
-from services.registry.tables.cells import compact
 
 _OF_THE_DISTRICT = re.compile(r"^.{0,6}?[区县]")
 _SHORT_NAMES = {

@@ -4,10 +4,10 @@ import re
 from collections import defaultdict
 from collections.abc import Iterable
 
+from chassis.tables.cells import compact
+from chassis.tables.values import name_of
 from contracts.registry.events import Tier
 from services.registry.places.organisation.place import Place
-from services.registry.tables.cells import compact
-from services.registry.tables.values import name_of
 
 _OF_COMMUNITY = re.compile(r"(?<=.)(社区)?(居民委员会|居委会)?$")
 _OF_VILLAGE = re.compile(r"(?<=.)村?村(民委员会|委会)$")

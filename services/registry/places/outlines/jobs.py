@@ -8,10 +8,10 @@ from typing import TypeVar
 
 import msgspec
 
+from chassis.tables.isolation import run_isolated
 from contracts.registry.views.outlines import Coordinates, MeridianChoice, Position, PreviewedOutline
 from services.registry.places.organisation.errors import ReferenceDataError
 from services.registry.places.organisation.place import Place
-from services.registry.tables.isolation import run_isolated
 
 LARGEST_BYTES = 5 * 1024 * 1024
 # The gateway waits for 30 s.

@@ -7,6 +7,7 @@ from typing import Any, TypeVar
 import msgspec
 
 from chassis.refusal import Invalid
+from chassis.tables.cells import compact
 from contracts.registry.commands.reference import DefineCategory, DefineDepartment, DefinePlace
 from contracts.registry.events import Tier
 from services.registry.places.organisation.category import Category
@@ -15,7 +16,6 @@ from services.registry.places.organisation.names import street_name
 from services.registry.places.organisation.place import Place
 from services.registry.places.organisation.version import Definition
 from services.registry.places.reference.tables import normalise_limit
-from services.registry.tables.cells import compact
 
 _FIRST_LEVEL_DIGITS = 2
 # A department's task changes with these, and dispatch keeps which one held on which day.

@@ -9,15 +9,15 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
+from chassis.tables.cells import compact
+from chassis.tables.heading import Column, Layout
+from chassis.tables.reader import Line, Table
+from chassis.tables.values import name_of
 from contracts.registry.events import Tier
 from services.registry.places.organisation.errors import ReferenceDataError
 from services.registry.places.organisation.names import street_name
 from services.registry.places.organisation.place import Place
 from services.registry.places.reference.adding import Tree
-from services.registry.tables.cells import compact
-from services.registry.tables.heading import Column, Layout
-from services.registry.tables.reader import Line, Table
-from services.registry.tables.values import name_of
 
 LAYOUT = Layout(
     {

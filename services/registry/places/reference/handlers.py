@@ -14,6 +14,7 @@ from chassis.local_time import local_day
 from chassis.principal import SYSTEM, the_system
 from chassis.processing.commands import command
 from chassis.refusal import Forbidden, Invalid, NotFound
+from chassis.tables.reader import Table
 from chassis.working_calendar import Year
 from chassis.yielding import iter_yielding
 from contracts.envelope import uuid7
@@ -52,7 +53,6 @@ from services.registry.places.reference.errors import UnfitReference
 from services.registry.places.reference.progress import Progress, untold
 from services.registry.places.reference.publishing import publish_versions
 from services.registry.places.reference.tables import definitions_of, has_codes, has_positions, table_of
-from services.registry.tables.reader import Table
 
 # The tiers whose places people add and find by name.
 _NAMED = (Tier.COMMUNITY, Tier.GRID)

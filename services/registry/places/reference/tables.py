@@ -12,6 +12,11 @@ from typing import Any
 
 from msgspec.structs import replace
 
+from chassis.tables.cells import compact
+from chassis.tables.errors import UnfitFile, Unreadable
+from chassis.tables.heading import Layout
+from chassis.tables.reader import Line, Table, read
+from chassis.tables.values import code_of, day_of, name_of, number_of
 from contracts.registry.events import Tier
 from contracts.registry.views.imports import ImportState
 from contracts.registry.views.reference import ReferenceKind
@@ -24,11 +29,6 @@ from services.registry.places.organisation.names import street_name
 from services.registry.places.organisation.version import Definition
 from services.registry.places.reference import communities
 from services.registry.places.reference.progress import Progress, untold
-from services.registry.tables.cells import compact
-from services.registry.tables.errors import UnfitFile, Unreadable
-from services.registry.tables.heading import Layout
-from services.registry.tables.reader import Line, Table, read
-from services.registry.tables.values import code_of, day_of, name_of, number_of
 
 _PLACE = ("tier", "parent", "zh", "en", "fictional", "valid_from", "valid_to", "successor")
 _POSITION = ("longitude_deg", "latitude_deg")

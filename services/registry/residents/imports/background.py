@@ -18,6 +18,7 @@ from chassis.principal import Principal, the_system
 from chassis.processing.commands import CommandRoute, command
 from chassis.processing.queries import answer
 from chassis.refusal import Invalid, NotFound
+from chassis.tables.reader import Table, read
 from chassis.yielding import iter_yielding
 from contracts.registry.commands.imports import StartImport
 from contracts.registry.queries.imports import GetImport, GetImportFile, GetImportKey
@@ -40,7 +41,6 @@ from services.registry.residents.imports.plan import (
 from services.registry.residents.imports.result_file import result_file
 from services.registry.residents.people.authority import imported_community
 from services.registry.residents.people.settings import person_settings
-from services.registry.tables.reader import Table, read
 
 log = structlog.get_logger()
 T = TypeVar("T")

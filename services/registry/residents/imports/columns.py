@@ -4,13 +4,13 @@ import re
 from collections.abc import Callable
 from typing import TypeVar
 
+from chassis.tables.cells import compact
+from chassis.tables.errors import Unreadable
+from chassis.tables.reader import Line
+from chassis.tables.values import id_number_of
 from contracts.registry.views.people import IdKind, RowFault, UnitUse
 from services.registry.residents.people import documents
 from services.registry.residents.people.id_number import in_present_form
-from services.registry.tables.cells import compact
-from services.registry.tables.errors import Unreadable
-from services.registry.tables.reader import Line
-from services.registry.tables.values import id_number_of
 
 T = TypeVar("T")
 

@@ -5,10 +5,10 @@ from collections.abc import Iterable, Mapping
 from datetime import date
 from uuid import UUID
 
+from chassis.tables.values import name_of
 from services.registry.residents.imports.newcomer import Newcomer
 from services.registry.residents.people.identity import DoubtfulPerson, Register, RegisteredPerson
 from services.registry.residents.people.person import Household
-from services.registry.tables.values import name_of
 
 
 class AmbiguityResolver:

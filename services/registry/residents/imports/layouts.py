@@ -1,7 +1,7 @@
 """The columns of files of persons and units, with their usual headings. Pure."""
 
+from chassis.tables.heading import Layout
 from contracts.registry.views.people import ImportKind
-from services.registry.tables.heading import Layout
 
 # The columns that say where a home is, from the largest place to the smallest.
 ADDRESS = {

@@ -2,11 +2,11 @@
 
 from collections.abc import Sequence
 
+from chassis.tables.cells import Cell
+from chassis.tables.errors import Unreadable
+from chassis.tables.reader import Line
 from contracts.registry.views.people import Relation
 from services.registry.residents.imports.relations import relation_of
-from services.registry.tables.cells import Cell
-from services.registry.tables.errors import Unreadable
-from services.registry.tables.reader import Line
 
 _HOUSEHOLD = "household"
 

@@ -4,14 +4,14 @@ from datetime import date
 from typing import NamedTuple
 from uuid import UUID
 
+from chassis.tables.errors import Unreadable
+from chassis.tables.reader import Line
+from chassis.tables.values import code_of, day_of, name_of, phone_of
 from contracts.registry.views.people import IdKind, Relation
 from services.registry.residents.imports.columns import Faults
 from services.registry.residents.imports.relations import relation_of
 from services.registry.residents.people import id_number as numbers
 from services.registry.residents.people.person import Person, faults_of
-from services.registry.tables.errors import Unreadable
-from services.registry.tables.reader import Line
-from services.registry.tables.values import code_of, day_of, name_of, phone_of
 
 _NOBODY = UUID(int=0)
 

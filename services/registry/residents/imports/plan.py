@@ -7,6 +7,8 @@ from typing import NamedTuple, TypeVar
 import msgspec
 from sqlalchemy import Connection
 
+from chassis.tables.reader import Line, Table, read
+from chassis.tables.values import code_of
 from chassis.yielding import YieldingList
 from contracts.registry.commands.people import ImportRows
 from contracts.registry.queries.people import CheckRows
@@ -26,8 +28,6 @@ from services.registry.residents.people import repository as people
 from services.registry.residents.people.identity import RegisteredPerson
 from services.registry.residents.people.person import Household
 from services.registry.residents.people.settings import person_settings
-from services.registry.tables.reader import Line, Table, read
-from services.registry.tables.values import code_of
 
 LARGEST_BYTES, MOST_ROWS = 5 * 1024 * 1024, 10_000
 T = TypeVar("T")

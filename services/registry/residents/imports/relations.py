@@ -5,9 +5,9 @@ import re
 from functools import lru_cache
 from importlib import resources
 
+from chassis.tables.cells import compact
+from chassis.tables.errors import Unreadable
 from contracts.registry.views.people import Relation
-from services.registry.tables.cells import compact
-from services.registry.tables.errors import Unreadable
 
 # Such words mean several relations: 媳妇 is a wife or a daughter-in-law.
 _ASK = "ask"

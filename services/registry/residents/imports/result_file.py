@@ -10,14 +10,14 @@ from collections import defaultdict
 from collections.abc import Iterable, Sequence
 
 from chassis.spreadsheet import cell
+from chassis.tables.cells import Cell
+from chassis.tables.heading import Column
+from chassis.tables.reader import Line, Table
 from contracts.intake.commands.exports import Language
 from contracts.registry.views.people import ImportReport, RowFault
 from contracts.row_faults import COLUMNS, row_fault
 from contracts.text import Text
 from services.registry.residents.imports.job import Job
-from services.registry.tables.cells import Cell
-from services.registry.tables.heading import Column
-from services.registry.tables.reader import Line, Table
 
 # Spreadsheets keep fifteen digits of a number.
 _DIGITS = 15

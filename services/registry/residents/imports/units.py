@@ -5,14 +5,14 @@ from datetime import date
 from typing import NamedTuple
 from uuid import UUID
 
+from chassis.tables.reader import Line
+from chassis.tables.values import code_of, day_of, name_of, number_of
 from contracts.registry.views.people import IdKind, UnitUse
 from services.registry.places.organisation.place import is_code
 from services.registry.residents.imports.columns import Faults, use_of
 from services.registry.residents.people import documents
 from services.registry.residents.people.person import LONGEST_NAME
 from services.registry.residents.property.unit import Ownership, Unit, area_of, organisation_id_of
-from services.registry.tables.reader import Line
-from services.registry.tables.values import code_of, day_of, name_of, number_of
 from services.wording import is_words
 
 _OF_UNIT = ("area_m2", "place", "since", "use")

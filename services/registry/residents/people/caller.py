@@ -6,10 +6,10 @@ from uuid import UUID
 import msgspec
 
 from chassis.refusal import Invalid
+from chassis.tables.errors import Unreadable
+from chassis.tables.values import name_of, phone_of
 from contracts.retention import period_of
 from services.registry.residents.people.person import LONGEST_NAME, is_phone
-from services.registry.tables.errors import Unreadable
-from services.registry.tables.values import name_of, phone_of
 from services.wording import is_words
 
 KEPT_FOR = period_of("registry", "noted_caller")

@@ -7,9 +7,9 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 from sqlalchemy.dialects.postgresql import BYTEA, TIMESTAMP
 
+from chassis.tables.values import name_of
 from services.registry.residents.people.caller import Caller
 from services.registry.residents.people.sealed_store import SealedStore
-from services.registry.tables.values import name_of
 
 metadata = sa.MetaData()
 

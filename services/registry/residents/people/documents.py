@@ -3,10 +3,10 @@
 import re
 from datetime import date
 
+from chassis.tables.cells import compact
+from chassis.tables.values import id_number_of
 from contracts.registry.views.people import UNKNOWN_BIRTHDAY, IdKind
 from services.registry.residents.people import id_number as numbers
-from services.registry.tables.cells import compact
-from services.registry.tables.values import id_number_of
 
 # Older permits add two digits that count the renewals.
 _FORMS = {

@@ -9,8 +9,8 @@ from collections.abc import Iterable, Sequence
 from datetime import date
 from typing import NamedTuple
 
+from chassis.tables.values import name_of
 from services.registry.residents.people.person import Person, Residence
-from services.registry.tables.values import name_of
 
 
 class RegisteredPerson(NamedTuple):

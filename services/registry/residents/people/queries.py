@@ -11,6 +11,7 @@ from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_in_context
 from chassis.refusal import Forbidden, Invalid, MalformedCursor, NotFound
+from chassis.tables.values import name_of
 from contracts.registry.queries.people import (
     FindCaller,
     GetPerson,
@@ -43,7 +44,6 @@ from services.registry.residents.people.person import validate_reason
 from services.registry.residents.people.reads import phone_holders
 from services.registry.residents.people.sealed import person_of
 from services.registry.residents.people.settings import person_settings
-from services.registry.tables.values import name_of
 
 MOST_PERSONS, MOST_REVEALS = 100, 100
 _CURSOR = re.compile(r"([A-Za-z0-9-]{1,32})~([0-9a-f-]{36})")

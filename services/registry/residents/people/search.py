@@ -9,6 +9,8 @@ from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Invalid
+from chassis.tables.errors import Unreadable
+from chassis.tables.values import name_of, phone_of
 from contracts.registry.queries.people import FindPersons
 from contracts.registry.views.people import PersonPage
 from services.registry.residents.people import reads
@@ -18,8 +20,6 @@ from services.registry.residents.people.homes import households_at
 from services.registry.residents.people.queries import view_of
 from services.registry.residents.people.sealed import decrypt_column
 from services.registry.residents.people.settings import person_settings
-from services.registry.tables.errors import Unreadable
-from services.registry.tables.values import name_of, phone_of
 
 MOST = 50
 _SHORTEST_NAME = 2

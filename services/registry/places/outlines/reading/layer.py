@@ -3,10 +3,10 @@
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
+from chassis.tables.cells import compact
+from chassis.tables.errors import UnfitFile
+from chassis.tables.text_file import decode
 from services.registry.places.organisation.errors import ReferenceDataError, UnreadableTableError
-from services.registry.tables.cells import compact
-from services.registry.tables.errors import UnfitFile
-from services.registry.tables.text_file import decode
 
 MOST_FEATURES = 5_000
 _MOST_ATTRIBUTES, _LONGEST = 100, 120

@@ -7,12 +7,12 @@ from datetime import date
 from itertools import count
 from typing import NamedTuple
 
+from chassis.tables.errors import Unreadable
 from contracts.registry.events import Tier
 from services.registry.places.organisation.place import LONGEST_CODE
 from services.registry.residents.imports.addresses import spelling
 from services.registry.residents.imports.addresses.areas import Areas
 from services.registry.residents.imports.addresses.spelling import Address, estate_key, plain
-from services.registry.tables.errors import Unreadable
 
 # The code of a building leaves room for those of its doorways and homes.
 _LONGEST_GRID_CODE = 16

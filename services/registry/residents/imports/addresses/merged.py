@@ -3,11 +3,11 @@
 from collections.abc import Sequence
 from itertools import pairwise
 
+from chassis.tables.cells import Cell
+from chassis.tables.reader import Line
 from chassis.yielding import YieldingList, iter_yielding
 from services.registry.residents.imports.layouts import ADDRESS
 from services.registry.residents.imports.merged import is_head
-from services.registry.tables.cells import Cell
-from services.registry.tables.reader import Line
 
 _DITTO = frozenset({"同上", "〃", '"', "”", "″"})
 _LOWEST = ("flat", "home")

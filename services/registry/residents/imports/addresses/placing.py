@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
+from chassis.tables.errors import Unreadable
 from chassis.yielding import iter_yielding
 from services.registry.residents.imports.addresses.areas import Areas
 from services.registry.residents.imports.addresses.directory import Directory, Site
@@ -15,7 +16,6 @@ from services.registry.residents.imports.addresses.spelling import (
     joined,
 )
 from services.registry.residents.imports.columns import Faults
-from services.registry.tables.errors import Unreadable
 
 COMMUNITY, GRID, HOME = "community", "grid", "home"
 _NAMES_ITS_FLOOR = re.compile("[-－层楼]|[0-9]{3}")

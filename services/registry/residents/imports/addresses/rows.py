@@ -7,6 +7,9 @@ from typing import NamedTuple
 
 from sqlalchemy import Connection
 
+from chassis.tables.cells import Cell
+from chassis.tables.reader import Line
+from chassis.tables.values import code_of
 from chassis.yielding import YieldingList
 from contracts.registry.events import Tier
 from contracts.registry.views.people import ImportKind, UnitUse
@@ -16,9 +19,6 @@ from services.registry.residents.imports.addresses.placing import Written, place
 from services.registry.residents.imports.columns import Faults, use_of
 from services.registry.residents.imports.layouts import ADDRESS
 from services.registry.residents.people.person import Household
-from services.registry.tables.cells import Cell
-from services.registry.tables.reader import Line
-from services.registry.tables.values import code_of
 
 _CODES = {ImportKind.PERSONS: ("household",), ImportKind.UNITS: ("place", "code")}
 _IS_ADDRESS = re.compile(r"[\u4e00-\u9fff#].*\d|\d.*[\u4e00-\u9fff#]|单元|^\d+-\d+-\d+$")

@@ -3,8 +3,8 @@
 import re
 from typing import NamedTuple
 
-from services.registry.tables.cells import half_width
-from services.registry.tables.errors import Unreadable
+from chassis.tables.cells import half_width
+from chassis.tables.errors import Unreadable
 from services.wording import is_words
 
 LONGEST = 80

@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from pathlib import Path
 
 _LOOK_S = 0.01
-_PACKAGES = Path(__file__).parents[3]
+_PACKAGES = Path(__file__).parents[2]
 # Each thread of numpy's linear algebra would reserve memory, which parsers have little of.
 _ENVIRONMENT = {"LC_ALL": "C.UTF-8", "OPENBLAS_NUM_THREADS": "1"}
 

@@ -6,8 +6,8 @@ import re
 from collections.abc import Callable, Iterable, Iterator
 from itertools import islice
 
-from services.registry.tables.cells import Cell, Row
-from services.registry.tables.errors import UnfitFile
+from chassis.tables.cells import Cell, Row
+from chassis.tables.errors import UnfitFile
 
 _MARKS = ((b"\xef\xbb\xbf", "utf-8-sig"), (b"\xff\xfe", "utf-16"), (b"\xfe\xff", "utf-16"))
 _DELIMITERS = ",\t;|，"

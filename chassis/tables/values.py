@@ -6,8 +6,8 @@ Ambiguous values are never guessed: `Unreadable` gives the reason.
 import re
 from datetime import date, timedelta
 
-from services.registry.tables.cells import compact, half_width
-from services.registry.tables.errors import Unreadable
+from chassis.tables.cells import compact, half_width
+from chassis.tables.errors import Unreadable
 
 _DAY = re.compile(r"(\d{4})[-/.年](\d{1,2})[-/.月](\d{1,2})[日号]?|(\d{4})(\d{2})(\d{2})", re.ASCII)
 _TIME = re.compile(r"[T ]\d{1,2}:\d{2}(:\d{2}(\.\d+)?)?$", re.ASCII)

@@ -7,9 +7,9 @@ from pathlib import Path
 
 import msgspec
 
-from services.registry.tables.cells import Row
-from services.registry.tables.errors import UnfitFile
-from services.registry.tables.isolation import run_isolated
+from chassis.tables.cells import Row
+from chassis.tables.errors import UnfitFile
+from chassis.tables.isolation import run_isolated
 
 _PROGRAM = Path(__file__).with_name("workbook_program.py")
 _MARKS = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1")

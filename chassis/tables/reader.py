@@ -5,12 +5,12 @@ from collections.abc import Mapping, Sequence
 from itertools import islice
 from typing import NamedTuple
 
+from chassis.tables import heading as headings
+from chassis.tables import text_file, workbook
+from chassis.tables.cells import Cell, Row, compact
+from chassis.tables.errors import UnfitFile
+from chassis.tables.heading import Column, Heading, Layout
 from chassis.yielding import iter_yielding
-from services.registry.tables import heading as headings
-from services.registry.tables import text_file, workbook
-from services.registry.tables.cells import Cell, Row, compact
-from services.registry.tables.errors import UnfitFile
-from services.registry.tables.heading import Column, Heading, Layout
 
 # Rows of titles, notes, totals and repeated headings that a file may have besides.
 _FURTHER_ROWS = 500

@@ -4,8 +4,8 @@ import re
 from collections.abc import Container, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
-from services.registry.tables.cells import Row, compact
-from services.registry.tables.errors import UnfitFile
+from chassis.tables.cells import Row, compact
+from chassis.tables.errors import UnfitFile
 
 _FIRST_ROWS = 40
 # What stands beside a heading: (必填), ［元］, *, and a colon at its end.
