@@ -5,12 +5,12 @@ from typing import NamedTuple
 
 import msgspec
 
+from chassis.masking import masked
 from chassis.principal import Principal
 from contracts.intake.views.danger import DangerStatus
 from contracts.vocabulary import MediaKind, Urgency
 from services.intake.case.authority import may_see_location, visibility_of
 from services.intake.case.case import Case, Stage
-from services.intake.case.masking import masked
 
 # A text, so that the software of departments shows it as it shows any other.
 NOT_REDACTED_YET = (

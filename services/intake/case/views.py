@@ -5,6 +5,7 @@ from typing import NamedTuple
 
 import msgspec
 
+from chassis.masking import masked
 from chassis.principal import Principal
 from contracts.intake.views.cases import CaseExcerpt, CaseView, HeldEvidence, MergedReport, TimelineEntry
 from contracts.limits import EXCERPT_CHARACTERS
@@ -13,7 +14,6 @@ from services.intake.case.case import Case, Document, Entry
 from services.intake.case.disclosure import Access, Disclosure, visible_copy
 from services.intake.case.guards import REOPENING_PERIOD
 from services.intake.case.lifecycle import SIX_STEPS, By, State, Step
-from services.intake.case.masking import masked
 from services.intake.case.time_limits import Wait, current_deadline
 
 _PICTURES = frozenset({MediaKind.PHOTO, MediaKind.VIDEO})

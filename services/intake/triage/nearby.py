@@ -5,6 +5,7 @@ import msgspec
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.local_time import local_day
+from chassis.masking import masked
 from chassis.principal import Principal
 from chassis.refusal import Forbidden
 from contracts.intake.queries import ListNearbyCases
@@ -20,7 +21,6 @@ from services.intake.case.disclosure import (
     visible_copy,
 )
 from services.intake.case.lifecycle import Step, roles_of
-from services.intake.case.masking import masked
 from services.intake.case.reads import Support
 from services.intake.case.search.similarity import LATELY, DraftReport, Match, best_matches
 from services.intake.case.search.terms import pairs_of

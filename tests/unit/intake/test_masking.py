@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from services.intake.case.masking import INDEXED_NUMBER, masked, phones_in
+from chassis.masking import INDEXED_NUMBER, masked, phones_in
 from services.intake.case.search.terms import normalise
 
 NUMBERS = [

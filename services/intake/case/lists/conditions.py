@@ -6,13 +6,13 @@ from typing import Any, NamedTuple
 
 import msgspec
 
+from chassis.masking import INDEXED_NUMBER
 from contracts.intake.views.cases import PageOrder
 from contracts.vocabulary import WRONGDOING
 from services.intake.case import guards
 from services.intake.case.authority import Visibility, own_cases_only
 from services.intake.case.lifecycle import STILL_OPEN, By, State
 from services.intake.case.lists.filters import Cursor, Filters
-from services.intake.case.masking import INDEXED_NUMBER
 from services.intake.case.search.tags import tag
 from services.intake.case.search.terms import (
     CONFIDENTIAL,

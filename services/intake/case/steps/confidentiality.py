@@ -10,6 +10,7 @@ from datetime import datetime
 import msgspec
 
 from chassis.lifecycle import Trigger
+from chassis.masking import masked
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, Invalid, Refusal
 from contracts.intake.commands.cases import LiftConfidentiality, MarkConfidential, RedactCase
@@ -20,7 +21,6 @@ from services.intake.case import guards, validation
 from services.intake.case.authority import authorize
 from services.intake.case.case import Actor, Case, Outcome, check_version, record_event
 from services.intake.case.lifecycle import By, Step
-from services.intake.case.masking import masked
 
 _MARKING_STAFF = frozenset({By.GRID_WORKER, By.CLERK, By.DISPATCHER, By.INSPECTOR})
 _DISPATCHER = frozenset({By.DISPATCHER})

@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from datetime import datetime
 from uuid import UUID
 
+from chassis.masking import phones_in
 from chassis.principal import Principal
 from contracts.intake.commands.cases import AskByDepartment
 from services.intake.case import validation
@@ -13,7 +14,6 @@ from services.intake.case.case import Case, Entry, Outcome, actor_for, advance
 from services.intake.case.errors import NoLiveDanger, PhoneWithheld, ReporterUnknown
 from services.intake.case.guards import GuardInput
 from services.intake.case.lifecycle import UNRESOLVED, By, Step, transition
-from services.intake.case.masking import phones_in
 
 _PETITIONS = "07"
 _TAKE_REPORTS_FOR_OTHERS = frozenset({By.HOTLINE, By.CLERK})
