@@ -17,6 +17,7 @@ import msgspec
 from bench import against as against_bench
 from bench import desks as desk_bench
 from bench import figures as figure_bench
+from bench import history as history_bench
 from bench import imports as import_bench
 from bench import search as search_bench
 from bench import tables
@@ -44,6 +45,7 @@ FIGURES_FOLDER = REPOSITORY / "var" / "bench-figures"
 DESKS_FOLDER = REPOSITORY / "var" / "bench-desks"
 VOTE_FOLDER = REPOSITORY / "var" / "bench-vote"
 ROSTER_FOLDER = REPOSITORY / "var" / "bench-roster"
+HISTORY_FOLDER = REPOSITORY / "var" / "bench-history"
 Shown = TypeVar("Shown")
 
 
@@ -59,6 +61,7 @@ Shown = TypeVar("Shown")
 @click.option("--figures", is_flag=True, help="Measure figures, rankings and the cases behind them instead.")
 @click.option("--vote", is_flag=True, help="Measure the ballots of 3,050 households instead.")
 @click.option("--roster", is_flag=True, help="Measure the import of a roster by address instead.")
+@click.option("--history", is_flag=True, help="Measure the import of a previous system's cases instead.")
 @click.option("--persons", default=import_bench.PERSONS, show_default=True, help="How many with --roster.")
 @click.option(
     "--against",
@@ -68,8 +71,8 @@ Shown = TypeVar("Shown")
 @click.option(
     "--cases",
     type=int,
-    help=f"How many there are: {search_bench.CASES:,} with --search and --desks, {figure_bench.CASES:,} with "
-    "--figures.",
+    help=f"How many there are: {search_bench.CASES:,} with --search, --desks and --history, "
+    f"{figure_bench.CASES:,} with --figures.",
 )
 @click.option("--in-flight", default=64, show_default=True, help="Number of loops at a time.")
 @click.option(
@@ -83,6 +86,7 @@ def main(
     *,
     persons: int,
     roster: bool,
+    history: bool,
     smoke: bool,
     search: bool,
     desks: bool,
@@ -105,6 +109,10 @@ def main(
         imported = _measure_roster(persons, quiet=as_json)
         _print_results(imported, import_bench.show, as_json=as_json)
         sys.exit(0 if imported.meets_goals else 1)
+    elif history:
+        added = _measure_history(cases or history_bench.CASES, quiet=as_json)
+        _print_results(added, history_bench.show, as_json=as_json)
+        sys.exit(0 if added.meets_goals else 1)
     elif search:
         found = _measure_search(cases or search_bench.CASES, quiet=as_json)
         _print_results(found, tables.search, as_json=as_json)
@@ -173,6 +181,14 @@ def _measure_roster(persons: int, *, quiet: bool) -> import_bench.RosterFigures:
     cell, display = Cell(ROSTER_FOLDER), Display(quiet=quiet)
     with _running_cell(cell, display), display.stage(f"Rosters of up to {persons:,} persons are imported"):
         return import_bench.measure(cell, persons)
+
+
+def _measure_history(cases: int, *, quiet: bool) -> history_bench.HistoryFigures:
+    # What has been imported once would be known.
+    delete_data(Cell(HISTORY_FOLDER))
+    cell, display = Cell(HISTORY_FOLDER), Display(quiet=quiet)
+    with _running_cell(cell, display), display.stage(f"{cases:,} historical cases are imported"):
+        return history_bench.measure(cell, cases)
 
 
 def _measure_search(cases: int, *, quiet: bool) -> search_bench.SearchFigures:

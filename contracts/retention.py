@@ -185,6 +185,20 @@ RETENTION = (
         why="cases are the district's archive, and every figure can be recomputed from them",
     ),
     Kept(
+        database="intake",
+        table="answered_question",
+        holds="a question that was answered on the spot, its answer, and the id of who asked",
+        why="a caller may ask again, and a shared answer serves others until it is out of date",
+        period=730 * _DAY,
+        since="at",
+    ),
+    Kept(
+        database="intake",
+        table="historical_case",
+        holds="a previous system's cases: text, address and result, with phone and identity numbers masked",
+        why="they are the district's earlier archive; an operator can remove each imported file",
+    ),
+    Kept(
         database="governance",
         table="roll_entry",
         holds="which accounts are on the roll of a vote",

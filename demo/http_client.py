@@ -26,9 +26,11 @@ class Client:
     `retry_for_s` seconds.
     """
 
-    def __init__(self, host: str, port: int, token: str = "", *, retry_for_s: float = 0.0) -> None:
+    def __init__(
+        self, host: str, port: int, token: str = "", *, retry_for_s: float = 0.0, timeout_s: float = 30.0
+    ) -> None:
         self._retry_for_s = retry_for_s
-        self._connection = http.client.HTTPConnection(host, port, timeout=30)
+        self._connection = http.client.HTTPConnection(host, port, timeout=timeout_s)
         self._headers = {"Content-Type": "application/json", "Accept": "application/json"}
         self.token = token
         self.status = 0  # of the last answer

@@ -1,7 +1,7 @@
 """Reads an uploaded table of any format into lines with named columns."""
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from itertools import islice
 from typing import NamedTuple
 
@@ -55,7 +55,12 @@ def read(content: bytes, layout: Layout, *, most_rows: int, largest_bytes: int) 
     """Read a table in whatever form it was saved. Raises: UnfitFile."""
     if len(content) > largest_bytes:
         raise UnfitFile("too_large")
-    rows, heading = _find_sheet(content, layout, most_rows + _FURTHER_ROWS + 1)
+    rows, heading = find_sheet(sheets_in(content, layout.knows, most_rows=most_rows), layout)
+    return table_of(rows, heading, layout, most_rows=most_rows)
+
+
+def table_of(rows: Sequence[Row], heading: Heading, layout: Layout, *, most_rows: int) -> Table:
+    """Return the lines below a heading. Raises: UnfitFile."""
     named = sorted(
         (column for column in heading.columns if column.name is not None),
         key=lambda column: layout.order_of(column.heading),
@@ -77,19 +82,23 @@ def read(content: bytes, layout: Layout, *, most_rows: int, largest_bytes: int) 
     return Table(lines, heading.columns, tuple(passed_over))
 
 
-def _find_sheet(content: bytes, layout: Layout, most: int) -> tuple[Sequence[Row], Heading]:
+def sheets_in(content: bytes, knows: Callable[[str], bool], *, most_rows: int) -> list[list[Row]]:
+    """Return the sheets of a file that have rows; `knows` tests a heading. Raises: UnfitFile."""
+    most = most_rows + _FURTHER_ROWS + 1
+    if workbook.is_workbook(content):
+        sheets = workbook.sheets_of(content, most_rows=most)
+    else:
+        sheets = [list(islice(iter_yielding(text_file.rows_of(content, knows)), most))]
+    if not any(sheets):
+        raise UnfitFile("no_rows")
+    return [rows for rows in sheets if rows]
+
+
+def find_sheet(sheets: Sequence[Sequence[Row]], layout: Layout) -> tuple[Sequence[Row], Heading]:
     """Return the rows and the heading of the sheet that holds the table.
 
     Raises: UnfitFile, also if several sheets have a matching heading.
     """
-    if not workbook.is_workbook(content):
-        rows = list(islice(iter_yielding(text_file.rows_of(content, layout.knows)), most))
-        if not rows:
-            raise UnfitFile("no_rows")
-        return rows, headings.check(headings.find(rows, layout), layout, rows)
-    sheets = [rows for rows in workbook.sheets_of(content, most_rows=most) if rows]
-    if not sheets:
-        raise UnfitFile("no_rows")
     found = [(rows, headings.find(rows, layout)) for rows in sheets]
     whole = [(rows, each) for rows, each in found if each is not None and _has_needed_columns(each, layout)]
     if len([rows for rows, each in whole if len(rows) > each.below]) > 1:

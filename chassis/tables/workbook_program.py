@@ -13,7 +13,7 @@ import sys
 import warnings
 import zipfile
 from collections.abc import Iterable, Sequence
-from datetime import datetime
+from datetime import datetime, time, timedelta
 from itertools import islice
 from pathlib import Path
 from typing import Any, Final
@@ -145,7 +145,9 @@ def _convert_row(row: Sequence[Any]) -> Cells:
 def _convert_cell(value: Any) -> tuple[str, bool]:
     """Return a cell's text, and whether the cell is numeric."""
     if isinstance(value, datetime):
-        value = value.date()
+        # A spreadsheet stores a fraction of a day, so a full minute can come as 59.999 seconds.
+        value = (value + timedelta(milliseconds=500)).replace(microsecond=0)
+        value = value.date() if value.time() == time() else value
     if isinstance(value, bool) or not isinstance(value, int | float):
         return str(value).strip(), False
     if isinstance(value, int) or value.is_integer():

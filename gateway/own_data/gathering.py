@@ -10,8 +10,10 @@ import msgspec
 from chassis.principal import Principal
 from contracts.governance.queries import ListOwnStatements, ListOwnVotes
 from contracts.governance.views.privacy import OwnHome, OwnStatement, OwnVote
+from contracts.intake.hotline_queries import ListOwnQuestions
 from contracts.intake.queries import ListOwnReports
 from contracts.intake.views.cases import JoinedReport, OwnReport
+from contracts.intake.views.hotline import AnsweredQuestion
 from contracts.notify.queries import ListMessages
 from contracts.notify.views import MessageView
 from contracts.registry.queries.privacy import GetOwnRecord, HandOutRecord
@@ -30,7 +32,7 @@ class OwnData(msgspec.Struct, frozen=True, kw_only=True):
     """All data that the services hold on a person at the time `at`.
 
     `joined` lists other people's reports that the person has joined. `statements` lists the person's comments
-    on decisions.
+    on decisions, and `questions` what the hotline or a window has answered on the spot.
     """
 
     at: datetime
@@ -40,6 +42,7 @@ class OwnData(msgspec.Struct, frozen=True, kw_only=True):
     votes: tuple[OwnVote, ...]
     statements: tuple[OwnStatement, ...]
     messages: tuple[MessageView, ...]
+    questions: tuple[AnsweredQuestion, ...] = ()
 
 
 def own_data() -> OwnData:
@@ -99,6 +102,7 @@ def _collect_own_data(record: PersonRecord, run_query: Ask) -> OwnData:
         record=record,
         reports=tuple(each for page in pages for each in page.items),
         joined=pages[0].joined,
+        questions=run_query(ListOwnQuestions()).items,
         votes=run_query(ListOwnVotes()).items,
         statements=run_query(ListOwnStatements(homes=homes)).items,
         messages=tuple(each for page in messages for each in page.items),

@@ -33,6 +33,7 @@ from gateway.routes.intake import (
     nearby,
     notes,
     reporter,
+    tickets,
     triage,
 )
 from gateway.routes.registry import (
@@ -68,6 +69,7 @@ ALL = (
     uploads.routes,
     cases.routes,
     calls.routes,
+    tickets.routes,
     triage.routes,
     confidentiality.routes,
     danger.routes,

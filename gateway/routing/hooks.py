@@ -24,6 +24,7 @@ JSON_MAX_BYTES = MIB
 UPLOAD_MAX_BYTES = LARGEST_BYTES + 64 * 1024
 IMPORT_MAX_BYTES = 5 * MIB + 64 * 1024
 LONG_IMPORT_MAX_BYTES = 20 * MIB + 64 * 1024
+HISTORY_MAX_BYTES = 50 * MIB + 64 * 1024
 _UPLOADING = "media.upload"
 _LIMITS = {
     _UPLOADING: UPLOAD_MAX_BYTES,
@@ -33,6 +34,9 @@ _LIMITS = {
     "reference changes.start_reference_job": IMPORT_MAX_BYTES,
     "people.import_rows": IMPORT_MAX_BYTES,
     "imports.start_import": LONG_IMPORT_MAX_BYTES,
+    "tickets.import_city_tickets": IMPORT_MAX_BYTES,
+    "tickets.city_ticket_results": IMPORT_MAX_BYTES,
+    "tickets.import_history": HISTORY_MAX_BYTES,
     "uploads.begin_upload": LARGEST_BYTES,
     "uploads.add_piece": LARGEST_BYTES,
 }

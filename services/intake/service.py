@@ -28,6 +28,7 @@ from services.intake.export import queries as export_queries
 from services.intake.figures import queries as figure_queries
 from services.intake.figures.held import OldestTransaction
 from services.intake.figures.projection import project_all
+from services.intake.hotline import columns, history, questions, tickets
 from services.intake.nearby import handlers as nearby_handlers
 from services.intake.nearby import queries as nearby_queries
 from services.intake.note import handlers as note_handlers
@@ -51,6 +52,10 @@ COMMANDS = CommandProcessor(
         *nearby_handlers.COMMANDS,
         *note_handlers.COMMANDS,
         *replies.COMMANDS,
+        *questions.COMMANDS,
+        *tickets.COMMANDS,
+        *columns.COMMANDS,
+        *history.COMMANDS,
         *parked.COMMANDS,
     ),
 )
@@ -74,6 +79,10 @@ QUERIES = QueryProcessor(
         *nearby_queries.QUERIES,
         *note_queries.QUERIES,
         *replies.QUERIES,
+        *questions.QUERIES,
+        *tickets.QUERIES,
+        *columns.QUERIES,
+        *history.QUERIES,
         *parked.QUERIES,
         *traces.QUERIES,
     ),

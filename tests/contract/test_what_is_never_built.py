@@ -15,7 +15,12 @@ ALLOWED = {
         "RankedCommunity.rank",
         "RankedGroup.rank",
     },
-    "a reporter rates a case": {"CaseView.score", "OwnReport.score", "RecordSatisfied.score"},
+    "a reporter rates a case": {
+        "CaseView.score",
+        "TicketCase.score",
+        "OwnReport.score",
+        "RecordSatisfied.score",
+    },
     "where a case is": {
         f"{each}.point"
         for each in ("CaseView", "CorrectPlace", "MediaPosition", "OwnReport", "ReportCase", "SettleOnSpot")

@@ -43,6 +43,8 @@ WRITING_POSTS = re.compile(
     rf"|{API}/(accounts/[^/]+/invitations|messages/[^/]+/read|votes/[^/]+/ballots)"
     rf"|{API}/people/[^/]+/window-codes"
     r"|/open311/v2/requests.*"
+    # It reads, but only the tickets of a file that is sent with it.
+    rf"|{API}/city-tickets/results"
 )
 # These only narrow or continue a list.
 NARROWING = {"cursor", "street", "since", "until", "on", "cut_on", "due_before", "state", "ever_in", "order"}

@@ -1,13 +1,15 @@
 """The hotline and the window report for people who call, so that the return visit has somebody to call."""
 
 from collections.abc import Iterator
+from pathlib import Path
 from uuid import uuid4
 
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
+from tests.e2e.committee import printed
 from tests.e2e.conftest import District
-from tests.e2e.desk import DESK, check, open_desk
+from tests.e2e.desk import DESK, check, open_desk, picture
 from tests.e2e.district import CLERK, a_word
 from tests.e2e.phone import SIZE, resize, show_as
 from tests.e2e.walking import Trail
@@ -22,7 +24,7 @@ GRID = "桥头第一网格"
 def desk(district: District, browser: Browser) -> Iterator[Page]:
     """Give the page for calls, where the hotline begins."""
     with open_desk(browser, district.base, "hotline", "/") as page:
-        page.get_by_role("heading", name="来电登记").last.wait_for()
+        page.get_by_role("heading", name="一口受理").last.wait_for()
         yield page
 
 
@@ -86,7 +88,7 @@ def test_a_caller_who_rings_again_is_told_what_became_of_the_report(desk: Page) 
     desk.get_by_role("option", name="桥头一区2号楼").click()
     desk.get_by_role("link", name="查找", exact=True).click()
     desk.get_by_role("heading", name="查找来电").last.wait_for()
-    desk.get_by_role("link", name="来电登记").click()
+    desk.get_by_role("link", name="一口受理").click()
     expect(desk.get_by_label("反映什么问题")).to_have_value(f"{word}楼门口的台阶裂了。")
     expect(desk.get_by_label("对方的电话")).to_have_value(phone)
     case_id = report(desk)
@@ -102,11 +104,45 @@ def test_a_caller_who_rings_again_is_told_what_became_of_the_report(desk: Page) 
     desk.get_by_role("searchbox").wait_for(state="detached")
     desk.get_by_text(f"{word}楼门口的台阶裂了。").first.wait_for()
     assert [each for each in addresses if phone in each] == []
-    desk.get_by_role("link", name="来电登记").click()
+    desk.get_by_role("link", name="一口受理").click()
 
 
-def test_the_page_fits_a_phone_and_both_languages(desk: Page) -> None:
-    for language, title in (("en", "Calls"), ("zh-CN", "来电登记")):
+def test_a_question_is_answered_on_the_spot_and_its_answer_serves_the_next_caller(desk: Page) -> None:
+    phone, word = f"120{uuid4().int % 10**8:08}", a_word()
+    answer = f"带身份证到{word}服务中心办理。"
+    desk.get_by_label("对方的电话").fill(phone)
+    desk.get_by_text("咨询", exact=True).click()
+    desk.get_by_label("情况", exact=True).fill(f"{word}的高龄津贴在哪里申请？")
+    desk.get_by_label("已当场答复").check()
+    desk.get_by_label("怎样答复的").fill(answer)
+    desk.get_by_label("加入答复库").check()
+    desk.get_by_role("button", name="受理", exact=True).click()
+    desk.get_by_text("已登记。").wait_for()
+
+    desk.get_by_label("对方的电话").fill(phone)
+    desk.get_by_label("反映什么问题").fill(f"想问{word}的高龄津贴怎么申请")
+    desk.get_by_text(f"答复：{answer}").wait_for()
+    desk.get_by_role("listitem").filter(has_text=answer).get_by_role("button", name="照此答复").click()
+    expect(desk.get_by_label("怎样答复的")).to_have_value(answer)
+    check(desk)
+    picture(desk, "calls")
+    desk.get_by_role("button", name="受理", exact=True).click()
+    desk.get_by_text("已登记。").wait_for()
+
+
+def test_somebody_without_a_number_reports_openly_and_gets_a_receipt(
+    district: District, desk: Page, tmp_path: Path
+) -> None:
+    desk.get_by_label("反映什么问题").fill("小广场的长椅断了一根木条。")
+    choose(desk, "#place", GRID)
+    case = district.person("dispatcher").get(f"/cases/{report(desk)}").json()
+    assert (case["anonymous"], case["confidential"]) == (True, False)
+    paper = printed(desk, "打印回执", tmp_path / "receipt.pdf")
+    assert [each for each in (case["number"], case["text"], GRID, "年") if each not in paper] == []
+
+
+def test_the_old_address_leads_to_the_page_which_fits_a_phone_and_both_languages(desk: Page) -> None:
+    for language, title in (("en", "The one window"), ("zh-CN", "一口受理")):
         show_as(desk, language, elder=False)
         desk.goto(desk.url.partition("/desk")[0] + "/desk/calls")
         desk.get_by_role("heading", name=title).last.wait_for()

@@ -12,7 +12,7 @@ pytestmark = pytest.mark.slow
 # The first desk of each role, in the order of the tabs.
 FIRST = {
     "clerk-c02": "/desk/visits",
-    "hotline": "/desk/calls",
+    "hotline": "/desk/window",
     "officer-cgj": "/desk/orders",
     "operator": "/accounts",
 }

@@ -86,7 +86,7 @@ def test_a_note_on_the_page_of_a_case_is_kept(trail: Trail, sit_down: SitDown) -
 
 
 def test_what_a_caller_says_is_kept_while_the_page_is_open(trail: Trail, sit_down: SitDown) -> None:
-    desk = sit_down("hotline", "/desk/calls")
+    desk = sit_down("hotline", "/desk/window")
     desk.get_by_label("对方的电话").fill("120-8765 0004")
     desk.get_by_label("反映什么问题").fill(CALL)
     desk.locator("#place").click()

@@ -449,7 +449,7 @@ def test_the_window_takes_any_matter_and_a_volunteer_gets_a_certificate(
         choose(desk, "谁来办事", "1单元101")
         desk.get_by_text(kind, exact=True).first.click()
         desk.get_by_label("情况").fill(text)
-        desk.get_by_label("已当场办好").set_checked(kind == "咨询")
+        desk.get_by_label("已当场").set_checked(kind == "咨询")
         check(desk)
         picture(desk, "window")
         desk.get_by_role("button", name="受理").click()

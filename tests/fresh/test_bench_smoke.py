@@ -25,3 +25,11 @@ def test_the_smoke_bench_closes_every_loop_and_gives_its_figures() -> None:
     assert figures["cpu_ms_per_loop"].keys() >= PARTS
     assert figures["cpu_ms_per_loop"]["total"] > 0
     assert figures["loops_per_s"] > 0
+
+
+def test_the_history_bench_imports_every_case_and_changes_no_published_figure() -> None:
+    command = [sys.executable, "-W", "ignore", "-m", "bench", "--history", "--cases", "500", "--json"]
+    ran = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False, timeout=1200)
+    assert ran.returncode == 0, f"{ran.stdout}\n{ran.stderr}"
+    figures = json.loads(ran.stdout.splitlines()[-1])
+    assert (figures["imported"], figures["figures_unchanged"]) == (500, True)

@@ -265,6 +265,13 @@ class CaseDecision(msgspec.Struct, frozen=True, kw_only=True):
     path: str | None
 
 
+class CityTicket(msgspec.Struct, frozen=True, kw_only=True):
+    """The number and the deadline that the city's 12345 platform has given a case."""
+
+    number: str
+    due_at: datetime | None
+
+
 class CaseView(CaseBase, frozen=True, kw_only=True):
     """A case, limited to the fields that the caller may see.
 
@@ -326,6 +333,7 @@ class CaseView(CaseBase, frozen=True, kw_only=True):
     merged: tuple[MergedReport, ...] = ()
     decision: CaseDecision | None = None
     main_id: UUID | None = None
+    city_ticket: CityTicket | UnsetType = UNSET
     times_urged: int = 0
     urged_at: datetime | None = None
     released_picture: UUID | None = None

@@ -1,30 +1,36 @@
-"""The hotline finds the calls that it has taken."""
+"""The hotline and the window find earlier calls, and record the questions that they answer."""
 
 import re
 from typing import Any
+from uuid import UUID
 
 from flask import Response
 
+from contracts.intake.commands.hotline import RecordQuestion, WithdrawQuestion
+from contracts.intake.hotline_queries import FindAnswers, FindQuestions, FindTickets
 from contracts.intake.queries import FindCalls
 from contracts.intake.views.cases import CasePage
+from contracts.intake.views.hotline import AnsweredQuestions, KnownAnswers
 from contracts.registry.queries.people import ListCallers
 from contracts.vocabulary import Role
-from gateway.app_services import send_query
+from gateway.app_services import principal, send_query
 from gateway.auth.access import only
 from gateway.http.responses import answer
 from gateway.routes import lists
 from gateway.routing.routes import Routes
 from gateway.schemas.bodies import CallSearch
+from gateway.schemas.derived import body_of
 
-routes = Routes("calls", "The calls that the hotline has taken.")
+routes = Routes("calls", "The calls that the hotline and the windows have taken.")
 
+_TAKE_CALLS = only(Role.HOTLINE, Role.CLERK)
 _MAY_BE_PHONE = re.compile(r"(\W*\d){7,15}\W*")
 
 
 @routes.view(
     "POST",
     "/calls/search",
-    only(Role.HOTLINE),
+    _TAKE_CALLS,
     body=CallSearch,
     answer=CasePage,
     keyed=False,
@@ -33,8 +39,60 @@ _MAY_BE_PHONE = re.compile(r"(\W*\d){7,15}\W*")
 def find_calls(body: dict[str, Any]) -> Response:
     """Find up to fifty of the hotline's cases by number, words or the caller's phone, newest first.
 
-    It is a POST so that no phone number is in a URL. A confidential case is not found by a phone.
+    It is a POST so that no phone number is in a URL. A confidential case is not found by a phone. The
+    hotline also finds a case by the city's ticket number; a clerk finds the cases of their community.
     """
     typed = body["q"]
-    callers = send_query(ListCallers(phone=typed)) if _MAY_BE_PHONE.fullmatch(typed) else ()
-    return answer(lists.cases(send_query(FindCalls(q=typed, callers=callers))))
+    tickets = send_query(FindTickets(tickets=(typed.strip(),))).items if principal().has(Role.HOTLINE) else ()
+    found = send_query(FindCalls(q=tickets[0].number if tickets else typed, callers=_callers_with(typed)))
+    return answer(lists.cases(found))
+
+
+routes.command(
+    "/questions",
+    RecordQuestion,
+    _TAKE_CALLS,
+    makes="question",
+    status=201,
+    problems=("key_reused", "conflict"),
+    example={"text": "高龄津贴在哪里申请?", "answer": "带身份证到社区服务中心申请。"},
+)
+routes.command(
+    "/questions/<uuid:question_id>/withdrawal",
+    WithdrawQuestion,
+    _TAKE_CALLS,
+    problems=("not_found", "key_reused"),
+)
+
+
+@routes.view(
+    "POST",
+    "/questions/search",
+    _TAKE_CALLS,
+    body=body_of(FindQuestions, without=("callers",)),
+    answer=AnsweredQuestions,
+    keyed=False,
+    example={"q": "高龄津贴"},
+)
+def find_questions(body: dict[str, Any]) -> Response:
+    """Find up to fifty questions that your desk has answered, by words or phone, newest first."""
+    typed = body.get("q")
+    return answer(send_query(FindQuestions(q=typed, callers=_callers_with(typed or ""))))
+
+
+@routes.view(
+    "POST",
+    "/answers/search",
+    _TAKE_CALLS,
+    body=body_of(FindAnswers),
+    answer=KnownAnswers,
+    keyed=False,
+    example={"text": "高龄津贴怎么申请"},
+)
+def find_answers(body: dict[str, Any]) -> Response:
+    """Find up to five shared answers and ready-made texts that fit a question, the likeliest first."""
+    return answer(send_query(FindAnswers(**body)))
+
+
+def _callers_with(typed: str) -> tuple[UUID, ...]:
+    return send_query(ListCallers(phone=typed)) if _MAY_BE_PHONE.fullmatch(typed) else ()

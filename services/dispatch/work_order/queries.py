@@ -96,11 +96,15 @@ def list_orders(database: Database, principal: Principal, query: ListOrders) -> 
 
 
 def orders_of_case(database: Database, principal: Principal, query: ListOrdersOfCase) -> OrderPage:
-    """Return every order of a case that the caller may see, newest first."""
+    """Return every order of a case that the caller may see, newest first.
+
+    The hotline reads them as a reporter does. Only intake knows its cases, so the gateway asks there first.
+    """
+    is_hotline = principal.has(Role.HOTLINE)
     with database.reading() as connection:
         found, now = reads.of_case(connection, query.case_id), cell_now(connection)
         views = _with_histories(
-            connection, principal, [each for each in found if may_see(principal, each)], now
+            connection, principal, [each for each in found if is_hotline or may_see(principal, each)], now
         )
     return OrderPage(items=views, next_cursor=None)
 

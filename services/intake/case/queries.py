@@ -94,7 +94,10 @@ def get_case(database: Database, principal: Principal, query: GetCase) -> CaseVi
     _wait_for_version(database, query.case_id, query.min_version)
     with database.reading() as connection:
         found = _load_visible(connection, principal, query.case_id, to_departments=True)
-        return _case_view(connection, found, principal)
+        view, ticket = _case_view(connection, found, principal), reads.city_ticket_of(connection, found.case)
+    # With the city's number, another resident could ask the city who has called.
+    is_shown = disclosure_for(principal, found.case) or department_disclosure(principal, found.case)
+    return view if ticket is None or not is_shown else msgspec.structs.replace(view, city_ticket=ticket)
 
 
 def reporter_to_call(database: Database, principal: Principal, query: GetReporterToCall) -> ReporterToCall:
@@ -218,8 +221,11 @@ def list_cases(database: Database, principal: Principal, query: ListCases) -> Ca
 
 
 def find_calls(database: Database, principal: Principal, query: FindCalls) -> CasePage:
-    """Return the hotline's cases by number, words or caller, newest first. Raises: Forbidden, Invalid."""
-    if not principal.has(Role.HOTLINE):
+    """Return the cases of the hotline or of a clerk's community by number, words or caller, newest first.
+
+    Raises: Forbidden, Invalid.
+    """
+    if not principal.has(Role.HOTLINE, Role.CLERK):
         raise Forbidden
     searches = [parse_filters(principal, ListCases(q=query.q))]
     if query.callers:

@@ -8,7 +8,7 @@ from uuid import UUID
 import sqlalchemy as sa
 from sqlalchemy import Connection
 
-from contracts.intake.views.cases import SealView
+from contracts.intake.views.cases import Channel, CityTicket, SealView
 from services.distance import square
 from services.intake.case.case import Case, Entry
 from services.intake.case.guards import VISIBLE_KINDS
@@ -18,6 +18,7 @@ from services.intake.case.views import CaseExtras
 
 _VERSION = sa.text("SELECT version FROM cases WHERE case_id = :case_id")
 _MASTER = sa.text("SELECT master_id FROM cases WHERE case_id = :case_id")
+_CITY_TICKET = sa.text("SELECT number, due_at FROM city_ticket WHERE case_id = :case_id")
 _SEAL = sa.text(
     "SELECT case_id, number, sealed_at, commitments, seal FROM case_seal WHERE case_id = :case_id"
 )
@@ -37,7 +38,8 @@ _SUPPORTERS_OF_EACH = sa.text(
 )
 # Newest first along the index of open cases; the degrees are a square around the place.
 _NEARBY = """
-WHERE closed_at IS NULL AND aside_at IS NULL AND reported_at > %(since)s AND kind = ANY(%(kinds)s) AND (
+WHERE closed_at IS NULL AND aside_at IS NULL AND reported_at > %(since)s
+AND (kind = ANY(%(kinds)s) OR %(of_any_kind)s) AND (
     grid = %(grid)s
     OR (longitude_deg BETWEEN %(west)s AND %(east)s AND latitude_deg BETWEEN %(south)s AND %(north)s)
 ) ORDER BY reported_at DESC LIMIT 200
@@ -92,6 +94,14 @@ def merged_into(connection: Connection, case_id: UUID) -> list[Case]:
     return found
 
 
+def city_ticket_of(connection: Connection, case: Case) -> CityTicket | None:
+    """Return the ticket of the city's 12345 platform from which a case was made."""
+    if case.channel is not Channel.HOTLINE:
+        return None
+    row = connection.execute(_CITY_TICKET, {"case_id": case.case_id}).first()
+    return None if row is None else CityTicket(number=row.number, due_at=row.due_at)
+
+
 def main_of(connection: Connection, case: Case) -> UUID | None:
     """Return the case at the end of a merged case's chain of merges; None if it is not merged."""
     main_id, above = None, case.master_id
@@ -127,12 +137,18 @@ def support_of_each(
     return dict.fromkeys(case_ids, Support(0, None, own=False)) | found
 
 
-def open_near(connection: Connection, sketch: DraftReport, *, since: datetime) -> list[Case]:
-    """Return open event and component cases in the grid or near the point of a draft report."""
+def open_near(
+    connection: Connection, sketch: DraftReport, *, since: datetime, of_any_kind: bool = False
+) -> list[Case]:
+    """Return the open cases in the grid or near the point of a draft report.
+
+    They are event and component cases; with `of_any_kind` also the others, and unclassified ones.
+    """
     west, east, south, north = (None,) * 4 if sketch.point is None else square(sketch.point, NEAR_M)
     params = {
         "since": since,
         "kinds": sorted(VISIBLE_KINDS),
+        "of_any_kind": of_any_kind,
         "grid": sketch.grid,
         "west": west,
         "east": east,

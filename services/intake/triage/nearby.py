@@ -10,7 +10,7 @@ from chassis.principal import Principal
 from chassis.refusal import Forbidden
 from contracts.intake.queries import ListNearbyCases
 from contracts.intake.views.cases import NearbyCase, NearbyCases
-from contracts.vocabulary import Point
+from contracts.vocabulary import Point, Role
 from services.intake.case import reads, validation
 from services.intake.case.case import Case
 from services.intake.case.disclosure import (
@@ -20,6 +20,7 @@ from services.intake.case.disclosure import (
     is_kept_from_window,
     visible_copy,
 )
+from services.intake.case.guards import VISIBLE_KINDS
 from services.intake.case.lifecycle import Step, roles_of
 from services.intake.case.reads import Support
 from services.intake.case.search.similarity import LATELY, DraftReport, Match, best_matches
@@ -36,11 +37,13 @@ _LEAST_SHARE = 0.2
 def nearby_cases(database: Database, principal: Principal, query: ListNearbyCases) -> NearbyCases:
     """Return open cases that may duplicate a new report. Raises: Forbidden, Invalid.
 
-    Only text that the caller may read is compared; otherwise a match could confirm a guessed name.
+    Only text that the caller may read is compared; otherwise a match could confirm a guessed name. Those
+    who take calls also get the unclassified cases, and those of other kinds, that they may see.
     """
     if not principal.has(*roles_of(Step.REPORT, None)):
         raise Forbidden
     draft = DraftReport(query.category, _query_point(query), query.grid, pairs_of(query.text or ""))
+    takes_calls = principal.has(Role.HOTLINE, Role.CLERK)
     suggester = suggester_of(database)
     with database.reading() as connection:
         now = cell_now(connection)
@@ -53,7 +56,8 @@ def nearby_cases(database: Database, principal: Principal, query: ListNearbyCase
             draft = draft._replace(suggested=frozenset(suggested))
         cases = (
             _as_visible(each, principal)
-            for each in reads.open_near(connection, draft, since=now - LATELY)
+            for each in reads.open_near(connection, draft, since=now - LATELY, of_any_kind=takes_calls)
+            if each.kind in VISIBLE_KINDS or disclosure_for(principal, each) is not None
             if not each.confidential or each.is_reported_by(principal.account)
             if not is_kept_from_window(principal, each)
         )

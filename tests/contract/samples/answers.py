@@ -27,6 +27,7 @@ from tests.contract.samples import (
     danger,
     district,
     elections,
+    hotline,
     nearby,
     organisation,
     own_data,
@@ -365,6 +366,7 @@ ANSWERS = {
     ),
     "intake": (
         *danger.ANSWERS,
+        *hotline.ANSWERS,
         *nearby.ANSWERS,
         PublishedCases(items=(_PUBLISHED,)),
         ParkedMessages(

@@ -16,6 +16,7 @@ from contracts import envelope
 from services.intake.case import danger_handlers, handlers
 from services.intake.danger import handlers as danger_rules
 from services.intake.export import handlers as export_handlers
+from services.intake.hotline import columns, history, questions, tickets
 from services.intake.nearby import handlers as nearby_handlers
 from services.intake.note import handlers as note_handlers
 from services.intake.reference import handlers as reference_handlers
@@ -37,6 +38,10 @@ class Intake:
                 *nearby_handlers.COMMANDS,
                 *note_handlers.COMMANDS,
                 *replies.COMMANDS,
+                *questions.COMMANDS,
+                *tickets.COMMANDS,
+                *columns.COMMANDS,
+                *history.COMMANDS,
             ),
         )
         self.events = EventProcessor("intake", (*reference_handlers.EVENTS, *handlers.EVENTS))

@@ -198,7 +198,7 @@ def test_every_fault_has_words_that_say_what_to_do() -> None:
             "residents/imports",
             "residents/imports/addresses",
             "residents/people",
-            "tables",
+            "../../chassis/tables",
         )
         for path in sorted((SERVICE / folder).glob("*.py"))
     )

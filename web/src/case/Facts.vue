@@ -17,6 +17,7 @@ const facts = computed(() => {
   const { view, about, names } = props
   const at = 'reported_at' in about ? about.reported_at : about.offered_at
   const waited = view?.channel === 'app' && Date.parse(at) - Date.parse(view.occurred_at) > NOTABLE_WAIT_MS
+  const ticket = view?.city_ticket
   const made = waited && t.madeAt(moment(view.occurred_at))
   const how = view && [moment(at), t.channels[view.channel], made, view.anonymous && t.anonymous]
   return [
@@ -25,6 +26,10 @@ const facts = computed(() => {
     [t.lead, view?.lead && names.department(view.lead, view.updated_at)],
     [t.reported, how?.filter(Boolean).join(' · ')],
     [words.number, about.number],
+    [
+      t.cityTicket,
+      ticket && [ticket.number, ticket.due_at && words.dueBy(moment(ticket.due_at))].filter(Boolean).join(' · '),
+    ],
   ].filter(([, value]) => value)
 })
 </script>

@@ -193,6 +193,7 @@ const zh = {
 
   // Where
   reported: '上报',
+  cityTicket: '12345工单',
   madeAt: (when: string): string => `填写于${when}`,
   channels: {
     app: '手机',
@@ -462,6 +463,7 @@ const en: typeof zh = {
   pictureMissing: 'This photo did not load. Try again with a network',
 
   reported: 'Reported',
+  cityTicket: '12345 ticket',
   madeAt: when => `written ${when}`,
   channels: {
     app: 'App',

@@ -30,7 +30,7 @@ const DESKS: readonly Desk[] = [
   { name: 'orders', to: '/desk/orders', roles: ['department'], page: () => import('./orders/Orders.vue') },
   { name: 'approvals', to: '/desk/approvals', roles: ['dispatcher'], page: () => import('./approvals/Approvals.vue') },
   { name: 'visits', to: '/desk/visits', roles: ['clerk'], page: () => import('./visits/Visits.vue') },
-  { name: 'window', to: '/desk/window', roles: ['clerk'], page: () => import('./window/Window.vue') },
+  { name: 'window', to: '/desk/window', roles: ['clerk', 'hotline'], page: () => import('./window/Window.vue') },
   { name: 'checks', to: '/desk/checks', roles: ['grid_worker'], page: () => import('./visits/Checks.vue') },
   { name: 'reporting', to: '/', roles: ['grid_worker'] },
   { name: 'archive', to: '/desk/archive', roles: ['archivist'], page: () => import('./archive/Archive.vue') },
@@ -67,7 +67,7 @@ const DESKS: readonly Desk[] = [
     roles: ['clerk', 'committee', 'dispatcher', 'inspector'],
     page: () => import('./people/People.vue'),
   },
-  { name: 'calls', to: '/desk/calls', roles: ['hotline', 'clerk'], page: () => import('./calls/Calls.vue') },
+  { name: 'tickets', to: '/desk/tickets', roles: ['hotline'], page: () => import('./tickets/Tickets.vue') },
   { name: 'papers', to: '/desk/papers', roles: ['clerk'], page: () => import('./papers/Papers.vue') },
   { name: 'accounts', to: '/accounts', roles: ['operator'], page: () => import('./Accounts.vue') },
   {
@@ -113,6 +113,9 @@ const DESKS: readonly Desk[] = [
   { name: 'reference', to: '/desk/danger-rules', roles: [], page: () => import('./danger/Rules.vue') },
   // Reached from the decisions.
   { name: 'decisions', to: '/desk/courtyard', roles: [], page: () => import('./consultation/Courtyards.vue') },
+  // Reached from the imports.
+  { name: 'imports', to: '/desk/history', roles: [], page: () => import('./tickets/History.vue') },
+  { name: 'window', to: '/desk/calls', roles: [], page: () => import('./calls/Moved.vue') },
   // Reached from the window.
   { name: 'window', to: '/desk/hearings', roles: [], page: () => import('./hearing/Hearings.vue') },
   // On a projector, without tabs.

@@ -32,3 +32,4 @@ export const weekday = (at: string): string => shown(at, { weekday: 'short' })
 export const exactly = (at: string): string =>
   shown(at, { hour: '2-digit', minute: '2-digit', second: '2-digit', hourCycle: 'h23' })
 export const clock = (at: string): string => shown(at, { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' })
+export const dateAndClock = (at: string): string => `${fullDate(at)} ${clock(at)}`

@@ -44,7 +44,7 @@ const end = () => signOut().catch(() => alert(words.unreachable))
       <li v-if="isStaff"><a href="/security">{{ words.security }}</a></li>
       <li v-if="may('operator')"><a href="/accounts">{{ words.staffAccounts }}</a></li>
       <li v-if="may('operator')"><a href="/reference">{{ words.referenceData }}</a></li>
-      <li v-if="may('hotline') || may('clerk')"><a href="/desk/calls">{{ words.calls }}</a></li>
+      <li v-if="may('hotline') || may('clerk')"><a href="/desk/window">{{ words.calls }}</a></li>
       <li v-if="may('clerk') || may('committee')"><a href="/people">{{ words.residents }}</a><a href="/people#file">{{ words.importFile }}</a></li>
     </ul>
     <Sessions v-if="!isLimited" />

@@ -320,7 +320,7 @@ export const en: typeof zh = {
   security: 'Password and second factor',
   staffAccounts: 'Staff accounts',
   referenceData: 'Reference data',
-  calls: 'Calls',
+  calls: 'Window',
   residents: 'Residents',
   importFile: 'Import a file',
   signOutWaits: n => `${n} not sent yet. They stay on this phone until you sign in again.`,

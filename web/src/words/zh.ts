@@ -321,7 +321,7 @@ export const zh = {
   security: '密码和动态验证码',
   staffAccounts: '工作人员账号',
   referenceData: '基础数据',
-  calls: '来电登记',
+  calls: '一口受理',
   residents: '居民信息',
   importFile: '导入文件',
   signOutWaits: (n: number): string => `还有${n}件没有发送。退出后它们留在手机里，等您再次登录。`,

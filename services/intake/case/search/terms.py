@@ -123,6 +123,11 @@ def pairs_of(text: str) -> frozenset[str]:
     return frozenset(_bigrams(normalise(text)))
 
 
+def keys_of(normalised: str) -> list[str]:
+    """Return the index keys by which a search finds a normalised text."""
+    return sorted({*_bigrams(normalised), *_digit_trigrams(normalised)})
+
+
 def place_key(key: str) -> str:
     """Return an index key with the prefix that marks it as occurring only in the address."""
     return _OF_THE_PLACE + key

@@ -10,15 +10,15 @@ from contextlib import suppress
 from datetime import date
 from typing import NamedTuple
 
+from chassis.tables.cells import compact
+from chassis.tables.errors import UnfitFile, Unreadable
+from chassis.tables.heading import Layout
+from chassis.tables.reader import Line, read
+from chassis.tables.text_file import decode
+from chassis.tables.values import day_of
 from chassis.working_calendar import Year, is_weekend
 from services.registry.places.calendar.notice_text import UnreadableYearError, days_of_notice, is_notice
 from services.registry.places.organisation.errors import UnreadableCellError, UnreadableTableError
-from services.registry.tables.cells import compact
-from services.registry.tables.errors import UnfitFile, Unreadable
-from services.registry.tables.heading import Layout
-from services.registry.tables.reader import Line, read
-from services.registry.tables.text_file import decode
-from services.registry.tables.values import day_of
 
 _MOST_DAYS, _LARGEST_BYTES = 1_000, 1024 * 1024
 _LAYOUT = Layout(

@@ -11,11 +11,6 @@ from datetime import date
 import chinese_calendar
 from holidays import country_holidays
 
-from chassis.tables.cells import compact
-from chassis.tables.errors import UnfitFile, Unreadable
-from chassis.tables.heading import Layout
-from chassis.tables.reader import Line, read
-from chassis.tables.values import day_of
 from chassis.working_calendar import Year, is_weekend
 from services.registry.places.organisation.errors import (
     ReferenceDataError,

@@ -185,8 +185,8 @@ def find_caller(database: Database, principal: Principal, query: FindCaller) -> 
 
 
 def list_callers(database: Database, principal: Principal, query: ListCallers) -> tuple[UUID, ...]:
-    """Return everybody for whom the hotline may have taken a call from a number. Raises: Forbidden."""
-    if not principal.has(Role.HOTLINE):
+    """Return everybody for whom staff may have taken a call from a number. Raises: Forbidden."""
+    if not principal.has(Role.HOTLINE, Role.CLERK):
         raise Forbidden
     try:
         phone = parse_phone(query.phone, demo=True)

@@ -2,7 +2,9 @@
 import { ref } from 'vue'
 import SearchField from '../../ui/SearchField.vue'
 import Frame from '../Frame.vue'
+import Historical from '../tickets/Historical.vue'
 import Found from './Found.vue'
+import Questions from './Questions.vue'
 import { t } from './words'
 
 /** Somebody rings again and asks what became of their report. */
@@ -18,6 +20,8 @@ const search = ref('')
         <SearchField v-model="search" :label="t.findBy" autofocus />
       </header>
       <section><Found :search="search" :nothing="search ? t.notFound : t.noCalls" /></section>
+      <Questions :search="search" />
+      <div><Historical :search="search" /></div>
     </article>
   </Frame>
 </template>
@@ -26,7 +30,8 @@ const search = ref('')
 header {
   padding-top: var(--gap-4);
 }
-section {
+section,
+div {
   grid-column: 1 / -1;
 }
 </style>

@@ -1,10 +1,8 @@
 import { bilingual } from '../../words/words'
 
 const zh = {
-  title: '来电登记',
-  start: '替来电或到窗口的人上报。回访时，工作人员能看到该联系谁。',
   phone: '对方的电话',
-  phoneHow: '手机号，或带区号的固定电话。',
+  phoneHow: '手机号，或带区号的固定电话。没有电话可以不填，但无法回访。',
   onRecord: (name: string): string => `登记的居民：${name}。上报后，本人可以在手机上查看进展。`,
   onRecordWithoutCodes: (name: string): string =>
     `登记的居民：${name}。本区还没有开通短信验证码，本人可以来电或到窗口询问进展。`,
@@ -23,7 +21,6 @@ const zh = {
   anonymousHow: '不记姓名和号码，不回访，并且保密。',
   confidential: '对方要求保密',
   confidentialHow: '部门和社区只看到调度员的转办稿。',
-  atHome: '不选时，按这位居民住址所在的网格。',
   homeUsed: (grid: string): string => `将按来电人的住址上报：${grid}。`,
   homeUsedHow: '事情在别处的，请在下面另选；只填“具体位置”不会改变网格。',
   category: '类别',
@@ -33,20 +30,24 @@ const zh = {
   done: (number: string): string => `已上报，编号${number}。`,
   see: '查看案件',
   find: '查找来电',
-  findBy: '编号、内容、地址或电话',
+  findBy: '编号、12345工单号、内容或电话',
   findHow: '热线登记的事都在这里。编号只输后六位也可以；保密件请按编号查找。',
   notFound: '没有找到。请换个说法，或问对方编号。',
   noCalls: '还没有登记过来电。',
   earlier: '这个电话以前反映的',
   noneEarlier: '没有记录。',
+  questions: '当场答复过的咨询',
+  answered: (text: string): string => `答复：${text}`,
+  isShared: '已加入答复库',
+  withdraw: '标为有误',
+  withdrawSure: '把这条答复标为有误？记录会保留，但不再向同事推荐。',
+  withdrawn: '已标为有误',
   nearbyHow: '写下问题、选好地点后，这里列出附近已有的上报，可以告诉对方。',
 }
 
 const en: typeof zh = {
-  title: 'Calls',
-  start: 'Report for somebody who calls or comes to the counter. For the return visit, staff will see whom to call.',
   phone: 'Their phone',
-  phoneHow: 'A mobile, or a landline with its area code.',
+  phoneHow: 'A mobile, or a landline with its area code. Without one, nobody can call back.',
   onRecord: name => `Resident on record: ${name}. They can follow the case on their own phone.`,
   onRecordWithoutCodes: name =>
     `Resident on record: ${name}. This district sends no sign-in codes yet, so they can call or ask at the window for news.`,
@@ -67,7 +68,6 @@ const en: typeof zh = {
   anonymousHow: 'No phone or name is kept, nobody calls back, and the report is confidential.',
   confidential: 'They ask for confidentiality',
   confidentialHow: 'Departments and the community read only a dispatcher’s version.',
-  atHome: 'If you choose none, it goes to the grid where this resident lives.',
   homeUsed: grid => `It goes to the grid of the caller’s home: ${grid}.`,
   homeUsedHow: 'If it is somewhere else, choose that below; a typed address does not change the grid.',
   category: 'Category',
@@ -77,13 +77,19 @@ const en: typeof zh = {
   done: number => `Reported. The number is ${number}.`,
   see: 'Open the case',
   find: 'Find a call',
-  findBy: 'Number, words, address or phone',
+  findBy: 'Number, 12345 ticket, words or phone',
   findHow:
     'All that the hotline has taken. The last six digits of a number will do; find a confidential case by its number.',
   notFound: 'Nothing found. Try other words, or ask for the number.',
   noCalls: 'No calls have been taken yet.',
   earlier: 'Earlier calls from this phone',
   noneEarlier: 'None.',
+  questions: 'Questions answered on the spot',
+  answered: text => `Answer: ${text}`,
+  isShared: 'one of the district’s answers',
+  withdraw: 'Mark as wrong',
+  withdrawSure: 'Mark this answer as wrong? It stays on record, but is no longer offered.',
+  withdrawn: 'marked as wrong',
   nearbyHow:
     'Once you have written what is wrong and where, you see what others have reported near by, and can tell the caller.',
 }

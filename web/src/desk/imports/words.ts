@@ -1,6 +1,7 @@
 import { bilingual } from '../../words/words'
 
 const zh = {
+  history: '历史案件',
   title: '导入文件',
   start: '把一份表格中的居民或房屋一次登记。先检查，再决定是否导入。',
   kind: '文件内容',
@@ -100,6 +101,7 @@ const zh = {
 }
 
 const en: typeof zh = {
+  history: 'Historical cases',
   title: 'Import a file',
   start: 'Register the people or flats of a whole table. Check it first, then decide whether to import it.',
   kind: 'The file contains',

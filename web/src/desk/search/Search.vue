@@ -10,6 +10,7 @@ import { moment, since } from '../../words/time'
 import Frame from '../Frame.vue'
 import { useKeys } from '../keys'
 import { communities, readNames } from '../queue/names'
+import Historical from '../tickets/Historical.vue'
 import { criteria, queryOf } from './criteria'
 import Filters from './Filters.vue'
 import { source } from './found'
@@ -65,6 +66,7 @@ useKeys([
             </li>
           </ul>
         </Listing>
+        <Historical :search="criteria.q" />
       </section>
     </div>
   </Frame>

@@ -1,40 +1,72 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, nextTick, ref, shallowRef } from 'vue'
 import { read } from '../../api/answers'
-import { attempt } from '../../api/attempt'
-import { ReportCaseLimits } from '../../api/lengths'
+import { attempt, explain } from '../../api/attempt'
+import { NoteCallerLimits, PhoneNumberLimits, RecordQuestionLimits, ReportCaseLimits } from '../../api/lengths'
+import { isFinal } from '../../outbox/delivery'
 import { draft } from '../../outbox/draft'
 import Person from '../../phone/care/Person.vue'
-import Watches from '../../phone/care/Watches.vue'
-import { t as care } from '../../phone/care/words'
-import Item from '../../phone/decide/Item.vue'
 import Nearby from '../../phone/Nearby.vue'
-import { t as ofRound } from '../../phone/round/words'
 import { storedHomes } from '../../phone/round/stored'
-import { gridIn, nowhere, pointOf } from '../../place/place'
+import { gridIn, nowhere, placeOf, pointOf } from '../../place/place'
 import PlaceField from '../../place/PlaceField.vue'
-import { dayOf } from '../../words/time'
+import { categories, isOffered, may } from '../../shell/session'
+import { nameOf, words } from '../../words/words'
+import { caller, callerOf, hangUp, holderOf, type Holder } from '../calls/caller'
+import Found from '../calls/Found.vue'
+import Questions from '../calls/Questions.vue'
 import { t as ofCalls } from '../calls/words'
+import PickField from '../forms/PickField.vue'
+import { t as ofForms } from '../forms/words'
 import Frame from '../Frame.vue'
-import { blank, takeMatter } from './matter'
-import PaperForms from './PaperForms.vue'
+import Answers from './Answers.vue'
+import FromPaper from './FromPaper.vue'
+import Household from './Household.vue'
+import { blank, canSettle, FOR_HOUSEHOLDS, forgetPending, isSettled, makesCase, takeMatter, type Taken } from './matter'
+import Receipt from './Receipt.vue'
 import { t } from './words'
 
-/** 前台一口受理: one form for whatever somebody comes with, and beside it what is open for their household. */
-const form = draft('window', blank(), [])
-const fields = form.fields
-const homes = read(() => '/round/homes', { isPushed: true, stored: storedHomes }).answer
-const round = read(() => '/round').answer
-const home = computed(() => homes.value?.items.find(({ code }) => code === fields.value.household))
-const open = computed(() => round.value?.items.filter(each => home.value && each.household === home.value.code) ?? [])
-const taken = ref('')
+/** 一口受理: one form for whatever somebody comes or calls with. Their phone is never kept on this device. */
+const isClerk = may('clerk')
+const form = draft(isClerk ? 'window' : 'call', blank(), [])
+const { fields } = form
+const homes = isClerk ? read(() => '/round/homes', { isPushed: true, stored: storedHomes }).answer : null
+const codes = read(() => '/sessions/code-delivery', { canWait: true })
+const holder = ref<Holder>(null)
+const taken = shallowRef<Taken | null>(null)
 const sending = attempt()
-const makesCase = computed(() => !fields.value.settled && !['help', 'errand'].includes(fields.value.kind))
+
+const kinds = computed(() => Object.keys(t.kinds).filter(each => isClerk || !FOR_HOUSEHOLDS.includes(each)))
+const isCase = computed(() => makesCase(fields.value))
+const isReport = computed(() => isCase.value && fields.value.kind === 'report')
+const isAnonymous = computed(() => isCase.value && fields.value.anonymous)
+const home = computed(() => homes?.value?.items.find(({ code }) => code === fields.value.household))
+const asksPhone = computed(() => !fields.value.household && !isAnonymous.value)
+const resident = computed(() => (holder.value && holder.value !== 'several' ? holder.value : null))
+const onRecord = computed(() =>
+  codes.answer.value?.by_phone === false ? ofCalls.onRecordWithoutCodes : ofCalls.onRecord,
+)
+const isResident = computed(() => asksPhone.value && !!resident.value && !caller.value.isOther)
+/** The grid of the caller's home, while it stands in for a place that is not chosen. */
+const homeGrid = computed(() => {
+  if (gridIn(fields.value.place) || isAnonymous.value) return null
+  return home.value?.grid ?? (isResident.value ? resident.value!.grid : null)
+})
+const grid = computed(() => gridIn(fields.value.place) ?? homeGrid.value ?? null)
+const offered = computed(() =>
+  categories.value
+    .filter(each => each.parent && isOffered(each))
+    .map(each => ({
+      key: each.code,
+      name: nameOf(each),
+      hint: nameOf(categories.value.find(({ code }) => code === each.parent)),
+    })),
+)
 
 /** A matter is at the visitor's home, unless the clerk has said where it is. */
 function chooseHome(code: string | null) {
   const { place, household } = fields.value
-  const chosen = homes.value?.items.find(each => each.code === code)
+  const chosen = homes?.value?.items.find(each => each.code === code)
   fields.value.household = code
   if (place.grid && place.home?.code !== household) return
   const at = chosen?.building
@@ -43,15 +75,61 @@ function chooseHome(code: string | null) {
   fields.value.place = { ...nowhere(), address: place.address, ...at }
 }
 
+let lookingUp = Promise.resolve()
+/** The phone whose earlier calls are shown. */
+const known = ref('')
+function lookUp() {
+  const { phone } = caller.value
+  holder.value = null
+  known.value = sending.fault = ''
+  if (!phone.trim()) return
+  lookingUp = holderOf(phone).then(
+    found => {
+      if (phone === caller.value.phone) [holder.value, known.value] = [found, phone]
+    },
+    error => void (sending.fault = explain(error)),
+  )
+}
+lookUp()
+
+function changePhone() {
+  caller.value.isOther = false
+  lookUp()
+}
+
+const useAnswer = (answer: string) => Object.assign(fields.value, { kind: 'question', settled: true, answer })
+
+async function idOf(key: string): Promise<string | null> {
+  const { phone, name, isOther } = caller.value
+  if (fields.value.household) return fields.value.person
+  return phone.trim() ? callerOf(isOther ? null : holder.value, phone, name.trim(), key) : null
+}
+
+function lacking(): string {
+  const { household, person, kind } = fields.value
+  if (household ? !person : FOR_HOUSEHOLDS.includes(kind)) return t.needsWho
+  if (asksPhone.value && caller.value.name.trim() && !caller.value.phone.trim()) return t.nameWithoutPhone
+  return isCase.value && !grid.value ? words.needsPlace : ''
+}
+
 const submit = () =>
-  sending.run(async () => {
-    taken.value = ''
-    if (!home.value || !fields.value.person) throw new Error(t.needsWho)
-    const receipt = await takeMatter(fields.value, home.value)
-    taken.value = [t.taken(receipt?.number ?? ''), receipt?.danger && ofCalls.dangerHeard].filter(Boolean).join(' ')
-    form.clear()
-  })
-const print = () => window.print()
+  sending.run(
+    async () => {
+      taken.value = null
+      await lookingUp
+      sending.fault = lacking()
+      if (sending.fault) return
+      const { channel } = fields.value
+      taken.value = await takeMatter(fields.value, { typed: caller.value, idOf }, grid.value)
+      form.clear()
+      hangUp()
+      fields.value.channel = channel
+      known.value = ''
+      holder.value = null
+      void nextTick(() => document.getElementById('phone')?.focus())
+    },
+    error => isFinal(error) && forgetPending(),
+  )
 </script>
 
 <template>
@@ -59,63 +137,136 @@ const print = () => window.print()
     <article class="page">
       <header>
         <h2>{{ t.title }}</h2>
-        <p class="soft">{{ t.how }} <a href="/desk/calls">{{ t.stranger }}</a></p>
+        <p class="soft">{{ t.how }}</p>
       </header>
       <form @submit.prevent="submit">
-        <Person v-model="fields.person" :household="fields.household" :label="t.who" @update:household="chooseHome" />
+        <div v-if="taken" class="done wrap">
+          <p role="status">{{ taken.case ? ofCalls.done(taken.case.number) : t.taken }} <a v-if="taken.case" :href="`/cases/${taken.case.case_id}`">{{ ofCalls.see }}</a></p>
+          <Receipt :taken="taken" />
+        </div>
+        <p v-if="taken?.case?.danger" class="fault" role="alert">{{ ofCalls.dangerHeard }}</p>
+        <template v-if="isClerk">
+          <fieldset>
+            <legend class="label">{{ ofCalls.channel }}</legend>
+            <div class="choice">
+              <label v-for="each in ['counter', 'phone']" :key="each"><input v-model="fields.channel" class="unseen" type="radio" name="channel" :value="each"><span class="button">{{ ofForms.values.channel![each] }}</span></label>
+            </div>
+          </fieldset>
+          <Person v-model="fields.person" :household="fields.household" :label="t.who" @update:household="chooseHome" />
+          <div v-if="fields.household"><button type="button" class="button plain" @click="chooseHome(null)">{{ t.noHousehold }}</button></div>
+        </template>
+        <div v-if="asksPhone" class="pair">
+          <div class="field">
+            <label for="phone">{{ ofCalls.phone }} <small class="soft">{{ ofForms.optional }}</small></label>
+            <input id="phone" v-model="caller.phone" class="input" type="tel" v-bind="PhoneNumberLimits.phone" autocomplete="off" aria-describedby="phone-how" @change="changePhone">
+            <p id="phone-how" class="soft" role="status">{{ resident ? onRecord(resident.name) : ofCalls.phoneHow }}</p>
+          </div>
+          <div>
+            <label v-if="resident" class="tick"><input v-model="caller.isOther" type="checkbox"><span>{{ ofCalls.isOther }}<small class="soft">{{ ofCalls.isOtherHow }}</small></span></label>
+            <div v-if="!isResident" class="field">
+              <label for="name">{{ ofCalls.name }} <small class="soft">{{ ofForms.optional }}</small></label>
+              <input id="name" v-model="caller.name" class="input" v-bind="NoteCallerLimits.name" autocomplete="off" aria-describedby="name-how">
+              <p id="name-how" class="soft">{{ holder === 'several' ? ofCalls.nameOfSeveral : ofCalls.nameHow }}</p>
+            </div>
+          </div>
+        </div>
         <fieldset class="field">
           <legend>{{ t.kind }}</legend>
           <div class="wrap">
-            <label v-for="(name, code) in t.kinds" :key="code"><input v-model="fields.kind" class="unseen" type="radio" name="kind" :value="code"><span class="button">{{ name }}</span></label>
+            <label v-for="code in kinds" :key="code"><input v-model="fields.kind" class="unseen" type="radio" name="kind" :value="code"><span class="button">{{ t.kinds[code] }}</span></label>
           </div>
           <p class="soft">{{ t.next[fields.kind] }}</p>
         </fieldset>
         <div class="field">
-          <label for="text">{{ t.text }}</label>
-          <textarea id="text" v-model="fields.text" class="input" rows="3" v-bind="ReportCaseLimits.text" required />
+          <label for="text">{{ fields.kind === 'report' ? ofCalls.text : t.text }}</label>
+          <textarea id="text" v-model="fields.text" class="input" rows="3" v-bind="ReportCaseLimits.text" :required="!(isCase && fields.danger)" aria-describedby="text-how" />
+          <p id="text-how" class="soft">{{ ofCalls.textHow }}</p>
         </div>
-        <label class="tick"><input v-model="fields.settled" type="checkbox"><span>{{ t.settled }}</span></label>
-        <PlaceField v-if="makesCase" v-model="fields.place" :hint="ofCalls.atHome" />
-        <label v-if="makesCase" class="tick"><input v-model="fields.confidential" type="checkbox"><span>{{ t.confidential }}</span></label>
+        <label v-if="canSettle(fields)" class="tick"><input v-model="fields.settled" type="checkbox"><span>{{ fields.kind === 'question' ? t.answeredNow : t.settled }}</span></label>
+        <template v-if="isSettled(fields) && fields.kind === 'question'">
+          <div class="field">
+            <label for="answer">{{ t.answer }}</label>
+            <textarea id="answer" v-model="fields.answer" class="input" rows="3" v-bind="RecordQuestionLimits.answer" :required="!fields.household" />
+          </div>
+          <label class="tick"><input v-model="fields.shared" type="checkbox"><span>{{ t.share }}<small class="soft">{{ t.shareHow }}</small></span></label>
+        </template>
+        <template v-if="isCase">
+          <label class="tick"><input v-model="fields.danger" type="checkbox"><span>{{ ofCalls.danger }}<small class="soft">{{ ofCalls.dangerHow }}</small></span></label>
+          <div class="pair">
+            <label class="tick"><input v-model="fields.anonymous" type="checkbox"><span>{{ ofCalls.anonymous }}<small class="soft">{{ ofCalls.anonymousHow }}</small></span></label>
+            <label v-if="!fields.anonymous" class="tick"><input v-model="fields.confidential" type="checkbox"><span>{{ ofCalls.confidential }}<small class="soft">{{ ofCalls.confidentialHow }}</small></span></label>
+          </div>
+          <div class="pair">
+            <PlaceField v-model="fields.place">
+              <p v-if="homeGrid" class="home" aria-live="polite"><strong>{{ ofCalls.homeUsed(nameOf(placeOf(homeGrid))) }}</strong> {{ ofCalls.homeUsedHow }}</p>
+            </PlaceField>
+            <div v-if="isReport" class="field">
+              <label for="category">{{ ofCalls.category }} <small class="soft">{{ ofForms.optional }}</small></label>
+              <PickField id="category" v-model="fields.category" :label="ofCalls.category" :items="offered" />
+              <p class="soft">{{ ofCalls.categoryHow }}</p>
+            </div>
+          </div>
+        </template>
+        <!-- Leaving the phone's field changes the error; above the button, that would move it from under the pointer. -->
+        <div><button class="button main" :disabled="sending.busy">{{ sending.busy ? ofCalls.saving : isReport ? ofCalls.save : t.save }}</button></div>
         <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
-        <div class="wrap"><button class="button main" :disabled="sending.busy">{{ t.save }}</button><p role="status">{{ fields.household ? '' : taken }}</p></div>
       </form>
-      <section class="beside">
-        <h3>{{ t.now }}</h3>
-        <p v-if="!home" class="soft">{{ t.nothingOpen }}</p>
-        <Watches :of="home ? { household: home.code } : {}" />
-        <ul class="stack">
-          <Item
-            v-for="each in open"
-            :key="each.commitment_id"
-            :href="each.errand ? `/errands/${each.commitment_id}` : `/diary/${each.household}${each.kind === 'promise' ? `#${each.commitment_id}` : ''}`"
-            :title="each.confidential ? ofRound.confidential : each.about"
-            note=""
-            :state="each.errand?.office ? ofRound.withOffice(each.errand.office) : dayOf(each.due_on)"
-          />
-        </ul>
-        <Nearby v-if="fields.kind === 'report'" :category="null" :point="pointOf(fields.place)" :grid="gridIn(fields.place) ?? home?.grid ?? null" :text="fields.text" />
-      </section>
-      <section class="history">
-        <h3>{{ t.fromPaper }}</h3>
-        <div class="wrap">
-          <a class="button" href="/diary/new">{{ t.visit }}</a>
-          <a class="button" href="/errands/new">{{ ofRound.authorisation }}</a>
-          <a class="button" href="/watches/new">{{ care.agree }}</a>
-          <a class="button" href="/volunteers">{{ care.volunteers }}</a>
-          <a class="button" href="/desk/hearings">{{ t.hearings }}</a>
-          <button type="button" class="button plain" @click="print">{{ t.printForms }}</button>
-        </div>
-      </section>
+      <aside class="beside">
+        <Answers :text="fields.text" @chosen="useAnswer" />
+        <template v-if="isReport">
+          <Nearby :category="fields.category[0] ?? null" :point="pointOf(fields.place)" :grid="grid" :text="fields.text" />
+          <p class="soft how">{{ ofCalls.nearbyHow }}</p>
+        </template>
+        <template v-if="known && asksPhone">
+          <section>
+            <h3>{{ ofCalls.earlier }}</h3>
+            <Found :search="known" :nothing="ofCalls.noneEarlier" />
+          </section>
+          <Questions :search="known" />
+        </template>
+        <Household v-if="isClerk" :household="home?.code ?? null" />
+      </aside>
+      <FromPaper v-if="isClerk" />
     </article>
-    <PaperForms />
   </Frame>
 </template>
 
 <style scoped>
+.beside {
+  display: grid;
+  gap: var(--gap-6);
+  grid-template-columns: minmax(0, 1fr);
+}
+.beside :deep(h2) {
+  font-size: var(--size-l);
+}
+/* The explanation makes room for what is found. */
+.beside :deep(.card) + .how {
+  display: none;
+}
 @media (max-width: 59.99rem) {
-  header {
+  .page {
     padding-top: var(--gap-4);
   }
+}
+.pair {
+  display: grid;
+  align-items: start;
+  gap: var(--gap-4);
+}
+@media (min-width: 60rem) {
+  .pair {
+    grid-template-columns: 1fr 1fr;
+  }
+}
+.home,
+.done {
+  padding: var(--gap-3);
+  border-radius: var(--round);
+  background: var(--river-pale);
+}
+.done {
+  align-items: center;
+  justify-content: space-between;
 }
 </style>

@@ -1,51 +1,101 @@
 import { api } from '../../api/client'
 import { localDay, now } from '../../api/time'
-import type { CaseReceipt, Doorstep, ReportCase } from '../../api/types'
+import type { CaseReceipt, ReportCase } from '../../api/types'
 import { uuid } from '../../outbox/ids'
-import { fieldsOf, nowhere } from '../../place/place'
+import { fieldsOf, nowhere, placeOf } from '../../place/place'
 import { goWith } from '../../shell/prefill'
+import { may } from '../../shell/session'
+import { nameOf } from '../../words/words'
 
 export const blank = () => ({
+  channel: (may('clerk') ? 'counter' : 'hotline') as ReportCase['channel'],
   household: null as string | null,
   person: null as string | null,
-  kind: 'question',
+  kind: 'report',
   text: '',
   settled: false,
+  answer: '',
+  shared: false,
+  danger: false,
   confidential: false,
+  anonymous: false,
   place: nowhere(),
+  category: [] as string[],
 })
-type Matter = ReturnType<typeof blank>
+export type Matter = ReturnType<typeof blank>
+
+/** Who has come or called. `idOf` finds or notes them under a key; null if they leave no number. */
+export interface Somebody {
+  typed: object
+  idOf: (key: string) => Promise<string | null>
+}
+
+/** A matter that was taken, as its receipt tells of it. */
+export interface Taken {
+  case?: CaseReceipt
+  at: string
+  kind: string
+  text: string
+  answer: string
+  where: string
+  isSecret: boolean
+}
 
 /** Without a category, the centre finds one. */
 const CATEGORIES: Record<string, string> = { question: '0706', complaint: '1106' }
-/** What was sent without an answer: it is sent again as it was, so that it is carried out once. */
-let pending: { content: string; key: string; count: string; at: string } | null = null
+/** These are kept with a household. */
+export const FOR_HOUSEHOLDS = ['errand', 'help']
 
-/** Pass a matter on to where it belongs, and count it. Return the receipt of its case, if it has become one. */
-export async function takeMatter(matter: Matter, home: Doorstep): Promise<CaseReceipt | undefined> {
-  const content = JSON.stringify(matter)
-  if (pending?.content !== content) pending = { content, key: uuid(), count: uuid(), at: new Date(now()).toISOString() }
-  const { household, person, kind, text, settled } = matter
-  const { key, count, at } = pending
-  let receipt: CaseReceipt | undefined
-  if (settled) await api.post('/diary', { key, body: { household, person_id: person, heard: text } })
-  else if (kind === 'help')
-    await api.post('/volunteers/tasks', { key, body: { place: household, about: text, on: localDay(3) } })
-  else if (kind !== 'errand') {
-    const body: ReportCase = {
-      grid: home.grid,
-      ...fieldsOf(matter.place),
-      caller: person,
-      channel: 'counter',
-      text,
-      category: CATEGORIES[kind] ?? null,
-      occurred_at: at,
-      ...(matter.confidential && { confidential: true }),
-    }
-    receipt = await api.post('/cases', { key, body })
+/** Whoever is not in the register has no diary, so only their questions can be settled on the spot. */
+export const canSettle = ({ kind, household }: Matter): boolean => kind === 'question' || !!household
+export const isSettled = (matter: Matter): boolean => matter.settled && canSettle(matter)
+export const makesCase = (matter: Matter): boolean => !isSettled(matter) && !FOR_HOUSEHOLDS.includes(matter.kind)
+
+/** What was sent without an answer: it is sent again as it was, so that it is carried out once. */
+let pending: { content: string; key: string; note: string; question: string; count: string; at: string } | null = null
+export const forgetPending = (): void => void (pending = null)
+
+/** Pass a matter on to where it belongs, and count it if it came to the window. */
+export async function takeMatter(matter: Matter, who: Somebody, grid: string | null): Promise<Taken> {
+  const content = JSON.stringify([matter, who.typed])
+  if (pending?.content !== content) {
+    const at = new Date(now()).toISOString()
+    pending = { content, key: uuid(), note: uuid(), question: uuid(), count: uuid(), at }
   }
-  await api.post('/window/contacts', { key: count, body: { settled } })
+  const { key, note, question, count, at } = pending
+  const { household, person, kind } = matter
+  const [text, settled] = [matter.text.trim(), isSettled(matter)]
+  const answer = settled && kind === 'question' ? matter.answer.trim() : ''
+  const taken: Taken = { at, kind, text, answer, where: '', isSecret: false }
+  if (makesCase(matter)) {
+    const body = reportOf(matter, grid!, matter.anonymous ? null : await who.idOf(note), at)
+    taken.case = await api.post('/cases', { key, body })
+    taken.where = [nameOf(placeOf(grid)), body.address].filter(Boolean).join(' ')
+    taken.isSecret = !!body.confidential
+  } else if (kind === 'help' && !settled)
+    await api.post('/volunteers/tasks', { key, body: { place: household, about: text, on: localDay(3) } })
+  if (settled && household) await api.post('/diary', { key, body: { household, person_id: person, heard: text } })
+  if (answer) {
+    const body = { text, answer, shared: matter.shared, caller: await who.idOf(note) }
+    await api.post('/questions', { key: question, body })
+  }
+  if (matter.channel === 'counter') await api.post('/window/contacts', { key: count, body: { settled } })
   pending = null
   if (kind === 'errand' && !settled) goWith('/errands/new', { household, person, about: text })
-  return receipt
+  return taken
+}
+
+function reportOf(matter: Matter, grid: string, caller: string | null, at: string): ReportCase {
+  return {
+    grid,
+    ...fieldsOf(matter.place),
+    // Without a caller the report would be the clerk's own.
+    ...(caller ? { caller } : { anonymous: true }),
+    channel: matter.channel,
+    text: matter.text.trim(),
+    category: (matter.kind === 'report' ? matter.category[0] : CATEGORIES[matter.kind]) ?? null,
+    occurred_at: at,
+    ...((matter.confidential || matter.anonymous) && { confidential: true }),
+    ...(matter.danger && { danger: true }),
+  }
 }

@@ -111,6 +111,7 @@ void read()
         <ul>
           <li><a href="/records">{{ t.reports(data.reports.length) }}</a></li>
           <li v-if="data.statements.length > answers.length"><a href="/decide">{{ t.statements(data.statements.length - answers.length) }}</a></li>
+          <li v-if="data.questions?.length">{{ t.questions(data.questions.length) }}</li>
           <li><a href="/messages">{{ t.messages(data.messages.length) }}</a></li>
         </ul>
       </section>

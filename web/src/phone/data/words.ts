@@ -61,6 +61,7 @@ const zh = {
   reports: (n: number): string => `上报的事：${n}件`,
   answers: '楼院议事中的答复',
   atDoor: '工作人员上门代录',
+  questions: (n: number): string => `向热线或窗口的咨询：${n}条，内容见保存的文件`,
   statements: (n: number): string => `议题、意见和异议：${n}条`,
   messages: (n: number): string => `消息：${n}条`,
 }
@@ -126,6 +127,7 @@ const en: typeof zh = {
   reports: n => `Reports: ${n}`,
   answers: 'Answers in consultations',
   atDoor: 'entered by staff at your door',
+  questions: n => `Questions to the hotline or the window: ${n}, in the file that you can save`,
   statements: n => `Topics, opinions and objections: ${n}`,
   messages: n => `Messages: ${n}`,
 }

@@ -1,0 +1,70 @@
+"""Queries on answered questions, the city's tickets and a previous system's cases."""
+
+from typing import Annotated, ClassVar
+from uuid import UUID
+
+from contracts.intake.queries import IntakeQuery
+from contracts.intake.views.hotline import (
+    AnsweredQuestions,
+    ColumnMapping,
+    HistoricalCases,
+    HistoryImports,
+    KnownAnswers,
+    SheetKind,
+    TicketCases,
+)
+from contracts.limits import Search, limited
+
+
+class FindQuestions(IntakeQuery[AnsweredQuestions]):
+    """The latest fifty answered questions that contain the words `q`, or that one of `callers` asked."""
+
+    method: ClassVar[str] = "find_questions"
+    q: Search | None = None
+    callers: tuple[UUID, ...] = ()
+
+
+class ListOwnQuestions(IntakeQuery[AnsweredQuestions]):
+    """All answered questions that the caller has asked."""
+
+    method: ClassVar[str] = "own_questions"
+
+
+class FindAnswers(IntakeQuery[KnownAnswers]):
+    """The shared answers and ready-made texts that fit a question."""
+
+    method: ClassVar[str] = "find_answers"
+    text: Annotated[str, limited(minLength=1, maxLength=500)]
+
+
+class ListTickets(IntakeQuery[TicketCases]):
+    """Up to 500 of the city's tickets whose cases are open, the earliest deadline first."""
+
+    method: ClassVar[str] = "open_city_tickets"
+
+
+class FindTickets(IntakeQuery[TicketCases]):
+    """The city's tickets with these numbers."""
+
+    method: ClassVar[str] = "find_city_tickets"
+    tickets: tuple[str, ...]
+
+
+class GetColumns(IntakeQuery[ColumnMapping]):
+    """The column mapping with which a kind of spreadsheet was last imported."""
+
+    method: ClassVar[str] = "get_columns"
+    kind: SheetKind
+
+
+class FindHistory(IntakeQuery[HistoricalCases]):
+    """The historical cases that the caller may see and that contain the words `q`."""
+
+    method: ClassVar[str] = "find_history"
+    q: Search
+
+
+class ListHistoryImports(IntakeQuery[HistoryImports]):
+    """The files of historical cases that were imported."""
+
+    method: ClassVar[str] = "history_imports"

@@ -1,0 +1,143 @@
+"""Views of answered questions, the city's tickets and a previous system's cases."""
+
+from datetime import date, datetime
+from enum import StrEnum
+from uuid import UUID
+
+import msgspec
+
+from contracts.vocabulary import Name
+
+
+class SheetKind(StrEnum):
+    """What the rows of an imported spreadsheet are."""
+
+    TICKETS = "tickets"  # 12345 工单
+    HISTORY = "history"  # 历史案件
+
+
+def ticket_key(number: str) -> str:
+    """Return what identifies another system's number: spreadsheets drop its leading zeros."""
+    return number.lstrip("0").upper() or number
+
+
+class QuestionReceipt(msgspec.Struct, frozen=True, kw_only=True):
+    """The id of an answered question."""
+
+    question_id: UUID
+
+
+class AnsweredQuestion(msgspec.Struct, frozen=True, kw_only=True):
+    """咨询: a question that was answered on the spot. If `shared`, it is one of the district's answers."""
+
+    question_id: UUID
+    at: datetime
+    text: str
+    answer: str
+    shared: bool
+    withdrawn_at: datetime | None
+
+
+class AnsweredQuestions(msgspec.Struct, frozen=True, kw_only=True):
+    """Answered questions, newest first."""
+
+    items: tuple[AnsweredQuestion, ...]
+
+
+class KnownAnswer(msgspec.Struct, frozen=True, kw_only=True):
+    """An answer that a colleague has shared, with its question and time, or a ready-made text without."""
+
+    answer: str
+    question: str | None = None
+    at: datetime | None = None
+
+
+class KnownAnswers(msgspec.Struct, frozen=True, kw_only=True):
+    """At most five answers, the likeliest first."""
+
+    items: tuple[KnownAnswer, ...]
+
+
+class TicketReceipt(msgspec.Struct, frozen=True, kw_only=True):
+    """The case of a ticket. `new` is false if it was there before; `danger` is as in a report's receipt."""
+
+    case_id: UUID
+    new: bool
+    danger: bool = False
+
+
+class TicketCase(msgspec.Struct, frozen=True, kw_only=True):
+    """A ticket of the city's 12345 platform with its deadline, and how its case stands.
+
+    If the case was merged, `handled_as` is the main case, and the fields after it are that one's.
+    """
+
+    ticket: str
+    due_at: datetime | None
+    case_id: UUID
+    number: str
+    excerpt: str
+    handled_as: UUID
+    state: str
+    lead: str | None
+    refusal: str | None
+    closed_at: datetime | None
+    score: int | None
+
+
+class TicketCases(msgspec.Struct, frozen=True, kw_only=True):
+    """Tickets, the earliest deadline first. The gateway adds the `names` of departments."""
+
+    items: tuple[TicketCase, ...]
+    names: dict[str, Name] = {}
+
+
+class ColumnMapping(msgspec.Struct, frozen=True, kw_only=True):
+    """The heading from which each field is read; an empty one if the field is not read."""
+
+    columns: dict[str, str]
+
+
+class HistoricalCase(msgspec.Struct, frozen=True, kw_only=True):
+    """历史案件: a closed case of a previous system, with its category and department in that system's words.
+
+    `address` is empty if the caller may not know the exact place.
+    """
+
+    number: str
+    text: str
+    address: str = ""
+    community: str | None = None
+    category: str = ""
+    department: str = ""
+    result: str = ""
+    reported_on: date | None = None
+    closed_on: date | None = None
+    confidential: bool = False
+
+
+class HistoricalCases(msgspec.Struct, frozen=True, kw_only=True):
+    """At most fifty historical cases, newest first."""
+
+    items: tuple[HistoricalCase, ...]
+
+
+class HistoryReceipt(msgspec.Struct, frozen=True, kw_only=True):
+    """The number of historical cases that were added or removed."""
+
+    cases: int
+
+
+class HistoryImport(msgspec.Struct, frozen=True, kw_only=True):
+    """An imported file of historical cases."""
+
+    import_id: UUID
+    at: datetime
+    cases: int
+    removed_at: datetime | None
+
+
+class HistoryImports(msgspec.Struct, frozen=True, kw_only=True):
+    """The imported files of historical cases, newest first."""
+
+    items: tuple[HistoryImport, ...]

@@ -1,0 +1,163 @@
+"""Spreadsheets of other systems: the city's 12345 tickets, and a previous system's cases."""
+
+from typing import Any
+from uuid import UUID
+
+import msgspec
+from flask import Response, request
+from marshmallow import fields, validate
+
+from chassis.refusal import Invalid
+from chassis.tables.errors import UnfitFile
+from contracts.intake.commands.hotline import RemoveHistory
+from contracts.intake.hotline_queries import FindHistory, GetColumns, ListHistoryImports, ListTickets
+from contracts.intake.views.hotline import HistoricalCases, HistoryReceipt, SheetKind, TicketCases
+from contracts.vocabulary import Role
+from gateway.app_services import app_services, principal, send_command, send_query
+from gateway.auth.access import DISTRICT, OPERATOR, only
+from gateway.http.headers import command_id, derived_id
+from gateway.http.parsing import only_file
+from gateway.http.responses import answer
+from gateway.routing.routes import Routes
+from gateway.schemas.derived import body_of
+from gateway.schemas.fields import Nothing, QueryFlag, Strict, Text
+from gateway.tickets import importing, sheet
+from gateway.tickets.importing import SheetReport
+
+routes = Routes("tickets", "The tickets of the city's 12345 platform, and a previous system's cases.")
+
+_HOTLINE = only(Role.HOTLINE)
+_READS_HISTORY = only(*map(Role, DISTRICT.roles or ()), Role.HOTLINE, Role.CLERK, Role.COMMITTEE)
+_XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
+_PROBLEMS = ("unsupported_media_type", "key_reused")
+_REMOVAL_TIMEOUT_S = 25.0
+
+
+class SheetForm(Strict):
+    """The columns of a spreadsheet, where they are neither the usual nor the remembered ones."""
+
+    columns = Text(
+        load_default="{}",
+        metadata={"description": 'JSON with the heading of each field: `{"number": "工单号", "phone": ""}`.'},
+    )
+
+
+class TicketsForm(SheetForm):
+    """The columns, whether the file is only checked, and the grids that its addresses do not name."""
+
+    dry_run = QueryFlag(load_default=False)
+    grids = Text(load_default="{}", metadata={"description": 'JSON by row number: `{"7": "c01-g03"}`.'})
+
+
+class HistoryForm(SheetForm):
+    """The columns, whether the file is only checked, and where an import goes on."""
+
+    dry_run = QueryFlag(load_default=False)
+    start = fields.Integer(load_default=0, validate=validate.Range(0, 2**31, error="out_of_range"))
+    import_id = fields.UUID(
+        load_default=None, metadata={"description": "The same for all requests with one file."}
+    )
+
+
+@routes.view("GET", "/city-tickets", only(Role.HOTLINE, Role.DISPATCHER), answer=TicketCases)
+def open_city_tickets() -> Response:
+    """Return up to 500 of the city's tickets whose cases are open, the earliest deadline first."""
+    found, known = send_query(ListTickets()), app_services().names.get() or {}
+    names = {each.lead: known[each.lead] for each in found.items if each.lead and each.lead in known}
+    return answer(msgspec.structs.replace(found, names=names))
+
+
+@routes.view(
+    "POST", "/city-tickets/imports", _HOTLINE, form=TicketsForm, answer=SheetReport, problems=_PROBLEMS
+)
+def import_city_tickets(form: dict[str, Any]) -> Response:
+    """Make a case of each new ticket in a spreadsheet of up to 2,000 rows, sent as the part `file`.
+
+    A ticket that has a case is left as it is, and so are rows with faults. The columns are remembered.
+    """
+    key, grids = command_id(principal().subject), _pairs(form, "grids")
+    found = _read_sheet(form, SheetKind.TICKETS)
+    return answer(importing.import_tickets(found, grids, key=key, dry_run=form["dry_run"]))
+
+
+@routes.view(
+    "POST",
+    "/city-tickets/results",
+    _HOTLINE,
+    form=SheetForm,
+    binary=(_XLSX,),
+    keyed=False,
+    problems=("unsupported_media_type",),
+)
+def city_ticket_results(form: dict[str, Any]) -> Response:
+    """Return the spreadsheet of tickets in the part `file` as .xlsx, with each result in its row."""
+    found = _read_sheet(form, SheetKind.TICKETS)
+    if found.missing:
+        raise UnfitFile("column_missing")
+    response = Response(importing.results_of(found), content_type=_XLSX)
+    response.headers["Cache-Control"] = "private, no-store"
+    response.headers["Content-Disposition"] = 'attachment; filename="12345-results.xlsx"'
+    return response
+
+
+@routes.view("POST", "/history/imports", OPERATOR, form=HistoryForm, answer=SheetReport, problems=_PROBLEMS)
+def import_history(form: dict[str, Any]) -> Response:
+    """Add a previous system's closed cases from a spreadsheet of up to 100,000 rows in the part `file`.
+
+    They can be searched, and are never dispatched, sealed or counted. Known numbers are left as they are.
+    """
+    key = command_id(principal().subject)
+    report = importing.import_history(
+        _read_sheet(form, SheetKind.HISTORY),
+        key=key,
+        import_id=form["import_id"] or derived_id(key, "import"),
+        start=form["start"],
+        dry_run=form["dry_run"],
+    )
+    return answer(report)
+
+
+routes.query("/history/imports", ListHistoryImports, OPERATOR)
+
+
+@routes.view(
+    "POST",
+    "/history/imports/<uuid:import_id>/removal",
+    OPERATOR,
+    body=Nothing,
+    answer=HistoryReceipt,
+    problems=("not_found", "key_reused"),
+)
+def remove_history(_body: dict[str, Any], import_id: UUID) -> Response:
+    """Delete the historical cases that one file has added. The import stays listed as removed."""
+    removal = RemoveHistory(command_id=command_id(principal().subject), import_id=import_id)
+    return answer(send_command(removal, timeout_s=_REMOVAL_TIMEOUT_S))
+
+
+@routes.view(
+    "POST",
+    "/history/search",
+    _READS_HISTORY,
+    body=body_of(FindHistory),
+    answer=HistoricalCases,
+    keyed=False,
+    example={"q": "路灯"},
+)
+def find_history(body: dict[str, Any]) -> Response:
+    """Find up to fifty historical cases by number, words, category or department, newest first.
+
+    A community's staff find those of their community; only dispatchers and inspectors confidential ones.
+    """
+    return answer(send_query(FindHistory(**body)))
+
+
+def _read_sheet(form: dict[str, Any], kind: SheetKind) -> sheet.Sheet:
+    content, chosen = only_file(request).stream.read(), _pairs(form, "columns")
+    return sheet.read(content, kind, remembered=send_query(GetColumns(kind=kind)).columns, chosen=chosen)
+
+
+def _pairs(form: dict[str, Any], name: str) -> dict[str, str]:
+    try:
+        return msgspec.json.decode(form[name], type=dict[str, str])
+    except msgspec.DecodeError as error:
+        raise Invalid(field=name) from error

@@ -1,0 +1,217 @@
+"""Imports a sheet's rows through the services, and fetches the results of tickets."""
+
+import time
+from collections.abc import Mapping, Sequence
+from datetime import datetime
+from functools import partial
+from uuid import UUID
+
+import msgspec
+
+from chassis.rpc_client import RemoteRefusal
+from contracts.dispatch.queries import ListOrdersOfCase
+from contracts.intake.commands.hotline import AddHistory, ImportTicket, RememberColumns
+from contracts.intake.hotline_queries import FindTickets
+from contracts.intake.views.hotline import SheetKind, TicketCase, TicketReceipt, ticket_key
+from contracts.limits import EXCERPT_CHARACTERS
+from contracts.registry.commands.people import NoteCaller
+from contracts.registry.events import Tier
+from contracts.registry.queries.reference import ListPlaces
+from gateway.app_services import app_services, send_command, send_query
+from gateway.http.headers import derived_id
+from gateway.tickets import results, rows
+from gateway.tickets.places import Gazetteer
+from gateway.tickets.rows import SheetCause, SheetFault, TicketRow
+from gateway.tickets.sheet import Sheet
+
+# A request stops after this time and says what is left, so that no proxy gives up on it.
+_WITHIN_S = 20.0
+# With the longest texts, these still fit into one message; and reports wait for one such part at most.
+_PART, _PART_TIMEOUT_S = 200, 30.0
+_MOST_FAULTS, _SAMPLES = 2_000, 3
+_WITH_RESULT = frozenset({"answered", "checked", "closed", "archived"})
+
+
+class RowSample(msgspec.Struct, frozen=True, kw_only=True):
+    """How one of the first rows was read; `at` is a ticket's deadline."""
+
+    number: str
+    excerpt: str
+    address: str
+    at: datetime | None = None
+
+
+class SheetReport(msgspec.Struct, frozen=True, kw_only=True):
+    """How a spreadsheet was read, and what became or would become of its rows.
+
+    `columns` has the heading of each field, one of `headings` or empty. Nothing is imported while a field is
+    `missing`. Of the `rows`, some are `new`, some were `known`, and some are `faulty`; a check does not know
+    which historical cases are known. `left` were not reached in time: send the file again, for history with
+    this answer's `next_start` as `start`. `dangers` are new cases in which a life may be in danger.
+    """
+
+    headings: tuple[str, ...]
+    columns: dict[str, str]
+    missing: tuple[str, ...]
+    rows: int
+    new: int = 0
+    known: int = 0
+    faulty: int = 0
+    left: int = 0
+    next_start: int = 0
+    faults: tuple[SheetFault, ...] = ()
+    samples: tuple[RowSample, ...] = ()
+    dangers: tuple[UUID, ...] = ()
+
+
+def import_tickets(sheet: Sheet, grids: Mapping[str, str], *, key: UUID, dry_run: bool) -> SheetReport:
+    """Make a case of each new ticket. `grids` has the grids that were chosen by hand, by row number."""
+    tickets, faults = rows.parse(sheet.lines, rows.ticket_of)
+    known = _cases_of([each.number for each in tickets])
+    new = [each for each in tickets if ticket_key(each.number) not in known]
+    placed = _placed(new, grids, faults)
+    samples = (
+        RowSample(
+            number=each.number, excerpt=each.text[:EXCERPT_CHARACTERS], address=each.address, at=each.due_at
+        )
+        for each in tickets[:_SAMPLES]
+    )
+    counts = {"known": len(tickets) - len(new), "samples": tuple(samples)}
+    if dry_run or sheet.missing:
+        return _report(sheet, faults, **counts, new=len(placed))
+    _remember(sheet, SheetKind.TICKETS, key)
+    receipts, until = [], time.monotonic() + _WITHIN_S
+    while placed and (not receipts or time.monotonic() < until):
+        if receipt := _import_ticket(*placed.pop(0), key, faults):
+            receipts.append(receipt)
+    made = sum(each.new for each in receipts)
+    counts["known"] = len(tickets) - len(new) + len(receipts) - made
+    dangers = tuple(each.case_id for each in receipts if each.danger)
+    return _report(sheet, faults, **counts, new=made, left=len(placed), dangers=dangers)
+
+
+def _placed(
+    tickets: Sequence[TicketRow], chosen: Mapping[str, str], faults: list[SheetFault]
+) -> list[tuple[TicketRow, str]]:
+    """Return the tickets whose grid is known, each with it, and add a fault for every other."""
+    grids, buildings = (send_query(ListPlaces(tier=tier)) for tier in (Tier.GRID, Tier.BUILDING))
+    codes = {each.code for each in grids}
+    gazetteer = Gazetteer(
+        (name, each.code if each.code in codes else each.parent or "")
+        for each in (*grids, *buildings)
+        for name in (each.name_zh, each.name_en)
+    )
+    placed = []
+    for each in tickets:
+        grid = chosen.get(str(each.row)) or gazetteer.find((each.place, each.address, each.text))
+        if grid is not None and grid in codes:
+            placed.append((each, grid))
+        else:
+            said = f"{each.place} {each.address} {each.text}".strip()
+            faults.append(
+                SheetFault(row=each.row, cause=SheetCause.PLACE, value=said[: 2 * EXCERPT_CHARACTERS])
+            )
+    return placed
+
+
+def _import_ticket(ticket: TicketRow, grid: str, key: UUID, faults: list[SheetFault]) -> TicketReceipt | None:
+    command_id = derived_id(key, f"ticket {ticket.number}")
+    command = ImportTicket(
+        command_id=command_id,
+        case_id=derived_id(command_id, "case"),
+        ticket=ticket.number,
+        due_at=ticket.due_at,
+        occurred_at=ticket.reported_at,
+        grid=grid,
+        text=ticket.text,
+        address=ticket.address,
+        caller=_note_caller(ticket, derived_id(command_id, "caller"), faults),
+        confidential=ticket.confidential,
+    )
+    try:
+        return send_command(command)
+    except RemoteRefusal as refusal:
+        if refusal.code not in {"invalid", "unknown_grid", "text_too_short", "text_too_long"}:
+            raise
+        faults.append(SheetFault(row=ticket.row, cause=SheetCause.REFUSED))
+        return None
+
+
+def _note_caller(ticket: TicketRow, caller_id: UUID, faults: list[SheetFault]) -> UUID | None:
+    """Leave the phone with registry. Cities often mask it, and the ticket must be handled all the same."""
+    if ticket.phone is None:
+        return None
+    for name in dict.fromkeys((ticket.name, None)):
+        try:
+            noting = NoteCaller(command_id=caller_id, caller_id=caller_id, phone=ticket.phone, name=name)
+            return send_command(noting).caller
+        except RemoteRefusal as refusal:
+            if refusal.code != "invalid":
+                raise
+    faults.append(SheetFault(row=ticket.row, cause=SheetCause.PHONE))
+    return None
+
+
+def import_history(sheet: Sheet, *, key: UUID, import_id: UUID, start: int, dry_run: bool) -> SheetReport:
+    """Add a sheet's cases to the history, leaving out the first `start` that can be read."""
+    communities = Gazetteer(
+        (name, each.code)
+        for each in send_query(ListPlaces(tier=Tier.COMMUNITY))
+        for name in (each.name_zh, each.name_en, *(earlier.name_zh for earlier in each.earlier_names))
+    )
+    cases, faults = rows.parse(sheet.lines, partial(rows.historical_case_of, community_of=communities.find))
+    samples = tuple(
+        RowSample(number=each.number, excerpt=each.text[:EXCERPT_CHARACTERS], address=each.address)
+        for each in cases[:_SAMPLES]
+    )
+    if dry_run or sheet.missing:
+        return _report(sheet, faults, new=len(cases), samples=samples)
+    _remember(sheet, SheetKind.HISTORY, key)
+    at, new, until = start, 0, time.monotonic() + _WITHIN_S
+    while at < len(cases) and time.monotonic() < until:
+        part = tuple(cases[at : at + _PART])
+        adding = AddHistory(command_id=derived_id(key, f"part {at}"), import_id=import_id, cases=part)
+        new += send_command(adding, timeout_s=_PART_TIMEOUT_S).cases
+        at += len(part)
+    left = max(0, len(cases) - at)
+    return _report(sheet, faults, new=new, known=at - start - new, left=left, next_start=at, samples=samples)
+
+
+def results_of(sheet: Sheet) -> bytes:
+    """Return a sheet of tickets as a workbook with the result of each."""
+    numbers = {line.number: rows.number_in(line) or "" for line in sheet.lines}
+    known, names = _cases_of(list(numbers.values())), app_services().names.get() or {}
+    written: dict[int, Sequence[str]] = dict.fromkeys(numbers, results.NOT_IMPORTED)
+    for row, number in numbers.items():
+        if (ticket := known.get(ticket_key(number))) is not None:
+            department = names[ticket.lead].zh if ticket.lead in names else ticket.lead or ""
+            written[row] = results.cells_of(ticket, department=department, result=_result_of(ticket))
+    return results.workbook_of(sheet, written)
+
+
+def _result_of(ticket: TicketCase) -> str:
+    """Return the department's latest result, unless it was sent back for rework."""
+    if ticket.state not in _WITH_RESULT:
+        return ""
+    orders = send_query(ListOrdersOfCase(case_id=ticket.handled_as)).items
+    return next((each.result_text for each in orders if each.result_text), "")
+
+
+def _cases_of(numbers: Sequence[str]) -> dict[str, TicketCase]:
+    return {ticket_key(each.ticket): each for each in send_query(FindTickets(tickets=tuple(numbers))).items}
+
+
+def _remember(sheet: Sheet, kind: SheetKind, key: UUID) -> None:
+    send_command(RememberColumns(command_id=derived_id(key, "columns"), kind=kind, columns=sheet.columns))
+
+
+def _report(sheet: Sheet, faults: Sequence[SheetFault], **counts: object) -> SheetReport:
+    report = SheetReport(
+        headings=tuple(dict.fromkeys(each.heading for each in sheet.heading.columns)),
+        columns=sheet.columns,
+        missing=sheet.missing,
+        rows=len(sheet.lines),
+        faulty=sum(each.cause is not SheetCause.PHONE for each in faults),
+        faults=tuple(sorted(faults, key=lambda each: each.row)[:_MOST_FAULTS]),
+    )
+    return msgspec.structs.replace(report, **counts)

@@ -1,0 +1,92 @@
+"""Writes the results of tickets into the rows in which the city sent them."""
+
+import io
+from collections.abc import Mapping, Sequence
+
+from openpyxl import Workbook
+from openpyxl.cell.cell import ILLEGAL_CHARACTERS_RE
+from openpyxl.styles import Alignment, Font
+from openpyxl.utils import get_column_letter
+
+from chassis.local_time import SHANGHAI
+from chassis.tables.cells import Cell
+from contracts.intake.views.hotline import TicketCase
+from contracts.terms import TERMS
+from gateway.tickets.sheet import Sheet
+
+# The file goes to the city, so it is in Chinese whatever the reader's language.
+RESULT = "办理结果"
+HEADINGS = ("区案件编号", "区办理状态", "区承办部门", RESULT, "区结案时间", "区回访评分")
+NOT_IMPORTED = ("", "未导入", "", "", "", "")
+REFUSALS = {
+    "in_court": "已进入诉讼",
+    "in_arbitration": "已进入仲裁",
+    "discipline": "属纪检监察",
+    "petition_under_way": "信访事项办理中",
+    "other_district": "不属本区",
+    "not_public": "不属公共管理事项",
+}
+# Longer numbers would be shown as 1.38E+10.
+_SHORT_NUMBER = 9
+_NARROWEST, _WIDEST = 8, 50
+
+
+def cells_of(ticket: TicketCase, *, department: str, result: str) -> tuple[str, ...]:
+    """Return what a ticket's row says under `HEADINGS`."""
+    return (
+        ticket.number,
+        TERMS.life_cycles["case"].states[ticket.state].zh,
+        department,
+        f"不予受理：{REFUSALS[ticket.refusal]}" if ticket.refusal else result,
+        f"{ticket.closed_at.astimezone(SHANGHAI):%Y-%m-%d %H:%M}" if ticket.closed_at else "",
+        "" if ticket.score is None else str(ticket.score),
+    )
+
+
+def workbook_of(sheet: Sheet, results: Mapping[int, Sequence[str]]) -> bytes:
+    """Return the sheet as .xlsx, with the `results` of each row number under `HEADINGS`.
+
+    Columns that the file has for them are filled in, and the others are added at its end.
+    """
+    grid = {
+        (row.number, position): cell
+        for row in sheet.rows
+        for position, cell in enumerate(row.cells)
+        if cell.text
+    }
+    heading_row = sheet.rows[sheet.heading.below - 1].number
+    positions = {each.heading: each.position for each in sheet.heading.columns}
+    end = max(position for _, position in grid)
+    for index, heading in enumerate(HEADINGS):
+        is_result = heading == RESULT
+        position = positions.get(sheet.columns["result"] or heading if is_result else heading)
+        if position is None:
+            position = end = end + 1
+            grid[heading_row, position] = Cell(heading)
+        for number, cells in results.items():
+            # What somebody has written as a result stays until there is one of ours.
+            if cells[index] or not is_result:
+                grid[number, position] = Cell(cells[index])
+    return _saved(grid, heading_row)
+
+
+def _saved(grid: Mapping[tuple[int, int], Cell], heading_row: int) -> bytes:
+    book, widths = Workbook(), dict[int, int]()
+    page, wrapped = book.worksheets[0], Alignment(wrap_text=True, vertical="top")
+    for (number, position), (text, numeric) in grid.items():
+        cell = page.cell(number, position + 1)
+        if numeric and text.isdecimal() and len(text) <= _SHORT_NUMBER and text[0] != "0":
+            cell.value = int(text)
+        elif text:
+            # As text, so that nothing a caller has said becomes a formula.
+            cell.value, cell.data_type, cell.number_format = ILLEGAL_CHARACTERS_RE.sub("", text), "s", "@"
+        if number == heading_row:
+            cell.font = Font(bold=True)
+        if number >= heading_row:
+            cell.alignment = wrapped
+            widths[position] = max(widths.get(position, _NARROWEST), len(text.encode("gb18030")) + 2)
+    for position, width in widths.items():
+        page.column_dimensions[get_column_letter(position + 1)].width = min(width, _WIDEST)
+    file = io.BytesIO()
+    book.save(file)
+    return file.getvalue()

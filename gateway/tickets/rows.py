@@ -1,0 +1,221 @@
+"""Turns the lines of a spreadsheet into tickets and historical cases. Pure.
+
+Phone and identity numbers and the caller's name are taken out of every text here, before intake gets it.
+"""
+
+import re
+from collections.abc import Callable, Iterable, Sequence
+from datetime import date, datetime, time, timedelta
+from enum import StrEnum
+from typing import NamedTuple, TypeVar
+
+import msgspec
+
+from chassis.local_time import SHANGHAI
+from chassis.masking import MASK, masked
+from chassis.tables.cells import compact, half_width
+from chassis.tables.errors import Unreadable
+from chassis.tables.reader import Line
+from chassis.tables.values import day_of, name_of
+from contracts.intake.views.hotline import HistoricalCase, ticket_key
+from contracts.limits import LONGEST_PLACE, LONGEST_TEXT
+
+T = TypeVar("T")
+_LONGEST_NUMBER = _LONGEST_NAME = 64
+# A spreadsheet keeps 15 digits of a number.
+_EXACT_DIGITS = 15
+_ROUNDED = re.compile(r"\d([.,]\d+)?e\+\d+|\d+[.,]\d+e\d+|#.*", re.IGNORECASE)
+_WRAPPED = re.compile(r'^[\'‘’`]|^="|"$|(?<=\d)[.,]0+$')
+_GROUPED = re.compile(r"\d{1,3}(,\d{3})+")
+_CLOCK = re.compile(
+    r"(?:[T\s]+|(?<=[日号]))(?P<before>上午|下午)?\s*(?P<hour>\d{1,2})[:时点](?:(?P<minute>\d{1,2})分?)?"
+    r"(?::?(?P<second>\d{1,2})(?:\.\d+)?秒?)?\s*(?P<after>[AP]M)?(?P<zone>Z|[+-]\d{2}:?\d{2})?前?$",
+    re.IGNORECASE,
+)
+_SERIAL = re.compile(r"\d{5}([.,]\d+)")
+_END_OF_DAY, _NOON = timedelta(days=1, seconds=-1), 12
+_NO = frozenset({"否", "不保密", "不需要", "公开", "no", "n", "false", "0", "×"})
+_CONTROL = re.compile(r"[\x00-\x08\x0b-\x1f]|_x000D_")
+
+
+class SheetCause(StrEnum):
+    """Why a row is not imported. With `phone` it is, but nobody can be called back."""
+
+    NO_NUMBER = "no_number"
+    NUMBER = "number"
+    REPEATED = "repeated"
+    NO_TEXT = "no_text"
+    TOO_LONG = "too_long"
+    COLUMNS_DIFFER = "columns_differ"
+    DUE = "due"
+    REPORTED = "reported"
+    CLOSED = "closed"
+    PLACE = "place"
+    PHONE = "phone"
+    REFUSED = "refused"
+
+
+class SheetFault(msgspec.Struct, frozen=True, kw_only=True):
+    """What is wrong with a row; `value` is what the cell holds, if that helps to put it right."""
+
+    row: int
+    cause: SheetCause
+    value: str = ""
+
+
+class TicketRow(NamedTuple):
+    """A ticket as its row gives it. `place` is what the column for a grid or community says."""
+
+    row: int
+    number: str
+    text: str
+    address: str
+    place: str
+    name: str | None
+    phone: str | None
+    reported_at: datetime | None
+    due_at: datetime | None
+    confidential: bool
+
+
+class _FaultyRowError(Exception):
+    def __init__(self, cause: SheetCause, value: str = "") -> None:
+        super().__init__(cause)
+        self.cause, self.value = cause, value[:_LONGEST_NUMBER]
+
+
+def parse(lines: Iterable[Line], one: Callable[[Line], T]) -> tuple[list[T], list[SheetFault]]:
+    """Return what `one` makes of each line, and the faults of the others. A number counts once."""
+    found, faults, seen = [], [], set[str]()
+    for line in lines:
+        try:
+            key = ticket_key(_new_number(line, seen))
+            found.append(one(line))
+            seen.add(key)
+        except _FaultyRowError as fault:
+            faults.append(SheetFault(row=line.number, cause=fault.cause, value=fault.value))
+    return found, faults
+
+
+def ticket_of(line: Line) -> TicketRow:
+    """Return the ticket in a line. A deadline without an hour ends with its day."""
+    return TicketRow(
+        row=line.number,
+        number=_number(line),
+        text=_text(line),
+        address=_words(line, "address", LONGEST_PLACE),
+        place=line.text("place") or "",
+        name=(line.text("name") or "")[:_LONGEST_NAME] or None,
+        phone=line.text("phone"),
+        reported_at=_moment(line, "reported", SheetCause.REPORTED),
+        due_at=_moment(line, "due", SheetCause.DUE, otherwise=_END_OF_DAY),
+        confidential=_is_confidential(line),
+    )
+
+
+def historical_case_of(line: Line, community_of: Callable[[Sequence[str]], str | None]) -> HistoricalCase:
+    """Return the historical case in a line."""
+    address = _words(line, "address", LONGEST_PLACE)
+    category = _words(line, "category", LONGEST_PLACE)
+    return HistoricalCase(
+        number=_number(line),
+        text=_text(line),
+        address=address,
+        community=community_of((line.text("place") or "", address)),
+        category=category,
+        department=_words(line, "department", LONGEST_PLACE),
+        result=_words(line, "result", LONGEST_TEXT),
+        reported_on=_day(line, "reported", SheetCause.REPORTED),
+        closed_on=_day(line, "closed", SheetCause.CLOSED),
+        confidential=_is_confidential(line) or "检举" in category or "纪检" in category,
+    )
+
+
+def number_in(line: Line) -> str | None:
+    """Return a line's number, or None if it has none that can be read."""
+    try:
+        return _number(line)
+    except _FaultyRowError:
+        return None
+
+
+def _new_number(line: Line, seen: set[str]) -> str:
+    number = _number(line)
+    if ticket_key(number) in seen:
+        raise _FaultyRowError(SheetCause.REPEATED, number)
+    if line.differing:
+        raise _FaultyRowError(SheetCause.COLUMNS_DIFFER)
+    return number
+
+
+def _number(line: Line) -> str:
+    cell = line.cells.get("number")
+    number = "" if cell is None else _CONTROL.sub("", compact(cell.text))
+    number = number.replace(",", "") if _GROUPED.fullmatch(number) else _WRAPPED.sub("", number)
+    if cell is None or not number:
+        raise _FaultyRowError(SheetCause.NO_NUMBER)
+    if len(number) > (_EXACT_DIGITS if cell.numeric else _LONGEST_NUMBER) or _ROUNDED.fullmatch(number):
+        raise _FaultyRowError(SheetCause.NUMBER, number)
+    return number
+
+
+def _text(line: Line) -> str:
+    text = _words(line, "text", LONGEST_TEXT)
+    if not text:
+        raise _FaultyRowError(SheetCause.NO_TEXT)
+    return text
+
+
+def _words(line: Line, column: str, longest: int) -> str:
+    text, name = _CONTROL.sub("", line.text(column) or ""), name_of(line.text("name") or "")
+    # "市民" and "匿名" stand in this column for no name.
+    if len(name) > 1 and name not in {"市民", "匿名", "居民", "群众", "保密", "先生", "女士"}:
+        text = text.replace(name, MASK)
+    text = masked(text).strip()
+    if len(text) > longest:
+        raise _FaultyRowError(SheetCause.TOO_LONG)
+    return text
+
+
+def _is_confidential(line: Line) -> bool:
+    """Return whether secrecy is asked for: whatever is not a clear no counts as yes."""
+    said = line.text("confidential")
+    return said is not None and compact(said).lower() not in _NO
+
+
+def _day(line: Line, column: str, cause: SheetCause) -> date | None:
+    moment = _moment(line, column, cause)
+    return None if moment is None else moment.date()
+
+
+def _moment(
+    line: Line, column: str, cause: SheetCause, *, otherwise: timedelta = timedelta()
+) -> datetime | None:
+    """Return the time in a cell, in the district's zone; `otherwise` is the time of day if it has none."""
+    text = line.text(column)
+    if text is None:
+        return None
+    plain = half_width(text).strip()
+    clock = _CLOCK.search(plain)
+    try:
+        day = day_of(plain[: clock.start()] if clock else re.sub(r"(?<=^\d{5}),", ".", plain))
+        if day is None or not 1990 <= day.year < 2100:  # noqa: PLR2004 - no such system is older
+            raise _FaultyRowError(cause, text)
+        if clock:
+            return _on_the_clock(day, clock)
+    except (Unreadable, ValueError) as error:
+        raise _FaultyRowError(cause, text) from error
+    if serial := _SERIAL.fullmatch(plain):
+        otherwise = timedelta(seconds=round(float(serial[1].replace(",", ".")) * 86_400)) or otherwise
+    return datetime.combine(day, time(), SHANGHAI) + otherwise
+
+
+def _on_the_clock(day: date, clock: re.Match[str]) -> datetime:
+    """Return a day at a matched time. Raises: ValueError."""
+    hour, minute, second = (int(clock[name] or 0) for name in ("hour", "minute", "second"))
+    if half := (clock["before"] or clock["after"] or "").upper():
+        hour = hour % _NOON + (_NOON if half in {"下午", "PM"} else 0)
+    if (hour, minute, second) == (24, 0, 0):
+        return datetime.combine(day, time(), SHANGHAI) + _END_OF_DAY
+    zone = datetime.strptime(clock["zone"].upper(), "%z").tzinfo if clock["zone"] else SHANGHAI
+    return datetime.combine(day, time(hour, minute, second), zone).astimezone(SHANGHAI)

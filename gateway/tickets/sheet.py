@@ -1,0 +1,132 @@
+"""Reads a spreadsheet of another system under a column mapping."""
+
+from collections.abc import Mapping, Sequence
+from typing import NamedTuple
+
+from chassis.tables import heading as headings
+from chassis.tables import reader
+from chassis.tables.cells import Row
+from chassis.tables.errors import UnfitFile
+from chassis.tables.heading import Heading, Layout
+from chassis.tables.reader import Line
+from contracts.intake.views.hotline import SheetKind
+
+NEEDED = ("number", "text")
+MOST_ROWS = {SheetKind.TICKETS: 2_000, SheetKind.HISTORY: 100_000}
+_BOTH = {
+    "number": "工单编号 工单号 工单流水号 受理编号 诉求编号 案件编号 案件号 任务号 流水号 编号 ticket",
+    "text": "诉求内容 工单内容 反映内容 来电内容 主要内容 问题描述 案件描述 事件描述 内容 description",
+    "address": "事发地址 事发地点 问题地址 诉求地址 详细地址 地址 地点",
+    "place": "所属网格 网格 所属社区 社区 grid community",
+    "reported": "来电时间 受理时间 上报时间 登记时间 创建时间 来电日期 受理日期 上报日期 received",
+    "name": "来电人 来电人姓名 诉求人 诉求人姓名 反映人 市民姓名 联系人 姓名 caller",
+    "confidential": "是否保密 保密 信息保密",
+    "result": "办理结果 处理结果 答复内容 回复内容 办理情况 处理情况",
+}
+# The usual headings of each field, the preferred one first.
+_USUAL = {
+    SheetKind.TICKETS: _BOTH
+    | {
+        "phone": "联系电话 来电号码 来电电话 诉求人电话 联系方式 手机号 电话",
+        "due": "办理期限 办理时限 办结时限 办结期限 截止时间 截止日期 要求完成时间 处理时限 deadline",
+    },
+    SheetKind.HISTORY: _BOTH
+    | {
+        "category": "小类 问题类别 问题类型 案件类别 诉求类型 类别 分类",
+        "department": "承办单位 承办部门 处置部门 责任部门 主办单位 部门",
+        "closed": "结案时间 办结时间 结案日期 办结日期",
+    },
+}
+_FIRST_ROWS, _LONGEST_HEADING = 40, 60
+# A heading that nobody has named yet is told by being short.
+_SHORT = 12
+
+
+class Sheet(NamedTuple):
+    """A table with the heading from which each field is read; an empty one if it is not read.
+
+    It has no `lines` while a needed field has no heading.
+    """
+
+    rows: Sequence[Row]
+    heading: Heading
+    columns: dict[str, str]
+    lines: Sequence[Line] = ()
+
+    @property
+    def missing(self) -> tuple[str, ...]:
+        """The needed fields without a heading."""
+        return tuple(name for name in NEEDED if not self.columns[name])
+
+
+def read(
+    content: bytes, kind: SheetKind, *, remembered: Mapping[str, str], chosen: Mapping[str, str]
+) -> Sheet:
+    """Read a file. A field has the `chosen` heading, else the `remembered` one, else a usual one.
+
+    Raises: UnfitFile.
+    """
+    usual = {name: each.split() for name, each in _USUAL[kind].items()}
+    known = {
+        name: [*filter(None, (chosen.get(name), remembered.get(name))), *each] for name, each in usual.items()
+    }
+    sheets, rows, heading = _find_heading(content, Layout(known, needed=()), MOST_ROWS[kind])
+    texts = [each.heading for each in heading.columns]
+    columns = dict.fromkeys(usual, "")
+    for name, heading_text in chosen.items():
+        if name in columns and heading_text in texts:
+            columns[name] = heading_text
+    # A field that was left out last time stays so, unless this file has other columns.
+    is_same_form = all(_first_of(texts, [each]) for each in remembered.values() if each)
+    for candidates in ({name: [each] for name, each in remembered.items() if each}, usual):
+        for name in usual:
+            if not columns[name] and name not in chosen and not (is_same_form and remembered.get(name) == ""):
+                free = [each for each in texts if each not in columns.values()]
+                columns[name] = _first_of(free, candidates.get(name, ()), name)
+    sheet = Sheet(rows, heading, columns)
+    if sheet.missing:
+        return sheet
+    layout = Layout({name: [each] for name, each in columns.items() if each}, needed=NEEDED)
+    rows, heading = reader.find_sheet(sheets, layout)
+    # A layout also takes a field's own name for a heading, whatever was chosen.
+    named = (
+        each if each.heading in columns.values() else each._replace(name=None) for each in heading.columns
+    )
+    heading = heading._replace(columns=tuple(named))
+    return Sheet(
+        rows, heading, columns, reader.table_of(rows, heading, layout, most_rows=MOST_ROWS[kind]).lines
+    )
+
+
+def _first_of(texts: Sequence[str], wanted: Sequence[str], name: str = "_") -> str:
+    """Return the heading among `texts` that is the most preferred of `wanted`, however it is spelled."""
+    if not wanted:
+        return ""
+    layout = Layout({name: wanted}, needed=())
+    return min(filter(layout.knows, texts), key=layout.order_of, default="")
+
+
+def _find_heading(
+    content: bytes, known: Layout, most_rows: int
+) -> tuple[list[list[Row]], list[Row], Heading]:
+    """Return the sheets, and the one with the most known headings; without any, the widest first row."""
+    sheets = reader.sheets_in(content, known.knows, most_rows=most_rows)
+    found = [(rows, heading) for rows in sheets if (heading := headings.find(rows, known))]
+    best = max(found, key=lambda each: _count_known(each[1]), default=None)
+    if best is not None and _count_known(best[1]) > 1:
+        return sheets, *best
+    sheets = reader.sheets_in(content, lambda text: 0 < len(text) <= _SHORT, most_rows=most_rows)
+    rows = max(sheets, key=len)
+    filled = [sum(bool(cell.text) for cell in row.cells) for row in rows[:_FIRST_ROWS]]
+    at = filled.index(max(filled))
+    if filled[at] < len(NEEDED):
+        raise UnfitFile("not_a_table")
+    cells = enumerate(rows[at].cells)
+    columns = (
+        headings.Column(index, cell.text[:_LONGEST_HEADING], None) for index, cell in cells if cell.text
+    )
+    return sheets, rows, Heading(tuple(columns), at + 1)
+
+
+def _count_known(heading: Heading) -> int:
+    return len({each.name for each in heading.columns} - {None})

@@ -1,0 +1,149 @@
+"""历史案件: the closed cases of a previous system.
+
+They have a table of their own and cause no events, so nothing dispatches, seals or counts them.
+"""
+
+import msgspec
+import sqlalchemy as sa
+from sqlalchemy.dialects.postgresql import ARRAY
+
+from chassis.data import bulk
+from chassis.data.engine import Database
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.principal import Principal, own_account
+from chassis.processing.commands import command
+from chassis.processing.queries import answer
+from chassis.refusal import Forbidden, NotFound
+from chassis.yielding import iter_yielding
+from contracts.intake.commands.hotline import AddHistory, RemoveHistory
+from contracts.intake.hotline_queries import FindHistory, ListHistoryImports
+from contracts.intake.views.hotline import (
+    HistoricalCase,
+    HistoricalCases,
+    HistoryImport,
+    HistoryImports,
+    HistoryReceipt,
+    ticket_key,
+)
+from contracts.vocabulary import Role
+from services.intake.case.authority import location_visibility, visibility_of
+from services.intake.case.search.terms import keys_of, normalise, parse_search
+
+MOST = 50
+metadata = sa.MetaData()
+
+history = sa.Table(
+    "historical_case",
+    metadata,
+    sa.Column("key", sa.Text, primary_key=True),
+    sa.Column("import_id", sa.UUID, nullable=False),
+    sa.Column("number", sa.Text, nullable=False),
+    sa.Column("text", sa.Text, nullable=False),
+    sa.Column("address", sa.Text, nullable=False),
+    sa.Column("community", sa.Text),
+    sa.Column("category", sa.Text, nullable=False),
+    sa.Column("department", sa.Text, nullable=False),
+    sa.Column("result", sa.Text, nullable=False),
+    sa.Column("reported_on", sa.Date),
+    sa.Column("closed_on", sa.Date),
+    sa.Column("confidential", sa.Boolean, nullable=False),
+    sa.Column("words", sa.Text, nullable=False),
+    sa.Column("address_words", sa.Text, nullable=False),
+    sa.Column("keys", ARRAY(sa.Text), nullable=False),
+)
+
+_KNOWN = sa.text("SELECT key FROM historical_case WHERE key = ANY(:keys)")
+_COUNT = sa.text("""
+INSERT INTO history_import (import_id, at, by, cases) VALUES (:import_id, :now, :by, :cases)
+ON CONFLICT (import_id) DO UPDATE SET cases = history_import.cases + EXCLUDED.cases
+""")
+_MARK_REMOVED = sa.text(
+    "UPDATE history_import SET removed_at = coalesce(removed_at, :now), "
+    "removed_by = coalesce(removed_by, :by) WHERE import_id = :import_id"
+)
+_REMOVE = sa.text("DELETE FROM historical_case WHERE import_id = :import_id")
+_IMPORTS = sa.text("SELECT import_id, at, cases, removed_at FROM history_import ORDER BY at DESC LIMIT 200")
+_FOUND = sa.text("""
+SELECT number, text, CASE WHEN :exactly THEN address ELSE '' END AS address, community, category, department,
+    result, reported_on, closed_on, confidential
+FROM historical_case
+WHERE keys @> CAST(:keys AS text[])
+AND words || CASE WHEN :exactly THEN ' ' || address_words ELSE '' END LIKE ALL(CAST(:patterns AS text[]))
+AND (:district OR community = ANY(CAST(:communities AS text[]))) AND (:confidential OR NOT confidential)
+ORDER BY reported_on DESC NULLS LAST, key DESC LIMIT :limit
+""")
+
+
+def add(command: AddHistory, uow: UnitOfWork) -> HistoryReceipt:
+    """Add the cases whose numbers are new. Raises: Forbidden."""
+    _check_operator(uow.principal)
+    given = {ticket_key(each.number): each for each in reversed(command.cases)}
+    known = set(uow.connection.scalars(_KNOWN, {"keys": list(given)}))
+    rows = [
+        _row(each) | {"key": key, "import_id": command.import_id}
+        for key, each in iter_yielding(given.items())
+        if key not in known
+    ]
+    if rows:
+        bulk.insert(uow.connection, history, rows)
+        count = {"import_id": command.import_id, "cases": len(rows), "by": own_account(uow.principal)}
+        uow.connection.execute(_COUNT, count | {"now": uow.now})
+    return HistoryReceipt(cases=len(rows))
+
+
+def _row(case: HistoricalCase) -> dict[str, object]:
+    words = normalise(f"{case.number} {case.text} {case.category} {case.department}")
+    address = normalise(case.address)
+    index = {"words": words, "address_words": address, "keys": keys_of(f"{words} {address}")}
+    return msgspec.structs.asdict(case) | index
+
+
+def remove(command: RemoveHistory, uow: UnitOfWork) -> HistoryReceipt:
+    """Delete what one file has added. Raises: Forbidden, NotFound."""
+    _check_operator(uow.principal)
+    given = {"import_id": command.import_id, "now": uow.now, "by": own_account(uow.principal)}
+    if not uow.connection.execute(_MARK_REMOVED, given).rowcount:
+        raise NotFound
+    return HistoryReceipt(cases=uow.connection.execute(_REMOVE, given).rowcount)
+
+
+def imports(database: Database, principal: Principal, _query: ListHistoryImports) -> HistoryImports:
+    """Return the imported files. Raises: Forbidden."""
+    _check_operator(principal)
+    with database.reading() as connection:
+        return HistoryImports(
+            items=tuple(HistoryImport(**row) for row in connection.execute(_IMPORTS).mappings())
+        )
+
+
+def find(database: Database, principal: Principal, query: FindHistory) -> HistoricalCases:
+    """Return historical cases by their words, with the rights that hold for present ones.
+
+    The hotline finds those of the whole district. Raises: Forbidden, Invalid.
+    """
+    sees, places = visibility_of(principal), location_visibility(principal)
+    if not (sees.district or sees.calls or sees.community):
+        raise Forbidden
+    terms = parse_search(query.q)
+    given = {
+        "keys": list(terms.keys),
+        "patterns": [f"%{word}%" for word in terms.words],
+        "district": sees.district or sees.calls,
+        "communities": list(principal.communities) if sees.community else [],
+        "confidential": sees.confidential,
+        "exactly": places.district or places.calls or (places.community is not None and not sees.district),
+        "limit": MOST,
+    }
+    with database.reading() as connection:
+        return HistoricalCases(
+            items=tuple(HistoricalCase(**row) for row in connection.execute(_FOUND, given).mappings())
+        )
+
+
+def _check_operator(principal: Principal) -> None:
+    if not principal.has(Role.OPERATOR):
+        raise Forbidden
+
+
+COMMANDS = (command(AddHistory, add), command(RemoveHistory, remove))
+QUERIES = (answer(FindHistory, find), answer(ListHistoryImports, imports))

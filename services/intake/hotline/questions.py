@@ -1,0 +1,188 @@
+"""Questions that are answered on the spot 当场答复, and the district's answers that grow from them."""
+
+from collections.abc import Iterable
+from operator import attrgetter
+from uuid import UUID
+
+import msgspec
+import sqlalchemy as sa
+from sqlalchemy.dialects.postgresql import TIMESTAMP
+
+from chassis.data.engine import Database
+from chassis.data.table_store import TableStore
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.principal import Principal, own_account
+from chassis.processing.commands import command
+from chassis.processing.queries import answer
+from chassis.refusal import Conflict, Forbidden, Invalid, NotFound
+from contracts.intake.commands.hotline import RecordQuestion, WithdrawQuestion
+from contracts.intake.hotline_queries import FindAnswers, FindQuestions, ListOwnQuestions
+from contracts.intake.views.hotline import (
+    AnsweredQuestion,
+    AnsweredQuestions,
+    KnownAnswer,
+    KnownAnswers,
+    QuestionReceipt,
+)
+from contracts.vocabulary import Role
+from services.intake.case.authority import COMMUNITY
+from services.intake.case.search.terms import normalise, pairs_of, parse_search
+from services.intake.case.validation import cleaned
+from services.intake.reply.repository import replies_for
+
+MOST, MOST_ANSWERS = 50, 5
+# An answer is offered if it has this share of the question's pairs of characters, or this many of them.
+_LEAST_SHARE, _ENOUGH_PAIRS = 0.25, 3
+metadata = sa.MetaData()
+
+questions = sa.Table(
+    "answered_question",
+    metadata,
+    sa.Column("question_id", sa.UUID, primary_key=True),
+    sa.Column("at", TIMESTAMP(timezone=True), nullable=False),
+    sa.Column("by", sa.UUID, nullable=False),
+    sa.Column("community", sa.Text),
+    sa.Column("caller", sa.UUID),
+    sa.Column("text", sa.Text, nullable=False),
+    sa.Column("answer", sa.Text, nullable=False),
+    sa.Column("words", sa.Text, nullable=False),
+    sa.Column("shared", sa.Boolean, nullable=False),
+    sa.Column("withdrawn_at", TIMESTAMP(timezone=True)),
+    sa.Column("withdrawn_by", sa.UUID),
+)
+
+_FOUND = """
+WHERE ((%(hotline)s AND (community IS NULL OR shared)) OR community = ANY(%(communities)s::text[]))
+AND (caller = ANY(%(callers)s::uuid[]) OR words LIKE ALL(%(patterns)s::text[]))
+ORDER BY at DESC, question_id LIMIT %(limit)s
+"""
+_OWN = "WHERE caller = %(caller)s ORDER BY at DESC, question_id"
+_SHARED = """
+WHERE shared AND withdrawn_at IS NULL AND words LIKE ANY(%(patterns)s::text[]) ORDER BY at DESC LIMIT 1000
+"""
+
+
+class Question(AnsweredQuestion, frozen=True, kw_only=True):
+    """An answered question. `community` is that of the window; None if the hotline answered."""
+
+    by: UUID
+    community: str | None
+    caller: UUID | None
+    words: str
+    withdrawn_by: UUID | None = None
+
+
+class Questions(TableStore[UUID, Question], table=questions, lock="UPDATE"):
+    """Answered questions by id."""
+
+
+def record(command: RecordQuestion, uow: UnitOfWork) -> QuestionReceipt:
+    """当场答复: record a question with its answer. Raises: Forbidden, Conflict, Invalid."""
+    principal, store = uow.principal, uow.store(Questions)
+    _check_takes_calls(principal)
+    if store.get(command.question_id) is not None:
+        raise Conflict(question_id=str(command.question_id))
+    text, given = cleaned(command.text, "text"), cleaned(command.answer, "answer")
+    if not text or not given:
+        raise Invalid(field="answer" if text else "text", reason="required")
+    question = Question(
+        question_id=command.question_id,
+        at=uow.now,
+        by=own_account(principal),
+        community=None if principal.has(Role.HOTLINE) else principal.scope[COMMUNITY],
+        caller=command.caller,
+        text=text,
+        answer=given,
+        words=normalise(f"{text} {given}"),
+        shared=command.shared,
+        withdrawn_at=None,
+    )
+    store.put(question.question_id, question)
+    return QuestionReceipt(question_id=question.question_id)
+
+
+def withdraw(command: WithdrawQuestion, uow: UnitOfWork) -> QuestionReceipt:
+    """Mark a question of the caller's desk as wrong; the hotline looks after all shared ones.
+
+    Raises: Forbidden, NotFound.
+    """
+    principal, store = uow.principal, uow.store(Questions)
+    _check_takes_calls(principal)
+    found = store.get(command.question_id)
+    if found is None or not (
+        found.community in _windows_of(principal)
+        or (principal.has(Role.HOTLINE) and (found.community is None or found.shared))
+    ):
+        raise NotFound
+    if found.withdrawn_at is None:
+        changed = msgspec.structs.replace(found, withdrawn_at=uow.now, withdrawn_by=own_account(principal))
+        store.put(found.question_id, changed)
+    return QuestionReceipt(question_id=found.question_id)
+
+
+def find_questions(database: Database, principal: Principal, query: FindQuestions) -> AnsweredQuestions:
+    """Return the questions of the caller's desk by words or by who asked. Raises: Forbidden, Invalid."""
+    _check_takes_calls(principal)
+    words = parse_search(query.q).words if query.q else ()
+    given = {
+        "hotline": principal.has(Role.HOTLINE),
+        "communities": list(_windows_of(principal)),
+        "callers": list(query.callers),
+        # Every text is like all of no patterns.
+        "patterns": [f"%{word}%" for word in words] or None,
+        "limit": MOST,
+    }
+    with database.reading() as connection:
+        return _views(Questions.read(connection, _FOUND, given))
+
+
+def own_questions(database: Database, principal: Principal, _query: ListOwnQuestions) -> AnsweredQuestions:
+    """Return what the caller has asked."""
+    with database.reading() as connection:
+        return _views(Questions.read(connection, _OWN, {"caller": own_account(principal)}))
+
+
+def find_answers(database: Database, principal: Principal, query: FindAnswers) -> KnownAnswers:
+    """Return the shared answers and ready-made texts that fit a question best. Raises: Forbidden."""
+    _check_takes_calls(principal)
+    asked = pairs_of(query.text)
+    with database.reading() as connection:
+        shared = Questions.read(connection, _SHARED, {"patterns": [f"%{pair}%" for pair in asked]})
+        replies = replies_for(connection, own_account(principal))
+    known = [
+        *(KnownAnswer(answer=each.answer, question=each.text, at=each.at) for each in shared),
+        *(KnownAnswer(answer=each.text) for each in replies),
+    ]
+    common = {each: len(asked & pairs_of(f"{each.question or ''} {each.answer}")) for each in known}
+    least = max(1.0, min(_ENOUGH_PAIRS, _LEAST_SHARE * len(asked)))
+    best: dict[str, KnownAnswer] = {}
+    for each in sorted(known, key=common.__getitem__, reverse=True):
+        if common[each] >= least:
+            best.setdefault(each.answer, each)
+    return KnownAnswers(items=tuple(best.values())[:MOST_ANSWERS])
+
+
+def _check_takes_calls(principal: Principal) -> None:
+    if not principal.has(Role.HOTLINE, Role.CLERK):
+        raise Forbidden
+
+
+def _windows_of(principal: Principal) -> tuple[str, ...]:
+    """Return a clerk's community and the dissolved ones that have passed to it."""
+    return principal.communities if principal.has(Role.CLERK) else ()
+
+
+def _views(found: Iterable[Question]) -> AnsweredQuestions:
+    names = AnsweredQuestion.__struct_fields__
+    return AnsweredQuestions(
+        items=tuple(AnsweredQuestion(**{name: getattr(each, name) for name in names}) for each in found)
+    )
+
+
+_ONE = ((Questions, attrgetter("question_id")),)
+COMMANDS = (command(RecordQuestion, record, loads=_ONE), command(WithdrawQuestion, withdraw, loads=_ONE))
+QUERIES = (
+    answer(FindQuestions, find_questions),
+    answer(ListOwnQuestions, own_questions),
+    answer(FindAnswers, find_answers),
+)

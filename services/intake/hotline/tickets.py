@@ -1,0 +1,143 @@
+"""Tickets of the city's 12345 platform. Each becomes one of the hotline's cases, once."""
+
+from collections.abc import Sequence
+from datetime import datetime
+from uuid import UUID
+
+import msgspec
+import sqlalchemy as sa
+from sqlalchemy import Connection
+from sqlalchemy.dialects.postgresql import TIMESTAMP
+
+from chassis.data.engine import Database
+from chassis.data.table_store import TableStore
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.principal import Principal
+from chassis.processing.commands import command
+from chassis.processing.queries import answer
+from chassis.refusal import Forbidden
+from contracts.intake.commands.cases import ReportCase
+from contracts.intake.commands.hotline import ImportTicket
+from contracts.intake.hotline_queries import FindTickets, ListTickets
+from contracts.intake.views.cases import Channel
+from contracts.intake.views.hotline import TicketCase, TicketCases, TicketReceipt, ticket_key
+from contracts.limits import EXCERPT_CHARACTERS
+from contracts.vocabulary import Role
+from services.intake.case import handlers, reads
+from services.intake.case.case import Case
+from services.intake.case.disclosure import OF_OTHER_RESIDENTS, disclosure_for, visible_copy
+from services.intake.case.validation import cleaned
+
+metadata = sa.MetaData()
+
+tickets = sa.Table(
+    "city_ticket",
+    metadata,
+    sa.Column("key", sa.Text, primary_key=True),
+    sa.Column("number", sa.Text, nullable=False),
+    sa.Column("case_id", sa.UUID, nullable=False, unique=True),
+    sa.Column("due_at", TIMESTAMP(timezone=True)),
+)
+
+_NUMBERED = "WHERE key = ANY(%(keys)s::text[]) ORDER BY due_at, key"
+# A merged case is open for as long as the case at the end of its chain of merges.
+_OPEN = """
+WHERE case_id IN (
+    WITH RECURSIVE unfinished AS (
+        SELECT case_id FROM cases WHERE closed_at IS NULL AND aside_at IS NULL
+        UNION SELECT merged.case_id
+        FROM cases AS merged JOIN unfinished ON merged.master_id = unfinished.case_id
+    ) SELECT case_id FROM unfinished
+) ORDER BY due_at, key LIMIT 500
+"""
+
+
+class Ticket(msgspec.Struct, frozen=True, kw_only=True):
+    """The city's number and deadline of a case."""
+
+    key: str
+    number: str
+    case_id: UUID
+    due_at: datetime | None
+
+
+class Tickets(TableStore[str, Ticket], table=tickets):
+    """Tickets by `ticket_key`. Of two imports at once, one fails on the key and is run again."""
+
+
+def import_ticket(command: ImportTicket, uow: UnitOfWork) -> TicketReceipt:
+    """Report the case of a ticket that has none. Raises: Forbidden, and what a report raises."""
+    if not uow.principal.has(Role.HOTLINE):
+        raise Forbidden
+    number, store = cleaned(command.ticket, "ticket"), uow.store(Tickets)
+    key = ticket_key(number)
+    if (known := store.get(key)) is not None:
+        return TicketReceipt(case_id=known.case_id, new=False)
+    report = ReportCase(
+        command_id=command.command_id,
+        case_id=command.case_id,
+        grid=command.grid,
+        text=command.text,
+        address=command.address,
+        occurred_at=min(command.occurred_at or uow.now, uow.now),
+        channel=Channel.HOTLINE,
+        caller=command.caller,
+        anonymous=command.caller is None,
+        confidential=command.confidential,
+    )
+    receipt = handlers.report(report, uow)
+    store.put(key, Ticket(key=key, number=number, case_id=command.case_id, due_at=command.due_at))
+    return TicketReceipt(case_id=command.case_id, new=True, danger=receipt.danger is True)
+
+
+def open_tickets(database: Database, principal: Principal, _query: ListTickets) -> TicketCases:
+    """Return the tickets that the city still waits for. Raises: Forbidden."""
+    _check_reader(principal)
+    with database.reading() as connection:
+        return _views(connection, Tickets.read(connection, _OPEN, {}), principal)
+
+
+def find_tickets(database: Database, principal: Principal, query: FindTickets) -> TicketCases:
+    """Return the tickets with these numbers. Raises: Forbidden."""
+    _check_reader(principal)
+    keys = [ticket_key(each) for each in query.tickets if "\0" not in each]
+    with database.reading() as connection:
+        return _views(connection, Tickets.read(connection, _NUMBERED, {"keys": keys}), principal)
+
+
+def _check_reader(principal: Principal) -> None:
+    if not principal.has(Role.HOTLINE, Role.DISPATCHER):
+        raise Forbidden
+
+
+def _views(connection: Connection, found: Sequence[Ticket], principal: Principal) -> TicketCases:
+    cases = reads.cases_of(connection, [each.case_id for each in found])
+    main_ids = {case_id: reads.main_of(connection, case) or case_id for case_id, case in cases.items()}
+    cases |= reads.cases_of(connection, set(main_ids.values()) - cases.keys())
+    return TicketCases(
+        items=tuple(
+            _view(each, cases[each.case_id], cases[main_ids[each.case_id]], principal) for each in found
+        )
+    )
+
+
+def _view(ticket: Ticket, case: Case, main: Case, principal: Principal) -> TicketCase:
+    seen = visible_copy(case, disclosure_for(principal, case) or OF_OTHER_RESIDENTS)
+    return TicketCase(
+        ticket=ticket.number,
+        due_at=ticket.due_at,
+        case_id=case.case_id,
+        number=case.number,
+        excerpt=seen.text[:EXCERPT_CHARACTERS],
+        handled_as=main.case_id,
+        state=main.state,
+        lead=main.lead,
+        refusal=main.refusal,
+        closed_at=main.closed_at,
+        # The score of a main case is another reporter's.
+        score=case.score,
+    )
+
+
+COMMANDS = (command(ImportTicket, import_ticket),)
+QUERIES = (answer(ListTickets, open_tickets), answer(FindTickets, find_tickets))

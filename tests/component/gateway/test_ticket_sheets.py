@@ -1,0 +1,174 @@
+"""The city's spreadsheet is read the same however it was saved, and comes back with results in its rows."""
+
+import csv
+import io
+from collections.abc import Callable, Sequence
+from datetime import date, datetime
+
+import pytest
+from openpyxl import load_workbook
+
+from bench.generated.tickets import tickets, workbook
+from chassis.local_time import SHANGHAI
+from chassis.tables.errors import UnfitFile
+from contracts.intake.views.hotline import SheetKind
+from contracts.vocabulary import RefusalReason
+from gateway.tickets import results, rows, sheet
+from gateway.tickets.places import Gazetteer
+from gateway.tickets.rows import SheetCause, SheetFault, TicketRow
+
+Rows = Sequence[Sequence[object]]
+DAY = date(2026, 3, 2)
+ROWS = tickets(60, ["桥头一区2号楼"], prefix="DH20260302", day=DAY)
+TITLED = [["12345热线转办工单"], [], ["导出日期：2026-03-02"], *ROWS, ["合计", 60]]
+
+
+def text_file(given: Rows, encoding: str = "utf-8", delimiter: str = ",") -> bytes:
+    file = io.StringIO()
+    csv.writer(file, delimiter=delimiter).writerows(given)
+    return file.getvalue().encode(encoding)
+
+
+def with_times(spell: Callable[[datetime], object]) -> Rows:
+    return [[spell(each) if isinstance(each, datetime) else each for each in row] for row in ROWS]
+
+
+def read(content: bytes, remembered: dict[str, str] | None = None, **chosen: str) -> sheet.Sheet:
+    return sheet.read(content, SheetKind.TICKETS, remembered=remembered or {}, chosen=chosen)
+
+
+def parsed(content: bytes) -> tuple[list[TicketRow], list[SheetFault]]:
+    return rows.parse(read(content).lines, rows.ticket_of)
+
+
+def one(**cells: object) -> TicketRow | SheetCause:
+    given = {"工单编号": "A1", "诉求内容": "路灯不亮"} | cells
+    found, faults = parsed(text_file([list(given), list(given.values())]))
+    return found[0] if found else faults[0].cause
+
+
+SAVED: dict[str, Callable[[], bytes]] = {
+    "workbook": lambda: workbook(ROWS),
+    "title and total": lambda: workbook(TITLED),
+    "Windows": lambda: text_file(TITLED, "gb18030"),
+    "byte order mark and semicolons": lambda: text_file(ROWS, "utf-8-sig", ";"),
+    "Unicode text": lambda: text_file(ROWS, "utf-16", "\t"),
+    "columns in another order": lambda: text_file([row[::-1] for row in ROWS]),
+    "heading on each page": lambda: text_file([*ROWS[:31], ROWS[0], *ROWS[31:]]),
+    "slashes": lambda: text_file(with_times(lambda at: f"{at:%Y/%-m/%-d %-H:%M}")),
+    "Chinese times": lambda: text_file(with_times(lambda at: f"{at:%Y年%-m月%-d日%-H时%M分}")),
+    "twelve hours": lambda: text_file(with_times(lambda at: f"{at:%Y-%m-%d %I:%M %p}")),
+    "UTC": lambda: text_file(
+        with_times(lambda at: f"{at.replace(tzinfo=SHANGHAI).astimezone().isoformat()}")
+    ),
+    "dates without their format": lambda: workbook(
+        with_times(lambda at: (at - datetime.fromisoformat("1899-12-30")).total_seconds() / 86_400)
+    ),
+}
+
+
+@pytest.mark.parametrize("how", SAVED)
+def test_sixty_tickets_are_read_the_same_however_they_were_saved(how: str) -> None:
+    found, faults = parsed(SAVED[how]())
+    assert faults == []
+    assert (
+        [(each.number, each.reported_at, each.name, each.phone, each.text, each.due_at) for each in found]
+        == [
+            (
+                number,
+                at.replace(tzinfo=SHANGHAI),
+                name,
+                phone,
+                text,
+                datetime(2026, 3, 7, 17, tzinfo=SHANGHAI),
+            )  # type: ignore[attr-defined]
+            for _, number, at, name, phone, _, text, _ in ROWS[1:]
+        ]
+    )
+
+
+@pytest.mark.parametrize(
+    ("cells", "cause"),
+    [
+        ({"工单编号": ""}, SheetCause.NO_NUMBER),
+        ({"工单编号": "2.02603E+17"}, SheetCause.NUMBER),
+        ({"诉求内容": "无"}, SheetCause.NO_TEXT),
+        ({"诉求内容": "长" * 5_001}, SheetCause.TOO_LONG),
+        ({"办理期限": "03/04/2026"}, SheetCause.DUE),
+        ({"办理期限": "5个工作日"}, SheetCause.DUE),
+        ({"来电时间": "2026-03-02 25:00"}, SheetCause.REPORTED),
+    ],
+)
+def test_what_is_unclear_is_named_and_never_guessed(cells: dict[str, str], cause: SheetCause) -> None:
+    assert one(**cells) is cause
+
+
+def test_a_number_that_a_workbook_has_rounded_or_that_comes_again_is_left_out() -> None:
+    found, faults = parsed(
+        workbook([["工单编号", "诉求内容"], [202603020000000017, "甲"], ["007", "乙"], [7, "丙"]])
+    )
+    assert [each.number for each in found] == ["007"]
+    assert [(each.row, each.cause) for each in faults] == [(2, SheetCause.NUMBER), (4, SheetCause.REPEATED)]
+
+
+def test_a_deadline_without_an_hour_ends_with_its_day_and_secrecy_needs_no_exact_word() -> None:
+    ticket = one(办理期限="2026.3.7", 是否保密="要求保密")
+    assert isinstance(ticket, TicketRow)
+    assert (ticket.due_at, ticket.confidential) == (datetime(2026, 3, 7, 23, 59, 59, tzinfo=SHANGHAI), True)
+
+
+def test_the_callers_name_and_any_phone_are_taken_out_of_the_texts() -> None:
+    ticket = one(
+        来电人="欧阳明", 诉求内容="欧阳明（139 0000 0001）反映路灯不亮", 事发地址="2号楼 13900000002"
+    )
+    assert isinstance(ticket, TicketRow)
+    assert (ticket.text, ticket.address) == ("****（****）反映路灯不亮", "2号楼 ****")
+
+
+def test_unknown_headings_are_offered_and_what_was_chosen_serves_the_next_file() -> None:
+    content = text_file(
+        [["转办清单"], ["单据", "所述事项", "电话"], ["A1", "路灯不亮", "12345"]], delimiter="\t"
+    )
+    first = read(content)
+    assert (first.missing, [each.heading for each in first.heading.columns]) == (
+        ("number", "text"),
+        ["单据", "所述事项", "电话"],
+    )
+    chosen = read(content, number="单据", text="所述事项", phone="")
+    (line,) = read(content, chosen.columns).lines
+    assert (line.text("number"), line.text("text"), line.text("phone")) == ("A1", "路灯不亮", None)
+    assert read(workbook(ROWS), chosen.columns).columns["phone"] == "联系电话"
+
+
+def test_a_file_that_is_no_table_is_refused() -> None:
+    with pytest.raises(UnfitFile):
+        read("请查收今天的工单".encode())
+
+
+@pytest.mark.parametrize(
+    ("texts", "grid"),
+    [
+        (("", "一区1栋门口"), "g1"),
+        (("一区12号楼",), "g2"),
+        (("河边", "从一区1号楼到一区12号楼"), None),
+        (("菜市场",), None),
+        (("菜市场旁的一区1号楼",), "g1"),
+    ],
+)
+def test_a_grid_is_taken_only_where_the_names_agree(texts: tuple[str, ...], grid: str | None) -> None:
+    names = [("一区1号楼", "g1"), ("一区12号楼", "g2"), ("菜市场", "g1"), ("菜市场", "g2")]
+    assert Gazetteer(names).find(texts) == grid
+
+
+def test_results_stand_in_the_rows_of_their_tickets_as_text_and_replace_earlier_ones() -> None:
+    first = results.workbook_of(read(workbook(TITLED)), {6: ("N1", "处置中", "城管局", "", "", "")})
+    again = results.workbook_of(read(first), {6: ("N1", "已结案", "城管局", "=1+1", "", "5")})
+    page = load_workbook(io.BytesIO(again)).worksheets[0]
+    assert (page["A1"].value, page["B6"].value, page["A65"].value) == (TITLED[0][0], ROWS[2][1], "合计")
+    assert [each.value for each in page[4]] == [*ROWS[0], *results.HEADINGS]
+    assert [each.value for each in page[6][8:]] == ["N1", "已结案", "城管局", "=1+1", None, "5"]
+    assert page["L6"].data_type == "s"
+
+
+def test_every_reason_for_a_refusal_has_words_for_the_city() -> None:
+    assert set(results.REFUSALS) == set(RefusalReason)

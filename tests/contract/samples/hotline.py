@@ -1,0 +1,85 @@
+"""One fixed instance of each message about answered questions, the city's tickets and historical cases."""
+
+from contracts.intake import hotline_queries as queries
+from contracts.intake.commands import hotline as commands
+from contracts.intake.views import hotline as views
+from tests.contract.samples.common import AT, CASE, COMMAND, LATER, MASTER, WORKER
+
+_QUESTION, _ANSWER, _TICKET = "高龄津贴在哪里申请?", "带身份证到社区服务中心申请。", "DH2026030200017"
+_COLUMNS = {"number": "工单编号", "text": "诉求内容", "phone": ""}
+_PAST = views.HistoricalCase(
+    number="2024-0815",
+    text="路灯不亮",
+    address="桥头一区2号楼",
+    community="c01",
+    category="市政设施",
+    department="城管局",
+    result="已修复",
+    reported_on=AT.date(),
+    closed_on=LATER.date(),
+)
+
+COMMANDS = (
+    commands.RecordQuestion(
+        command_id=COMMAND, question_id=MASTER, text=_QUESTION, answer=_ANSWER, caller=WORKER, shared=True
+    ),
+    commands.WithdrawQuestion(command_id=COMMAND, question_id=MASTER),
+    commands.ImportTicket(
+        command_id=COMMAND,
+        case_id=CASE,
+        ticket=_TICKET,
+        due_at=LATER,
+        occurred_at=AT,
+        grid="c01-g03",
+        text="路灯不亮",
+        address="桥头一区2号楼",
+        caller=WORKER,
+        confidential=False,
+    ),
+    commands.RememberColumns(command_id=COMMAND, kind=views.SheetKind.TICKETS, columns=_COLUMNS),
+    commands.AddHistory(command_id=COMMAND, import_id=MASTER, cases=(_PAST,)),
+    commands.RemoveHistory(command_id=COMMAND, import_id=MASTER),
+)
+QUERIES = (
+    queries.FindQuestions(q="津贴", callers=(WORKER,)),
+    queries.ListOwnQuestions(),
+    queries.FindAnswers(text=_QUESTION),
+    queries.ListTickets(),
+    queries.FindTickets(tickets=(_TICKET,)),
+    queries.GetColumns(kind=views.SheetKind.HISTORY),
+    queries.FindHistory(q="路灯"),
+    queries.ListHistoryImports(),
+)
+ANSWERS = (
+    views.QuestionReceipt(question_id=MASTER),
+    views.AnsweredQuestions(
+        items=(
+            views.AnsweredQuestion(
+                question_id=MASTER, at=AT, text=_QUESTION, answer=_ANSWER, shared=True, withdrawn_at=LATER
+            ),
+        )
+    ),
+    views.KnownAnswers(items=(views.KnownAnswer(answer=_ANSWER, question=_QUESTION, at=AT),)),
+    views.TicketReceipt(case_id=CASE, new=True),
+    views.TicketCases(
+        items=(
+            views.TicketCase(
+                ticket=_TICKET,
+                due_at=LATER,
+                case_id=CASE,
+                number="140303-20260302-000001",
+                excerpt="路灯不亮",
+                handled_as=MASTER,
+                state="closed",
+                lead="CGJ",
+                refusal=None,
+                closed_at=LATER,
+                score=5,
+            ),
+        )
+    ),
+    views.ColumnMapping(columns=_COLUMNS),
+    views.HistoricalCases(items=(_PAST,)),
+    views.HistoryReceipt(cases=1),
+    views.HistoryImports(items=(views.HistoryImport(import_id=MASTER, at=AT, cases=1, removed_at=None),)),
+)

@@ -1,0 +1,95 @@
+"""The city's morning spreadsheet goes in and comes back with results; a previous system's cases are found."""
+
+import io
+from datetime import date
+from pathlib import Path
+from uuid import uuid4
+
+import pytest
+from openpyxl import load_workbook
+from playwright.sync_api import Browser, Page, expect
+
+from bench.generated.tickets import history, tickets, workbook
+from tests.e2e.conftest import District
+from tests.e2e.desk import check, open_desk, picture
+from tests.e2e.district import CLERK, a_word
+from tests.e2e.walking import Trail
+
+pytestmark = pytest.mark.slow
+
+
+def hand_in(desk: Page, content: bytes) -> None:
+    desk.locator("#sheet").set_input_files(
+        {"name": "转办.xlsx", "mimeType": "application/zip", "buffer": content}
+    )
+
+
+def test_sixty_tickets_go_in_twice_make_sixty_cases_and_come_back_with_results(
+    district: District, browser: Browser, tmp_path: Path
+) -> None:
+    prefix, hotline, trail = f"DH{uuid4().hex[:8].upper()}", district.person("hotline"), Trail(district)
+    rows = tickets(60, ["桥头一区2栋"], prefix=prefix, day=date(2026, 3, 2))
+    rows[0][1], rows[2][5], rows[3][4] = "市级单据", "河边", "120****0003"
+    content = workbook([["12345热线转办工单"], *rows])
+    with open_desk(browser, district.base, "hotline", "/desk/tickets") as desk:
+        hand_in(desk, content)
+        desk.get_by_text("请在下面选出哪一列是“编号”").wait_for()
+        desk.get_by_label("编号", exact=True).select_option("市级单据")
+        desk.get_by_text("共60行：59行可以导入，1行需要处理。").wait_for()
+        desk.locator("#grid-4").click()
+        desk.get_by_role("dialog").get_by_role("combobox").fill("桥头第一网格")
+        desk.keyboard.press("Enter")
+        check(desk)
+        picture(desk, "tickets")
+        desk.get_by_role("button", name="导入60行").click()
+        desk.get_by_text("共60行：已导入60行。").wait_for(timeout=120_000)
+        desk.get_by_text("第5行： 已导入，但电话不完整").wait_for()
+
+        again = hotline.hand_in("/city-tickets/imports", content).json()
+        assert (again["new"], again["known"], again["faults"]) == (0, 60, [])
+        listed = hotline.get("/city-tickets").json()["items"]
+        made = {each["ticket"]: each for each in listed if each["ticket"].startswith(prefix)}
+        assert len({each["case_id"] for each in made.values()}) == 60
+        (first,) = hotline.post("/calls/search", {"q": f"{prefix}0001"}).json()["items"]
+        trail.take("dispatcher", first["case_id"], "classification", {"category": "0202"})
+        trail.checked(first["case_id"])
+        contact = district.person(CLERK).post(f"/cases/{first['case_id']}/contact").json()
+        assert [contact["name"], contact["phone"]] == rows[1][3:5]
+        (order,) = hotline.get(f"/cases/{first['case_id']}/orders").json()["items"]
+
+        hand_in(desk, content)
+        desk.get_by_text("共60行：0行可以导入，60行以前导入过。").wait_for()
+        with desk.expect_download() as download:
+            desk.get_by_role("button", name="下载带办理结果的表").click()
+        download.value.save_as(tmp_path / "back.xlsx")
+        desk.locator(f'a[href="/cases/{first["case_id"]}"]').click()
+        desk.get_by_text(f"{prefix}0001 · ").wait_for()
+    back = list(load_workbook(io.BytesIO((tmp_path / "back.xlsx").read_bytes())).worksheets[0].values)[2:]
+    assert [(row[1], row[8]) for row in back] == [(row[1], made[row[1]]["number"]) for row in rows[1:]]
+    assert (back[0][9], back[0][11], back[1][9]) == ("待回访", order["result_text"], "已上报")
+    assert order["result_text"]
+    # Other tests work through the same triage desk.
+    refusals = [
+        {"case_id": each["case_id"], "reason": "other_district", "channel": "hotline_12345"}
+        for each in made.values()
+    ]
+    assert district.person("dispatcher").post("/cases/bulk", {"step": "refuse", "items": refusals}).ok
+
+
+def test_an_operator_imports_history_which_the_hotline_finds(district: District, browser: Browser) -> None:
+    word = a_word()
+    heading, *cases = (list(each) for each in history(450))
+    cases[-1][3] = f"{word}巷的路灯不亮，电话13900000001"
+    with open_desk(browser, district.base, "operator", "/desk/imports") as desk:
+        desk.get_by_role("link", name="历史案件").click()
+        hand_in(desk, workbook([heading, *cases]))
+        desk.get_by_role("button", name="导入450行").click()
+        desk.get_by_text("共450行：已导入450行。").wait_for(timeout=60_000)
+        check(desk)
+        with open_desk(browser, district.base, "hotline", "/desk/search") as hotline:
+            hotline.get_by_role("searchbox").fill(word)
+            expect(hotline.locator(".historical")).to_contain_text(f"{word}巷的路灯不亮，电话****")
+        desk.on("dialog", lambda dialog: dialog.accept())
+        desk.get_by_role("button", name="撤销这次导入").click()
+        desk.get_by_text("已撤销").wait_for()
+    assert district.person("dispatcher").post("/history/search", {"q": word}).json()["items"] == []

@@ -1,0 +1,50 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { attempt } from '../../api/attempt'
+import { api } from '../../api/client'
+import { url } from '../../api/routes'
+import { uuid } from '../../outbox/ids'
+import { moment } from '../../words/time'
+import { searching } from './searching'
+import { t } from './words'
+
+/** Questions that were answered on the spot, by words or phone. A wrong one is marked, and stays on record. */
+const props = defineProps<{ search: string }>()
+const found = searching(
+  () => props.search,
+  q => api.post('/questions/search', { body: { q } }),
+)
+const items = computed(() => found.answer.value?.items ?? [])
+const sending = attempt()
+const withdraw = (id: string) =>
+  sending.run(async () => {
+    if (!confirm(t.withdrawSure)) return
+    await api.post(url('/questions/{question_id}/withdrawal', { question_id: id }), { key: uuid(), body: {} })
+    await found.refresh()
+  })
+</script>
+
+<template>
+  <section v-if="items.length || found.fault.value">
+    <h3>{{ t.questions }}</h3>
+    <ul>
+      <li v-for="each in items" :key="each.question_id">
+        <p>{{ each.text }}</p>
+        <p class="soft">{{ t.answered(each.answer) }}</p>
+        <p class="soft">
+          {{ [moment(each.at), each.withdrawn_at ? t.withdrawn : each.shared && t.isShared].filter(Boolean).join(' · ') }}
+          <button v-if="!each.withdrawn_at" type="button" class="button plain" @click="withdraw(each.question_id)">{{ t.withdraw }}</button>
+        </p>
+      </li>
+    </ul>
+    <p v-if="sending.fault || found.fault.value" class="fault" role="alert">{{ sending.fault || found.fault.value }}</p>
+  </section>
+</template>
+
+<style scoped>
+li {
+  padding: var(--gap-2) 0;
+  border-top: 1px solid var(--line);
+  overflow-wrap: anywhere;
+}
+</style>

@@ -1,0 +1,60 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { read } from '../../api/answers'
+import { attempt } from '../../api/attempt'
+import { api } from '../../api/client'
+import { url } from '../../api/routes'
+import type { HistoryImport } from '../../api/types'
+import { uuid } from '../../outbox/ids'
+import SearchField from '../../ui/SearchField.vue'
+import Frame from '../Frame.vue'
+import { dateAndClock } from '../times'
+import Historical from './Historical.vue'
+import SheetImport from './SheetImport.vue'
+import { t } from './words'
+
+/** An operator brings in a previous system's closed cases, and takes a file out again that was read wrongly. */
+const imports = read(() => '/history/imports')
+const search = ref('')
+const removing = attempt()
+const remove = ({ import_id: id, cases }: HistoryImport) =>
+  removing.run(async () => {
+    if (!confirm(t.removeSure(cases))) return
+    await api.post(url('/history/imports/{import_id}/removal', { import_id: id }), { key: uuid(), body: {} })
+    await imports.refresh()
+  })
+</script>
+
+<template>
+  <Frame :title="t.history">
+    <article class="page">
+      <header>
+        <h2>{{ t.history }}</h2>
+        <p class="soft">{{ t.historyHow }}</p>
+      </header>
+      <SheetImport kind="history" @imported="imports.refresh" />
+      <section v-if="imports.answer.value?.items.length" class="wide">
+        <h3>{{ t.imports }}</h3>
+        <ul>
+          <li v-for="each in imports.answer.value.items" :key="each.import_id">
+            {{ t.oneImport(dateAndClock(each.at), each.cases) }}
+            <span v-if="each.removed_at" class="soft">{{ t.removed(dateAndClock(each.removed_at)) }}</span>
+            <button v-else type="button" class="button plain" :disabled="removing.busy" @click="remove(each)">{{ t.remove }}</button>
+          </li>
+        </ul>
+        <p v-if="removing.fault" class="fault" role="alert">{{ removing.fault }}</p>
+        <SearchField v-model="search" :label="t.findHistory" />
+        <Historical :search="search" :nothing="t.notFound" />
+      </section>
+    </article>
+  </Frame>
+</template>
+
+<style scoped>
+header {
+  padding-top: var(--gap-4);
+}
+.wide {
+  grid-column: 1 / -1;
+}
+</style>

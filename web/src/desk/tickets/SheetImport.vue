@@ -1,0 +1,136 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { attempt } from '../../api/attempt'
+import { offeredPlaces, placeOf } from '../../place/place'
+import { nameOf } from '../../words/words'
+import PickField from '../forms/PickField.vue'
+import { dateAndClock } from '../times'
+import { downloadResults, useSheet, type Kind } from './sheet'
+import { t } from './words'
+
+/** A spreadsheet of another system: choose it, see how it is read, import it. For tickets, the same file gets the results. */
+const props = defineProps<{ kind: Kind }>()
+const emit = defineEmits<{ imported: [] }>()
+const MOST_SHOWN = 200
+const { file, report, isImported, chosen, open, choose, importAll } = useSheet(props.kind)
+const working = attempt()
+
+const places = computed(() =>
+  offeredPlaces().map(each => ({ key: each.code, name: nameOf(each), hint: nameOf(placeOf(each.parent)) })),
+)
+const unplaced = computed(() => report.value?.faults?.filter(({ cause }) => cause === 'place') ?? [])
+const faults = computed(() => report.value?.faults?.filter(({ cause }) => cause !== 'place') ?? [])
+const withoutGrid = computed(() => unplaced.value.filter(({ row }) => !chosen.grids[row]))
+const ready = computed(
+  () => (isImported.value ? 0 : (report.value?.new ?? 0)) + unplaced.value.length - withoutGrid.value.length,
+)
+
+function setGrid(rows: { row: number }[], [code]: string[]) {
+  const place = placeOf(code)
+  for (const { row } of rows) chosen.grids[row] = (place?.tier === 'building' ? place.parent : code) ?? ''
+}
+
+function pick(event: Event) {
+  const input = event.target as HTMLInputElement
+  const picked = input.files?.[0]
+  // Emptied, so that the same file can be chosen again once it is corrected.
+  if (picked) void working.run(() => open(picked)).then(() => (input.value = ''))
+}
+const map = (field: string, event: Event) => working.run(() => choose(field, (event.target as HTMLSelectElement).value))
+const take = () => working.run(() => importAll().finally(() => emit('imported')))
+const results = () => working.run(() => downloadResults(file.value!, report.value!.columns))
+</script>
+
+<template>
+  <section class="sheet">
+    <div class="field">
+      <label for="sheet">{{ t.file[kind] }}</label>
+      <input id="sheet" class="input" type="file" accept=".xlsx,.xls,.et,.ods,.csv,.tsv,.txt" :disabled="working.busy" aria-describedby="sheet-how" @change="pick">
+      <p id="sheet-how" class="soft">{{ t.fileHow[kind] }}</p>
+    </div>
+    <template v-if="report">
+      <h3>{{ file?.name }}</h3>
+      <p v-if="report.missing.length" class="fault" role="alert">{{ t.missing(report.missing.map(each => t.fields[each]!)) }}</p>
+      <details :open="!isImported && !report.known">
+        <summary>{{ t.columns }}</summary>
+        <div class="columns">
+          <div v-for="(heading, field) in report.columns" :key="field" class="field">
+            <label :for="`column-${field}`">{{ t.fields[field] }}</label>
+            <select :id="`column-${field}`" class="input" :value="heading" :disabled="working.busy" @change="map(field, $event)">
+              <option value="">{{ t.notRead }}</option>
+              <option v-for="each in report.headings" :key="each">{{ each }}</option>
+            </select>
+          </div>
+        </div>
+        <ul>
+          <li v-for="each in report.samples" :key="each.number" class="soft">{{ [each.number, each.excerpt, each.address, each.at && t.dueBy(dateAndClock(each.at))].filter(Boolean).join(' · ') }}</li>
+        </ul>
+      </details>
+      <template v-if="!report.missing.length">
+        <p class="counts" role="status">{{ (isImported || report.left ? t.imported : t.checked)(report.rows, report.new ?? 0, report.known ?? 0, report.faulty ?? 0) }} {{ report.left ? t.left(report.left) : '' }}</p>
+        <p v-for="each in report.dangers" :key="each" class="fault" role="alert">{{ t.danger }} <a :href="`/cases/${each}`">{{ t.open }}</a></p>
+        <section v-if="unplaced.length">
+          <h3>{{ t.unplaced }}</h3>
+          <ul>
+            <li v-for="each in unplaced.slice(0, MOST_SHOWN)" :key="each.row" class="placing">
+              <label :for="`grid-${each.row}`">{{ t.row(each.row) }} {{ each.value }}</label>
+              <PickField :id="`grid-${each.row}`" :model-value="chosen.grids[each.row] ? [chosen.grids[each.row]!] : []" :label="t.grid" :items="places" @update:model-value="setGrid([each], $event)" />
+            </li>
+            <li v-if="withoutGrid.length > 1" class="placing">
+              <label for="grid-rest">{{ t.rest(withoutGrid.length) }}</label>
+              <PickField id="grid-rest" :model-value="[]" :label="t.grid" :items="places" @update:model-value="setGrid(withoutGrid, $event)" />
+            </li>
+          </ul>
+        </section>
+        <section v-if="faults.length">
+          <h3>{{ t.faults }}</h3>
+          <ul>
+            <li v-for="each in faults.slice(0, MOST_SHOWN)" :key="`${each.row} ${each.cause}`">{{ t.row(each.row) }} {{ t.causes[each.cause]!(each.value ?? '') }}</li>
+          </ul>
+          <p v-if="faults.length > MOST_SHOWN" class="soft">{{ t.moreFaults }}</p>
+        </section>
+        <div class="wrap">
+          <button v-if="ready" type="button" class="button main" :disabled="working.busy" @click="take">{{ t.take(ready) }}</button>
+          <button v-if="kind === 'tickets' && (isImported || report.known)" type="button" class="button" :disabled="working.busy" @click="results">{{ t.results }}</button>
+        </div>
+      </template>
+    </template>
+    <p v-if="working.busy" class="soft" role="status">{{ t.working }}</p>
+    <p v-if="working.fault" class="fault" role="alert">{{ working.fault }}</p>
+  </section>
+</template>
+
+<style scoped>
+.sheet {
+  display: grid;
+  gap: var(--gap-4);
+  grid-column: 1 / -1;
+  grid-template-columns: minmax(0, 1fr);
+  overflow-wrap: anywhere;
+}
+summary {
+  padding: var(--gap-2) 0;
+  cursor: pointer;
+}
+.columns {
+  display: grid;
+  gap: var(--gap-3);
+  margin-bottom: var(--gap-3);
+  grid-template-columns: repeat(auto-fill, minmax(10rem, 1fr));
+}
+li {
+  padding: var(--gap-2) 0;
+  border-top: 1px solid var(--line);
+}
+.placing {
+  display: grid;
+  align-items: center;
+  gap: var(--gap-4);
+  grid-template-columns: minmax(0, 1fr) auto;
+}
+.counts {
+  padding: var(--gap-3);
+  border-radius: var(--round);
+  background: var(--river-pale);
+}
+</style>

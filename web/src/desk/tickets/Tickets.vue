@@ -1,0 +1,63 @@
+<script setup lang="ts">
+import { read } from '../../api/answers'
+import { now } from '../../api/time'
+import type { TicketCase } from '../../api/types'
+import { may } from '../../shell/session'
+import Listing from '../../ui/Listing.vue'
+import { moment } from '../../words/time'
+import { named, words } from '../../words/words'
+import Frame from '../Frame.vue'
+import SheetImport from './SheetImport.vue'
+import { t } from './words'
+
+/** The city's 12345 platform: its spreadsheet goes in and comes back, and what it still waits for. */
+const open = read(() => '/city-tickets', { isPrivate: true })
+const isLate = ({ due_at: due }: TicketCase): boolean => !!due && Date.parse(due) < now()
+const stateOf = ({ state, lead }: TicketCase): string =>
+  [words.states[state], lead && named(open.answer.value?.names, lead)].filter(Boolean).join(' · ')
+</script>
+
+<template>
+  <Frame :title="t.title">
+    <article class="page">
+      <header><h2>{{ t.title }}</h2></header>
+      <SheetImport v-if="may('hotline')" kind="tickets" @imported="open.refresh" />
+      <section class="open">
+        <h3>{{ t.waiting }}</h3>
+        <Listing :reading="open" :empty="!open.answer.value?.items.length" :nothing="t.noneWaiting">
+          <ul>
+            <li v-for="each in open.answer.value?.items" :key="each.case_id">
+              <a :href="`/cases/${each.case_id}`">{{ each.excerpt || each.number }}</a>
+              <span :class="{ late: isLate(each) }">{{ each.due_at ? (isLate(each) ? t.wasDue : t.dueBy)(moment(each.due_at)) : '' }}</span>
+              <span class="soft">{{ each.ticket }}</span>
+              <span class="soft">{{ stateOf(each) }}</span>
+            </li>
+          </ul>
+        </Listing>
+      </section>
+    </article>
+  </Frame>
+</template>
+
+<style scoped>
+header {
+  padding-top: var(--gap-4);
+}
+.open {
+  grid-column: 1 / -1;
+}
+li {
+  display: grid;
+  gap: 0 var(--gap-4);
+  padding: var(--gap-2) 0;
+  border-top: 1px solid var(--line);
+  grid-template-columns: minmax(0, 1fr) auto;
+  overflow-wrap: anywhere;
+}
+li > :nth-child(even) {
+  text-align: right;
+}
+.late {
+  color: var(--seal);
+}
+</style>

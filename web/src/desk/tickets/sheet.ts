@@ -1,0 +1,86 @@
+import { reactive, ref, shallowRef } from 'vue'
+import { api, download } from '../../api/client'
+import type { SheetReport } from '../../api/types'
+import { uuid } from '../../outbox/ids'
+
+export type Kind = 'tickets' | 'history'
+const UPLOAD_S = 180
+
+function formOf(file: File, fields: Record<string, unknown>): FormData {
+  const body = new FormData()
+  for (const [name, value] of Object.entries(fields))
+    body.append(name, typeof value === 'string' ? value : JSON.stringify(value))
+  body.append('file', file)
+  return body
+}
+
+/** Download a file of tickets again, with the results in its rows. Throws: Problem, Unreachable. */
+export const downloadResults = (file: File, columns: object): Promise<void> =>
+  download('/city-tickets/results', { body: formOf(file, { columns }), timeoutS: UPLOAD_S })
+
+/** A spreadsheet on its way in: checked, its columns and places put right, imported. It is not stored on the device. */
+export function useSheet(kind: Kind) {
+  const file = shallowRef<File>()
+  const report = shallowRef<SheetReport>()
+  const isImported = ref(false)
+  const chosen = reactive({ columns: {} as Record<string, string>, grids: {} as Record<string, string> })
+  let importId = ''
+
+  function send(dryRun: boolean, start = 0): Promise<SheetReport> {
+    const common = { columns: chosen.columns, dry_run: dryRun }
+    const options = { key: uuid(), timeoutS: UPLOAD_S }
+    return kind === 'tickets'
+      ? api.post('/city-tickets/imports', {
+          ...options,
+          body: formOf(file.value!, { ...common, grids: dryRun ? {} : chosen.grids }),
+        })
+      : api.post('/history/imports', {
+          ...options,
+          body: formOf(file.value!, { ...common, start, import_id: importId }),
+        })
+  }
+
+  async function check(): Promise<void> {
+    report.value = await send(true)
+    isImported.value = false
+  }
+
+  async function open(picked: File): Promise<void> {
+    report.value = undefined
+    Object.assign(chosen, { columns: {}, grids: {} })
+    importId = uuid()
+    // A copy: what is imported is what was checked, even if the file is saved again meanwhile.
+    file.value = new File([await picked.arrayBuffer()], picked.name)
+    await check()
+  }
+
+  async function choose(field: string, heading: string): Promise<void> {
+    const others = Object.entries(report.value!.columns).filter(([, each]) => !heading || each !== heading)
+    chosen.columns = {
+      ...Object.fromEntries(others.filter(([name, each]) => each || name in chosen.columns)),
+      [field]: heading,
+    }
+    await check()
+  }
+
+  /** A long file takes several requests, each of which says what is left. */
+  async function importAll(): Promise<void> {
+    let before: SheetReport | undefined
+    do {
+      const part = await send(false, before?.next_start)
+      const made = part.new! + (before?.new ?? 0)
+      const uncalled = before?.faults!.filter(({ cause }) => cause === 'phone') ?? []
+      before = {
+        ...part,
+        new: made,
+        known: part.rows - made - part.faulty! - part.left!,
+        faults: [...uncalled, ...part.faults!],
+        dangers: [...(before?.dangers ?? []), ...part.dangers!],
+      }
+      report.value = before
+    } while (before.left)
+    isImported.value = true
+  }
+
+  return { file, report, isImported, chosen, open, choose, importAll }
+}

@@ -1,0 +1,29 @@
+<script setup lang="ts">
+import { t as care } from '../../phone/care/words'
+import { t as ofRound } from '../../phone/round/words'
+import { mounted } from '../print/sheet'
+import PaperForms from './PaperForms.vue'
+import { t } from './words'
+
+/** Where paper forms are entered, and blank ones printed. */
+function print() {
+  // A receipt that was printed before would come out again.
+  mounted.value = null
+  requestAnimationFrame(() => window.print())
+}
+</script>
+
+<template>
+  <section class="history">
+    <h3>{{ t.fromPaper }}</h3>
+    <div class="wrap">
+      <a class="button" href="/diary/new">{{ t.visit }}</a>
+      <a class="button" href="/errands/new">{{ ofRound.authorisation }}</a>
+      <a class="button" href="/watches/new">{{ care.agree }}</a>
+      <a class="button" href="/volunteers">{{ care.volunteers }}</a>
+      <a class="button" href="/desk/hearings">{{ t.hearings }}</a>
+      <button type="button" class="button plain" @click="print">{{ t.printForms }}</button>
+    </div>
+    <PaperForms />
+  </section>
+</template>

@@ -1,0 +1,34 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { read } from '../../api/answers'
+import Watches from '../../phone/care/Watches.vue'
+import Item from '../../phone/decide/Item.vue'
+import { t as ofRound } from '../../phone/round/words'
+import { dayOf } from '../../words/time'
+import { t } from './words'
+
+/** What is open for the household of whoever stands at the window. */
+const props = defineProps<{ household: string | null }>()
+const round = read(() => '/round').answer
+const open = computed(
+  () => round.value?.items.filter(each => props.household && each.household === props.household) ?? [],
+)
+</script>
+
+<template>
+  <section>
+    <h3>{{ t.now }}</h3>
+    <p v-if="!household" class="soft">{{ t.nothingOpen }}</p>
+    <Watches :of="household ? { household } : {}" />
+    <ul class="stack">
+      <Item
+        v-for="each in open"
+        :key="each.commitment_id"
+        :href="each.errand ? `/errands/${each.commitment_id}` : `/diary/${each.household}${each.kind === 'promise' ? `#${each.commitment_id}` : ''}`"
+        :title="each.confidential ? ofRound.confidential : each.about"
+        note=""
+        :state="each.errand?.office ? ofRound.withOffice(each.errand.office) : dayOf(each.due_on)"
+      />
+    </ul>
+  </section>
+</template>

@@ -1,0 +1,36 @@
+<script setup lang="ts">
+import { Letterhead } from '../../district/lazyLetterhead'
+import PrintOut from '../print/PrintOut.vue'
+import { dateAndClock } from '../times'
+import type { Taken } from './matter'
+import { t } from './words'
+
+/** 受理回执: what somebody takes home. It names nobody, and says nothing of a confidential matter. */
+defineProps<{ taken: Taken }>()
+</script>
+
+<template>
+  <PrintOut :label="t.printReceipt">
+    <section>
+      <Letterhead />
+      <h1>{{ t.receipt }}</h1>
+      <table>
+        <tbody>
+          <tr v-if="taken.case"><th scope="row">{{ t.number }}</th><td><strong>{{ taken.case.number }}</strong></td></tr>
+          <tr><th scope="row">{{ t.takenAt }}</th><td>{{ dateAndClock(taken.at) }}</td></tr>
+          <tr><th scope="row">{{ t.kind }}</th><td>{{ t.kinds[taken.kind] }}</td></tr>
+          <tr v-if="taken.where && !taken.isSecret"><th scope="row">{{ t.where }}</th><td>{{ taken.where }}</td></tr>
+        </tbody>
+      </table>
+      <p>{{ taken.isSecret ? t.secretOnPaper : t.said(taken.text) }}</p>
+      <p v-if="taken.answer">{{ t.answered(taken.answer) }}</p>
+      <p v-if="taken.case">{{ t.howToAsk }}</p>
+    </section>
+  </PrintOut>
+</template>
+
+<style scoped>
+th {
+  width: 36mm;
+}
+</style>
