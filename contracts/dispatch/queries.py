@@ -68,6 +68,19 @@ class ListOrdersOfCase(DispatchQuery[OrderPage]):
     case_id: UUID
 
 
+class ResultTexts(msgspec.Struct, frozen=True, kw_only=True):
+    """The lead departments' results, by order."""
+
+    texts: dict[UUID, str]
+
+
+class ListResultTexts(DispatchQuery[ResultTexts]):
+    """The results of those of the given orders that have one, and that the caller may see."""
+
+    method: ClassVar[str] = "result_texts"
+    order_ids: tuple[UUID, ...]
+
+
 class GetAnswer(DispatchQuery[AnswerView]):
     """The result of a message that the caller's department has sent over the bus."""
 

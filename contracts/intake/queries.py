@@ -133,6 +133,9 @@ class ListTriage(IntakeQuery[TriagePage]):
     order: Annotated[str, one_of("oldest", "due")] | None = None
     cursor: Cursor | None = None
     limit: PageSize = 20
+    q: Search | None = None
+    category: Annotated[Code, described("The category that the reporter has named.")] | None = None
+    street: Street | None = None
 
 
 class ListDangers(IntakeQuery[OpenDangers]):

@@ -34,6 +34,7 @@ from gateway.routes.intake import (
     notes,
     reporter,
     tickets,
+    table,
     triage,
 )
 from gateway.routes.registry import (
@@ -68,6 +69,7 @@ ALL = (
     media.routes,
     uploads.routes,
     cases.routes,
+    table.routes,
     calls.routes,
     tickets.routes,
     triage.routes,

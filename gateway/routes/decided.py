@@ -49,6 +49,12 @@ def excerpts(items: Iterable[Listed]) -> tuple[Listed, ...]:
     )
 
 
+def texts(of_cases: dict[UUID, str]) -> dict[UUID, str]:
+    """Return the whole texts of cases, those of decided work with its words."""
+    found = _work_of([case_id for case_id, text in of_cases.items() if text.startswith(DECIDED_WORK)])
+    return of_cases | {each.case_id: each.text for each in found.items}
+
+
 def messages(page: MessagePage) -> MessagePage:
     """Return a page of messages in which those about a vote or another matter begin with its title."""
     votes = tuple({each.vote_id for each in page.items if each.vote_id is not None})

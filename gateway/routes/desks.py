@@ -22,7 +22,7 @@ from gateway.auth.access import ARCHIVIST, CLERK, DISPATCHER, GRID_WORKER, SIGNE
 from gateway.http.responses import answer
 from gateway.routes import lists
 from gateway.routing.routes import Routes
-from gateway.schemas.derived import query_of
+from gateway.schemas.derived import body_of, query_of
 
 routes = Routes("desks", "Work lists.")
 
@@ -59,7 +59,30 @@ def desks() -> Response:
     return answer(DeskCounts(items=tuple(sorted(found, key=lambda each: list(Desk).index(each.desk)))))
 
 
-routes.query("/desks/triage", ListTriage, DISPATCHER, name="triage", finish=lists.triage, problems=_PROBLEMS)
+routes.query(
+    "/desks/triage",
+    ListTriage,
+    DISPATCHER,
+    name="triage",
+    without=("q",),
+    finish=lists.triage,
+    problems=_PROBLEMS,
+)
+
+
+@routes.view(
+    "POST",
+    "/desks/triage/search",
+    DISPATCHER,
+    body=body_of(ListTriage),
+    answer=ListTriage.answer_type(),
+    keyed=False,
+    problems=_PROBLEMS,
+    example={"q": "停水", "order": "due"},
+)
+def search_triage(body: dict[str, Any]) -> Response:
+    """Return the same reports as `GET /desks/triage`, also by words, which stand in no URL."""
+    return answer(lists.triage(send_query(ListTriage(**body))))
 
 
 @routes.view("GET", "/desks/checks", GRID_WORKER, query=_OWN_PLACE, answer=CasePage, problems=_PROBLEMS)

@@ -8,6 +8,7 @@ import marshmallow as ma
 from marshmallow import fields
 
 from contracts.intake.queries import ListCases
+from contracts.intake.table import ListTableIds
 from gateway.schemas.derived import query_of
 from gateway.schemas.fields import OneOf, Strict
 from gateway.schemas.orders import WORKED_OUT, OrdersOfStreet
@@ -22,10 +23,12 @@ class Listed(StrEnum):
     CASES = "cases"
     ORDERS = "orders"
     DEPARTMENT_ORDERS = "department_orders"
+    TABLE = "table"
 
 
 _SCHEMAS: Mapping[Listed, Any] = {
     Listed.CASES: query_of(ListCases),
+    Listed.TABLE: query_of(ListTableIds),
     Listed.ORDERS: query_of(OrdersOfStreet, without=WORKED_OUT),
     Listed.DEPARTMENT_ORDERS: query_of(OrdersOfStreet, without=("department", "waiting", *WORKED_OUT)),
 }

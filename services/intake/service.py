@@ -39,6 +39,7 @@ from services.intake.publication import queries as publication_queries
 from services.intake.reference import handlers as reference_handlers
 from services.intake.reference import queries as reference_queries
 from services.intake.reply import replies
+from services.intake.table import queries as table_queries
 from services.intake.triage import desk
 from services.intake.triage.learning import learn_all
 
@@ -65,6 +66,7 @@ QUERIES = QueryProcessor(
     (
         *queries.QUERIES,
         *workload.QUERIES,
+        *table_queries.QUERIES,
         *desk.QUERIES,
         *danger_handlers.QUERIES,
         *danger_rules.QUERIES,

@@ -14,7 +14,7 @@ from chassis.data.engine import Database
 from chassis.principal import COMMUNITY_WORK, Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden, Invalid
-from contracts.dispatch.queries import GetOrder, ListOrders, ListOrdersOfCase
+from contracts.dispatch.queries import GetOrder, ListOrders, ListOrdersOfCase, ListResultTexts, ResultTexts
 from contracts.dispatch.views import OrderPage, OrderView
 from contracts.intake.views.cases import PageOrder
 from contracts.vocabulary import Role
@@ -107,6 +107,14 @@ def orders_of_case(database: Database, principal: Principal, query: ListOrdersOf
             connection, principal, [each for each in found if is_hotline or may_see(principal, each)], now
         )
     return OrderPage(items=views, next_cursor=None)
+
+
+def result_texts(database: Database, principal: Principal, query: ListResultTexts) -> ResultTexts:
+    """Return the results of the given orders that the caller may see."""
+    with database.reading() as connection:
+        found = reads.with_results(connection, query.order_ids)
+    seen = (each for each in found if may_see(principal, each))
+    return ResultTexts(texts={each.order.id: each.papers.result_text or "" for each in seen})
 
 
 def count_open(database: Database) -> dict[str, int]:
@@ -211,4 +219,5 @@ QUERIES = (
     answer(GetOrder, get_order),
     answer(ListOrders, list_orders),
     answer(ListOrdersOfCase, orders_of_case),
+    answer(ListResultTexts, result_texts),
 )

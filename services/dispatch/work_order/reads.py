@@ -34,6 +34,7 @@ LEFT JOIN work_order_statement asked ON asked.id = (o.request ->> 'statement_id'
 LEFT JOIN work_order_statement ended ON ended.id = (o.ending ->> 'statement_id')::uuid
 """  # noqa: S608 - the model's names
 _ORDER = f"{_VIEW} WHERE o.id = %(order_id)s"
+_WITH_RESULTS = f"{_VIEW} WHERE o.id = ANY(%(order_ids)s::uuid[]) AND o.result_id IS NOT NULL"
 _OF_CASE = f"{_VIEW} WHERE o.case_id = %(case_id)s ORDER BY o.cycle DESC, o.redirect DESC"
 _OPEN = sa.text(
     "SELECT state, count(*) AS number FROM work_order WHERE ended_at IS NULL AND NOT sandbox GROUP BY state"
@@ -140,6 +141,11 @@ def order(connection: Connection, order_id: UUID) -> OrderDetails | None:
 def of_case(connection: Connection, case_id: UUID) -> list[OrderDetails]:
     """Return a case's orders, newest first."""
     return list(map(_to_details, direct.records(connection, _OF_CASE, {"case_id": case_id})))
+
+
+def with_results(connection: Connection, order_ids: tuple[UUID, ...]) -> list[OrderDetails]:
+    """Return those of the given orders that have a result."""
+    return list(map(_to_details, direct.records(connection, _WITH_RESULTS, {"order_ids": list(order_ids)})))
 
 
 def page(connection: Connection, filters: OrderFilters) -> list[OrderDetails]:

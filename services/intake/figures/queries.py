@@ -209,6 +209,33 @@ def figure_cases(database: Database, principal: Principal, query: ListFigureCase
     )
 
 
+class FigureCondition(NamedTuple):
+    """SQL for `direct` on a row `f` of `figure_case`: whether it is behind a figure, and in its numerator.
+
+    Besides `parameters`, it needs `now`.
+    """
+
+    condition: str
+    counts: str
+    is_rate: bool
+    parameters: dict[str, object]
+
+
+def figure_condition(query: ListFigureCases, *, today: date) -> FigureCondition:
+    """Return the SQL that selects the same cases as `figure_cases`. Raises: Invalid."""
+    formula, period = _parse_formula(query.figure), _requested_period(query, today=today)
+    member, above, below = (
+        each.replace(":group", "%(group)s").replace(":now", "%(now)s")
+        for each in reads.contribution_sql(_parse_scope(query.scope), formula)
+    )
+    return FigureCondition(
+        condition=f"f.day >= %(since)s AND f.day < %(until)s AND {member} AND ({above} > 0 OR {below} > 0)",
+        counts=f"({above} > 0)",
+        is_rate=formula.numerator != formula.denominator,
+        parameters={"group": query.group, **period._asdict()},
+    )
+
+
 def _grid_counts(scope: Scope, counted: Iterable[str], communities: dict[str, str]) -> dict[str, int]:
     """Return the number of grids in each group; a department counts all grids of the district."""
     if scope is Scope.GRID:

@@ -134,13 +134,7 @@ def counted_cases(
 ) -> list[CountedCase]:
     """Return the cases counted in one group's figure, ordered by day and id."""
     scope, group = place
-    above, below = _sum_expression(formula.numerator), _sum_expression(formula.denominator)
-    member = "true" if scope is Scope.DISTRICT else f"f.{_COLUMN[scope]} = :group"
-    if OVERDUE in formula.denominator:
-        missed = "f.missed_by ? :group" if scope is Scope.DEPARTMENT else "f.missed_by <> '[]'"
-        above = f"CASE WHEN {missed} THEN {MISSED['on_time']} ELSE {above} END"
-        below = f"CASE WHEN {missed} THEN {MISSED['fell_due']} ELSE {below} END"
-        member = f"({member} OR {missed})" if scope is Scope.DEPARTMENT else member
+    member, above, below = contribution_sql(scope, formula)
     further = "" if after is None else "AND (f.day, f.case_id) > (:after_day, :after_id) "
     statement = sa.text(
         f"SELECT f.case_id, c.number, f.day, {above}, {below} FROM figure_case f "  # noqa: S608
@@ -152,6 +146,18 @@ def counted_cases(
         params |= {"after_day": after[0], "after_id": after[1]}
     used = {name: value for name, value in params.items() if f":{name}" in statement.text}
     return [CountedCase(*row) for row in connection.execute(statement, used)]
+
+
+def contribution_sql(scope: Scope, formula: Formula) -> tuple[str, str, str]:
+    """Return SQL for whether a row `f` belongs to `:group`, and for its numerator and denominator `:now`."""
+    above, below = _sum_expression(formula.numerator), _sum_expression(formula.denominator)
+    member = "true" if scope is Scope.DISTRICT else f"f.{_COLUMN[scope]} = :group"
+    if OVERDUE in formula.denominator:
+        missed = "f.missed_by ? :group" if scope is Scope.DEPARTMENT else "f.missed_by <> '[]'"
+        above = f"CASE WHEN {missed} THEN {MISSED['on_time']} ELSE {above} END"
+        below = f"CASE WHEN {missed} THEN {MISSED['fell_due']} ELSE {below} END"
+        member = f"({member} OR {missed})" if scope is Scope.DEPARTMENT else member
+    return member, above, below
 
 
 def _sum_expression(names: tuple[str, ...]) -> str:

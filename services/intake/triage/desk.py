@@ -33,7 +33,7 @@ from services.intake.triage.duplicates import find_duplicates
 from services.intake.triage.nearby import nearby_cases
 
 _WAITING = """
-SELECT c.case_id FROM cases AS c WHERE {passing} AND (
+SELECT c.case_id FROM cases AS c {words} WHERE {passing} AND {held} AND (
     %(behind_id)s::uuid IS NULL
     OR (NOT c.danger, c.reported_at, c.case_id)
         > (NOT %(behind_danger)s::boolean, %(behind_at)s, %(behind_id)s)
@@ -121,6 +121,9 @@ def _page_ids(
         grid=query.grid,
         since=query.since,
         until=query.until,
+        q=query.q,
+        category=query.category,
+        street=query.street,
     )
     listing = conditions.Listing(
         visibility=visibility_of(principal),
@@ -135,7 +138,7 @@ def _page_ids(
     place = (None, None, None) if behind is None else behind[:3]
     params = {**conditions.sql_parameters(listing), "limit": query.limit + 1}
     params |= dict(zip(("behind_danger", "behind_at", "behind_id"), place, strict=True))
-    statement = _WAITING.format(passing=conditions.filter_condition(listing, None))
+    statement = _WAITING.format(**list_reads.condition_parts(listing, None))
     return [row[0] for row in direct.rows(connection, statement, params, prepare=False)]
 
 

@@ -4,12 +4,13 @@ from datetime import date
 
 from contracts.dispatch import views as dispatch
 from contracts.dispatch import views as orders
+from contracts.dispatch.queries import ResultTexts
 from contracts.governance.views import assemblies, rules, topics
 from contracts.governance.views import conference as governance
 from contracts.governance.views.votes import VoteTitles
 from contracts.intake.views import cases as case_views
 from contracts.intake.views import cases as intake
-from contracts.intake.views import exports, notes
+from contracts.intake.views import exports, notes, table
 from contracts.intake.views.cases import PublishedCase, PublishedCases
 from contracts.notify import views as notify
 from contracts.parked import ParkedMessage, ParkedMessages, ReplayReceipt
@@ -453,6 +454,34 @@ ANSWERS = {
         ),
         case_views.CasePage(items=(case_views.CaseSummary(**_LISTED),), next_cursor="MQ", names=_NAMES),
         case_views.CaseExcerpts(items=(_EXCERPT,)),
+        table.TablePage(
+            items=(table.TableRow(**_LISTED, order_id=CASE, counts=True),), total=9, open=2, late=1
+        ),
+        table.TableIds(case_ids=(CASE,), complete=True),
+        table.ExportedCases(
+            items=(
+                table.ExportedCase(
+                    case_id=CASE,
+                    number="140311-20260101-000001",
+                    state="closed",
+                    category="0202",
+                    community="c01",
+                    grid="c01-g03",
+                    lead="CGJ",
+                    reported_at=AT,
+                    text="路灯不亮",
+                    address="3号楼东侧",
+                    due_at=AT,
+                    waits_for="clerk",
+                    closed_at=AT,
+                    closure="satisfied",
+                    score=5,
+                    order_id=CASE,
+                    result="已更换灯泡",
+                ),
+            )
+        ),
+        ResultTexts(texts={CASE: "已更换灯泡"}),
         case_views.NearbyCases(
             items=(
                 case_views.NearbyCase(

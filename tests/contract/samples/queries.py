@@ -8,6 +8,7 @@ from contracts.governance.views.privacy import OwnHome
 from contracts.governance.views.rules import Counts
 from contracts.governance.views.votes import Audience
 from contracts.intake import queries as intake
+from contracts.intake import table
 from contracts.intake.queries import ListPublishedCases
 from contracts.intake.views.cases import PageOrder
 from contracts.notify import queries as notify
@@ -53,6 +54,13 @@ from tests.contract.samples.common import AT, CASE, DAY, EXPORT, ORDER, PHOTO, P
 _PAGE = {"cursor": "WzFd", "limit": 50}
 _OF_COMMUNITY = {"community": "c01", **_PAGE}
 _PERIOD = {"since": DAY, "until": DAY}
+_VIEW = {
+    "q": "路灯", "state": "in_progress", "step": 3, "open": True, "due": "late", "category": "0202",
+    "street": "城关街道", "community": "c01", "ever_in": "o01", "grid": "c01-g03",
+    "lead": "CGJ", "department": "CGJ", "handed_over": True, "archivable": True, **_PERIOD,
+    "figure": "on_time", "scope": "department", "group": "CGJ", "counts": False, "work": "late",
+    "sort": "due", "descending": True,
+}
 
 QUERIES = (
     intake.GetCase(case_id=CASE, min_version=7),
@@ -76,7 +84,19 @@ QUERIES = (
         order=PageOrder.OLDEST,
         **_OF_COMMUNITY,
     ),
-    intake.ListTriage(grid="c01-g03", since=DAY, until=DAY, order="due", **_OF_COMMUNITY),
+    intake.ListTriage(
+        grid="c01-g03",
+        since=DAY,
+        until=DAY,
+        order="due",
+        q="停水",
+        category="0202",
+        street="城关街道",
+        **_OF_COMMUNITY,
+    ),
+    table.GetTablePage(offset=50, limit=50, **_VIEW),
+    table.ListTableIds(**_VIEW),
+    table.ListExportedCases(case_ids=(CASE,)),
     intake.CountDesks(),
     intake.ListExcerpts(case_ids=(CASE,)),
     intake.ListNearbyCases(
@@ -141,6 +161,7 @@ QUERIES = (
     ),
     dispatch.CountDesks(),
     dispatch.ListOrdersOfCase(case_id=CASE),
+    dispatch.ListResultTexts(order_ids=(CASE,)),
     dispatch.GetAnswer(message_id=CASE),
     dispatch.GetLedger(case_id=CASE),
     dispatch.GetResponsibilities(category="0202", on=DAY),

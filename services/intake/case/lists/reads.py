@@ -103,6 +103,16 @@ def read_page(
     return [page.to_list_row(row) for row in found]
 
 
+def condition_parts(listing: Listing, behind: Cursor | None) -> dict[str, str]:
+    """Return the SQL fragments for a list's filters and search words, by placeholder name."""
+    searching = listing.filters.sought is not None
+    return {
+        "words": _WORDS if searching else "",
+        "held": conditions.words_condition(listing) if searching else "true",
+        "passing": conditions.filter_condition(listing, behind),
+    }
+
+
 class _PageReader:
     """Builds and runs the SQL for one page of a list or search."""
 
@@ -145,13 +155,7 @@ class _PageReader:
         return self._run(_BY_DUE, parts, {"limit": limit, "due_by_department": list(DUE_BY_DEPARTMENT)})
 
     def _conditions(self) -> dict[str, str]:
-        """Return the SQL fragments for the list's filters and search words, by placeholder name."""
-        searching = self._listing.filters.sought is not None
-        return {
-            "words": _WORDS if searching else "",
-            "held": conditions.words_condition(self._listing) if searching else "true",
-            "passing": conditions.filter_condition(self._listing, self._cursor),
-        }
+        return condition_parts(self._listing, self._cursor)
 
     def by_keys(self, limit: int, time_range: TimeRange | None = None) -> list[tuple[Any, ...]]:
         """Return the next matches from the search index, within one time range or all of them."""

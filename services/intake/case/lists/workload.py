@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 from datetime import date, datetime, timedelta
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 import sqlalchemy as sa
 from msgspec.structs import replace
@@ -27,7 +27,7 @@ from services.intake.case.lists.past_cases import PastCase, cases_of_period
 A_WEEK = timedelta(days=7)
 MOST_LATE = 100
 LONGEST = timedelta(days=366)
-_WITH_A_DEPARTMENT = (State.CLASSIFIED, State.IN_PROGRESS, State.SUSPENDED)
+WITH_A_DEPARTMENT = (State.CLASSIFIED, State.IN_PROGRESS, State.SUSPENDED)
 
 # Each of the three kinds of cases has an index of its own.
 _COUNTED = """
@@ -48,6 +48,15 @@ SELECT community, lead, handled, count(*) FILTER (WHERE reported), count(*) FILT
     count(*) FILTER (WHERE open), count(*) FILTER (WHERE open AND late)
 FROM counted GROUP BY community, lead, handled
 """
+# The same four counts as conditions on a case `c` and the time limit `wait` of its state.
+_STILL_OPEN = "c.closed_at IS NULL AND c.aside_at IS NULL"
+_CONDITIONS = {
+    "reported": "c.reported_at >= %(work_since)s AND c.reported_at < %(work_until)s",
+    "closed": "c.closed_at >= %(work_since)s AND c.closed_at < %(work_until)s",
+    "open": _STILL_OPEN,
+    "late": f"""{_STILL_OPEN} AND CASE WHEN c.state = ANY(%(handled)s) AND c.state <> 'suspended'
+        THEN c.due_at ELSE wait.due_at END < %(now)s""",
+}
 _MORNING = timedelta(hours=8)
 _FIRST = sa.text("INSERT INTO summed_week (monday) VALUES (:monday) ON CONFLICT DO NOTHING RETURNING monday")
 
@@ -96,7 +105,7 @@ def _past_workload(connection: Connection, *, since: date, until: date) -> Workl
             for each in cases
             if (due_at := each.standing.due_at) is not None
             and each.standing.is_late(end)
-            and each.standing.state in _WITH_A_DEPARTMENT
+            and each.standing.state in WITH_A_DEPARTMENT
         ),
         key=lambda each: (each.due_at, each.number),
     )
@@ -110,7 +119,7 @@ def _past_counts(case: PastCase, *, begin: datetime, end: datetime) -> _CaseCoun
     return _CaseCounts(
         community=case.community,
         lead=stood.lead,
-        handled=stood.state in _WITH_A_DEPARTMENT,
+        handled=stood.state in WITH_A_DEPARTMENT,
         reported=int(case.reported_at >= begin),
         closed=int(stood.closed_at is not None and stood.closed_at >= begin),
         open=int(stood.state in STILL_OPEN),
@@ -124,10 +133,37 @@ def workload_in(connection: Connection, *, since: date, until: date, now: dateti
         "since": first_moment(since),
         "until": first_moment(until),
         "now": now,
-        "handled": [state.value for state in _WITH_A_DEPARTMENT],
+        "handled": [state.value for state in WITH_A_DEPARTMENT],
     }
     found = [_CaseCounts(*row) for row in direct.rows(connection, _COUNTED, params, prepare=False)]
     return _to_workload(found, since=since, until=until, at=now)
+
+
+def condition_of(
+    connection: Connection, count: str, query: GetWorkload, *, lead: str | None, now: datetime
+) -> tuple[str, dict[str, Any]]:
+    """Return the SQL condition and parameters for the cases behind one count, of all or of one department.
+
+    Raises: Invalid.
+    """
+    if count not in _CONDITIONS:
+        raise Invalid(field="work")
+    since, until = _requested_period(query, today=local_day(now))
+    begin, end = first_moment(since), first_moment(until)
+    if until <= local_day(now):
+        cases = cases_of_period(connection, since=begin, until=end)
+        counted = {each.case_id: _past_counts(each, begin=begin, end=end) for each in cases}
+        if lead is not None:
+            counted = {key: _department_counts(each) for key, each in counted.items() if each.lead == lead}
+        ids = [key for key, each in counted.items() if getattr(each, count)]
+        return "c.case_id = ANY(%(work_ids)s::uuid[])", {"work_ids": ids}
+    terms = [_CONDITIONS[count]]
+    if lead is not None:
+        terms.append("c.lead = %(work_lead)s")
+        terms += ["c.state = ANY(%(handled)s)"] if count in ("open", "late") else []
+    handled = [state.value for state in WITH_A_DEPARTMENT]
+    parameters = {"work_since": begin, "work_until": end, "work_lead": lead, "handled": handled, "now": now}
+    return " AND ".join(terms), parameters
 
 
 def _to_workload(found: list[_CaseCounts], *, since: date, until: date, at: datetime) -> Workload:

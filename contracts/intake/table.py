@@ -1,0 +1,67 @@
+"""Queries of the table of cases 案件表."""
+
+from typing import Annotated, ClassVar
+from uuid import UUID
+
+from contracts.intake.queries import IntakeQuery
+from contracts.intake.views.exports import ReportedSince, ReportedUntil
+from contracts.intake.views.table import EXPORTED_AT_ONCE, ExportedCases, TableIds, TablePage
+from contracts.limits import Code, PageSize, Search, Street, described, limited, one_of
+from contracts.rpc import A
+
+_Figure = Annotated[Code, described("The cases behind this figure, as in `GET /figures/cases`.")]
+_Work = Annotated[
+    str,
+    one_of("reported", "closed", "open", "late"),
+    described("The cases behind this number of `GET /figures/workload`, from `since` until `until`."),
+]
+_Sort = Annotated[str, one_of("reported", "due", "department", "place", "category", "step")]
+
+
+class TableQuery(IntakeQuery[A]):
+    """The filters and the order of a view of the table. Without `sort`, the newest case comes first."""
+
+    q: Search | None = None
+    state: Code | None = None
+    step: Annotated[int, limited(minimum=1, maximum=6)] | None = None
+    open: Annotated[bool, described("Neither closed nor set aside.")] = False
+    due: Annotated[str, one_of("late", "today")] | None = None
+    category: Code | None = None
+    street: Street | None = None
+    community: Code | None = None
+    ever_in: Annotated[Code, described("Where the case is, or was before a reorganisation.")] | None = None
+    grid: Code | None = None
+    lead: Code | None = None
+    department: Annotated[Code, described("With which the case is now.")] | None = None
+    since: ReportedSince | None = None
+    until: ReportedUntil | None = None
+    handed_over: Annotated[bool, described("Handed over to you, and not archived yet.")] = False
+    archivable: Annotated[bool, described("Closed, and the archivist can archive it now.")] = False
+    figure: _Figure | None = None
+    scope: Annotated[str, one_of("district", "community", "department", "category", "grid")] | None = None
+    group: Code | None = None
+    counts: Annotated[bool, described("Only cases in the figure's numerator, or only others.")] | None = None
+    work: _Work | None = None
+    sort: _Sort | None = None
+    descending: bool = False
+
+
+class GetTablePage(TableQuery[TablePage]):
+    """A page of the table of cases, with the totals of the whole view."""
+
+    method: ClassVar[str] = "table_page"
+    offset: Annotated[int, limited(minimum=0, maximum=10_000_000)] = 0
+    limit: PageSize = 50
+
+
+class ListTableIds(TableQuery[TableIds]):
+    """The ids of all cases in a view of the table, read at one moment."""
+
+    method: ClassVar[str] = "table_ids"
+
+
+class ListExportedCases(IntakeQuery[ExportedCases]):
+    """Cases as rows of an export."""
+
+    method: ClassVar[str] = "exported_cases"
+    case_ids: Annotated[tuple[UUID, ...], limited(maxItems=EXPORTED_AT_ONCE)]

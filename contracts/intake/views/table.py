@@ -1,0 +1,65 @@
+"""The table of cases 案件表: its pages, and the rows of its export."""
+
+from datetime import datetime
+from uuid import UUID
+
+import msgspec
+
+from contracts.intake.views.cases import CaseSummary
+
+MOST_EXPORTED = 100_000
+EXPORTED_AT_ONCE = 500
+
+
+class TableRow(CaseSummary, frozen=True, kw_only=True):
+    """A case in the table. Behind a rate, `counts` says whether it is in the numerator."""
+
+    order_id: UUID | None = None
+    counts: bool | None = None
+
+
+class TablePage(msgspec.Struct, frozen=True, kw_only=True):
+    """A page of the table. `total`, `open` and `late` count all cases that match the filters."""
+
+    items: tuple[TableRow, ...]
+    total: int
+    open: int
+    late: int
+
+
+class TableIds(msgspec.Struct, frozen=True, kw_only=True):
+    """The cases of a view, in its order. `complete` is false if it has more than 100,000."""
+
+    case_ids: tuple[UUID, ...]
+    complete: bool
+
+
+class ExportedCase(msgspec.Struct, frozen=True, kw_only=True):
+    """A case with as much of its text and address as the caller may read.
+
+    `result` is the lead department's answer, which the gateway adds.
+    """
+
+    case_id: UUID
+    number: str
+    state: str
+    category: str | None
+    community: str
+    grid: str
+    lead: str | None
+    text: str
+    address: str
+    reported_at: datetime
+    due_at: datetime | None
+    waits_for: str | None
+    closed_at: datetime | None
+    closure: str | None
+    score: int | None
+    order_id: UUID | None
+    result: str | None = None
+
+
+class ExportedCases(msgspec.Struct, frozen=True, kw_only=True):
+    """The requested cases that the caller may see, in the order of the request."""
+
+    items: tuple[ExportedCase, ...]

@@ -1,0 +1,75 @@
+"""The table of cases. Its requests are POSTs that change nothing, so that no search word is in a URL."""
+
+from typing import Any
+
+import structlog
+from flask import Response
+from msgspec.structs import replace
+
+from contracts.dispatch.queries import ListResultTexts
+from contracts.intake.table import GetTablePage, ListExportedCases, ListTableIds
+from contracts.intake.views.table import ExportedCases, TableIds, TablePage
+from gateway.app_services import principal, send_query
+from gateway.http.responses import answer
+from gateway.routes import decided
+from gateway.routes.intake.notes import STAFF
+from gateway.routing.routes import Routes
+from gateway.schemas.derived import body_of
+
+log = structlog.get_logger()
+routes = Routes("table", "The table of cases, and its export.")
+
+
+@routes.view(
+    "POST",
+    "/cases/table",
+    STAFF,
+    body=body_of(GetTablePage),
+    answer=TablePage,
+    keyed=False,
+    example={"due": "late", "sort": "due"},
+)
+def table_page(body: dict[str, Any]) -> Response:
+    """Return a page of the cases that you may see, sorted by a column, with the totals of all that match.
+
+    `figure` and `work` are for those who see the whole district.
+    """
+    page = send_query(GetTablePage(**body))
+    return answer(replace(page, items=decided.excerpts(page.items)))
+
+
+@routes.view(
+    "POST",
+    "/cases/table/ids",
+    STAFF,
+    body=body_of(ListTableIds),
+    answer=TableIds,
+    keyed=False,
+    example={"due": "late", "sort": "due"},
+)
+def table_ids(body: dict[str, Any]) -> Response:
+    """Return the ids of up to 100,000 cases of a view, in its order, for `POST /cases/table/rows`."""
+    return answer(send_query(ListTableIds(**body)))
+
+
+@routes.view(
+    "POST",
+    "/cases/table/rows",
+    STAFF,
+    body=body_of(ListExportedCases),
+    answer=ExportedCases,
+    keyed=False,
+    example={"case_ids": ["6a0f4c1e-1f57-5a3d-9a67-2f8e1b0c7d42"]},
+)
+def exported_cases(body: dict[str, Any]) -> Response:
+    """Return up to 500 cases with their text, address and result, as far as you may read them."""
+    cases = send_query(ListExportedCases(**body)).items
+    order_ids = tuple(each.order_id for each in cases if each.order_id)
+    results = send_query(ListResultTexts(order_ids=order_ids)).texts if order_ids else {}
+    work = decided.texts({each.case_id: each.text for each in cases})
+    items = tuple(
+        replace(each, text=work[each.case_id], result=results.get(each.order_id) if each.order_id else None)
+        for each in cases
+    )
+    log.info("cases.exported", account_id=str(principal().subject), rows=len(items))
+    return answer(ExportedCases(items=items))

@@ -1,0 +1,1 @@
+"""The table of cases: any view of them, with totals, and the rows of its export."""

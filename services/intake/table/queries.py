@@ -1,0 +1,133 @@
+"""Query handlers for the table of cases."""
+
+from collections.abc import Iterator, Sequence
+from typing import Any, NamedTuple
+from uuid import UUID
+
+from sqlalchemy import Connection
+
+from chassis.data import direct
+from chassis.data.clock import cell_now
+from chassis.data.engine import Database
+from chassis.principal import Principal
+from chassis.processing.queries import answer
+from chassis.refusal import Invalid
+from contracts.intake.table import GetTablePage, ListExportedCases, ListTableIds
+from contracts.intake.views.table import (
+    EXPORTED_AT_ONCE,
+    MOST_EXPORTED,
+    ExportedCase,
+    ExportedCases,
+    TableIds,
+    TablePage,
+    TableRow,
+)
+from contracts.limits import EXCERPT_CHARACTERS
+from services.intake.case import reads
+from services.intake.case.case import Case
+from services.intake.case.disclosure import (
+    OF_OTHER_RESIDENTS,
+    department_disclosure,
+    disclosure_for,
+    visible_copy,
+)
+from services.intake.case.lifecycle import SIX_STEPS
+from services.intake.case.queries import LIMIT_MAX
+from services.intake.case.repository import WaitStore
+from services.intake.case.time_limits import CurrentDeadline, current_deadline
+from services.intake.table.selection import LATE, OPEN, Selection, selection_of
+
+_IDS = """
+SELECT c.case_id, {counts} FROM {tables} WHERE {condition} ORDER BY {order} LIMIT %(limit)s OFFSET %(offset)s
+"""
+# Counted apart: the open cases have an index of their own, and only they need their time limits.
+_TOTALS = f"""
+SELECT (SELECT count(*) FROM {{tables}} WHERE {{condition}}), count(*), count(*) FILTER (WHERE {LATE})
+FROM {{tables}} WHERE {{condition}} AND {OPEN}
+"""  # noqa: S608 - our own words
+
+
+class _Shown(NamedTuple):
+    """A case without what the caller may not read, and its present deadline."""
+
+    case: Case
+    due: CurrentDeadline
+
+
+def table_page(database: Database, principal: Principal, query: GetTablePage) -> TablePage:
+    """Return a page of a view, and its totals. Raises: Forbidden, Invalid."""
+    if not 1 <= query.limit <= LIMIT_MAX or query.offset < 0:
+        raise Invalid(field="limit")
+    with database.reading() as connection:
+        selection = selection_of(connection, principal, query, now=cell_now(connection))
+        counts = dict(_read(connection, _IDS, selection, limit=query.limit, offset=query.offset))
+        ((total, still_open, late),) = _read(connection, _TOTALS, selection)
+        shown = list(_shown_cases(connection, principal, list(counts)))
+    items = tuple(_table_row(each, principal, counts=counts[each.case.case_id]) for each in shown)
+    return TablePage(items=items, total=total, open=still_open, late=late)
+
+
+def table_ids(database: Database, principal: Principal, query: ListTableIds) -> TableIds:
+    """Return the ids of a whole view, so that its export neither repeats nor misses a case that moves.
+
+    Raises: Forbidden, Invalid.
+    """
+    with database.reading() as connection:
+        selection = selection_of(connection, principal, query, now=cell_now(connection))
+        rows = _read(connection, _IDS, selection, limit=MOST_EXPORTED + 1, offset=0)
+    case_ids = tuple(row[0] for row in rows[:MOST_EXPORTED])
+    return TableIds(case_ids=case_ids, complete=len(rows) <= MOST_EXPORTED)
+
+
+def exported_cases(database: Database, principal: Principal, query: ListExportedCases) -> ExportedCases:
+    """Return those of the given cases that the caller may see, with their whole text. Raises: Invalid."""
+    if len(query.case_ids) > EXPORTED_AT_ONCE:
+        raise Invalid(field="case_ids")
+    with database.reading() as connection:
+        shown = list(_shown_cases(connection, principal, query.case_ids))
+    return ExportedCases(items=tuple(ExportedCase(**_fields(ExportedCase, each)) for each in shown))
+
+
+def _read(connection: Connection, statement: str, selection: Selection, **page: int) -> list[Any]:
+    # Not prepared: no plan suits every filter.
+    sql = statement.format(**selection._asdict())
+    return direct.rows(connection, sql, selection.parameters | page, prepare=False)
+
+
+def _shown_cases(connection: Connection, principal: Principal, case_ids: Sequence[UUID]) -> Iterator[_Shown]:
+    """Yield the cases that the caller may see, in the given order."""
+    cases, waits = reads.cases_of(connection, case_ids), WaitStore.find(connection, case_ids)
+    supported = reads.supported_by(connection, principal.account, case_ids)
+    for case in (cases[each] for each in case_ids if each in cases):
+        disclosure = disclosure_for(principal, case) or department_disclosure(principal, case)
+        if disclosure is not None or case.case_id in supported:
+            wait = waits.get(case.case_id)
+            due = current_deadline(case.state, wait, due_at=case.due_at, provisional=case.due_provisional)
+            yield _Shown(visible_copy(case, disclosure or OF_OTHER_RESIDENTS), due)
+
+
+def _table_row(shown: _Shown, principal: Principal, *, counts: bool | None) -> TableRow:
+    case = shown.case
+    derived: dict[str, Any] = {
+        "step": SIX_STEPS[case.state],
+        "attempts": len(case.attempts),
+        "excerpt": case.text[:EXCERPT_CHARACTERS],
+        "address": case.address or None,
+        "mine": case.is_reported_by(principal.account),
+        "counts": counts,
+    }
+    return TableRow(**_fields(TableRow, shown) | derived)
+
+
+def _fields(view: type[TableRow | ExportedCase], shown: _Shown) -> dict[str, Any]:
+    """Return the fields that a view shares with a case and its deadline."""
+    due, names = shown.due._asdict(), view.__struct_fields__
+    of_case = {name: getattr(shown.case, name) for name in names if hasattr(Case, name)}
+    return of_case | {name: value for name, value in due.items() if name in names}
+
+
+QUERIES = (
+    answer(GetTablePage, table_page),
+    answer(ListTableIds, table_ids),
+    answer(ListExportedCases, exported_cases),
+)
