@@ -32,7 +32,7 @@ interface ReadOptions<Address, Value> {
   /** Newer answers come by themselves, so changes do not make it ask again. */
   isPushed?: boolean
   /** The answer does not stay on the device. */
-  isPrivate?: boolean
+  isPrivate?: boolean | (() => boolean)
   /** The part of the answer that stays on the device; all of it by default. */
   stored?: (answer: Value) => Value | Promise<Value>
   /** It is asked once the page's other questions are answered, so that it does not delay them. */
@@ -62,7 +62,8 @@ export const read: <T extends Target<'get'>>(
   options?: NoInfer<ReadOptions<T, Answer<T>>>,
 ) => Reading<Answer<T>> = readAddress
 
-function readAddress<Address extends string, Value>(
+/** The same for any question that a text stands for; `ask` asks it. */
+export function readAddress<Address extends string, Value>(
   address: () => Address,
   { ask = call, isPushed, isPrivate, stored, canWait }: ReadOptions<Address, Value> = {},
 ): Reading<Value> {
@@ -106,7 +107,7 @@ function readAddress<Address extends string, Value>(
       if (current !== address() || own < answered) return
       answered = own
       take(found)
-      if (!isPrivate) await keepCopy(current, stored ? await stored(found) : found)
+      if (!toValue(isPrivate)) await keepCopy(current, stored ? await stored(found) : found)
     } catch (error) {
       // What one may no longer see is not shown either.
       const isGone = error instanceof Problem && [403, 404].includes(error.status)

@@ -23,9 +23,14 @@ export function download<T extends Target<'post'>>(target: T, options: OptionsOf
 export async function download(target: string, options: object = {}): Promise<void> {
   const response = await send(target, options)
   if (!response.ok) throw await problemOf(response)
+  save(await response.blob(), response.headers.get('Content-Disposition')?.split('"')[1] ?? '')
+}
+
+/** Save a file on the device. */
+export function save(file: Blob, name: string): void {
   const link = document.createElement('a')
-  link.href = URL.createObjectURL(await response.blob())
-  link.download = response.headers.get('Content-Disposition')?.split('"')[1] ?? ''
+  link.href = URL.createObjectURL(file)
+  link.download = name
   // Inside WeChat the page has to see the click.
   document.body.appendChild(link).click()
   link.remove()

@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { PeriodCount } from '../api/types'
-import { openFigure, casesOf } from './details'
+import { go } from '../shell/router'
+import { casesOf } from './details'
 import Figure from './Figure.vue'
 import { dayOf, number } from './overview'
 import { t } from './words'
@@ -9,10 +10,10 @@ import { t } from './words'
 /** What was reported on each of the last days: a column each, which opens its cases, and the same as a table. */
 const props = defineProps<{ days: PeriodCount[] }>()
 const most = computed(() => Math.max(1, ...props.days.map(({ reported }) => reported)))
-const behind = ({ since, until }: PeriodCount, figure = 'reported') => casesOf({ figure, since, until })
+const behind = ({ since, until }: PeriodCount, figure = 'reported', counts?: true) =>
+  casesOf({ figure, since, until, counts })
 const textOf = ({ since, reported }: PeriodCount) => `${dayOf(since)} ${t.reported} ${number(reported)}`
-const open = (day: PeriodCount) =>
-  void (openFigure.value = { title: textOf(day), formula: t.formulas.reported, path: behind(day) })
+const open = (day: PeriodCount) => go(behind(day))
 const isWeekend = ({ since }: PeriodCount) => [0, 6].includes(new Date(since).getUTCDay())
 </script>
 
@@ -28,7 +29,7 @@ const isWeekend = ({ since }: PeriodCount) => [0, 6].includes(new Date(since).ge
       <table>
         <thead><tr><th scope="col">{{ t.day }}</th><th scope="col">{{ t.reported }}</th><th scope="col">{{ t.headline }}</th><th scope="col">{{ t.headlineClosed }}</th></tr></thead>
         <tbody>
-          <tr v-for="each in [...days].reverse()" :key="each.since"><th scope="row">{{ dayOf(each.since) }}</th><td><Figure :value="each.reported" :of="`${dayOf(each.since)} ${t.reported}`" :formula="t.formulas.reported" :path="behind(each)" /></td><td><Figure :value="each.headline" :of="`${dayOf(each.since)} ${t.headline}`" :formula="t.formulas.completion" :path="behind(each, 'completion')" /></td><td><Figure :value="each.headline_closed" :of="`${dayOf(each.since)} ${t.headlineClosed}`" :formula="t.formulas.completion" :path="behind(each, 'completion')" /></td></tr>
+          <tr v-for="each in [...days].reverse()" :key="each.since"><th scope="row">{{ dayOf(each.since) }}</th><td><Figure :value="each.reported" :of="`${dayOf(each.since)} ${t.reported}`" :formula="t.formulas.reported" :path="behind(each)" /></td><td><Figure :value="each.headline" :of="`${dayOf(each.since)} ${t.headline}`" :formula="t.formulas.completion" :path="behind(each, 'completion')" /></td><td><Figure :value="each.headline_closed" :of="`${dayOf(each.since)} ${t.headlineClosed}`" :formula="t.formulas.completion" :path="behind(each, 'completion', true)" /></td></tr>
         </tbody>
       </table>
     </details>

@@ -4,7 +4,8 @@ import type { GroupCount, Outlines, Overview } from '../api/types'
 import { drawn, placeForName, WIDTH } from '../map/shapes'
 import { wide } from '../shell/router'
 import { inChinese } from '../words/words'
-import { openFigure, casesNow, WITHOUT_CONTROLS } from './details'
+import { go } from '../shell/router'
+import { casesNow, WITHOUT_CONTROLS } from './details'
 import { textOf, useCounts } from './grids'
 import { number, shortName } from './overview'
 import { t } from './words'
@@ -59,11 +60,7 @@ const placeOf = ({ at: [x, y] }: { at: readonly [number, number] }) => ({
 function open(count: GroupCount) {
   if (isFixed || !count.open) return
   const due = count.late ? 'late' : undefined
-  openFigure.value = {
-    title: textOf(count),
-    formula: t.formulas[due ?? 'open'],
-    path: casesNow({ [isByGrid.value ? 'grid' : 'community']: count.group, due }),
-  }
+  go(casesNow({ [isByGrid.value ? 'grid' : 'community']: count.group, due }))
 }
 </script>
 

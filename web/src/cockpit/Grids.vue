@@ -97,7 +97,7 @@ h3 {
   text-align: center;
   place-self: center;
 }
-.tiles li :deep(button) {
+.tiles li :deep(a) {
   height: 100%;
 }
 .tiles [data-tone='1'] {

@@ -4,10 +4,7 @@ import Frame from '../desk/Frame.vue'
 import { readNames } from '../desk/queue/names'
 import { wide } from '../shell/router'
 import Listing from '../ui/Listing.vue'
-import Sheet from '../ui/Sheet.vue'
 import { dark } from '../ui/theme'
-import { openFigure } from './details'
-import Behind from './Behind.vue'
 import Days from './Days.vue'
 import District from './District.vue'
 import Grids from './Grids.vue'
@@ -33,7 +30,6 @@ const busiest = computed(() =>
     .map(({ group }) => group)
     .sort(),
 )
-const isOpen = computed({ get: () => !!openFigure.value, set: wanted => !wanted && (openFigure.value = null) })
 </script>
 
 <template>
@@ -76,7 +72,6 @@ const isOpen = computed({ get: () => !!openFigure.value, set: wanted => !wanted 
         </template>
       </Listing>
     </div>
-    <Sheet v-model="isOpen" :title="openFigure?.title ?? ''"><Behind v-if="openFigure" :question="openFigure" /></Sheet>
   </Frame>
 </template>
 

@@ -1,6 +1,5 @@
 <script setup lang="ts">
 import { computed, inject } from 'vue'
-import { url } from '../api/routes'
 import type { StepCount } from '../api/types'
 import { casesNow, WITHOUT_CONTROLS } from './details'
 import Figure from './Figure.vue'
@@ -16,8 +15,6 @@ const scale = computed(() => scaleOf(props.steps))
 /** A wall has no room for what waits there. */
 const howOf = ({ step, reached }: { step: number; reached: number }) =>
   [!isFixed && t.stepIs(step), step < 6 && t.reached(number(reached))].filter(Boolean).join(' · ')
-/** Archived cases are listed as all others: they are no work any more. */
-const pathOf = (step: number) => (step === 6 ? url('/cases', { state: 'archived' }) : casesNow({ step }))
 </script>
 
 <template>
@@ -25,7 +22,7 @@ const pathOf = (step: number) => (step === 6 ? url('/cases', { state: 'archived'
     <ol>
       <li v-for="each in steps" :key="each.step" :data-step="each.step">
         <h2>{{ t.step(each.step) }}</h2>
-        <p class="here"><Figure :value="each.cases" :of="t.stepIs(each.step)" :formula="t.formulas.step(each.step, number(each.reached))" :path="pathOf(each.step)" /></p>
+        <p class="here"><Figure :value="each.cases" :of="t.stepIs(each.step)" :formula="t.formulas.step(each.step, number(each.reached))" :path="casesNow({ step: each.step })" /></p>
         <Pile v-if="each.step <= WORKED" class="pile" :cases="each.cases" :late="each.late" v-bind="scale" />
         <p class="how">{{ howOf(each) }}</p>
       </li>

@@ -1,22 +1,12 @@
-import { shallowRef, type InjectionKey } from 'vue'
-import { url, type Query, type Url } from '../api/routes'
-
-export type CaseListUrl = Url<'/cases' | '/figures/cases' | '/figures/overview/cases'>
-
-/** A number that somebody has opened: what it says, how it is counted, and where its cases are. */
-export interface FigureDetails {
-  title: string
-  formula: string
-  path: CaseListUrl
-}
-
-export const openFigure = shallowRef<FigureDetails | null>(null)
+import type { InjectionKey } from 'vue'
+import { tableAddress, type GivenFilters } from '../desk/cases/address'
 
 /** Provided by a wall, which nobody touches. */
 export const WITHOUT_CONTROLS: InjectionKey<boolean> = Symbol('without controls')
 
-/** The cases behind a number of now. */
-export const casesNow = (query: Query<'/figures/overview/cases'>): CaseListUrl => url('/figures/overview/cases', query)
+/** Return the table's address for the cases behind a number of now: those at a step, or else the open ones. */
+export const casesNow = (filters: GivenFilters): string =>
+  tableAddress({ ...filters, open: (!filters.step && !filters.due) || undefined, sort: 'due' })
 
-/** The cases behind a rate. */
-export const casesOf = (query: Query<'/figures/cases'>): CaseListUrl => url('/figures/cases', query)
+/** Return the table's address for the cases behind a rate. */
+export const casesOf = (filters: GivenFilters & { figure: string }): string => tableAddress(filters)

@@ -1,13 +1,13 @@
 import type { Overview } from '../api/types'
 import { nameOfCode } from '../desk/queue/names'
-import { casesNow, type CaseListUrl } from './details'
+import { casesNow } from './details'
 import { t } from './words'
 
 /** Who has to act on what is late, or due today. */
 export interface Holder {
   name: string
   cases: number
-  path: CaseListUrl
+  path: string
 }
 
 /** What no department has waits for the guidance centre, or for a check or a return visit. */

@@ -49,10 +49,6 @@ const zh = {
   asTable: '看表格',
   mostInADay: (n: string): string => `最多一天${n}件`,
   unsorted: '未分类',
-  nothing: '这里没有案件。',
-  counts: '计入',
-  countsNot: '未计入',
-  due: (when: string): string => `${when}到期`,
 
   formulas: {
     step: (n: number, reached: string): string =>
@@ -118,10 +114,6 @@ const en: typeof zh = {
   asTable: 'As a table',
   mostInADay: n => `at most ${n} a day`,
   unsorted: 'Not classified',
-  nothing: 'There is no case here.',
-  counts: 'counts',
-  countsNot: 'does not count',
-  due: when => `due ${when}`,
 
   formulas: {
     step: (n, reached) =>

@@ -17,13 +17,14 @@ defineProps<{ title: string }>()
 const PendingDangers = defineAsyncComponent(() => import('./frame/PendingDangers.vue'))
 const desks = desksOfMine()
 const counts = readCounts()
-/** The tasks are the first part of the organisation's page. */
+/** The tasks are the first part of the organisation's page, and what was handed over is a view of the table. */
+const TABS: Record<string, string> = { tasks: 'organisation', handed_over: 'cases' }
 const countOf = (name: string) =>
-  counts.value?.items.find(({ desk, waiting }) => (desk === 'tasks' ? 'organisation' : desk) === name && waiting)
+  counts.value?.items.find(({ desk, waiting }) => (TABS[desk] ?? desk) === name && waiting)
 const helping = ref(false)
 useKeys(
   [
-    { keys: ['/'], name: () => t.desks.search, does: () => go('/desk/search') },
+    { keys: ['/'], name: () => t.desks.search, does: () => go(may('hotline') ? '/desk/search' : '/desk/cases') },
     { keys: ['?'], name: () => t.help, does: () => (helping.value = true) },
   ],
   true,

@@ -85,12 +85,6 @@ const DESKS: readonly Desk[] = [
     page: () => import('./imports/Imports.vue'),
   },
   {
-    name: 'handed_over',
-    to: '/desk/handed',
-    roles: ['clerk', 'committee', 'dispatcher', 'archivist', 'inspector', 'operator'],
-    page: () => import('./search/HandedOver.vue'),
-  },
-  {
     name: 'grids',
     to: '/desk/grids',
     roles: ['clerk', 'committee', 'dispatcher', 'inspector', 'operator'],
@@ -123,12 +117,18 @@ const DESKS: readonly Desk[] = [
   // On a wall, without tabs.
   { name: 'cockpit', to: '/cockpit/wall', roles: [], page: () => import('../cockpit/Wall.vue') },
   {
+    name: 'cases',
+    to: '/desk/cases',
+    roles: STAFF.filter(role => role !== 'hotline'),
+    page: () => import('./cases/Table.vue'),
+  },
+  {
     name: 'search',
     to: '/desk/search',
-    roles: STAFF,
-    page: () =>
-      STAFF.filter(may).join() === 'hotline' ? import('./calls/FindCalls.vue') : import('./search/Search.vue'),
+    roles: ['hotline'],
+    page: () => (may('hotline') ? import('./calls/FindCalls.vue') : import('./cases/Moved.vue')),
   },
+  { name: 'cases', to: '/desk/handed', roles: [], page: () => import('./cases/Moved.vue') },
 ]
 
 export const desksOfMine = (): Desk[] => DESKS.filter(({ roles }) => roles.some(may))

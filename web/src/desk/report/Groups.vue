@@ -1,11 +1,19 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { GroupWork } from '../../api/types'
+import { tableAddress, type TableFilters } from '../cases/address'
 import { nameOfCode } from '../queue/names'
 import { t } from './words'
 
 /** The work of communities or of departments, those with the most late cases first. */
-const props = defineProps<{ title: string; groups: GroupWork[] }>()
+const props = defineProps<{
+  title: string
+  groups: GroupWork[]
+  by: 'community' | 'lead' | 'street'
+  period: TableFilters
+}>()
+const casesOf = ({ group }: GroupWork, work: TableFilters['work']): string =>
+  tableAddress({ ...props.period, [props.by]: group, work })
 const sorted = computed(() => [...props.groups].sort((one, other) => other.late - one.late || other.open - one.open))
 const most = computed(() => Math.max(1, ...props.groups.map(({ open }) => open)))
 const width = (n: number): string => `${(100 * n) / most.value}%`
@@ -18,10 +26,10 @@ const width = (n: number): string => `${(100 * n) / most.value}%`
     <tbody>
       <tr v-for="each in sorted" :key="each.group">
         <th scope="row">{{ nameOfCode(each.group) }}</th>
-        <td>{{ each.reported }}</td>
-        <td>{{ each.closed }}</td>
+        <td><a :href="casesOf(each, 'reported')">{{ each.reported }}</a></td>
+        <td><a :href="casesOf(each, 'closed')">{{ each.closed }}</a></td>
         <td class="wide">
-          <div><span class="length" aria-hidden="true"><i :style="{ width: width(each.open) }" /><i class="late" :style="{ width: width(each.late) }" /></span><span class="ratio" :class="{ some: each.late }">{{ each.late }}/{{ each.open }}</span></div>
+          <div><span class="length" aria-hidden="true"><i :style="{ width: width(each.open) }" /><i class="late" :style="{ width: width(each.late) }" /></span><span class="ratio" :class="{ some: each.late }"><a :href="casesOf(each, 'late')">{{ each.late }}</a>/<a :href="casesOf(each, 'open')">{{ each.open }}</a></span></div>
         </td>
       </tr>
     </tbody>
@@ -84,6 +92,19 @@ tbody th {
 }
 .length .late {
   background: var(--seal);
+}
+a {
+  display: inline-block;
+  min-width: 1.5rem;
+  min-height: 1.5rem;
+  color: inherit;
+  text-decoration: none;
+}
+a + a {
+  text-align: left;
+}
+a:hover {
+  text-decoration: underline;
 }
 .ratio {
   min-width: 3.5rem;

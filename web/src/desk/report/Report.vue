@@ -8,6 +8,7 @@ import { Letterhead } from '../../district/lazyLetterhead'
 import Listing from '../../ui/Listing.vue'
 import { usePageClass } from '../../ui/pageClass'
 import { moment } from '../../words/time'
+import { tableAddress, type TableFilters } from '../cases/address'
 import Frame from '../Frame.vue'
 import { daysOf } from '../queue/days'
 import { howLong } from '../queue/due'
@@ -40,6 +41,8 @@ const lateNow = read(() => url('/orders', { overdue: true, order: 'due', limit: 
 void readNames()
 
 const work = found.answer
+const period = computed(() => periodOf(monday.value))
+const casesOf = (count: TableFilters['work']): string => tableAddress({ ...period.value, work: count })
 /** The numbers of the whole district, or of a street office. */
 const sumOf = (of: Workload | null, street?: string): Omit<GroupWork, 'group'> => {
   const sum = { reported: 0, closed: 0, open: 0, late: 0 }
@@ -102,15 +105,15 @@ usePageClass('has-report')
       <Listing :reading="found" :empty="false" nothing="">
         <template v-if="work">
           <dl class="numbers">
-            <div><dt>{{ t.reported }}</dt><dd>{{ district.reported }}</dd><dd v-if="before" class="soft">{{ t.before(districtBefore.reported) }}</dd></div>
-            <div><dt>{{ t.closed }}</dt><dd>{{ district.closed }}</dd><dd v-if="before" class="soft">{{ t.before(districtBefore.closed) }}</dd></div>
-            <div><dt>{{ isPast ? t.openThen : t.openNow }}</dt><dd>{{ district.open }}</dd></div>
-            <div><dt>{{ isPast ? t.lateThen : t.lateNow }}</dt><dd :class="{ by: district.late }">{{ district.late }}</dd></div>
+            <div><dt>{{ t.reported }}</dt><dd><a :href="casesOf('reported')">{{ district.reported }}</a></dd><dd v-if="before" class="soft">{{ t.before(districtBefore.reported) }}</dd></div>
+            <div><dt>{{ t.closed }}</dt><dd><a :href="casesOf('closed')">{{ district.closed }}</a></dd><dd v-if="before" class="soft">{{ t.before(districtBefore.closed) }}</dd></div>
+            <div><dt>{{ isPast ? t.openThen : t.openNow }}</dt><dd><a :href="casesOf('open')">{{ district.open }}</a></dd></div>
+            <div><dt>{{ isPast ? t.lateThen : t.lateNow }}</dt><dd :class="{ by: district.late }"><a :href="casesOf('late')">{{ district.late }}</a></dd></div>
           </dl>
           <div class="groups">
-            <Groups :title="t.communities" :groups="work.communities" />
-            <div><Groups :title="t.departments" :groups="work.departments" /><p class="soft how">{{ t.departmentsHow }}</p></div>
-            <Groups v-if="ofStreets.length" :title="t.streets" :groups="ofStreets" />
+            <Groups :title="t.communities" :groups="work.communities" by="community" :period="period" />
+            <div><Groups :title="t.departments" :groups="work.departments" by="lead" :period="period" /><p class="soft how">{{ t.departmentsHow }}</p></div>
+            <Groups v-if="ofStreets.length" :title="t.streets" :groups="ofStreets" by="street" :period="period" />
           </div>
           <section>
             <h3>{{ t.longest }} <span v-if="longest.length" class="soft">{{ t.longestOf(longest.length, allLate) }}</span></h3>
@@ -131,7 +134,7 @@ usePageClass('has-report')
             <h3>{{ isPast ? t.ratesThen : t.rates }}</h3>
             <p class="soft">{{ t.ratesHow(daysOf(figures.since, plus(figures.until, -1))) }}</p>
             <dl class="numbers small">
-              <div v-for="each in rates" :key="each.figure"><dt>{{ t.figures[each.figure] }}</dt><dd>{{ each.percent }}</dd><dd class="soft">{{ each.numerator }}/{{ each.denominator }}</dd></div>
+              <div v-for="each in rates" :key="each.figure"><dt>{{ t.figures[each.figure] }}</dt><dd><a :href="tableAddress({ figure: each.figure, since: figures.since, until: figures.until })">{{ each.percent }}</a></dd><dd class="soft">{{ each.numerator }}/{{ each.denominator }}</dd></div>
             </dl>
           </section>
           <p class="soft">{{ t.asOf(moment(work.at)) }}</p>
@@ -177,6 +180,13 @@ h3 {
   font-size: 1.75rem;
   font-weight: 650;
   line-height: 1.3;
+}
+.numbers a {
+  color: inherit;
+  text-decoration: none;
+}
+.numbers a:hover {
+  text-decoration: underline;
 }
 .numbers dd {
   font-variant-numeric: tabular-nums;

@@ -16,7 +16,7 @@ const props = defineProps<{
   current: string
   selected: ReadonlySet<string>
 }>()
-const emit = defineEmits<{ choose: [caseId: string]; select: [caseId: string] }>()
+const emit = defineEmits<{ choose: [caseId: string]; select: [caseId: string, asRange: boolean] }>()
 
 const placeOf = ({ address, grid }: TriageItem): string => address || named(props.names, grid)
 const isLate = ({ due_at: due }: TriageItem): boolean => !!due && Date.parse(due) < now()
@@ -34,7 +34,7 @@ watch(
 <template>
   <ol class="queue">
     <li v-for="each in items" :key="each.case_id" :data-waiting="each.case_id" :class="{ selected: selected.has(each.case_id) }">
-      <input type="checkbox" tabindex="-1" :checked="selected.has(each.case_id)" :aria-label="`${t.select} ${each.number}`" @change="emit('select', each.case_id)">
+      <input type="checkbox" tabindex="-1" :checked="selected.has(each.case_id)" :aria-label="`${t.select} ${each.number}`" @click="emit('select', each.case_id, $event.shiftKey)">
       <button type="button" tabindex="-1" :aria-current="each.case_id === current" @click="emit('choose', each.case_id)">
         <span class="text">{{ caseTitle(each.excerpt, each.category) }}</span>
         <span class="soft place">{{ placeOf(each) }}</span>

@@ -11,10 +11,13 @@ const props = defineProps<{
   names: TriagePage['names']
   selected: number
   canSplit: boolean
+  /** The name of the lead department, if the dispatcher has chosen one. */
+  lead: string
 }>()
 const emit = defineEmits<{
   classify: [category: string]
   choose: []
+  chooseLead: []
   merge: []
   findMain: []
   ask: []
@@ -32,11 +35,12 @@ const isLikely = computed(() => (props.suggestions[0]?.share ?? 0) >= LIKELY_SHA
     <p v-if="selected" class="chosen" role="status">{{ t.selected(selected) }} <button type="button" class="button plain" @click="emit('clear')">{{ t.clear }} <Cap of="escape" /></button></p>
     <div class="likely" role="group" :aria-label="t.suggested">
       <button v-for="(each, index) in suggestions" :key="each.category" type="button" class="button" :class="{ main: isLikely && !index }" :title="t.suggestedHow" @click="emit('classify', each.category)">
-        <span>{{ named(names, each.category) }}<small>{{ t.goesTo(named(names, each.lead)) }}</small></span> <Cap :of="`${index + 1}`" />
+        <span>{{ named(names, each.category) }}<small>{{ t.goesTo(lead || named(names, each.lead)) }}</small></span> <Cap :of="`${index + 1}`" />
       </button>
       <button type="button" class="button" :class="{ main: !isLikely }" @click="emit('choose')">{{ suggestions.length ? t.more : t.choose }} <Cap of="enter" /></button>
     </div>
     <div class="others">
+      <button type="button" class="button plain" @click="emit('chooseLead')">{{ lead ? t.ledBy(lead) : t.chooseLead }} <Cap of="l" /></button>
       <button v-if="selected > 1" type="button" class="button plain" @click="emit('merge')">{{ t.mergeSelected }} <Cap of="m" /></button>
       <button type="button" class="button plain" @click="emit('findMain')">{{ t.findMain }}</button>
       <button v-if="canSplit" type="button" class="button plain" @click="emit('split')">{{ t.split }} <Cap of="s" /></button>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, defineAsyncComponent, onMounted, ref, shallowReactive, shallowRef, watch } from 'vue'
+import { computed, defineAsyncComponent, onMounted, ref, shallowRef, watch } from 'vue'
 import { allows } from '../../api/actions'
 import { read, refreshAll } from '../../api/answers'
 import { explain } from '../../api/attempt'
@@ -12,6 +12,12 @@ import Finder from '../../ui/Finder.vue'
 import Sheet from '../../ui/Sheet.vue'
 import { nameOf, words } from '../../words/words'
 import Cap from '../Cap.vue'
+import { tableAddress } from '../cases/address'
+import Filters from '../cases/Filters.vue'
+import { useSelection } from '../cases/selection'
+import { useFilters } from '../cases/view'
+import { t as ofTable } from '../cases/words'
+import Words from '../cases/Words.vue'
 import AtTriage from '../confidential/AtTriage.vue'
 import Waiting from '../confidential/Waiting.vue'
 import { t as ofConfidential } from '../confidential/words'
@@ -21,6 +27,7 @@ import { dangersLeftOut, differences, similarToAll, type Compared, type Differen
 import Frame from '../Frame.vue'
 import { useKeys } from '../keys'
 import Colleague from '../queue/Colleague.vue'
+import { readNames } from '../queue/names'
 import Ask from './Ask.vue'
 import Asked from './Asked.vue'
 import { decide, refusals, resume, stuck, undo, waiting, type Step, type StepBody } from './decisions'
@@ -37,23 +44,30 @@ import { t } from './words'
 
 const FindMain = defineAsyncComponent(() => import('./FindMain.vue'))
 
-const { reading, items, current, isGone, choose, move, after } = useQueue()
+const filters = useFilters()
+const filterCount = computed(() => Object.keys(filters.value).length)
+const areFiltersShown = ref(false)
+const field = ref<InstanceType<typeof Words>>()
+watch(areFiltersShown, () => void readNames())
+const { reading, page, items, current, isGone, choose, move, after } = useQueue(filters)
 const departments = read(() => '/reference/departments')
 onMounted(resume)
 
-type Dialog = 'category' | 'refusal' | 'question' | 'split' | 'main'
+type Dialog = 'category' | 'refusal' | 'question' | 'split' | 'main' | 'lead'
 const dialog = ref<Dialog | null>(null)
 const isOpen = (what: Dialog) =>
   computed({ get: () => dialog.value === what, set: open => (dialog.value = open ? what : null) })
-const [choosing, refusing, questioning, splitting, finding] = [
+const [choosing, refusing, questioning, splitting, finding, choosingLead] = [
   isOpen('category'),
   isOpen('refusal'),
   isOpen('question'),
   isOpen('split'),
   isOpen('main'),
+  isOpen('lead'),
 ]
 
-const selected = shallowReactive(new Set<string>())
+const { ids: selected, toggle: select, toggleAll } = useSelection(() => items.value.map(each => each.case_id))
+watch(filters, () => selected.clear())
 const marked = ref(0)
 const notice = ref('')
 const NOTICE_MS = 8000
@@ -63,8 +77,8 @@ watch(notice, (_new, _old, onCleanup) => {
 })
 
 const heading = computed(() => {
-  if (!reading.answer.value) return reading.problem.value ? words.unreachable : words.loading
-  return t.waiting(items.value.length, !!reading.answer.value.next_cursor)
+  if (!page.value) return reading.problem.value ? words.unreachable : words.loading
+  return t.waiting(items.value.length, !!page.value.next_cursor)
 })
 /** What the system knows of the open case, once it has been fetched. */
 const view = computed(() => opened.get(current.value?.case_id ?? '')?.view)
@@ -90,6 +104,23 @@ const offered = computed(() => {
     }))
 })
 
+/** The lead department for the next classification; without one, the category's own leads. */
+const lead = shallowRef<{ key: string; name: string }>()
+const leads = computed(() => [
+  { key: '', name: t.usualLead, hint: '' },
+  ...(departments.answer.value?.items ?? [])
+    .filter(each => !each.removed)
+    .map(each => ({ key: each.code, name: nameOf(each), hint: each.code })),
+])
+function chooseLead(chosen: { key: string; name: string }) {
+  lead.value = chosen.key ? chosen : undefined
+  dialog.value = null
+}
+watch(
+  () => current.value?.case_id,
+  () => selected.size || (lead.value = undefined),
+)
+
 watch(current, () => (marked.value = 0))
 watch(
   () => selected.size,
@@ -104,8 +135,9 @@ watch(
   (now, before) => now > before && (notice.value = ''),
 )
 // What somebody else has decided meanwhile is gone from the list: one sentence says so.
-watch(reading.answer, page => {
-  const left = new Map(page?.items.map(each => [each.case_id, each]))
+watch(page, found => {
+  if (!found || filterCount.value) return
+  const left = new Map(found.items.map(each => [each.case_id, each]))
   for (const [id, { decision, problem }] of refusals) {
     // Once the danger is dismissed, the reason holds no more.
     if (problem.code === 'danger_would_be_lost' && !left.get(id)?.danger) refusals.delete(id)
@@ -133,6 +165,7 @@ function take<S extends Step>(step: S, body: StepBody<S>, what: string, on: read
     notice.value = on.length > 1 ? t.several(what, on.length) : what
   }
   selected.clear()
+  lead.value = undefined
   choose(next?.case_id)
 }
 
@@ -141,8 +174,9 @@ const confidentiality = ref<InstanceType<typeof AtTriage>>()
 /** A confidential report gets its version for the department first, unless help cannot wait. */
 function classify(category: string) {
   const chosen = categories.value.find(({ code }) => code === category)
-  const send = (on?: TriageItem[]) =>
-    take('classification', { category }, t.done.classification(nameOf(chosen) || category), on)
+  const body = { category, ...(lead.value && { lead: lead.value.key }) }
+  const what = [nameOf(chosen) || category, lead.value && t.goesTo(lead.value.name)].filter(Boolean).join(' · ')
+  const send = (on?: TriageItem[]) => take('classification', body, t.done.classification(what), on)
   const item = current.value
   if (
     selected.size ||
@@ -212,10 +246,6 @@ function takeBack() {
   if (first) choose(first)
 }
 
-function select(id: string | undefined) {
-  if (id && !selected.delete(id)) selected.add(id)
-}
-
 const ask = (what: Dialog) => () => void (targets.value.length && (dialog.value = what))
 useKeys([
   {
@@ -242,6 +272,11 @@ useKeys([
   { keys: ['j', 'arrowdown'], name: () => t.next, does: () => move(1) },
   { keys: ['k', 'arrowup'], name: () => t.previous, does: () => move(-1) },
   { keys: ['x'], name: () => t.select, does: () => select(current.value?.case_id) },
+  { keys: ['v'], name: () => ofTable.selectRange, does: () => select(current.value?.case_id, true) },
+  { keys: ['*'], name: () => t.selectAll, does: toggleAll },
+  { keys: ['l'], name: () => t.chooseLead, does: ask('lead') },
+  { keys: ['q'], name: () => t.filter, does: () => field.value?.focus() },
+  { keys: ['t'], name: () => t.inTable, does: () => go(tableAddress(filters.value)) },
   { keys: ['escape'], name: () => t.clear, does: () => selected.clear() },
   { keys: ['o'], name: () => t.openCase, does: () => current.value && go(`/cases/${current.value.case_id}`) },
 ])
@@ -257,6 +292,18 @@ useKeys([
           <button type="button" class="button plain" :aria-label="t.previous" @click="move(-1)">↑ <Cap of="k" /></button>
           <button type="button" class="button plain" :aria-label="t.next" @click="move(1)">↓ <Cap of="j" /></button>
         </header>
+        <div class="narrowing">
+          <Words ref="field" v-model="filters" />
+          <button type="button" class="button plain" :aria-expanded="areFiltersShown" @click="areFiltersShown = !areFiltersShown">{{ filterCount ? t.filtered(filterCount) : t.filter }} <Cap of="q" /></button>
+          <Filters v-if="areFiltersShown" v-model="filters" at-triage class="whole" />
+          <p v-if="filterCount || selected.size" class="whole">
+            <button type="button" class="button plain" @click="toggleAll">{{ t.selectAll }} <Cap of="*" /></button>
+            <template v-if="filterCount">
+              <a class="button plain" :href="tableAddress(filters)">{{ t.inTable }} <Cap of="t" /></a>
+              <button type="button" class="button plain" @click="filters = {}">{{ t.showAll }}</button>
+            </template>
+          </p>
+        </div>
         <Unheard />
         <Waiting />
         <List :items="items" :names="names" :current="current?.case_id ?? ''" :selected="selected" @choose="choose" @select="select" />
@@ -273,7 +320,8 @@ useKeys([
           <Similar v-if="similar.length" v-model="marked" :cases="similar" :opened="opened" :selected="selected.size" @merge="mergeIntoSimilar" />
           <AtTriage :id="current.case_id" ref="confidentiality" :key="`of ${current.case_id}`" :view="view" />
         </div>
-        <div v-else-if="reading.answer.value && !reading.answer.value.next_cursor" class="done"><h2>{{ t.allDone }}</h2><p class="soft">{{ t.allDoneHow }}</p></div>
+        <div v-else-if="page && filterCount" class="done"><h2>{{ t.noneMatches }}</h2></div>
+        <div v-else-if="page && !page.next_cursor" class="done"><h2>{{ t.allDone }}</h2><p class="soft">{{ t.allDoneHow }}</p></div>
 
         <Steps
           v-if="current"
@@ -281,6 +329,8 @@ useKeys([
           :names="names"
           :selected="selected.size"
           :can-split="canSplit"
+          :lead="lead?.name ?? ''"
+          @choose-lead="choosingLead = true"
           @classify="classify"
           @choose="choosing = true"
           @merge="merge"
@@ -296,6 +346,7 @@ useKeys([
     <p class="told" role="status"><template v-if="stuck.size">{{ t.sendingLater(stuck.size) }}</template><template v-else-if="notice">{{ notice }} <a v-if="merged?.notice === notice" :href="`/cases/${merged.into}`">{{ t.openMain }}</a> <button v-if="waiting.size" type="button" @click="takeBack">{{ t.undo }} <Cap of="z" /></button></template><button v-else-if="refusals.size" type="button" @click="choose(items[0]?.case_id)">{{ t.cameBack(refusals.size) }}</button></p>
 
     <Sheet v-model="choosing" :title="t.choose"><Finder :items="offered" :label="t.category" @chosen="classify($event.key)" /></Sheet>
+    <Sheet v-model="choosingLead" :title="t.chooseLead"><Finder :items="leads" :label="ofTable.columns.department" @chosen="chooseLead" /></Sheet>
     <Sheet v-model="refusing" :title="t.refuse"><Refuse @refuse="take('refusal', $event, t.done.refusal())" /></Sheet>
     <Sheet v-model="questioning" :title="t.ask"><Ask :about="targets[0]?.case_id ?? ''" @ask="take('question', { question: $event }, t.done.question())" /></Sheet>
     <Sheet v-model="finding" :title="t.findMain"><FindMain v-if="targets[0]" :except="targets[0].case_id" @merge="mergeInto($event, $event, targets)" /></Sheet>
@@ -317,6 +368,18 @@ useKeys([
 }
 .first {
   grid-area: first;
+}
+.narrowing {
+  display: grid;
+  gap: var(--gap-1);
+  padding: 0 var(--gap-2) var(--gap-2) var(--gap-4);
+  grid-template-columns: minmax(0, 1fr) auto;
+}
+.narrowing .whole {
+  grid-column: 1 / -1;
+}
+.narrowing .button {
+  padding: 0 var(--gap-2);
 }
 .rules {
   display: flex;

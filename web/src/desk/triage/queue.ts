@@ -1,13 +1,16 @@
-import { computed, onScopeDispose, shallowRef, watch, type ComputedRef, type ShallowRef } from 'vue'
-import { read, REST_MS, type Reading } from '../../api/answers'
+import { computed, onScopeDispose, shallowRef, watch, type ComputedRef, type Ref, type ShallowRef } from 'vue'
+import { readAddress, REST_MS, type Reading } from '../../api/answers'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { TriageItem, TriagePage } from '../../api/types'
+import { parametersOf, type TableFilters } from '../cases/address'
 import { decided, refusals, waiting } from './decisions'
 import { fetchAhead } from './details'
 
 export interface Queue {
   reading: Reading<TriagePage>
+  /** The answer for the present filters. */
+  page: ComputedRef<TriagePage | null>
   /** What waits for a decision, in the order in which it is decided. */
   items: ComputedRef<TriageItem[]>
   /** The case on the screen. It stays there when a colleague decides it: a key press never meets another one. */
@@ -32,20 +35,42 @@ const AHEAD = 6
 const LOOKED_AT_MS = 400
 
 /** The reports to classify: the next ones are on this device before they are needed. */
-export function useQueue(): Queue {
+export function useQueue(filters: Ref<TableFilters>): Queue {
   // What was refused has to be found in the list, wherever it stands.
   let limit = refusals.size ? AT_ONCE : FIRST
-  const reading = read(() => url('/desks/triage', { order: 'due' }), {
-    ask: () => api.get(url('/desks/triage', { order: 'due', limit })),
+  const narrowed = computed(() => {
+    const { q, category, street, community, grid, since, until } = filters.value
+    return parametersOf({ q, category, street, community, grid, since, until })
+  })
+  const key = (): string => JSON.stringify(narrowed.value)
+  const isNarrowed = (): boolean => Object.keys(narrowed.value).length > 0
+  /** The filters that each answer was given for. */
+  const keys = new WeakMap<TriagePage, string>()
+  const reading = readAddress(() => (isNarrowed() ? key() : url('/desks/triage', { order: 'due' })), {
+    // Only the whole list stays on the device: the words of a filter may name somebody.
+    isPrivate: isNarrowed,
+    async ask() {
+      if (!isNarrowed()) return api.get(url('/desks/triage', { order: 'due', limit }))
+      const asked = key()
+      const page = await api.post('/desks/triage/search', { body: { ...narrowed.value, order: 'due', limit: AT_ONCE } })
+      keys.set(page, asked)
+      return page
+    },
+  })
+  // No key may act on the reports of other filters while the answer is on its way.
+  const page = computed(() => {
+    const found = reading.answer.value
+    return found && keys.get(found) === (isNarrowed() ? key() : undefined) ? found : null
   })
   limit = AT_ONCE
   const current = shallowRef<TriageItem>()
   /** Where it stands in the list, or stood. */
   const at = shallowRef(0)
+  watch(key, () => choose(undefined), { flush: 'sync' })
 
   const items = computed(() => {
     const leaving = new Set([...waiting.values()].map(({ caseId }) => caseId))
-    const left = (reading.answer.value?.items ?? []).filter(
+    const left = (page.value?.items ?? []).filter(
       ({ case_id: id, version }) => !leaving.has(id) && version > (decided.get(id) ?? 0),
     )
     // What was refused comes back to the top.
@@ -82,6 +107,7 @@ export function useQueue(): Queue {
   const isGone = computed(() => !!current.value && placeOf(current.value.case_id) < 0)
   return {
     reading,
+    page,
     items,
     current,
     isGone,

@@ -115,6 +115,17 @@ const zh = {
   clear: '取消选择',
   mergeSelected: '并入其中最早的一件',
 
+  chooseLead: '指定主办部门',
+  usualLead: '按类别确定',
+  ledBy: (department: string): string => `主办：${department}`,
+
+  // Filters
+  filter: '筛选',
+  filtered: (n: number): string => `筛选（${n}项）`,
+  noneMatches: '没有符合条件的待分类上报',
+  showAll: '清除条件',
+  inTable: '在案件表中打开',
+
   // Keys
   next: '下一件',
   previous: '上一件',
@@ -227,6 +238,16 @@ const en: typeof zh = {
   selectAll: 'Select all',
   clear: 'Clear the selection',
   mergeSelected: 'Merge into the earliest of them',
+
+  chooseLead: 'Choose the lead department',
+  usualLead: 'That of the category',
+  ledBy: department => `Lead: ${department}`,
+
+  filter: 'Filter',
+  filtered: n => `Filter (${n})`,
+  noneMatches: 'No waiting report matches',
+  showAll: 'Clear the filters',
+  inTable: 'Open in the table',
 
   next: 'Next',
   previous: 'Previous',

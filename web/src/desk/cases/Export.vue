@@ -1,0 +1,56 @@
+<script setup lang="ts">
+import { onScopeDispose, ref } from 'vue'
+import { attempt } from '../../api/attempt'
+import Cap from '../Cap.vue'
+import { useKeys } from '../keys'
+import type { TableFilters } from './address'
+import { t } from './words'
+
+/** Exports the selected cases, or else the whole view, and shows how far it has come. */
+const props = defineProps<{ filters: TableFilters; selected: string[] }>()
+const working = attempt()
+const progress = ref({ done: 0, all: 0 })
+const notice = ref('')
+let stopper = new AbortController()
+
+const start = () =>
+  working.run(async () => {
+    const what = props.selected.length ? props.selected : props.filters
+    stopper = new AbortController()
+    progress.value = { done: 0, all: 0 }
+    notice.value = ''
+    const { exportCases } = await import('./exporting')
+    const rows = await exportCases(what, (done, all) => (progress.value = { done, all }), stopper.signal)
+    notice.value = rows === null ? t.stopped : t.exported(rows)
+  })
+const stop = () => stopper.abort()
+onScopeDispose(stop)
+useKeys([{ keys: ['e'], name: () => t.export, does: () => void start() }])
+</script>
+
+<template>
+  <div class="export">
+    <p v-if="working.fault" class="fault" role="alert">{{ working.fault }}</p>
+    <template v-if="working.busy">
+      <progress :aria-label="t.export" :max="progress.all || 1" :value="progress.done" />
+      <span>{{ t.exporting(progress.done, progress.all) }}</span>
+      <button type="button" class="button" @click="stop">{{ t.stop }}</button>
+    </template>
+    <span role="status">{{ notice }}</span>
+    <button v-if="!working.busy" type="button" class="button" @click="start">{{ selected.length ? t.exportSelected : t.export }} <Cap of="e" /></button>
+  </div>
+</template>
+
+<style scoped>
+.export {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: var(--gap-2);
+  margin-left: auto;
+  font-variant-numeric: tabular-nums;
+}
+progress {
+  accent-color: var(--river);
+}
+</style>

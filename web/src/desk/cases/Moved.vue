@@ -1,0 +1,11 @@
+<script setup lang="ts">
+import { go, path } from '../../shell/router'
+import { tableAddress } from './address'
+
+/** The former addresses of the search and of what was handed over lead to the table. */
+go(tableAddress(path.value.includes('handed') ? { handed_over: true, sort: 'due' } : {}), 'replaceState')
+</script>
+
+<template>
+  <div />
+</template>

@@ -1,0 +1,147 @@
+<script setup lang="ts">
+import type { TableRow } from '../../api/types'
+import { stateInList } from '../../case/state'
+import { may } from '../../shell/session'
+import { moment } from '../../words/time'
+import { caseTitle } from '../../words/title'
+import { dueOf } from '../queue/due'
+import { nameOfCode } from '../queue/names'
+import type { TableFilters } from './address'
+import type { Selection } from './selection'
+import { changed } from './view'
+import { t } from './words'
+
+/** One page of the table. A column's heading sorts by it; a click with Shift selects a range. */
+defineProps<{ rows: TableRow[]; selection: Selection; refused: ReadonlyMap<string, string> }>()
+const filters = defineModel<TableFilters>({ required: true })
+
+const SORTED = ['due', 'step', 'department', 'category', 'place', 'reported'] as const
+type Column = (typeof SORTED)[number]
+
+function wayOf(column: Column): 'ascending' | 'descending' | undefined {
+  const { sort = 'reported', descending = !filters.value.sort } = filters.value
+  if (column !== sort) return undefined
+  return descending ? 'descending' : 'ascending'
+}
+const sortBy = (sort: Column) =>
+  (filters.value = changed(filters.value, { sort, descending: wayOf(sort) === 'ascending' || undefined }))
+const ARROWS = { ascending: '↑', descending: '↓', none: '' }
+/** A department works on its order. */
+const addressOf = ({ case_id: id, order_id: order }: TableRow): string =>
+  may('department') && order ? `/desk/orders#${order}` : `/cases/${id}`
+</script>
+
+<template>
+  <div class="scrolled">
+    <table class="results">
+      <thead>
+        <tr>
+          <th scope="col"><label><input type="checkbox" :checked="rows.every(row => selection.ids.has(row.case_id))" @change="selection.toggleAll()"><span class="unseen">{{ t.selectPage }}</span></label></th>
+          <th scope="col" class="matter">{{ t.columns.text }}</th>
+          <th v-for="column in SORTED" :key="column" scope="col" :aria-sort="wayOf(column)"><button type="button" @click="sortBy(column)">{{ t.columns[column] }} <span aria-hidden="true">{{ ARROWS[wayOf(column) ?? 'none'] }}</span></button></th>
+        </tr>
+      </thead>
+      <tbody>
+        <tr v-for="row in rows" :key="row.case_id" :data-case="row.case_id" :class="{ selected: selection.ids.has(row.case_id) }">
+          <td><label><input type="checkbox" :checked="selection.ids.has(row.case_id)" :aria-label="`${t.select} ${row.number}`" @click="selection.toggle(row.case_id, $event.shiftKey)"></label></td>
+          <td class="matter">
+            <a :href="addressOf(row)">{{ caseTitle(row.excerpt, row.category) }}</a>
+            <small class="soft">{{ [row.number, row.confidential && t.confidential, typeof row.counts === 'boolean' && (row.counts ? t.counts : t.countsNot)].filter(Boolean).join(' · ') }} <b v-if="row.danger && row.step && row.step < 4" class="late">{{ t.danger }}</b></small>
+            <p v-if="refused.has(row.case_id)" class="late">{{ refused.get(row.case_id) }}</p>
+          </td>
+          <td :class="{ late: dueOf(row.due_at)?.isLate }" :title="row.due_at ? moment(row.due_at) : undefined">{{ dueOf(row.due_at)?.text }}</td>
+          <td>{{ stateInList(row) }}</td>
+          <td class="name">{{ nameOfCode(row.lead) }}</td>
+          <td class="name">{{ nameOfCode(row.category) }}</td>
+          <td class="name">{{ nameOfCode(row.grid) }}<small class="soft">{{ row.address }}</small></td>
+          <td><time :datetime="row.reported_at">{{ moment(row.reported_at) }}</time></td>
+        </tr>
+      </tbody>
+    </table>
+  </div>
+</template>
+
+<style scoped>
+.scrolled {
+  position: relative;
+  overflow-x: auto;
+}
+table {
+  width: 100%;
+  border-collapse: collapse;
+  font-variant-numeric: tabular-nums;
+}
+th,
+td {
+  padding: var(--gap-1) var(--gap-2);
+  border-bottom: 1px solid var(--line);
+  text-align: left;
+  white-space: nowrap;
+}
+th {
+  color: var(--ink-soft);
+  font-size: var(--size-s);
+  font-weight: 400;
+}
+th button {
+  min-height: 2rem;
+  padding: 0;
+  border: 0;
+  background: none;
+  color: inherit;
+  cursor: pointer;
+}
+th[aria-sort] {
+  color: var(--ink);
+  font-weight: 600;
+}
+label {
+  display: flex;
+  padding: var(--gap-1);
+}
+input {
+  width: 1.125rem;
+  height: 1.125rem;
+  margin: 0;
+  accent-color: var(--river);
+}
+.matter {
+  width: 40%;
+  min-width: 16rem;
+  max-width: 0;
+}
+.name {
+  max-width: 12rem;
+}
+.name,
+a,
+small {
+  overflow: hidden;
+  text-overflow: ellipsis;
+}
+a,
+small {
+  display: block;
+}
+a {
+  min-height: 1.5rem;
+  color: inherit;
+  font-weight: 550;
+  text-decoration: none;
+}
+a:hover {
+  text-decoration: underline;
+}
+.late {
+  color: var(--seal);
+}
+p {
+  white-space: normal;
+}
+tbody tr:focus-within {
+  background: var(--ground);
+}
+tbody tr.selected {
+  background: var(--river-pale);
+}
+</style>

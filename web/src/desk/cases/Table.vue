@@ -1,0 +1,149 @@
+<script setup lang="ts">
+import { computed, onMounted, ref, shallowReactive, shallowRef, watch } from 'vue'
+import { api } from '../../api/client'
+import type { Body } from '../../api/routes'
+import type { TableRow } from '../../api/types'
+import Listing from '../../ui/Listing.vue'
+import Cap from '../Cap.vue'
+import Frame from '../Frame.vue'
+import { useKeys } from '../keys'
+import { readNames } from '../queue/names'
+import Bulk from './Bulk.vue'
+import Counted from './Counted.vue'
+import Export from './Export.vue'
+import Filters from './Filters.vue'
+import Rows from './Rows.vue'
+import { useSelection } from './selection'
+import { bodyOf, readPosted, useFilters } from './view'
+import Views from './Views.vue'
+import { t } from './words'
+import Words from './Words.vue'
+
+/** 案件: one table of every case that somebody may see. */
+const PAGE = 50
+void readNames()
+const filters = useFilters()
+// Whoever comes back from a case finds the same page.
+const offset = ref(Number((history.state as { offset?: number } | null)?.offset) || 0)
+watch(offset, now => history.replaceState({ offset: now }, ''))
+const found = readPosted(
+  (): Body<'/cases/table'> => ({ ...bodyOf(filters.value), offset: offset.value, limit: PAGE }),
+  body => api.post('/cases/table', { body }),
+)
+const page = found.answer
+const rows = computed(() => page.value?.items ?? [])
+
+const selection = useSelection(() => rows.value.map(row => row.case_id))
+/** The rows of this page, and those that were selected on others. */
+const known = shallowReactive(new Map<string, TableRow>())
+const selected = computed(() => [...selection.ids].flatMap(id => known.get(id) ?? []))
+const refused = shallowRef(new Map<string, string>())
+const notice = ref('')
+
+watch(page, now => {
+  for (const id of known.keys()) if (!selection.ids.has(id)) known.delete(id)
+  rows.value.forEach(row => known.set(row.case_id, row))
+  // The last page can empty while it is open.
+  if (now && !now.items.length && offset.value) offset.value = Math.max(0, Math.ceil(now.total / PAGE) - 1) * PAGE
+})
+watch(
+  filters,
+  () => {
+    offset.value = 0
+    notice.value = ''
+    selection.ids.clear()
+  },
+  { flush: 'sync' },
+)
+
+function finish(notDone: Map<string, string>, told: string) {
+  refused.value = notDone
+  notice.value = told
+  for (const id of [...selection.ids]) if (!notDone.has(id)) selection.ids.delete(id)
+  void found.refresh()
+}
+
+const field = ref<InstanceType<typeof Words>>()
+const links = () => [...document.querySelectorAll<HTMLElement>('.results tbody a')]
+const focused = () => links().findIndex(link => link.closest('tr')!.contains(document.activeElement))
+const move = (by: number) => links()[Math.max(0, focused() + by)]?.focus()
+function turn(by: number) {
+  const wanted = offset.value + by * PAGE
+  if (wanted < 0 || wanted >= (page.value?.total ?? 0)) return
+  offset.value = wanted
+  field.value?.$el.scrollIntoView({ block: 'nearest' })
+}
+
+onMounted(() => location.hash || field.value?.focus())
+useKeys([
+  { keys: ['/'], name: () => t.focus, does: () => field.value?.focus() },
+  { keys: ['j', 'arrowdown'], name: () => t.next, does: () => move(1) },
+  { keys: ['k', 'arrowup'], name: () => t.previous, does: () => move(-1) },
+  { keys: ['enter', 'o'], name: () => t.openCase, does: () => links()[focused()]?.click() },
+  { keys: ['x'], name: () => t.select, does: () => selection.toggle(rows.value[focused()]?.case_id) },
+  { keys: ['v'], name: () => t.selectRange, does: () => selection.toggle(rows.value[focused()]?.case_id, true) },
+  { keys: ['*'], name: () => t.selectPage, does: () => found.isCurrent.value && selection.toggleAll() },
+  { keys: ['escape'], name: () => t.clear, does: () => selection.ids.clear() },
+  { keys: ['n'], name: () => t.nextPage, does: () => turn(1) },
+  { keys: ['p'], name: () => t.previousPage, does: () => turn(-1) },
+])
+</script>
+
+<template>
+  <Frame :title="t.title">
+    <div class="cases">
+      <div class="line">
+        <Words ref="field" v-model="filters" class="words" @keydown.down.prevent="move(1)" />
+        <Views v-model="filters" />
+      </div>
+      <Filters v-model="filters" />
+      <Counted v-model="filters" />
+      <div class="line actions">
+        <strong role="status">{{ page && found.isCurrent.value ? t.totals(page.total, page.open, page.late) : '' }}</strong>
+        <button v-if="selected.length" type="button" class="button plain" @click="selection.ids.clear()">{{ t.selected(selected.length) }} · {{ t.clear }} <Cap of="escape" /></button>
+        <Bulk :rows="selected" @done="finish" />
+        <span role="status">{{ notice }}</span>
+        <Export :filters="filters" :selected="selected.map(row => row.case_id)" />
+      </div>
+      <Listing :reading="found" :empty="!rows.length" :nothing="filters.handed_over ? t.noneHandedOver : t.nothing">
+        <Rows v-if="rows.length" v-model="filters" :rows="rows" :selection="selection" :refused="refused" :aria-busy="!found.isCurrent.value" />
+      </Listing>
+      <nav v-if="page && page.total > PAGE" class="line pages" :aria-label="t.pages">
+        <button type="button" class="button" :disabled="!offset" @click="turn(-1)">{{ t.previousPage }} <Cap of="p" /></button>
+        <span>{{ t.pageOf(offset / PAGE + 1, Math.ceil(page.total / PAGE)) }}</span>
+        <button type="button" class="button" :disabled="offset + PAGE >= page.total" @click="turn(1)">{{ t.nextPage }} <Cap of="n" /></button>
+      </nav>
+    </div>
+  </Frame>
+</template>
+
+<style scoped>
+.cases {
+  display: grid;
+  align-content: start;
+  gap: var(--gap-2);
+  min-height: 100%;
+  padding: var(--gap-4) var(--gap-4) var(--gap-8);
+  background: var(--paper);
+  grid-template-columns: minmax(0, 1fr);
+}
+.line {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: var(--gap-2) var(--gap-3);
+}
+.words {
+  width: min(24rem, 100%);
+}
+.actions {
+  position: sticky;
+  top: 0;
+  z-index: 1;
+  padding: var(--gap-2) 0;
+  background: var(--paper);
+}
+.pages {
+  justify-content: center;
+}
+</style>

@@ -1,0 +1,82 @@
+import { Problem } from '../../api/call'
+import { api, save } from '../../api/client'
+import { now } from '../../api/time'
+import type { ExportedCase } from '../../api/types'
+import { stateInList } from '../../case/state'
+import { t as ofArchive } from '../archive/words'
+import { nameOfCode, readNames } from '../queue/names'
+import type { TableFilters } from './address'
+import { bodyOf } from './view'
+import { t } from './words'
+import { Workbook, type Cell } from './workbook/workbook'
+
+const AT_ONCE = 500
+const TRIES = 4
+const PAUSE_S = 2
+const SATISFIED_FROM = 4
+const DISTRICT_AHEAD_MS = 8 * 3_600_000
+
+const timeOf = (at: string | null): Date | null => (at ? new Date(at) : null)
+/** The closure `satisfied` stands for any score. */
+const closureOf = ({ closure, score }: ExportedCase): string | undefined =>
+  closure === 'satisfied' && score && score < SATISFIED_FROM ? t.rated : ofArchive.closures[closure ?? '']
+
+const COLUMNS: [name: keyof typeof t.columns, width: number, cell: (row: ExportedCase) => Cell][] = [
+  ['number', 25, row => row.number],
+  ['text', 50, row => row.text],
+  ['address', 24, row => row.address],
+  ['community', 16, row => nameOfCode(row.community)],
+  ['grid', 18, row => nameOfCode(row.grid)],
+  ['category', 16, row => nameOfCode(row.category)],
+  ['department', 20, row => nameOfCode(row.lead)],
+  ['step', 14, stateInList],
+  ['reported', 17, row => timeOf(row.reported_at)],
+  ['due', 17, row => timeOf(row.due_at)],
+  ['result', 50, row => row.result],
+  ['closed', 17, row => timeOf(row.closed_at)],
+  ['closure', 20, closureOf],
+  ['score', 8, row => row.score],
+]
+
+async function idsOf(filters: TableFilters): Promise<string[]> {
+  const { case_ids: ids, complete } = await api.post('/cases/table/ids', { body: bodyOf(filters) })
+  if (!complete) throw new Error(t.tooMany(ids.length))
+  return ids
+}
+
+/** One lost answer does not end an export of minutes. */
+async function rowsOf(ids: string[], triesLeft = TRIES): Promise<ExportedCase[]> {
+  try {
+    return (await api.post('/cases/table/rows', { body: { case_ids: ids } })).items
+  } catch (error) {
+    const problem = error instanceof Problem ? error : null
+    if (triesLeft <= 1 || (problem && problem.status < 500 && problem.status !== 429)) throw error
+    await new Promise(done => setTimeout(done, 1000 * (problem?.retryAfterS ?? PAUSE_S)))
+    return rowsOf(ids, triesLeft - 1)
+  }
+}
+
+/**
+ * Save a view, or some of its cases, as an .xlsx file; return how many rows it has, or null if it was stopped.
+ * The file is made on this device, so that no server keeps a copy of it. Throws: Problem, Unreachable, Error.
+ */
+export async function exportCases(
+  what: TableFilters | string[],
+  report: (done: number, all: number) => void,
+  stop: AbortSignal,
+): Promise<number | null> {
+  const [ids] = await Promise.all([Array.isArray(what) ? what : idsOf(what), readNames(true)])
+  const workbook = new Workbook(COLUMNS.map(([name, width]) => ({ name: t.columns[name], width })))
+  let written = 0
+  for (let done = 0; done < ids.length && !stop.aborted; done += AT_ONCE) {
+    report(done, ids.length)
+    const rows = await rowsOf(ids.slice(done, done + AT_ONCE))
+    workbook.add(rows.map(row => COLUMNS.map(([, , cell]) => cell(row))))
+    written += rows.length
+  }
+  if (stop.aborted) return null
+  report(ids.length, ids.length)
+  const today = new Date(now() + DISTRICT_AHEAD_MS).toISOString().slice(0, 10)
+  save(await workbook.finish(), `${t.title}-${today}.xlsx`)
+  return written
+}

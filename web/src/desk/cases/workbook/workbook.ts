@@ -1,0 +1,60 @@
+import parts from './parts.json'
+import { Entry, zip } from './zip'
+
+/** A text stays a text, whatever it looks like: never a formula, a number or a date. */
+export type Cell = string | number | Date | null | undefined
+
+/** The styles of `parts.json`. */
+const [TEXT, TIME, HEADING] = [1, 2, 3]
+const TYPE = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet'
+const DAY_MS = 86_400_000
+/** A spreadsheet counts days from 1899-12-30, and knows no time zone: it gets the district's time. */
+const EPOCH_DAYS = 25_569 + 8 / 24
+/** What XML cannot hold. */
+const UNWRITABLE = /[^\t\n\r -\ufffd]/g
+
+const escaped = (text: string): string =>
+  text
+    .replace(UNWRITABLE, '')
+    .replace(/[&<>]/g, mark => `&#${mark.charCodeAt(0)};`)
+    // A spreadsheet reads `_x0041_` as a character's code.
+    .replace(/_(?=x[\da-f]{4}_)/gi, '_x005F_')
+
+function cellOf(value: Cell, at: string, style: number): string {
+  if (value instanceof Date) return `<c r="${at}" s="${TIME}"><v>${value.getTime() / DAY_MS + EPOCH_DAYS}</v></c>`
+  if (typeof value === 'number') return `<c r="${at}"><v>${value}</v></c>`
+  if (!value) return ''
+  return `<c r="${at}" s="${style}" t="inlineStr"><is><t xml:space="preserve">${escaped(value)}</t></is></c>`
+}
+
+const letterOf = (column: number): string => String.fromCharCode('A'.charCodeAt(0) + column)
+
+/** An .xlsx file with one sheet of up to 26 columns, to which rows are added as they come. */
+export class Workbook {
+  private readonly sheet: Entry
+  private rows = 0
+
+  /** A column's width is in Latin letters. */
+  constructor(private readonly columns: readonly { name: string; width: number }[]) {
+    const widths = columns.map(
+      ({ width }, at) => `<col min="${at + 1}" max="${at + 1}" width="${width}" customWidth="1"/>`,
+    )
+    const start = `${parts.declaration}${parts.sheet}<cols>${widths.join('')}</cols><sheetData>`
+    this.sheet = new Entry('xl/worksheets/sheet1.xml', start)
+    this.add([columns.map(({ name }) => name)], HEADING)
+  }
+
+  add(rows: readonly Cell[][], style = TEXT): void {
+    const written = rows.map(cells => {
+      const row = ++this.rows
+      return `<row r="${row}">${cells.map((each, at) => cellOf(each, `${letterOf(at)}${row}`, style)).join('')}</row>`
+    })
+    this.sheet.append(written.join(''))
+  }
+
+  finish(): Promise<Blob> {
+    this.sheet.append(`</sheetData><autoFilter ref="A1:${letterOf(this.columns.length - 1)}${this.rows}"/></worksheet>`)
+    const others = Object.entries(parts.files).map(([name, xml]) => new Entry(name, parts.declaration + xml))
+    return zip([...others, this.sheet], TYPE)
+  }
+}

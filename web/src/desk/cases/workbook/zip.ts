@@ -1,0 +1,62 @@
+/** A ZIP archive, written in parts so that a large file is never in memory as one string. */
+const CRC_TABLE = Uint32Array.from({ length: 256 }, (_, byte) => {
+  let crc = byte
+  for (let bit = 0; bit < 8; bit++) crc = crc & 1 ? 0xedb88320 ^ (crc >>> 1) : crc >>> 1
+  return crc
+})
+const [STORED, DEFLATED] = [0, 8]
+const VERSION = 20
+/** 1 January 1980, the first day that the format knows. */
+const DATE = 0x21
+const utf8 = new TextEncoder()
+
+/** One file of an archive. */
+export class Entry {
+  readonly parts: Blob[] = []
+  crc = 0
+
+  constructor(
+    readonly name: string,
+    text: string,
+  ) {
+    this.append(text)
+  }
+
+  append(text: string): void {
+    const bytes = utf8.encode(text)
+    let crc = ~this.crc
+    for (let at = 0; at < bytes.length; at++) crc = CRC_TABLE[(crc ^ bytes[at]!) & 0xff]! ^ (crc >>> 8)
+    this.crc = ~crc >>> 0
+    this.parts.push(new Blob([bytes]))
+  }
+}
+
+/** Older browsers cannot compress; their file is larger, and as valid. */
+async function packed(plain: Blob): Promise<[method: number, data: Blob]> {
+  const Compression = Reflect.get(globalThis, 'CompressionStream') as typeof CompressionStream | undefined
+  if (!Compression) return [STORED, plain]
+  const zlib = await new Response(plain.stream().pipeThrough(new Compression('deflate'))).blob()
+  // ZIP has neither the header nor the checksum of zlib.
+  return [DEFLATED, zlib.slice(2, -4)]
+}
+
+const short = (value: number): number[] => [value & 0xff, (value >>> 8) & 0xff]
+const long = (value: number): number[] => [...short(value), ...short(value >>> 16)]
+const fields = (...all: number[][]) => Uint8Array.from(all.flat())
+
+/** Return the archive of some files. */
+export async function zip(entries: readonly Entry[], type: string): Promise<Blob> {
+  const [files, directory]: [Blob[], Blob[]] = [[], []]
+  for (const { name, parts, crc } of entries) {
+    const plain = new Blob(parts)
+    const [method, data] = await packed(plain)
+    const sizes = [crc, data.size, plain.size].flatMap(long)
+    const common = [...[VERSION, 0, method, 0, DATE].flatMap(short), ...sizes, ...[name.length, 0].flatMap(short)]
+    const place = [...[0, 0, 0].flatMap(short), ...[0, new Blob(files).size].flatMap(long)]
+    directory.push(new Blob([fields(long(0x02014b50), short(VERSION), common, place), name]))
+    files.push(new Blob([fields(long(0x04034b50), common), name, data]))
+  }
+  const counts = [0, 0, entries.length, entries.length].flatMap(short)
+  const end = fields(long(0x06054b50), counts, long(new Blob(directory).size), long(new Blob(files).size), short(0))
+  return new Blob([...files, ...directory, end], { type })
+}
