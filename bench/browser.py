@@ -1,11 +1,18 @@
 """Measures in a real browser how long the desks' lists take to render new rows."""
 
+import os
 import shutil
-from collections.abc import Iterator
+import time
+from collections.abc import Iterator, Mapping
+from functools import partial
 from itertools import cycle, islice
+from pathlib import Path
 
+import psutil
 from playwright.sync_api import Browser, Page, ViewportSize, sync_playwright
 
+from bench import memory
+from bench.memory import ExportFigures
 from bench.search import Latency, latency
 from ops.errors import OperatorError
 from services.registry.demo import PASSWORD
@@ -13,12 +20,12 @@ from services.registry.demo import PASSWORD
 ROUNDS = 50
 # Every desk with a list, by who works there.
 SCREENS = {
-    "dispatcher": ("triage", "approvals", "conference", "report", "search"),
+    "dispatcher": ("triage", "approvals", "conference", "report", "cases"),
     "officer-cgj": ("orders",),
     "clerk-c01": ("visits",),
     "archivist": ("archive",),
 }
-SEARCHES = {"dispatcher": "search", "officer-cgj": "orders"}
+SEARCHES = {"dispatcher": "cases", "officer-cgj": "orders"}
 # The first cases that are found for one are never those of the other.
 WORDS = ("路灯", "垃圾")
 # Each letter brings other rows while the next one is typed.
@@ -27,7 +34,7 @@ _WINDOW = ViewportSize(width=1440, height=900)
 _FIELD = "main input[type=search]"
 # Each of these waits for the frame in which other rows have been drawn.
 _OPEN = """address => new Promise(done => {
-  const rows = 'main :is(.queue li, .results li, .list li, .report td, p.aside)'
+  const rows = 'main :is(.queue li, .results td, .list li, .report td, p.aside)'
   const before = document.querySelector('main')
   const link = Object.assign(document.createElement('a'), { href: address })
   document.body.append(link)
@@ -42,7 +49,7 @@ _OPEN = """address => new Promise(done => {
   look()
 })"""
 _SEARCH = """word => new Promise(done => {
-  const first = () => document.querySelector('main :is(.queue li, .results li)')?.textContent
+  const first = () => document.querySelector('main :is(.queue li, .results tbody tr)')?.textContent
   const before = first()
   const field = document.querySelector('main input[type=search]')
   const began = performance.now()
@@ -60,6 +67,11 @@ _WATCH_LETTERS = """field => {
     requestAnimationFrame(() => letters.push(performance.now() - timeStamp))
   })
 }"""
+_WATCH_PROGRESS = """() => {
+  window.steps = new Set()
+  setInterval(() => steps.add(document.querySelector('progress')?.value || 0), 100)
+}"""
+_EXPORT_TIMEOUT_MS = 900_000
 
 
 def find_chromium() -> str:
@@ -77,6 +89,33 @@ def measure(chromium: str, base: str) -> tuple[Latency, ...]:
             for login in SCREENS
             for kind, spent in _measure_desks_of_user(_signed_in_page(browser, base, login), login)
         )
+
+
+def measure_export(chromium: str, base: str, *, since: str, pids: Mapping[str, int]) -> ExportFigures:
+    """Export the cases reported since a day, and watch the memory of the page and of the given processes."""
+    with sync_playwright() as playwright, playwright.chromium.launch(executable_path=chromium) as browser:
+        page = _signed_in_page(browser, base, "dispatcher")
+        page.goto(f"/desk/cases#since={since}")
+        page.locator(".results").wait_for()
+        page.evaluate(_WATCH_PROGRESS)
+        groups = {name: partial(memory.family, pid) for name, pid in pids.items()}
+        began = time.monotonic()
+        with (
+            memory.peaks_mb({"page": _renderers, **groups}) as peaks,
+            page.expect_download(timeout=_EXPORT_TIMEOUT_MS) as download,
+        ):
+            page.get_by_role("button", name="导出 Excel").click()
+        return ExportFigures(
+            seconds=round(time.monotonic() - began, 1),
+            rows=int("".join(filter(str.isdigit, page.get_by_text("已导出").inner_text()))),
+            file_mb=round(Path(download.value.path()).stat().st_size / 1e6, 1),
+            steps=int(page.evaluate("steps.size")) - 1,
+            peaks_mb=dict(peaks),
+        )
+
+
+def _renderers() -> list[psutil.Process]:
+    return [each for each in memory.family(os.getpid()) if "--type=renderer" in " ".join(each.cmdline())]
 
 
 def _measure_desks_of_user(page: Page, login: str) -> Iterator[tuple[str, list[float]]]:
@@ -110,6 +149,6 @@ def _signed_in_page(browser: Browser, base: str, login: str) -> Page:
     """Return a browser page in which a user has just signed in."""
     page = browser.new_page(viewport=_WINDOW, locale="zh-CN", base_url=base)
     page.request.post("/api/v1/sessions", data={"login": login, "password": PASSWORD})
-    page.goto("/desk/search")
+    page.goto("/desk/cases")
     page.locator("main").wait_for()
     return page

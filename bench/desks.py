@@ -8,6 +8,7 @@ import time
 from collections.abc import Callable, Iterator
 from contextlib import closing, contextmanager
 from datetime import UTC, datetime
+from functools import partial
 from itertools import islice
 from random import Random
 from typing import Any
@@ -19,6 +20,7 @@ from bench.generated.messages import item_of, messages_of
 from bench.generated.orders import OrderRecords, order_records_of
 from bench.generated.reports import Reports
 from bench.generated.timelines import CaseRecords, case_records_of
+from bench.memory import ExportFigures
 from bench.search import Latency, latency
 from chassis.context import Context
 from chassis.data.engine import Database
@@ -29,6 +31,7 @@ from demo.http_client import Client
 from ops.cell import Cell
 from ops.ports import LOOPBACK
 from ops.runtime.display import Display
+from ops.runtime.status import components
 from ops.servers.servers import Servers
 from services.dispatch.deadline.repository import Ledger
 from services.dispatch.work_order.repository import Cases, EventCounts, Orders, Results
@@ -41,6 +44,7 @@ from services.registry.places import reference_data
 
 CASES, REQUESTS, GOAL_MS = 100_000, 100, 300.0
 _BATCH = 1000
+_TABLE = "/api/v1/cases/table"
 # Sorting out the tables of a hundred thousand cases takes minutes on a busy machine.
 _TIMEOUT_S = 3600.0
 _INTAKE = "cases, case_words, case_timeline, case_wait, case_seal, case_salt, archive_head, current_case"
@@ -64,6 +68,20 @@ LISTS = {
     "clerk-c01": ("/desks", "/desks/visits"),
     "archivist": ("/desks", "/desks/archive"),
 }
+# Views of the table of cases; words are searched in the browser too.
+VIEWS: dict[str, tuple[dict[str, Any], ...]] = {
+    "dispatcher": (
+        {},
+        *({"sort": column} for column in ("due", "department", "place", "category", "step")),
+        {"due": "late", "sort": "due"},
+        {"community": "c01", "sort": "category"},
+        {"q": "路灯"},
+        {"offset": 5_000},
+    ),
+    "officer-cgj": ({},),
+    "clerk-c01": ({},),
+}
+_EXPORTING = ("gateway", "intake", "dispatch")
 
 
 class DeskFigures(msgspec.Struct, frozen=True, kw_only=True):
@@ -75,6 +93,7 @@ class DeskFigures(msgspec.Struct, frozen=True, kw_only=True):
     latencies: tuple[Latency, ...]
     worst_p95_ms: float
     waits: tuple[Latency, ...]
+    export: ExportFigures
 
 
 def measure(cell: Cell, display: Display, *, cases: int) -> DeskFigures:
@@ -92,13 +111,28 @@ def measure(cell: Cell, display: Display, *, cases: int) -> DeskFigures:
         closing(Client(LOOPBACK, cell.ports["gateway"])) as client,
     ):
         found = tuple(
-            latency(f"{login} {path}", _time_requests(client, path, token))
+            latency(f"{login} {path}", _time_requests(partial(client.get, f"/api/v1{path}", token=token)))
             for login, paths in LISTS.items()
             for token in [_sign_in(client, login)]
             for path in paths
         )
+        found += tuple(
+            latency(f"{login} table {view}", _time_requests(partial(client.post, _TABLE, view, token=token)))
+            for login, views in VIEWS.items()
+            for token in [_sign_in(client, login)]
+            for view in views
+        )
+        middle = client.post(_TABLE, {"offset": cases // 2, "limit": 1}, token=_sign_in(client, "dispatcher"))
+    base = f"http://{LOOPBACK}:{cell.ports['gateway']}"
     with display.stage("every desk was opened in a browser"):
-        waits = browser.measure(chromium, f"http://{LOOPBACK}:{cell.ports['gateway']}")
+        waits = browser.measure(chromium, base)
+    with display.stage("half of the cases were exported"):
+        pids = {
+            each.name: each.pid for each in components(cell) if each.pid and each.name.startswith(_EXPORTING)
+        }
+        export = browser.measure_export(
+            chromium, base, since=middle["items"][0]["reported_at"][:10], pids=pids
+        )
     return DeskFigures(
         cases=cases,
         orders=orders,
@@ -106,6 +140,7 @@ def measure(cell: Cell, display: Display, *, cases: int) -> DeskFigures:
         latencies=found,
         worst_p95_ms=max(each.p95_ms for each in found),
         waits=waits,
+        export=export,
     )
 
 
@@ -190,10 +225,10 @@ def _sign_in(client: Client, login: str) -> str:
     return str(client.post("/api/v1/sessions", {"login": login, "password": PASSWORD})["token"])
 
 
-def _time_requests(client: Client, path: str, token: str) -> list[float]:
+def _time_requests(request: Callable[[], object]) -> list[float]:
     spent = []
     for _ in range(REQUESTS):
         began = time.perf_counter()
-        client.get(f"/api/v1{path}", token=token)
+        request()
         spent.append(time.perf_counter() - began)
     return spent

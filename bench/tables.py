@@ -124,6 +124,11 @@ def desks(found: desks_bench.DeskFigures) -> None:
         rows = [(each.kind, f"{each.p50_ms}", f"{each.p95_ms}") for each in latencies]
         title = f"Milliseconds {way}, {found.cases:,} cases, {found.orders:,} orders"
         Display().table(title, ("list", "p50", "p95"), rows)
+    export = found.export
+    title = (
+        f"Export of {export.rows:,} rows: {export.seconds} s, {export.file_mb} MB, {export.steps} steps shown"
+    )
+    Display().table(title, ("process", "peak MB"), [(name, f"{mb}") for name, mb in export.peaks_mb.items()])
 
 
 def figures(found: figures_bench.FigureResults) -> None:

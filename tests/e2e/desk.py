@@ -6,9 +6,11 @@ With QIAOTOU_PICTURES=1 the pictures in docs/images/desk are taken anew.
 import os
 from collections.abc import Iterator
 from contextlib import contextmanager
+from io import BytesIO
 from pathlib import Path
 
-from playwright.sync_api import Browser, Page
+import openpyxl
+from playwright.sync_api import Browser, Download, Page
 
 from tests.e2e.district import PASSWORD, eventually, new_session
 from tests.e2e.phone import TABLET, check_by_axe, handset
@@ -69,3 +71,10 @@ def reload_with_draft(page: Page, text: str) -> None:
     """Load the page again once the device has stored this text: a test is quicker than any hand."""
     eventually(lambda: page.evaluate(_DRAFTS), lambda drafts: text in drafts)
     page.reload()
+
+
+def exported_rows(download: Download) -> list[dict[str, object]]:
+    """Return the rows of an exported table by their headings; none of its cells may be a formula."""
+    head, *rows = openpyxl.load_workbook(BytesIO(Path(download.path()).read_bytes())).active.iter_rows()
+    assert all(cell.data_type != "f" for row in rows for cell in row)
+    return [{name.value: cell.value for name, cell in zip(head, row, strict=True)} for row in rows]

@@ -197,37 +197,33 @@ def test_the_numbers_move_while_reports_come_without_pause(district: District, c
 
 
 def test_every_number_opens_its_cases_and_its_formula(district: District, cockpit: Page) -> None:
-    cockpit.locator("[data-step='2'] .here button").click()
-    sheet = cockpit.get_by_role("dialog")
-    expect(sheet).to_contain_text("到过这一步的共")
-    sheet.locator("li a").first.wait_for()
-    check(cockpit)
-    assert sheet.locator("li a").count() == min(20, counted(district)[1])
-    sheet.get_by_role("button", name="关闭").click()
+    def shows_table(total: object, formula: str) -> None:
+        expect(cockpit.get_by_text(f"共{total}件，")).to_be_visible()
+        expect(cockpit.locator("main")).to_contain_text(formula)
+        check(cockpit)
+        cockpit.go_back()
+
+    cockpit.locator("[data-step='2'] .here a").click()
+    shows_table(f"{counted(district)[1]:,}", "现在停在这一步")
 
     today = cockpit.locator("section", has_text="近30天")
     today.get_by_text("看表格").click()
-    reported = today.locator("tbody tr").first.get_by_role("button").first
-    number = int(reported.inner_text().split()[-1])
+    reported = today.locator("tbody tr").first.get_by_role("link").first
+    number = reported.inner_text().split()[-1]
     reported.click()
-    sheet.locator("li a").first.wait_for()
-    expect(sheet.locator("li a")).to_have_count(min(20, number))
-    sheet.get_by_role("button", name="关闭").click()
+    shows_table(number, "这段时间上报的全部案件")
 
     # The map says the same as the table beside it.
     grid = next(each for each in overview(district)["grids"] if each["group"] == GRID)
     cockpit.locator(".district path", has_text="桥头第一网格").click()
-    expect(sheet).to_contain_text(f"桥头第一网格 在办{grid['open']}")
-    sheet.locator("li a").first.wait_for()
-    sheet.get_by_role("button", name="关闭").click()
+    shows_table(f"{grid['late'] or grid['open']:,}", "不含并案" if not grid["late"] else "时限已经过了")
 
     cockpit.locator("table", has_text="各社区").get_by_role("row", name="桥头").get_by_role(
-        "button"
+        "link"
     ).first.click()
-    expect(sheet).to_contain_text("办结率＝")
-    sheet.locator("li a").first.click()
-    cockpit.get_by_role("heading", name="驾驶舱").wait_for(state="detached")
-    assert "/cases/" in cockpit.url
+    expect(cockpit.locator("main")).to_contain_text("办结率＝")
+    cockpit.locator(".results a").first.click()
+    cockpit.wait_for_url("**/cases/*")
 
 
 @pytest.mark.usefixtures("much_to_see")

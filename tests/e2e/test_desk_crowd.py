@@ -106,7 +106,7 @@ def test_the_dispatcher_reads_both_returns_before_designating_a_lead(trail: Trai
 def test_a_danger_shows_on_any_desk_page_and_its_reporter_can_be_rung(
     trail: Trail, sit_down: SitDown, phone: Handset
 ) -> None:
-    desk = sit_down(DISPATCHER, "/desk/search")
+    desk = sit_down(DISPATCHER, "/desk/cases")
     case_id = trail.report(CLERK, **trail.caller(CLERK), text="楼道里有很浓的煤气味，我头晕", category=None)
     expect(desk).to_have_title(re.compile("生命危险待确认"), timeout=WAIT_MS)
     desk.get_by_role("link", name="生命危险待确认").click()

@@ -7,7 +7,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.e2e.conftest import District, SitDown
-from tests.e2e.desk import check, picture
+from tests.e2e.desk import check
 from tests.e2e.district import CLERK, a_report
 from tests.e2e.phone import show_as
 
@@ -31,18 +31,19 @@ def test_a_case_that_was_handed_over_is_found_and_handed_on(district: District, 
     assert handed.status_code == 201, handed.text
 
     page = sit_down("dispatcher", "/desk/handed")
-    row = page.locator(".queue li", has_text=word)
-    row.get_by_role("button").click()
+    row = page.locator(".results tr", has_text=word)
+    row.get_by_role("link").click()
     page.get_by_text(NOTE).wait_for()
-    check(page)
-    picture(page, "handed")
     show_as(page, "en", elder=False)
+    page.go_back()
     page.reload()
-    page.get_by_text(NOTE).wait_for()
+    row.get_by_role("checkbox").check()
+    page.keyboard.press("h")
+    dialog = page.get_by_role("dialog")
+    dialog.get_by_label("To", exact=True).select_option(inspector["account_id"])
+    dialog.get_by_label("Note").fill("请督办。")
     check(page)
-    page.get_by_label("New note").fill("请督办。")
-    page.get_by_role("button", name="Hand over to").click()
-    page.keyboard.type(inspector["name"])
-    page.keyboard.press("Enter")
-    page.get_by_role("button", name="Hand over", exact=True).click()
+    dialog.get_by_role("button", name="Hand over").click()
     expect(row).to_have_count(0)
+    notes = clerk.get(f"/cases/{case_id}/notes").json()["items"]
+    assert (notes[0]["text"], notes[0]["to"]) == ("请督办。", inspector["account_id"])

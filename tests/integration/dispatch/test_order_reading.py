@@ -6,7 +6,7 @@ import pytest
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, Invalid
-from contracts.dispatch.queries import GetOrder, ListOrders, ListOrdersOfCase
+from contracts.dispatch.queries import GetOrder, ListOrders, ListOrdersOfCase, ListResultTexts
 from contracts.registry.events import DepartmentDefined
 from services.dispatch.work_order import queries
 from services.dispatch.work_order.errors import UnknownOrder
@@ -60,6 +60,13 @@ def test_a_completed_order_shows_its_result_to_those_who_may_see_it(database: Da
         assert queries.orders_of_case(database, principal, ListOrdersOfCase(case_id=an_id("case"))).items == (
             view,
         )
+
+
+def test_results_are_exported_only_to_those_who_may_see_their_orders(database: Database) -> None:
+    complete_one(database)
+    query = ListResultTexts(order_ids=(ORDER,))
+    assert queries.result_texts(database, DISPATCHER, query).texts == {ORDER: TEXT}
+    assert queries.result_texts(database, officer(STRANGER), query).texts == {}
 
 
 def test_a_result_that_completes_nothing_yet_is_not_shown(database: Database) -> None:

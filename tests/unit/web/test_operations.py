@@ -19,13 +19,13 @@ FOR_PROGRAMS = {
     "load_reference": "scripts; the page loads through a job, which shows its progress",
     "add_piece": "a part of the tus protocol, which `outbox/resumable.ts` sends to the address it is given",
     "give_upload_up": "a part of the tus protocol; an upload that nobody finishes is deleted after a week",
+    "make_export": "programs; people export a view of the table, with its texts",
     "rule_outcome": "changes nothing: it computes an outcome for counts that are made up",
 }
 # A person needs the API for these. The list may only get shorter.
 KNOWN_GAPS = {
     # Others
     "withdraw_topic",
-    "make_export",
 }
 
 SOURCES = [COMMENT.sub("", each.read_text("utf-8")) for each in (*COMPONENTS, *MODULES)]

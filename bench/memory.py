@@ -1,0 +1,50 @@
+"""Measures how much memory processes take while something runs."""
+
+import threading
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from contextlib import contextmanager, suppress
+
+import msgspec
+import psutil
+
+_EVERY_S = 0.2
+_MB = 1_000_000
+
+
+class ExportFigures(msgspec.Struct, frozen=True, kw_only=True):
+    """One export. `steps` counts the values that its progress bar showed; `peaks_mb` are resident sizes."""
+
+    rows: int
+    seconds: float
+    file_mb: float
+    steps: int
+    peaks_mb: dict[str, int]
+
+
+@contextmanager
+def peaks_mb(groups: Mapping[str, Callable[[], Iterable[psutil.Process]]]) -> Iterator[dict[str, int]]:
+    """Yield the largest resident size that any one process of each group reaches, once the block ends."""
+    peaks, ended = defaultdict[str, int](int), threading.Event()
+
+    def sample() -> None:
+        while not ended.wait(_EVERY_S):
+            for name, processes in groups.items():
+                with suppress(psutil.NoSuchProcess):
+                    peaks[name] = max(
+                        peaks[name], *(each.memory_info().rss // _MB for each in processes()), 0
+                    )
+
+    sampler = threading.Thread(target=sample)
+    sampler.start()
+    try:
+        yield peaks
+    finally:
+        ended.set()
+        sampler.join()
+
+
+def family(pid: int) -> list[psutil.Process]:
+    """Return a process and all its descendants."""
+    root = psutil.Process(pid)
+    return [root, *root.children(recursive=True)]

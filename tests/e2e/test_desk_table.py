@@ -1,0 +1,106 @@
+"""One table of every case that somebody of the staff may see."""
+
+from datetime import datetime, timedelta
+from uuid import uuid4
+
+from playwright.sync_api import expect
+
+from tests.e2e.conftest import District, SitDown
+from tests.e2e.desk import check, exported_rows
+from tests.e2e.district import WORKER, a_report, a_word
+from tests.e2e.phone import WAIT_MS
+from tests.e2e.walking import Trail
+
+
+def test_a_case_is_found_by_its_words_from_any_desk_by_keyboard(
+    district: District, sit_down: SitDown
+) -> None:
+    word = a_word()
+    report = a_report(category=None, text=f"{word}号楼的路灯两晚不亮，老人看不清台阶。")
+    made = district.person(WORKER).post("/cases", report)
+    case_id = made.json()["case_id"]
+    page = sit_down("dispatcher", "/desk/triage")
+    page.keyboard.press("/")
+    page.get_by_role("searchbox").wait_for()
+    page.keyboard.type(word)
+    page.get_by_text(f"{word}号楼的路灯").wait_for()
+    check(page)
+    page.keyboard.press("ArrowDown")
+    page.keyboard.press("Enter")
+    page.wait_for_url(f"**/cases/{case_id}")
+
+
+def test_conditions_are_saved_under_a_name_without_the_words(district: District, sit_down: SitDown) -> None:
+    name = f"路灯 {uuid4().hex[:6]}"
+    page = sit_down("dispatcher", "/desk/search")
+    page.wait_for_url("**/desk/cases")
+    page.get_by_role("searchbox").fill("张秀英")
+    page.get_by_label("类别").select_option("0202")
+    page.get_by_role("button", name="保存视图").click()
+    page.get_by_label("名称").fill(name)
+    page.get_by_role("dialog").get_by_role("button", name="保存视图").click()
+    page.get_by_role("dialog").wait_for(state="hidden")
+    page.reload()
+    expect(page.get_by_role("searchbox")).to_have_value("张秀英")
+    page.locator(".bar a[href='/desk/cases']").click()
+    expect(page.get_by_label("类别")).to_have_value("")
+    expect(page.get_by_role("searchbox")).to_have_value("")
+    page.get_by_role("button", name=name, exact=False).first.click()
+    expect(page.get_by_label("类别")).to_have_value("0202")
+    check(page)
+    dispatcher = district.person("dispatcher")
+    saved = next(each for each in dispatcher.get("/me/filters").json()["items"] if each["name"] == name)
+    assert saved["parameters"] == {"category": "0202"}
+    page.get_by_role("button", name=f"删除{name}").click()
+    page.get_by_role("button", name=f"删除{name}").wait_for(state="detached")
+
+
+def test_a_range_is_classified_at_once_and_exported_with_its_texts_as_they_were_written(
+    district: District, sit_down: SitDown
+) -> None:
+    trail, word = Trail(district), a_word()
+    texts = [f"=1+1 {word} 路灯不亮", f"{word} <路灯> & _x0041_ 𠮷", f"{word} 路灯\n不亮", f"{word} 留待分类"]
+    *chosen, left = (trail.report(category=None, text=text, address="0012") for text in texts)
+    page = sit_down("dispatcher", f"/desk/cases#q={word}")
+    page.get_by_role("button", name="上报时间").click()
+    expect(page.locator("tbody tr").first).to_have_attribute("data-case", chosen[0])
+    boxes = page.locator("tbody").get_by_role("checkbox")
+    boxes.first.click()
+    boxes.nth(2).click(modifiers=["Shift"])
+    page.keyboard.press("c")
+    dialog = page.get_by_role("dialog")
+    dialog.get_by_label("类别").select_option("0202")
+    dialog.get_by_label("主办部门").select_option("ZJJ")
+    check(page)
+    trail.take("dispatcher", chosen[2], "refusal", {"reason": "not_public", "channel": "legal_aid"})
+    dialog.get_by_role("button", name="分类").click()
+    expect(page.get_by_text("已分类2件。1件没有办成")).to_be_visible(timeout=WAIT_MS)
+    expect(page.locator("tbody :checked")).to_have_count(1)
+    assert [trail.case(each)["lead"] for each in (*chosen, left)] == ["ZJJ", "ZJJ", None, None]
+
+    page.keyboard.press("Escape")
+    with page.expect_download() as download:
+        page.get_by_role("button", name="导出 Excel").click()
+    rows = exported_rows(download.value)
+    # A spreadsheet reads `_x005F_` as an underscore; openpyxl leaves that to its caller.
+    assert [str(row["内容"]).replace("_x005F_", "_") for row in rows] == texts
+    assert (rows[0]["地址"], rows[0]["类别"], rows[0]["社区"]) == ("0012", "路灯", "桥头社区")
+    reported_at = datetime.fromisoformat(trail.case(chosen[0])["reported_at"]) + timedelta(hours=8)
+    assert abs(rows[0]["上报时间"] - reported_at.replace(tzinfo=None)) < timedelta(seconds=1)
+
+
+def test_triage_sends_a_case_to_the_lead_department_that_was_chosen(
+    district: District, sit_down: SitDown
+) -> None:
+    trail, word = Trail(district), a_word()
+    first, second = (trail.report(category=None, text=f"{word} 路灯不亮") for _ in range(2))
+    page = sit_down("dispatcher", f"/desk/triage#q={word}")
+    for case_id, lead in ((first, "ZJJ"), (second, None)):
+        page.locator(f"article[data-case='{case_id}']").wait_for()
+        for key, typed in (("l", lead), ("c", "0202")):
+            if typed:
+                page.keyboard.press(key)
+                page.get_by_role("dialog").locator("input").fill(typed)
+                page.keyboard.press("Enter")
+                page.get_by_role("dialog").wait_for(state="hidden")
+    assert [trail.case_when(each, "classified")["lead"] for each in (first, second)] == ["ZJJ", "CGJ"]

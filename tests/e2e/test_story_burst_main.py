@@ -1,0 +1,83 @@
+"""A water main bursts, and forty people report it: the dispatcher makes one case of them, and exports it."""
+
+import secrets
+import string
+from concurrent.futures import ThreadPoolExecutor
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from tests.e2e.conftest import District, SitDown
+from tests.e2e.desk import check, exported_rows
+from tests.e2e.district import eventually
+from tests.e2e.phone import WAIT_MS
+from tests.e2e.walking import DISPATCHER, Trail
+
+pytestmark = pytest.mark.slow
+
+REPORTS, KEYSTROKES = 40, 15
+
+
+class Keyboard:
+    """Counts what a dispatcher presses, the letters of a search included."""
+
+    def __init__(self, page: Page) -> None:
+        self.page, self.pressed = page, 0
+
+    def press(self, *keys: str) -> None:
+        for key in keys:
+            self.page.keyboard.press(key)
+            self.pressed += 1
+
+
+def test_a_burst_main_of_forty_reports_takes_under_fifteen_keystrokes(
+    district: District, sit_down: SitDown
+) -> None:
+    trail, road = Trail(district), "".join(secrets.choice(string.ascii_lowercase) for _ in range(4))
+    other = trail.report(category=None, text="小区门口的路灯不亮")
+
+    def report(house: int) -> str:
+        return trail.report(category=None, text=f"{road}路{house}号门前自来水管漏水，家里停水了")
+
+    main = report(1)
+    with ThreadPoolExecutor(4) as pool:
+        list(pool.map(report, range(2, REPORTS + 1)))
+
+    desk = sit_down(DISPATCHER, "/desk/triage")
+    desk.locator("[data-waiting]").first.wait_for()
+    requested: list[str] = []
+    desk.on("request", lambda request: requested.append(request.url))
+    keys = Keyboard(desk)
+    merge_and_classify(keys, road, main)
+    eventually(lambda: trail.case(main), lambda case: case["merged_count"] == REPORTS - 1 and case["lead"])
+    assert trail.case(other)["state"] == "reported"
+
+    rows = export(keys)
+    assert keys.pressed < KEYSTROKES
+    assert len(rows) == REPORTS
+    assert {row["内容"] for row in rows} == {
+        f"{road}路{house}号门前自来水管漏水，家里停水了" for house in range(1, REPORTS + 1)
+    }
+    assert [row["案件编号"] for row in rows if row["主办部门"]] == [trail.case(main)["number"]]
+    assert not [url for url in requested if f"={road}" in url]
+
+
+def merge_and_classify(keys: Keyboard, road: str, main: str) -> None:
+    """Narrow the triage list to the road, merge all into the earliest, and take the suggested category."""
+    desk = keys.page
+    keys.press("q", *road, "Enter")
+    expect(desk.get_by_text(f"{REPORTS}件待分类")).to_be_visible(timeout=WAIT_MS)
+    keys.press("*")
+    check(desk)
+    keys.press("m")
+    expect(desk.locator(f"article[data-case='{main}']")).to_be_visible()
+    keys.press("1")
+
+
+def export(keys: Keyboard) -> list[dict[str, object]]:
+    """Open the same filters in the table, and export them."""
+    keys.press("t")
+    expect(keys.page.get_by_text(f"共{REPORTS}件，在办1件")).to_be_visible(timeout=WAIT_MS)
+    with keys.page.expect_download() as download:
+        keys.press("e")
+    return exported_rows(download.value)

@@ -1,0 +1,164 @@
+from datetime import UTC, datetime, timedelta
+from typing import Any
+from uuid import UUID, uuid4
+
+import pytest
+
+from chassis.local_time import local_day
+from chassis.principal import Principal
+from chassis.refusal import Forbidden
+from contracts.dispatch.events import WorkOrderOffered
+from contracts.intake.commands.cases import ClassifyCase
+from contracts.intake.queries import GetOverview, GetWorkload
+from contracts.intake.table import GetTablePage, ListExportedCases, ListTableIds
+from contracts.intake.views.table import ExportedCase, TablePage
+from services.intake.case.disclosure import NOT_REDACTED_YET
+from services.intake.case.lists.workload import workload
+from services.intake.overview.queries import overview
+from services.intake.table.queries import exported_cases, table_ids, table_page
+from tests.integration.intake.district import (
+    CLERK,
+    DISPATCHER,
+    FOREIGN_OFFICER,
+    NEIGHBOUR,
+    OFFICER,
+    WORKER,
+    a_check,
+    a_good_answer,
+    an_order,
+    answered,
+    closed,
+    move_clock,
+    reported,
+    somebody,
+)
+from tests.integration.intake.running import Intake
+
+PHONE = "13812345678"
+
+
+def page(intake: Intake, who: Principal = DISPATCHER, **view: Any) -> TablePage:
+    return table_page(intake.database, who, GetTablePage(**view))
+
+
+def ids(intake: Intake, who: Principal = DISPATCHER, **view: Any) -> list[UUID]:
+    return list(table_ids(intake.database, who, ListTableIds(**view)).case_ids)
+
+
+def exported(intake: Intake, who: Principal, *case_ids: UUID) -> tuple[ExportedCase, ...]:
+    return exported_cases(intake.database, who, ListExportedCases(case_ids=case_ids)).items
+
+
+def offered(intake: Intake, *, hours: int, **fields: Any) -> UUID:
+    case, due_at = reported(intake), datetime.now(UTC) + timedelta(hours=hours)
+    intake.tell("dispatch", an_order(WorkOrderOffered, case, uuid4(), due_at=due_at, **fields))
+    return case.case_id
+
+
+def test_a_view_is_sorted_by_any_column_and_its_totals_count_all_pages(intake: Intake) -> None:
+    soon, later = offered(intake, hours=-2, department="ZJJ"), offered(intake, hours=-1)
+    new = reported(intake, NEIGHBOUR, grid="c02-g01", category=None).case_id
+    assert ids(intake) == ids(intake, sort="reported", descending=True) == [new, later, soon]
+    assert ids(intake, sort="due") == [soon, later, new]
+    assert ids(intake, sort="department") == [later, soon, new]
+    assert ids(intake, sort="department", descending=True) == [soon, later, new]
+    assert ids(intake, sort="place") == ids(intake, sort="category") == [later, soon, new]
+    assert ids(intake, sort="step", descending=True) == [later, soon, new]
+    closed(intake)
+    second = page(intake, sort="due", offset=1, limit=1)
+    assert ([row.case_id for row in second.items], second.total, second.open, second.late) == (
+        [later],
+        4,
+        3,
+        2,
+    )
+
+
+def test_every_number_of_the_overview_is_the_total_of_its_view(intake: Intake) -> None:
+    done = answered(intake, by=WORKER)
+    intake.ask(
+        (a_check(done), somebody("grid_worker", community="c01", grid="c01-g01")),
+        (a_good_answer(done), CLERK),
+    )
+    answered(intake, by=WORKER)
+    offered(intake, hours=-1)
+    offered(intake, hours=100)
+    reported(intake, NEIGHBOUR, grid="c02-g01", category=None)
+    seen = overview(intake.database, DISPATCHER, GetOverview())
+    for step in seen.steps:
+        assert page(intake, step=step.step).total == step.cases
+    for name, groups in (
+        ("community", seen.communities),
+        ("grid", seen.grids),
+        ("department", seen.departments),
+    ):
+        for each in groups:
+            views = ({"open": True}, {"due": "late"}, {"due": "today"})
+            totals = [page(intake, **view, **{name: each.group}).total for view in views]
+            assert totals == [each.open, each.late, each.today]
+    for figure, scope, rates in (
+        ("completion", "community", seen.completion),
+        ("on_time", "department", seen.on_time),
+    ):
+        assert any(rate.denominator > rate.numerator for rate in rates)
+        for rate in rates:
+            view = {"figure": figure, "scope": scope, "group": rate.group}
+            behind = page(intake, **view)
+            assert behind.total == rate.denominator
+            assert sum(bool(row.counts) for row in behind.items) == rate.numerator
+            assert page(intake, **view, counts=True).total == rate.numerator
+
+
+@pytest.mark.parametrize("days_later", [0, 5])
+def test_every_number_of_a_week_is_the_total_of_its_view(intake: Intake, days_later: int) -> None:
+    closed(intake)
+    answered(intake)
+    offered(intake, hours=-1)
+    reported(intake, NEIGHBOUR, grid="c02-g01", category=None)
+    until = local_day(datetime.now(UTC)) + timedelta(days=2)
+    move_clock(intake, timedelta(days=days_later))
+    reported(intake)
+    week = workload(intake.database, DISPATCHER, GetWorkload(until=until))
+    for name, groups in (("community", week.communities), ("lead", week.departments)):
+        for each in groups:
+            for work in ("reported", "closed", "open", "late"):
+                view = {"work": work, "since": week.since, "until": until, name: each.group}
+                assert page(intake, **view).total == getattr(each, work), view
+
+
+@pytest.mark.parametrize("view", [{"figure": "completion"}, {"work": "open"}])
+def test_the_cases_behind_figures_are_for_those_who_see_the_district(
+    intake: Intake, view: dict[str, str]
+) -> None:
+    with pytest.raises(Forbidden):
+        page(intake, CLERK, **view)
+
+
+def test_nobody_lists_finds_or_exports_more_than_they_may_read(intake: Intake) -> None:
+    plain = reported(intake, text=f"路灯不亮，电话{PHONE}").case_id
+    secret = reported(intake, text="有人私接电线", confidential=True).case_id
+    foreign = reported(intake, NEIGHBOUR, grid="c02-g01", category=None).case_id
+    everything = (plain, secret, foreign)
+
+    assert [each.case_id for each in exported(intake, DISPATCHER, *everything)] == list(everything)
+    assert ids(intake, q="私接") == [secret]
+    assert ids(intake, q=PHONE) == [plain]
+
+    assert set(ids(intake, CLERK)) == {plain, secret}
+    assert page(intake, CLERK, q="私接").total == 0
+    assert all("私接" not in row.excerpt for row in page(intake, CLERK).items)
+    _, redacted = exported(intake, CLERK, *everything)
+    assert (redacted.text, redacted.address) == (NOT_REDACTED_YET, "")
+
+    assert [each.text for each in exported(intake, OFFICER, plain, foreign)] == ["路灯不亮，电话****"]
+    assert (ids(intake, OFFICER, q="路灯"), ids(intake, OFFICER, q=PHONE)) == ([plain], [])
+    assert (page(intake, FOREIGN_OFFICER).total, exported(intake, FOREIGN_OFFICER, *everything)) == (0, ())
+    assert [each.address for each in exported(intake, somebody("archivist"), plain)] == [""]
+
+
+def test_a_department_finds_the_cases_that_it_co_handles(intake: Intake) -> None:
+    case = reported(intake, category=None)
+    classify = ClassifyCase(command_id=uuid4(), case_id=case.case_id, category="0202", co_handlers=("ZJJ",))
+    intake.ask((classify, DISPATCHER))
+    for view in ({}, {"q": "路灯"}, {"q": "桥头街"}):
+        assert [row.case_id for row in page(intake, FOREIGN_OFFICER, **view).items] == [case.case_id]
