@@ -84,7 +84,7 @@ def test_a_range_is_classified_at_once_and_exported_with_its_texts_as_they_were_
     rows = exported_rows(download.value)
     # A spreadsheet reads `_x005F_` as an underscore; openpyxl leaves that to its caller.
     assert [str(row["内容"]).replace("_x005F_", "_") for row in rows] == texts
-    assert (rows[0]["地址"], rows[0]["类别"], rows[0]["社区"]) == ("0012", "路灯", "桥头社区")
+    assert (rows[0]["地址"], rows[0]["类别"], rows[0]["社区"]) == ("0012", "路灯故障", "桥头社区")
     reported_at = datetime.fromisoformat(trail.case(chosen[0])["reported_at"]) + timedelta(hours=8)
     assert abs(rows[0]["上报时间"] - reported_at.replace(tzinfo=None)) < timedelta(seconds=1)
 
