@@ -35,16 +35,18 @@ from services.intake.case.lifecycle import SIX_STEPS
 from services.intake.case.queries import LIMIT_MAX
 from services.intake.case.repository import WaitStore
 from services.intake.case.time_limits import CurrentDeadline, current_deadline
-from services.intake.table.selection import LATE, OPEN, Selection, selection_of
+from services.intake.table.selection import LATE, OPEN, WAITS, Selection, selection_of
 
 _IDS = """
-SELECT c.case_id, {counts} FROM {tables} WHERE {condition} ORDER BY {order} LIMIT %(limit)s OFFSET %(offset)s
+SELECT c.case_id, {counts} FROM {tables} {waits} WHERE ({visible}) AND {condition}
+ORDER BY {order} LIMIT %(limit)s OFFSET %(offset)s
 """
 # Counted apart: the open cases have an index of their own, and only they need their time limits.
 _TOTALS = f"""
-SELECT (SELECT count(*) FROM {{tables}} WHERE {{condition}}), count(*), count(*) FILTER (WHERE {LATE})
-FROM {{tables}} WHERE {{condition}} AND {OPEN}
+SELECT (SELECT count(*) FROM ({{branches}}) AS found), count(*), count(*) FILTER (WHERE {LATE})
+FROM {{tables}} {{waits}} WHERE ({{visible}}) AND {{condition}} AND {OPEN}
 """  # noqa: S608 - our own words
+_BRANCH = "SELECT c.case_id FROM {tables} WHERE {whose} AND {condition}"
 
 
 class _Shown(NamedTuple):
@@ -89,8 +91,18 @@ def exported_cases(database: Database, principal: Principal, query: ListExported
 
 
 def _read(connection: Connection, statement: str, selection: Selection, **page: int) -> list[Any]:
+    # An index alone can count each branch, unless the time limits are joined, even without being used.
+    tables = selection.tables + (WAITS if "wait." in selection.condition else "")
+    branches = (
+        _BRANCH.format(tables=tables, whose=each, condition=selection.condition) for each in selection.whose
+    )
+    sql = statement.format(
+        **selection._asdict(),
+        waits=WAITS,
+        visible=" OR ".join(selection.whose),
+        branches=" UNION ".join(branches),
+    )
     # Not prepared: no plan suits every filter.
-    sql = statement.format(**selection._asdict())
     return direct.rows(connection, sql, selection.parameters | page, prepare=False)
 
 

@@ -25,12 +25,13 @@ OPEN = "c.closed_at IS NULL AND c.aside_at IS NULL"
 _DUE_AT = "CASE WHEN c.state = ANY(%(running)s) THEN c.due_at ELSE wait.due_at END"
 LATE = f"{_DUE_AT} < %(now)s"
 _DUE = {"late": LATE, "today": f"{_DUE_AT} >= %(now)s AND {_DUE_AT} < %(tomorrow)s"}
-_CASES = "cases AS c LEFT JOIN case_wait AS wait ON wait.case_id = c.case_id AND wait.state = c.state"
+WAITS = " LEFT JOIN case_wait AS wait ON wait.case_id = c.case_id AND wait.state = c.state"
 _WORDS = " JOIN case_words AS w ON w.case_id = c.case_id"
 _FIGURES = " JOIN figure_case AS f ON f.case_id = c.case_id"
 # The condition on the empty list is that of the index, which has the few cases with co-handlers.
 _CO_HANDLED = "(c.co_handlers <> '[]' AND c.co_handlers ? %(visibility_department)s)"
 _STATES_IN_ORDER = sorted(SIX_STEPS, key=lambda state: SIX_STEPS[state] or len(SIX_STEPS))
+_RANKS = [f"WHEN '{state}' THEN {rank}" for rank, state in enumerate(_STATES_IN_ORDER)]
 # Only these may be null; `NULLS LAST` on any other key would keep PostgreSQL from using its index.
 _SORT_KEYS = {
     "reported": (),
@@ -38,7 +39,7 @@ _SORT_KEYS = {
     "department": ('c.lead COLLATE "C"',),
     "place": ('c.community COLLATE "C"', 'c.grid COLLATE "C"'),
     "category": ('c.category COLLATE "C"',),
-    "step": ("array_position(%(states_in_order)s::text[], c.state)",),
+    "step": (f"CASE c.state {' '.join(reversed(_RANKS))} END",),
 }
 _AS_IN_LISTS = (
     *("q", "state", "category", "street", "community", "ever_in", "grid", "lead"),
@@ -47,9 +48,13 @@ _AS_IN_LISTS = (
 
 
 class Selection(NamedTuple):
-    """The parts of a statement that reads a view. `counts` says whether a case is in a rate's numerator."""
+    """The parts of a statement that reads a view; `tables` are without `WAITS`.
+
+    Any one of `whose` makes a case visible. `counts` says whether a case is in a rate's numerator.
+    """
 
     tables: str
+    whose: list[str]
     condition: str
     order: str
     counts: str
@@ -63,8 +68,8 @@ def selection_of(
     if (query.figure or query.work) and not visibility_of(principal).district:
         raise Forbidden
     listing = _listing_of(principal, query)
-    tables, counts = _CASES, "NULL"
-    terms = [_visible(listing), conditions.filter_condition(listing, None), *_standing_conditions(query)]
+    tables, counts = "cases AS c", "NULL"
+    terms = [conditions.filter_condition(listing, None), *_standing_conditions(query)]
     parameters = conditions.sql_parameters(listing) | _standing_parameters(query, now=now)
     if query.q is not None:
         tables += _WORDS
@@ -82,7 +87,8 @@ def selection_of(
         term, its_parameters = workload.condition_of(connection, query.work, period, lead=query.lead, now=now)
         terms.append(term)
         parameters |= its_parameters
-    return Selection(tables, " AND ".join(f"({term})" for term in terms), _order(query), counts, parameters)
+    condition = " AND ".join(f"({term})" for term in terms)
+    return Selection(tables, _visible(listing), condition, _order(query), counts, parameters)
 
 
 def _listing_of(principal: Principal, query: TableQuery[Any]) -> Listing:
@@ -104,9 +110,9 @@ def _is_department_alone(visibility: Visibility) -> bool:
     return visibility.department is not None and not is_staff
 
 
-def _visible(listing: Listing) -> str:
+def _visible(listing: Listing) -> list[str]:
     co_handled = [_CO_HANDLED] if listing.seen.department and not listing.seen.district else []
-    return " OR ".join([*conditions.visibility_conditions(listing), *co_handled])
+    return [*conditions.visibility_conditions(listing), *co_handled]
 
 
 def _standing_conditions(query: TableQuery[Any]) -> list[str]:
@@ -131,7 +137,6 @@ def _standing_parameters(query: TableQuery[Any], *, now: datetime) -> dict[str, 
         "with_department": list(workload.WITH_A_DEPARTMENT),
         "department": query.department,
         "at_step": [state for state, step in SIX_STEPS.items() if step == query.step],
-        "states_in_order": _STATES_IN_ORDER,
     }
 
 

@@ -55,11 +55,28 @@ _PAGE = {"cursor": "WzFd", "limit": 50}
 _OF_COMMUNITY = {"community": "c01", **_PAGE}
 _PERIOD = {"since": DAY, "until": DAY}
 _VIEW = {
-    "q": "路灯", "state": "in_progress", "step": 3, "open": True, "due": "late", "category": "0202",
-    "street": "城关街道", "community": "c01", "ever_in": "o01", "grid": "c01-g03",
-    "lead": "CGJ", "department": "CGJ", "handed_over": True, "archivable": True, **_PERIOD,
-    "figure": "on_time", "scope": "department", "group": "CGJ", "counts": False, "work": "late",
-    "sort": "due", "descending": True,
+    "q": "路灯",
+    "state": "in_progress",
+    "step": 3,
+    "open": True,
+    "due": "late",
+    "category": "0202",
+    "street": "城关街道",
+    "community": "c01",
+    "ever_in": "o01",
+    "grid": "c01-g03",
+    "lead": "CGJ",
+    "department": "CGJ",
+    "handed_over": True,
+    "archivable": True,
+    **_PERIOD,
+    "figure": "on_time",
+    "scope": "department",
+    "group": "CGJ",
+    "counts": False,
+    "work": "late",
+    "sort": "due",
+    "descending": True,
 }
 
 QUERIES = (

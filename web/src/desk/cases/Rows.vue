@@ -25,7 +25,11 @@ function wayOf(column: Column): 'ascending' | 'descending' | undefined {
 }
 const sortBy = (sort: Column) =>
   (filters.value = changed(filters.value, { sort, descending: wayOf(sort) === 'ascending' || undefined }))
-const ARROWS = { ascending: '↑', descending: '↓', none: '' }
+const ARROWS = { ascending: '↑', descending: '↓' }
+const arrowOf = (column: Column): string => {
+  const way = wayOf(column)
+  return way ? ARROWS[way] : ''
+}
 /** A department works on its order. */
 const addressOf = ({ case_id: id, order_id: order }: TableRow): string =>
   may('department') && order ? `/desk/orders#${order}` : `/cases/${id}`
@@ -38,7 +42,7 @@ const addressOf = ({ case_id: id, order_id: order }: TableRow): string =>
         <tr>
           <th scope="col"><label><input type="checkbox" :checked="rows.every(row => selection.ids.has(row.case_id))" @change="selection.toggleAll()"><span class="unseen">{{ t.selectPage }}</span></label></th>
           <th scope="col" class="matter">{{ t.columns.text }}</th>
-          <th v-for="column in SORTED" :key="column" scope="col" :aria-sort="wayOf(column)"><button type="button" @click="sortBy(column)">{{ t.columns[column] }} <span aria-hidden="true">{{ ARROWS[wayOf(column) ?? 'none'] }}</span></button></th>
+          <th v-for="column in SORTED" :key="column" scope="col" :aria-sort="wayOf(column)"><button type="button" @click="sortBy(column)">{{ t.columns[column] }} <span aria-hidden="true">{{ arrowOf(column) }}</span></button></th>
         </tr>
       </thead>
       <tbody>

@@ -64,7 +64,7 @@ function finish(notDone: Map<string, string>, told: string) {
 }
 
 const field = ref<InstanceType<typeof Words>>()
-const links = () => [...document.querySelectorAll<HTMLElement>('.results tbody a')]
+const links = () => [...document.querySelectorAll<HTMLElement>('.results .matter > a')]
 const focused = () => links().findIndex(link => link.closest('tr')!.contains(document.activeElement))
 const move = (by: number) => links()[Math.max(0, focused() + by)]?.focus()
 function turn(by: number) {
