@@ -33,8 +33,8 @@ from gateway.routes.intake import (
     nearby,
     notes,
     reporter,
-    tickets,
     table,
+    tickets,
     triage,
 )
 from gateway.routes.registry import (

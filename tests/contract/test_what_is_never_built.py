@@ -18,6 +18,7 @@ ALLOWED = {
     "a reporter rates a case": {
         "CaseView.score",
         "TicketCase.score",
+        "ExportedCase.score",
         "OwnReport.score",
         "RecordSatisfied.score",
     },

@@ -8,6 +8,7 @@ import Cap from '../Cap.vue'
 import Frame from '../Frame.vue'
 import { useKeys } from '../keys'
 import { readNames } from '../queue/names'
+import Historical from '../tickets/Historical.vue'
 import Bulk from './Bulk.vue'
 import Counted from './Counted.vue'
 import Export from './Export.vue'
@@ -113,6 +114,7 @@ useKeys([
         <span>{{ t.pageOf(offset / PAGE + 1, Math.ceil(page.total / PAGE)) }}</span>
         <button type="button" class="button" :disabled="offset + PAGE >= page.total" @click="turn(1)">{{ t.nextPage }} <Cap of="n" /></button>
       </nav>
+      <Historical :search="filters.q ?? ''" />
     </div>
   </Frame>
 </template>
