@@ -19,9 +19,9 @@ from bench import desks as desk_bench
 from bench import figures as figure_bench
 from bench import history as history_bench
 from bench import imports as import_bench
-from bench import search as search_bench
 from bench import tables
 from bench import votes as vote_bench
+from bench.lists import search as search_bench
 from bench.measure import Figures, measure
 from bench.participants import DEPARTMENT, sign_in_participants
 from ops.cell import REPOSITORY, Cell

@@ -12,8 +12,8 @@ import psutil
 from playwright.sync_api import Browser, Page, ViewportSize, sync_playwright
 
 from bench import memory
+from bench.lists.search import Latency, latency
 from bench.memory import ExportFigures
-from bench.search import Latency, latency
 from ops.errors import OperatorError
 from services.registry.demo import PASSWORD
 

@@ -20,8 +20,8 @@ from bench.generated.messages import item_of, messages_of
 from bench.generated.orders import OrderRecords, order_records_of
 from bench.generated.reports import Reports
 from bench.generated.timelines import CaseRecords, case_records_of
+from bench.lists.search import Latency, latency
 from bench.memory import ExportFigures
-from bench.search import Latency, latency
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork

@@ -8,8 +8,8 @@ from rich.table import Table
 from bench import against as against_bench
 from bench import desks as desks_bench
 from bench import figures as figures_bench
-from bench import search as search_bench
 from bench import votes as votes_bench
+from bench.lists import search as search_bench
 from bench.measure import Figures
 from ops.runtime.display import Display
 

@@ -80,7 +80,8 @@ def import_tickets(sheet: Sheet, grids: Mapping[str, str], *, key: UUID, dry_run
     if dry_run or sheet.missing:
         return _report(sheet, faults, **counts, new=len(placed))
     _remember(sheet, SheetKind.TICKETS, key)
-    receipts, until = [], time.monotonic() + _WITHIN_S
+    receipts: list[TicketReceipt] = []
+    until = time.monotonic() + _WITHIN_S
     while placed and (not receipts or time.monotonic() < until):
         if receipt := _import_ticket(*placed.pop(0), key, faults):
             receipts.append(receipt)
@@ -184,7 +185,8 @@ def results_of(sheet: Sheet) -> bytes:
     written: dict[int, Sequence[str]] = dict.fromkeys(numbers, results.NOT_IMPORTED)
     for row, number in numbers.items():
         if (ticket := known.get(ticket_key(number))) is not None:
-            department = names[ticket.lead].zh if ticket.lead in names else ticket.lead or ""
+            lead = ticket.lead or ""
+            department = names[lead].zh if lead in names else lead
             written[row] = results.cells_of(ticket, department=department, result=_result_of(ticket))
     return results.workbook_of(sheet, written)
 

@@ -87,7 +87,8 @@ def read(
     if sheet.missing:
         return sheet
     layout = Layout({name: [each] for name, each in columns.items() if each}, needed=NEEDED)
-    rows, heading = reader.find_sheet(sheets, layout)
+    found, heading = reader.find_sheet(sheets, layout)
+    rows = list(found)
     # A layout also takes a field's own name for a heading, whatever was chosen.
     named = (
         each if each.heading in columns.values() else each._replace(name=None) for each in heading.columns

@@ -111,7 +111,7 @@ QUERIES = (
         street="城关街道",
         **_OF_COMMUNITY,
     ),
-    table.GetTablePage(offset=50, limit=50, **_VIEW),
+    table.GetTablePage(offset=50, limit=20, **_VIEW),
     table.ListTableIds(**_VIEW),
     table.ListExportedCases(case_ids=(CASE,)),
     intake.CountDesks(),

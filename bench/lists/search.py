@@ -19,7 +19,7 @@ import msgspec
 import sqlalchemy as sa
 
 from bench.generated.reports import Reports
-from bench.questions import KINDS, USERS, Kind
+from bench.lists.questions import KINDS, USERS, Kind
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.principal import the_system

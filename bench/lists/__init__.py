@@ -1,0 +1,1 @@
+"""The benchmark of lists and searches, with the questions that it asks."""
