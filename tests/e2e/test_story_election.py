@@ -66,6 +66,22 @@ def record_mandate(window: Page, giver: str, holder: str, file: Path) -> None:
     check(window)
 
 
+def uphold_an_objection_to_the_roll(people: Neighbourhood, page: Page, vote: str) -> None:
+    """The roll is made again, for the same day of the election."""
+    before = people.committee.get(vote).json()["roll"]
+    made(people.residents[0], f"{vote}/objections", {"text": "我儿媳不在名册上。"})
+    page.reload()
+    page.get_by_role("button", name="答复异议").first.click()
+    page.get_by_text("是", exact=True).click()
+    page.locator("[data-field=answer] textarea").fill("属实，补入名册。")
+    page.get_by_role("button", name="答复异议").last.click()
+    page.get_by_role("link", name="打开居民档案").wait_for()
+    take(page, "编制名册")
+    page.get_by_role("region", name="下一步").get_by_role("heading", name="锁定名册").wait_for()
+    after = people.committee.get(vote).json()["roll"]
+    assert (after["as_of"], after["roll_id"] != before["roll_id"]) == (before["as_of"], True)
+
+
 def test_a_director_holds_an_election_by_names_alone(
     people: Neighbourhood, sit_down: SitDown, tmp_path: Path
 ) -> None:
@@ -82,6 +98,7 @@ def test_a_director_holds_an_election_by_names_alone(
     page.get_by_role("button", name="发起选举并公布名册").click()
     page.get_by_role("region", name="下一步").get_by_role("heading", name="锁定名册").wait_for()
     vote = f"/votes/{page.evaluate('() => location.hash.slice(1)')}"
+    uphold_an_objection_to_the_roll(people, page, vote)
     come_later(people, page, 5.1)
     take(page, "锁定名册")
 

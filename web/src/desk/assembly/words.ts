@@ -52,7 +52,7 @@ const zh = {
   toTopic: '查看议题',
   bodies: { representatives: '居民代表会议', residents: '居民会议' },
   order: (meeting: string, question: string, resolution: string): string =>
-    `${meeting}就“${question}”决定：${resolution}`,
+    `${meeting}${meeting.includes(question) ? '' : `就“${question}”`}决定：${resolution}`,
   meeting: (title: string, body: string): string => `${body}（${title}）`,
   objected: '异议已提交。居委会的答复会显示在这次会议的页面上。',
   upheld: '异议成立',

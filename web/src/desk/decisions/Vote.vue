@@ -5,7 +5,7 @@ import { url } from '../../api/routes'
 import type { DecisionAction } from '../../api/types'
 import Concerns from '../../result/Concerns.vue'
 import { countOf } from '../../result/wording'
-import { moment } from '../../words/time'
+import { dayOf, moment } from '../../words/time'
 import { may } from '../../shell/session'
 import Listing from '../../ui/Listing.vue'
 import Actions from '../forms/Actions.vue'
@@ -64,6 +64,12 @@ const clarification = computed(() =>
     ? offered.answer.value?.actions.find(each => each.step === 'edit' && isOffered(each))
     : undefined,
 )
+/** An upheld objection to the roll is met by correcting the register, and making the roll again. */
+const newRoll = computed(() =>
+  action.value?.lacks?.some(({ code }) => code === 'objection_upheld') && vote.value?.state === 'roll_published'
+    ? offered.answer.value?.actions.find(each => each.step === 'request_roll' && isOffered(each))
+    : undefined,
+)
 const rollIsOpen = ref(false)
 const until = computed(() => {
   const { state, opens_at, closes_at } = vote.value!
@@ -95,6 +101,7 @@ async function refresh() {
       <h2>{{ vote.title }}</h2>
       <p v-if="vote.text !== vote.title">{{ vote.text }}</p>
       <Concerns :vote="vote" />
+      <p v-if="vote.subject !== 'question' && vote.roll && !vote.opens_at">{{ t.electionDay(dayOf(vote.roll.as_of)) }}</p>
       <p v-if="vote.void_reason && !count" class="fault">{{ vote.void_reason }}</p>
       <DoubtedSubjects v-if="vote.doubted_subjects?.length" :codes="vote.doubted_subjects" />
     </header>
@@ -102,6 +109,10 @@ async function refresh() {
       <template v-if="clarification">
         <p>{{ t.nameSubject }}</p>
         <Next :action="clarification" form="edit" :view="{ ...view, given: givenToCorrect('edit', vote), fixed: keptByEdit }" @done="refresh" />
+      </template>
+      <template v-else-if="newRoll">
+        <p>{{ t.correctRegister }} <a href="/people">{{ t.openRegister }}</a></p>
+        <Next :action="newRoll" form="request_roll" :view="{ ...view, given: givenFor(newRoll, vote) }" @done="refresh" />
       </template>
       <Next v-else-if="action && formOf(action.step)" :action="action" :form="action.step" :view="view" @done="refresh" />
       <section v-else-if="action?.step !== 'name_candidates'" class="next" :aria-label="t.next">

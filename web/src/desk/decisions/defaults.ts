@@ -10,7 +10,7 @@ const DATE = 10
 export function givenFor({ step, not_before, rules = [] }: DecisionAction, vote?: VoteView | null): Answers {
   const today = thisMinute().slice(0, DATE)
   if (step === 'record_study') return { studied_on: today }
-  if (step === 'request_roll') return { as_of: today }
+  if (step === 'request_roll') return { as_of: (vote?.subject !== 'question' && vote?.roll?.as_of) || today }
   if (step === 'bind_rule' && rules.length === 1) return { rule: rules[0]! }
   if (step !== 'give_notice') return {}
   const earliest = Math.max(not_before ? Date.parse(not_before) : 0, now())

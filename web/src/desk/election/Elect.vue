@@ -32,6 +32,10 @@ watch(office, (chosen, before) => {
   if (text.value === t.texts[before]) text.value = t.texts[chosen]
 })
 const seats = ref(USUAL_SEATS)
+/** Each post has a ballot of its own, and so is an election of its own. */
+const POSTS = { all: USUAL_SEATS, director: 1, deputies: 1, members: 3 }
+const post = ref<keyof typeof POSTS>('all')
+watch(post, chosen => (seats.value = POSTS[chosen]))
 const kind = ref<'adults' | 'households'>('adults')
 const day = ref(dayIn(USUAL_DAYS))
 const sending = attempt()
@@ -58,7 +62,8 @@ const submit = () =>
       place,
       places: isSome ? chosenPlaces.value : [],
       office: office.value,
-      title: title.value,
+      title:
+        office.value === 'committee' && post.value !== 'all' ? t.ofPost(title.value, t.posts[post.value]) : title.value,
       text: text.value,
     }
     const draft = { ...about, subject: 'election', seats: seats.value, roll_kind: kind.value } as const
@@ -72,6 +77,12 @@ const submit = () =>
       <legend>{{ t.whoIsElected }}</legend>
       <label v-for="(name, each) in t.offices" :key="each"><input v-model="office" type="radio" name="office" :value="each"> {{ name }}</label>
     </fieldset>
+    <template v-if="office === 'committee'">
+      <label class="asked">{{ t.post }}
+        <select v-model="post" class="input"><option v-for="(name, each) in t.posts" :key="each" :value="each">{{ name }}</option></select>
+      </label>
+      <p v-if="post !== 'all'" class="soft">{{ t.postHow }}</p>
+    </template>
     <label v-if="office === 'representatives'" class="asked">{{ t.group }}
       <select v-model="group" class="input">
         <option :value="community">{{ t.wholeCommunity }}</option>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { read } from '../../api/answers'
 import { attempt } from '../../api/attempt'
 import { Problem } from '../../api/call'
@@ -44,6 +44,10 @@ const hasNamesake = (one: Nominee): boolean => nominees.value.some(each => each 
 const markFor = (one: Nominee): string => one.mark ?? markOf(one, nominees.value, t.born)
 const labelOf = (one: Nominee): string =>
   hasNamesake(one) && markFor(one).trim() ? t.namesake(one.name, markFor(one).trim()) : one.name
+watch(
+  () => nominees.value.length,
+  () => (sending.fault = ''),
+)
 const candidates = () =>
   nominees.value.map((each, place) => ({
     code: codeOf(place),

@@ -9,7 +9,7 @@ import { countOf } from '../../result/wording'
 import { id } from '../../shell/router'
 import { account, may, renewing } from '../../shell/session'
 import Listing from '../../ui/Listing.vue'
-import { moment } from '../../words/time'
+import { dayOf, moment } from '../../words/time'
 import Frame from '../Frame.vue'
 import Ballot from './Ballot.vue'
 import { keptBallots, sendKept, type StoredBallot } from './ballots'
@@ -96,6 +96,7 @@ onScopeDispose(() => clearInterval(timer))
             <p class="state">{{ t.states[vote.state] ?? vote.state }}</p>
             <h1>{{ vote.title }}</h1>
             <p v-if="vote.opens_at && vote.state === 'noticed'" class="soft">{{ t.opens(moment(vote.opens_at)) }}</p>
+            <p v-else-if="vote.subject !== 'question' && vote.roll && !vote.opens_at" class="soft">{{ t.electionDay(dayOf(vote.roll.as_of)) }}</p>
           </header>
           <section v-if="isOpen && unused && isUnproven" class="card">
             <p>{{ t.proofNeeded }}</p>

@@ -2,6 +2,7 @@ import { bilingual } from '../../words/words'
 import type { Answer } from './check'
 
 const zh = {
+  electionDay: (day: string): string => `选举日：${day}`,
   votes: '表决',
   voteNow: '去投票',
   doubted: (subjects: string): string =>
@@ -111,6 +112,7 @@ const zh = {
 }
 
 const en: typeof zh = {
+  electionDay: day => `Day of the election: ${day}`,
   votes: 'Votes',
   voteNow: 'Vote',
   doubted: subjects =>
