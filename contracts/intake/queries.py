@@ -37,6 +37,7 @@ from contracts.intake.views.figures import (
 )
 from contracts.intake.views.nearby import MatterFollowing, PublicCategories, PublicMatters
 from contracts.intake.views.notes import EarlierCases, Notes, ReadyReplies
+from contracts.intake.views.review import CaseTotals, FigureRows, PeriodReview, StepActors
 from contracts.limits import (
     LONGEST_TEXT,
     Code,
@@ -366,6 +367,40 @@ class GetWorkload(IntakeQuery[Workload]):
     method: ClassVar[str] = "workload"
     since: Annotated[date, described("The first day; by default a week before `until`.")] | None = None
     until: _DayAfter | None = None
+
+
+class ReviewPeriod(IntakeQuery[PeriodReview]):
+    """How the district and each category, community and department did with the cases of a period.
+
+    The period is at most a year long.
+    """
+
+    method: ClassVar[str] = "review_period"
+    since: Annotated[date, described("The first day of reporting.")]
+    until: Annotated[date, described("The day after the last.")]
+
+
+class CountReportedCases(IntakeQuery[CaseTotals]):
+    """How many cases the public rates of a period count, and what has become of them."""
+
+    method: ClassVar[str] = "case_totals"
+    since: date
+    until: date
+
+
+class ListFigureRows(IntakeQuery[FigureRows]):
+    """What each case of at most 31 days adds to the public figures."""
+
+    method: ClassVar[str] = "figure_rows"
+    since: date
+    until: date
+
+
+class ListStepActors(IntakeQuery[StepActors]):
+    """The staff who took the steps of a case."""
+
+    method: ClassVar[str] = "step_actors"
+    case_id: UUID
 
 
 class GetOverview(IntakeQuery[Overview]):

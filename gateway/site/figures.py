@@ -21,8 +21,7 @@ _TIMEOUT_S = 5.0
 @page("/figures", "figures.html", asks=("month", "scope", "cut_on"))
 def figures(_words: Words, month: str = "", scope: str = "", cut_on: str = "") -> dict[str, Any]:
     """Show every figure of the district, and three rates of each month and of each group."""
-    first, cut = _parse_date(f"{month}-01"), _parse_date(cut_on)
-    until = None if first is None else _next_month(first)
+    (first, until), cut = month_period(month), _parse_date(cut_on)
     district = send_query(GetFigures(since=first, until=until))
     chosen = scope if scope in _SCOPES else _SCOPES[0]
     return {
@@ -45,6 +44,12 @@ def figures(_words: Words, month: str = "", scope: str = "", cut_on: str = "") -
         "least": _LEAST,
         "cut_on": cut,
     }
+
+
+def month_period(month: str) -> tuple[date | None, date | None]:
+    """Return the first day of a month such as `2012-09`, and of the next; None for anything else."""
+    first = _parse_date(f"{month}-01")
+    return (None, None) if first is None or first.year == date.max.year else (first, _next_month(first))
 
 
 def _first_group_figures(found: Figures) -> tuple[FigureView, ...]:

@@ -9,7 +9,7 @@ import msgspec
 from contracts.governance.queries import ListAssemblies, ListDecidedWork, ListHearings, ListVotes
 from contracts.governance.views.assemblies import AssemblyState, AssemblySummary
 from contracts.governance.views.hearings import HearingState, HearingSummary
-from contracts.intake.queries import GetFigures
+from contracts.intake.queries import CountReportedCases, GetFigures
 from contracts.registry.queries.announcements import ListPublicAnnouncements
 from gateway.app_services import app_services, send_query
 from gateway.site.pages import page
@@ -51,15 +51,15 @@ def front(_words: Words, community: str | None = None) -> dict[str, Any]:
     """Show the main figures, the work that was decided, and the next votes and hearings."""
     found = send_query(GetFigures())
     figures = {each.figure: each for group in found.groups for each in group.figures}
+    totals = send_query(CountReportedCases(since=found.since, until=found.until))
     names = app_services().names.get() or {}
     here = community if community in names else None
     return {
         "since": found.since,
         "last": found.until - timedelta(days=1),
-        "main": figures.get("completion"),
-        "dots": _dot_chart(figures["completion"].denominator, figures["completion"].numerator)
-        if "completion" in figures
-        else None,
+        "totals": totals,
+        "of_workers": figures.get("completion"),
+        "dots": _dot_chart(totals.reported - totals.refused, totals.closed),
         "rates": [
             (FIGURES[name], figures[name], format_figure(figures[name])) for name in _RATES if name in figures
         ],

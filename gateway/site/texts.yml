@@ -22,12 +22,13 @@ as_of: { zh: "截至{at}", en: "As of {at}" }
 anyone: { zh: "这些数字，任何人都可以用公开数据重新计算。", en: "Anybody can compute these figures again from the open data." }
 
 headline: { zh: "半年里上报{reported}件事，办好了{closed}件。", en: "In half a year, {reported} matters were reported and {closed} of them settled." }
-headline_of: { zh: "网格员上报的事，{since}至{until}", en: "Reported by grid workers from {since} to {until}" }
+headline_of: { zh: "{since}至{until}；矛盾纠纷、信访和当场解决的另计", en: "From {since} to {until}; disputes, petitions and matters settled on the spot are counted apart" }
 dot: { zh: "一个点是一件事，办好了", en: "One dot is one matter: settled" }
 dots: { zh: "一个点是{each}件事，办好了", en: "One dot is {each} matters: settled" }
 still_open: { zh: "还在办，{count}件", en: "Still being worked on: {count}" }
 of_many: { zh: "{all}件中的{part}件", en: "{part} of {all}" }
-also_others: { zh: "以上各项也包括居民、热线和窗口上报的事。", en: "These also count what residents, the hotline and the service centre have reported." }
+not_accepted: { zh: "不予受理{count}件", en: "Not accepted: {count}" }
+of_workers: { zh: "其中网格员上报{reported}件，办好了{closed}件。", en: "Grid workers reported {reported} of these matters, and {closed} of those are settled." }
 decided: { zh: "决定了什么，办得怎样", en: "What was decided, and what became of it" }
 announcement: { zh: "通知", en: "Announcement" }
 warning: { zh: "紧急通知", en: "Warning" }
@@ -185,6 +186,9 @@ data_what: { zh: "内容", en: "What" }
 data_where: { zh: "地址", en: "Address" }
 data_form: { zh: "格式", en: "Form" }
 data_figures: { zh: "全部指标，按区、社区、部门和类别", en: "Every figure, of the district, by community, department and category" }
+data_rows: { zh: "逐案明细：每件案件计入了哪些指标", en: "A row for each case: what it adds to the figures" }
+data_rows_how: { zh: "把某项指标的分子（numerator）和分母（denominator）两列分别求和，再相除，就是网站上的比率；先按社区或类别筛选，就是各社区、各类别的比率。", en: "Add up a figure’s numerator and denominator columns and divide them to get the rate on this site. Filter by community or category first to get theirs." }
+data_rows_departments: { zh: "部门的按期办结率用lead_on_time两列；案件转走前已在某部门超期的（见missed_by），该部门的分母再加一。", en: "A department’s on-time rate uses the lead_on_time columns, and adds one to the denominator for each case of another department that names it in missed_by." }
 data_places: { zh: "社区和网格", en: "Communities and grids" }
 data_outlines: { zh: "社区和网格的边界", en: "Outlines of communities and grids" }
 data_categories: { zh: "案件类别", en: "Categories of cases" }

@@ -18,6 +18,7 @@ from chassis.processing.events import EventProcessor
 from chassis.processing.queries import QueryProcessor
 from services import parked, traces
 from services.intake import metrics
+from services.intake.archive import actors
 from services.intake.archive import queries as archive_queries
 from services.intake.archive.keeping import append_all_seals
 from services.intake.case import danger_handlers, handlers, queries, reorganisation_handlers, timers
@@ -26,6 +27,7 @@ from services.intake.danger import handlers as danger_rules
 from services.intake.export import handlers as export_handlers
 from services.intake.export import queries as export_queries
 from services.intake.figures import queries as figure_queries
+from services.intake.figures import review, rows
 from services.intake.figures.held import OldestTransaction
 from services.intake.figures.projection import project_all
 from services.intake.hotline import columns, history, questions, tickets
@@ -74,6 +76,9 @@ QUERIES = QueryProcessor(
         *own_reports.QUERIES,
         *export_queries.QUERIES,
         *figure_queries.QUERIES,
+        *review.QUERIES,
+        *rows.QUERIES,
+        *actors.QUERIES,
         *overview_queries.QUERIES,
         *publication_queries.QUERIES,
         *archive_queries.QUERIES,

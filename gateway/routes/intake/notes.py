@@ -35,7 +35,7 @@ _NAMED_AT_ONCE = 100
 def notes_on_case(case_id: UUID) -> Response:
     """Return the internal notes on a case with the names of their writers, latest first."""
     found = send_query(ListNotes(case_id=case_id))
-    names = _names_of({account for each in found.items for account in (each.by, each.to) if account})
+    names = names_of({account for each in found.items for account in (each.by, each.to) if account})
     items = tuple(
         msgspec.structs.replace(
             each, by_name=names.get(each.by), to_name=names.get(each.to) if each.to else None
@@ -96,7 +96,7 @@ def _list_colleagues(case_id: UUID) -> Colleagues:
     return send_query(ListColleagues(community=case.community, grid=case.grid))
 
 
-def _names_of(accounts: set[UUID]) -> dict[UUID, str]:
+def names_of(accounts: set[UUID]) -> dict[UUID, str]:
     """Return the display names of accounts, up to registry's limit for one query."""
     if not accounts:
         return {}

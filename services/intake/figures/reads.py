@@ -150,7 +150,7 @@ def counted_cases(
 
 def contribution_sql(scope: Scope, formula: Formula) -> tuple[str, str, str]:
     """Return SQL for whether a row `f` belongs to `:group`, and for its numerator and denominator `:now`."""
-    above, below = _sum_expression(formula.numerator), _sum_expression(formula.denominator)
+    above, below = sum_expression(formula.numerator), sum_expression(formula.denominator)
     member = "true" if scope is Scope.DISTRICT else f"f.{_COLUMN[scope]} = :group"
     if OVERDUE in formula.denominator:
         missed = "f.missed_by ? :group" if scope is Scope.DEPARTMENT else "f.missed_by <> '[]'"
@@ -160,6 +160,7 @@ def contribution_sql(scope: Scope, formula: Formula) -> tuple[str, str, str]:
     return member, above, below
 
 
-def _sum_expression(names: tuple[str, ...]) -> str:
+def sum_expression(names: tuple[str, ...]) -> str:
+    """Return the SQL that adds up counters of the row `f` of a case."""
     terms = ["(f.runs AND f.due_at < :now)::int" if name == OVERDUE else f"f.{name}" for name in names]
     return f"({' + '.join(term for term in terms if term != 'f.capacity') or '0'})"

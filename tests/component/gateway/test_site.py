@@ -22,6 +22,7 @@ from contracts.governance.views.hearings import HearingPage, HearingState, Heari
 from contracts.governance.views.topics import TopicPage, TopicState, TopicView
 from contracts.governance.views.votes import VotePage
 from contracts.intake.views.figures import Figures, FigureView, GroupFigures
+from contracts.intake.views.review import CaseTotals, FigureRows
 from gateway.site.rates import FIGURES, format_figure
 from gateway.site.words import TEXTS
 from tests.component.gateway.cell import CASE_ID, THEN, Cell
@@ -70,6 +71,7 @@ def test_the_first_page_is_found_without_its_last_slash(cell: Cell) -> None:
 @pytest.fixture
 def public(cell: Cell) -> Cell:
     cell.rpc.answers["intake", "figures"] = figures
+    cell.rpc.tell("intake", "case_totals", CaseTotals(reported=1400, closed=1340, refused=10))
     cell.rpc.tell("governance", "decided_work", WorkPage(items=(), next_cursor=None))
     cell.rpc.tell("governance", "topics", TopicPage(items=(TOPIC,), next_cursor="next"))
     cell.rpc.tell("governance", "hearings", HearingPage(items=(), next_cursor=None))
@@ -86,12 +88,27 @@ def opened(cell: Cell, path: str, language: str = "zh-CN") -> TestResponse:
 def test_the_first_page_says_how_the_district_does(public: Cell) -> None:
     page = opened(public, "/")
     assert page.status_code == 200
-    assert "半年里上报1,151件事，办好了1,116件。" in page.text
-    assert (page.text.count("<circle"), page.text.count('class="open"')) == (1151, 35)
+    assert "半年里上报1,400件事，办好了1,340件。" in page.text
+    assert all(each in page.text for each in ("还在办，50件", "不予受理10件", "其中网格员上报1,151件"))
+    assert (page.text.count("<circle"), page.text.count('class="open"')) == (1390, 50)
     assert (
-        "In half a year, 1,151 matters were reported and 1,116 of them settled."
+        "In half a year, 1,400 matters were reported and 1,340 of them settled."
         in opened(public, "/", "en").text
     )
+
+
+def test_the_rows_behind_a_month_are_linked_and_need_no_sign_in(public: Cell) -> None:
+    public.rpc.answers["intake", "figure_rows"] = lambda asked: FigureRows(
+        columns=("since", "until"), rows=((str(asked.query.since), str(asked.query.until)),)
+    )
+    link = "/figures/rows.csv?month=2012-09"
+    assert f'href="/public{link}"' in opened(public, "/figures?month=2012-09").text
+    assert 'href="/public/figures/rows.csv"' in opened(public, "/data").text
+    heading, *weeks = (line.split(",") for line in opened(public, link).text[1:].splitlines())
+    assert heading == ["since", "until"]
+    assert [since for since, _ in weeks] == ["2012-09-01", *(until for _, until in weeks[:-1])]
+    assert weeks[-1][1] == "2012-10-01"
+    assert opened(public, "/figures/rows.csv?month=9999-12").status_code == 200
 
 
 @pytest.mark.parametrize(

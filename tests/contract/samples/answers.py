@@ -35,6 +35,7 @@ from tests.contract.samples import (
     paper,
     people,
     reference,
+    review,
     rounds,
     setup,
     staffing,
@@ -369,6 +370,7 @@ ANSWERS = {
         *danger.ANSWERS,
         *hotline.ANSWERS,
         *nearby.ANSWERS,
+        *review.ANSWERS,
         PublishedCases(items=(_PUBLISHED,)),
         ParkedMessages(
             items=(

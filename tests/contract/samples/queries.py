@@ -138,6 +138,10 @@ QUERIES = (
     intake.RankCommunities(figure="reporting", minimum_volume=5, **_PERIOD),
     intake.ListFigureCases(figure="completion", scope="community", group="c01", **_PERIOD, **_PAGE),
     intake.GetWorkload(**_PERIOD),
+    intake.ReviewPeriod(**_PERIOD),
+    intake.CountReportedCases(**_PERIOD),
+    intake.ListFigureRows(**_PERIOD),
+    intake.ListStepActors(case_id=CASE),
     intake.GetOverview(),
     intake.ListCurrentCases(
         step=3, community="c01", grid="c01-g03", department="CGJ", due="late", cursor="WzFd", limit=50

@@ -1,0 +1,67 @@
+"""Views for those who check the district's work: its head, an auditor, the public."""
+
+from datetime import date, datetime
+from uuid import UUID
+
+import msgspec
+
+
+class Share(msgspec.Struct, frozen=True, kw_only=True):
+    """The two whole numbers of a rate."""
+
+    numerator: int
+    denominator: int
+
+
+class ReviewedGroup(msgspec.Struct, frozen=True, kw_only=True):
+    """How a group did with the cases of a period. `scope` and `group` are as in `GET /figures`.
+
+    `reported` leaves out merged and cancelled cases. Only a department has `returns`: the cases that it
+    returned, of those that it was offered.
+    """
+
+    scope: str
+    group: str
+    reported: int
+    on_time: Share
+    rework: Share
+    satisfaction: Share
+    returns: Share | None = None
+
+
+class PeriodReview(msgspec.Struct, frozen=True, kw_only=True):
+    """The district and its categories, communities and departments, by the results that are known `at`."""
+
+    since: date
+    until: date
+    at: datetime
+    groups: tuple[ReviewedGroup, ...]
+
+
+class CaseTotals(msgspec.Struct, frozen=True, kw_only=True):
+    """How many cases the rates of a period count, and how many of them are closed or were refused."""
+
+    reported: int
+    closed: int
+    refused: int
+
+
+class FigureRows(msgspec.Struct, frozen=True, kw_only=True):
+    """What each case adds to the figures, as a table."""
+
+    columns: tuple[str, ...]
+    rows: tuple[tuple[str | int, ...], ...]
+
+
+class StepActor(msgspec.Struct, frozen=True, kw_only=True):
+    """Who of the staff took the step at a position of the timeline. The gateway adds the `name`."""
+
+    position: int
+    account_id: UUID
+    name: str | None = None
+
+
+class StepActors(msgspec.Struct, frozen=True, kw_only=True):
+    """The staff who acted on a case. Residents and confidential or anonymous reporters are left out."""
+
+    items: tuple[StepActor, ...]

@@ -1,0 +1,78 @@
+"""The review of a period for the Monday meeting. It has no grids, since a grid is one person."""
+
+from collections.abc import Iterator
+from datetime import datetime
+
+import sqlalchemy as sa
+from sqlalchemy import Connection
+
+from chassis.data.clock import cell_now
+from chassis.data.engine import Database
+from chassis.principal import Principal
+from chassis.processing.queries import answer
+from chassis.refusal import Forbidden, Invalid
+from contracts.intake.queries import ReviewPeriod
+from contracts.intake.views.review import PeriodReview, ReviewedGroup, Share
+from services.intake.case.authority import visibility_of
+from services.intake.case.lifecycle import Step
+from services.intake.figures import reads
+from services.intake.figures.formulas import OVERDUE, REPORTED, Figure, formula_of, ratio
+from services.intake.figures.reads import Period
+from services.intake.figures.tally import Scope
+
+LONGEST_DAYS = 366
+_SCOPES = (Scope.DISTRICT, Scope.CATEGORY, Scope.COMMUNITY, Scope.DEPARTMENT)
+_NONE = Share(numerator=0, denominator=0)
+# A case that goes back and forth counts once for each department.
+_RETURNS = sa.text("""
+SELECT t.detail ->> 'department', count(DISTINCT case_id) FILTER (WHERE t.step = :returned),
+    count(DISTINCT case_id)
+FROM figure_case f JOIN case_timeline t USING (case_id)
+WHERE f.day >= :since AND f.day < :until AND t.step IN (:offered, :returned) AND NOT t.late
+    AND t.detail ? 'department' AND f.headline + f.others + f.disputes + f.petitions > 0
+GROUP BY 1
+""")
+
+
+def review_period(database: Database, principal: Principal, query: ReviewPeriod) -> PeriodReview:
+    """Return how every group did with the cases reported in a period. Raises: Forbidden, Invalid."""
+    if not visibility_of(principal).district:
+        raise Forbidden
+    if not 0 < (query.until - query.since).days <= LONGEST_DAYS:
+        raise Invalid(field="until")
+    period = Period(query.since, query.until)
+    with database.reading() as connection:
+        now = cell_now(connection)
+        groups = tuple(each for scope in _SCOPES for each in _groups(connection, scope, period, now=now))
+    return PeriodReview(since=period.since, until=period.until, at=now, groups=groups)
+
+
+def _groups(
+    connection: Connection, scope: Scope, period: Period, *, now: datetime
+) -> Iterator[ReviewedGroup]:
+    counted = reads.sums(connection, scope, period)
+    for group, number in reads.overdue(connection, scope, period, now).items():
+        counted.setdefault(group, {})[OVERDUE] = number
+    returns = _returns(connection, period) if scope is Scope.DEPARTMENT else {}
+    for group in sorted(counted.keys() | returns.keys()):
+        counts = counted.get(group, {})
+        yield ReviewedGroup(
+            scope=scope,
+            group=group,
+            reported=sum(counts.get(name, 0) for name in formula_of(REPORTED).numerator),
+            on_time=Share(**ratio(Figure.ON_TIME, counts)._asdict()),
+            rework=Share(**ratio(Figure.REWORK, counts)._asdict()),
+            satisfaction=Share(**ratio(Figure.SATISFACTION, counts)._asdict()),
+            returns=returns.get(group, _NONE) if scope is Scope.DEPARTMENT else None,
+        )
+
+
+def _returns(connection: Connection, period: Period) -> dict[str, Share]:
+    steps = {"offered": Step.ORDER_OFFERED.value, "returned": Step.ORDER_RETURNED.value}
+    return {
+        department: Share(numerator=returned, denominator=offered)
+        for department, returned, offered in connection.execute(_RETURNS, steps | period._asdict())
+    }
+
+
+QUERIES = (answer(ReviewPeriod, review_period),)

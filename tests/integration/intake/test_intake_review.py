@@ -1,0 +1,124 @@
+"""What the Monday meeting, an auditor and the public read is what the figures count."""
+
+from datetime import UTC, date, datetime, timedelta
+from uuid import uuid4
+
+import pytest
+
+from chassis.context import Context
+from chassis.local_time import local_day
+from chassis.refusal import Forbidden, Invalid
+from contracts.dispatch.events import WorkOrderOffered, WorkOrderReturned
+from contracts.intake.queries import (
+    CountReportedCases,
+    GetFigures,
+    ListFigureRows,
+    ListStepActors,
+    ReviewPeriod,
+)
+from contracts.intake.views.review import CaseTotals, Share
+from services.intake.archive.actors import step_actors
+from services.intake.figures.projection import project_all
+from services.intake.figures.queries import figures
+from services.intake.figures.review import review_period
+from services.intake.figures.rows import case_totals, figure_rows
+from tests.integration.intake.district import (
+    ARCHIVIST,
+    CLERK,
+    DISPATCHER,
+    WORKER,
+    a_refusal,
+    a_withdrawal,
+    an_order,
+    closed,
+    move_clock,
+    receipt,
+    reported,
+)
+from tests.integration.intake.district import RESIDENT as REPORTER
+from tests.integration.intake.running import Intake
+
+
+def a_mixed_week(intake: Intake) -> dict[str, date]:
+    """One case is closed, one overdue, one returned too late, one refused and one withdrawn."""
+    now = datetime.now(UTC)
+    closed(intake)
+    overdue, pushed, first = reported(intake, WORKER), reported(intake), uuid4()
+    soon = now + timedelta(hours=1)
+    intake.tell("dispatch", an_order(WorkOrderOffered, overdue, uuid4(), due_at=soon))
+    intake.tell("dispatch", an_order(WorkOrderOffered, pushed, first, department="ZJJ", due_at=soon))
+    receipt(intake.ask((a_refusal(reported(intake, category=None)), DISPATCHER))[0])
+    receipt(intake.ask((a_withdrawal(reported(intake, category=None)), REPORTER))[0])
+    move_clock(intake, timedelta(hours=3))
+    intake.tell(
+        "dispatch",
+        an_order(WorkOrderReturned, pushed, first, department="ZJJ", at=now + timedelta(hours=2)),
+        an_order(WorkOrderOffered, pushed, uuid4(), due_at=now + timedelta(days=3)),
+    )
+    project_all(intake.database)
+    return {"since": local_day(now) - timedelta(days=3), "until": local_day(now) + timedelta(days=4)}
+
+
+def test_a_review_has_every_group_with_its_counts_and_nobody_s_grid(intake: Intake) -> None:
+    review = review_period(intake.database, DISPATCHER, ReviewPeriod(**a_mixed_week(intake)))
+    groups = {(each.scope, each.group): each for each in review.groups}
+    assert {scope for scope, _ in groups} == {"district", "category", "community", "department"}
+    district, kept, returned = (
+        groups["district", "*"],
+        groups["department", "CGJ"],
+        groups["department", "ZJJ"],
+    )
+    assert (district.reported, district.on_time) == (4, Share(numerator=1, denominator=3))
+    assert (kept.on_time, kept.returns) == (
+        Share(numerator=1, denominator=2),
+        Share(numerator=0, denominator=3),
+    )
+    assert (returned.reported, returned.returns) == (0, Share(numerator=1, denominator=1))
+    assert kept.satisfaction == Share(numerator=1, denominator=1)
+
+
+def test_a_review_is_for_the_district_and_of_a_year_at_most(intake: Intake) -> None:
+    since = date(2026, 1, 1)
+    with pytest.raises(Forbidden):
+        review_period(intake.database, CLERK, ReviewPeriod(since=since, until=date(2026, 2, 1)))
+    for until in (since, date(2027, 1, 3)):
+        with pytest.raises(Invalid):
+            review_period(intake.database, DISPATCHER, ReviewPeriod(since=since, until=until))
+
+
+@pytest.mark.parametrize("scope", ["district", "community", "category", "department"])
+def test_the_public_rows_add_up_to_the_public_figures(intake: Intake, scope: str) -> None:
+    period = a_mixed_week(intake)
+    table = figure_rows(intake.database, ListFigureRows(**period))
+    rows = [dict(zip(table.columns, row, strict=True)) for row in table.rows]
+    assert len(rows) == 4
+    assert not {"number", "case_id", "grid"} & set(table.columns)
+    asked = GetFigures(scope=scope, since=period["since"], until=period["until"])
+    for group in figures(intake.database, Context(principal=None, correlation_id="rows"), asked).groups:
+        own = [row for row in rows if row.get(scope, "*") == group.group]
+        lost = sum(group.group in str(row["missed_by"]).split() for row in rows if row not in own)
+        for each in (each for each in group.figures if each.figure != "intensity"):
+            is_lead = (scope, each.figure) == ("department", "on_time")
+            name = "lead_on_time" if is_lead else each.figure
+            above, below = (
+                sum(int(row[f"{name}_{part}"]) for row in own) for part in ("numerator", "denominator")
+            )
+            assert (above, below + lost * is_lead) == (each.numerator, each.denominator), each.figure
+
+
+def test_the_headline_counts_the_cases_of_the_rates_whoever_reported_them(intake: Intake) -> None:
+    totals = case_totals(intake.database, CountReportedCases(**a_mixed_week(intake)))
+    assert totals == CaseTotals(reported=4, closed=1, refused=1)
+
+
+def test_an_audit_names_the_staff_but_no_resident_and_no_confidential_reporter(intake: Intake) -> None:
+    def actors(query: ListStepActors) -> set[object]:
+        return {each.account_id for each in step_actors(intake.database, ARCHIVIST, query).items}
+
+    done = ListStepActors(case_id=closed(intake).case_id)
+    assert WORKER.account in actors(done)
+    assert REPORTER.account not in actors(done)
+    assert actors(ListStepActors(case_id=reported(intake, WORKER).case_id)) == {WORKER.account}
+    assert not actors(ListStepActors(case_id=reported(intake, WORKER, confidential=True).case_id))
+    with pytest.raises(Forbidden):
+        step_actors(intake.database, DISPATCHER, done)
