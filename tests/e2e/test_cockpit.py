@@ -254,7 +254,7 @@ def test_a_cockpit_has_no_barriers(
 @pytest.mark.usefixtures("much_to_see")
 def test_the_weekly_report_has_room_for_every_community(district: District, cockpit: Page) -> None:
     show_as(cockpit, "zh-CN", elder=False)
-    cockpit.goto(f"{district.base}/desk/report")
+    cockpit.goto(f"{district.base}/cockpit/review")
     cockpit.locator(".report td").first.wait_for()
     cockpit.wait_for_load_state("networkidle")
     check(cockpit)

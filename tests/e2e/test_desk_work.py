@@ -307,15 +307,15 @@ def test_a_meeting_gives_an_escalated_case_to_a_department(trail: Trail, sit_dow
 
 def test_the_weekly_report_says_what_the_system_counts_and_prints(trail: Trail, sit_down: SitDown) -> None:
     trail.report()
-    desk = sit_down(DISPATCHER, "/desk/report")
     monday = trail.day(0) - timedelta(days=trail.day(0).weekday())
     period = {"since": str(monday), "until": str(monday + timedelta(days=7))}
+    desk = sit_down(DISPATCHER, f"/cockpit/review#unit=week&since={monday}&until={period['until']}")
     work = trail.person(DISPATCHER).get("/figures/workload", **period).json()
     reported = sum(each["reported"] for each in work["communities"])
     expect(desk.locator(".numbers dd").first).to_have_text(str(reported))
-    expect(desk.get_by_role("heading", name=f"月{monday.day}日至")).to_be_visible()
+    expect(desk.get_by_role("heading", name=f"月{monday.day}日")).to_be_visible()
     check(desk)
     assert 1 <= sheets(desk) <= 4
     desk.get_by_role("button", name="上一周").click()
-    desk.get_by_role("heading", name=f"{monday.day}日").wait_for(state="detached")
+    desk.get_by_role("heading", name=f"月{(monday - timedelta(days=7)).day}日至").wait_for()
     check(desk)

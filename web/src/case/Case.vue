@@ -52,6 +52,7 @@ const Merged = defineAsyncComponent(() => import('./Merged.vue'))
 // A pane shows none of these.
 const Course = defineAsyncComponent(() => import('./Course.vue'))
 const DeskSteps = defineAsyncComponent(() => import('./steps/DeskSteps.vue'))
+const DossierButton = defineAsyncComponent(() => import('./dossier/DossierButton.vue'))
 const Earlier = defineAsyncComponent(() => import('./Earlier.vue'))
 const Notes = defineAsyncComponent(() => import('./Notes.vue'))
 const Seal = defineAsyncComponent(() => import('./Seal.vue'))
@@ -151,6 +152,7 @@ const print = () => window.print()
             <button v-if="canCopy" type="button" class="button plain unprinted" @click="copyLink">{{ t.copyLink }}</button>
             <button type="button" class="button plain unprinted" @click="print">{{ t.print }}</button>
           </template>
+          <DossierButton v-if="view && (may('archivist') || may('inspector'))" :of="caseId" />
         </p>
         <h2>{{ isLong ? titleOf(text) : text }}</h2>
       </header>

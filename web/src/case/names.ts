@@ -1,4 +1,5 @@
 import { read } from '../api/answers'
+import type { DepartmentView } from '../api/types'
 import { categories, places } from '../shell/session'
 import { nameAt } from '../words/words'
 
@@ -9,6 +10,8 @@ export interface Names {
   department: NameAt
   place: NameAt
   category: NameAt
+  /** How a moment is written, if not as on a screen. */
+  moment?: (at: string) => string
 }
 
 const within = <Item extends { code: string }>(items: Item[] | undefined, code: string): Item | undefined =>
@@ -17,8 +20,13 @@ const within = <Item extends { code: string }>(items: Item[] | undefined, code: 
 /** Read the names that a case needs. */
 export function useNames(): Names {
   const departments = read(() => '/reference/departments').answer
+  return namesWith(() => departments.value?.items)
+}
+
+/** Return the names that a case needs, given the departments. */
+export function namesWith(departments: () => DepartmentView[] | undefined): Names {
   return {
-    department: (code, at) => nameAt(within(departments.value?.items, code), at) || (departments.value ? code : '…'),
+    department: (code, at) => nameAt(within(departments(), code), at) || (departments() ? code : '…'),
     place: (code, at) => nameAt(within(places.value, code), at) || code,
     category: (code, at) => nameAt(within(categories.value, code), at) || code,
   }

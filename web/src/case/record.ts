@@ -1,7 +1,7 @@
 import { computed, type ComputedRef } from 'vue'
 import { read } from '../api/answers'
 import { url } from '../api/routes'
-import type { DeadlineView, EvidenceFile, OrderView, TimelineEntry } from '../api/types'
+import type { DeadlineView, EvidenceFile, OrderView, Timeline, TimelineEntry } from '../api/types'
 
 /** What is on record about a case, as far as its reader may see it. */
 export interface CaseRecord {
@@ -10,6 +10,13 @@ export interface CaseRecord {
   files: ComputedRef<EvidenceFile[]>
   ledger: ComputedRef<DeadlineView[]>
 }
+
+/** Return the entries of a timeline, with the words of the joint conference. */
+export const entriesOf = ({ entries, resolutions = {} }: Timeline): TimelineEntry[] =>
+  entries.map(entry => {
+    const text = resolutions[entry.detail.resolution_id ?? '']
+    return text ? { ...entry, detail: { ...entry.detail, text } } : entry
+  })
 
 /** Read a case's record. A department keeps its own order and files when the case goes to another; a drill has no case. */
 export function useRecord(caseId: string, own: () => OrderView | undefined, withLedger: boolean): CaseRecord {
@@ -23,13 +30,7 @@ export function useRecord(caseId: string, own: () => OrderView | undefined, with
     ? read(() => url('/department/orders/{order_id}/evidence', { order_id: order.order_id })).answer
     : read(() => url('/cases/{case_id}/evidence', of)).answer
   return {
-    entries: computed(() => {
-      const { entries = [], resolutions = {} } = timeline?.value ?? {}
-      return entries.map(entry => {
-        const text = resolutions[entry.detail.resolution_id ?? '']
-        return text ? { ...entry, detail: { ...entry.detail, text } } : entry
-      })
-    }),
+    entries: computed(() => (timeline?.value ? entriesOf(timeline.value) : [])),
     orders: computed(() => {
       const others = (orders?.value?.items ?? []).filter(each => each.order_id !== order?.order_id)
       return order ? [own()!, ...others] : others

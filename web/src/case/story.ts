@@ -46,12 +46,12 @@ const FACTS: Record<string, (value: string, source: Source, names: Names) => str
   score: score => scoreOf(Number(score)),
   channel: (code, { who }) => (t.channels[code] === who ? '' : (t.channels[code] ?? code)),
   guest: by => (by === 'phone' ? t.facts.guest : t.facts.guestWithoutPhone),
-  contact_channel: (code, { detail }) =>
+  contact_channel: (code, { detail }, names) =>
     code === 'no_answer'
-      ? t.facts.notReached(moment(detail.contact_at!))
-      : t.facts.contacted(choice('contact', code), moment(detail.contact_at!)),
+      ? t.facts.notReached((names.moment ?? moment)(detail.contact_at!))
+      : t.facts.contacted(choice('contact', code), (names.moment ?? moment)(detail.contact_at!)),
   days: days => t.facts.days(days),
-  due_at: at => words.dueBy(moment(at)),
+  due_at: (at, _, names) => words.dueBy((names.moment ?? moment)(at)),
   due_on: day => words.dueBy(dayOf(day)),
   review_on: day => t.facts.review(dayOf(day)),
 }

@@ -112,7 +112,6 @@ path:hover {
   fill: var(--map-4);
 }
 path.late {
-  fill: var(--seal-pale);
   stroke: var(--seal);
 }
 .border {
@@ -140,6 +139,9 @@ span {
   font-weight: 700;
 }
 span.late {
+  padding: 0.1em 0.25em;
+  border-radius: 1em;
+  background: var(--seal-pale);
   color: var(--seal);
   font-weight: 700;
 }

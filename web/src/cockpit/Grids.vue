@@ -32,7 +32,7 @@ const rows = computed(() =>
       <h3>{{ shortName(community) }}</h3>
       <ul class="tiles">
         <li v-for="each in grids" :key="each.group" :data-tone="toneOf(each)" :class="{ late: each.late }" :title="textOf(each)">
-          <Figure :value="each.open" :of="textOf(each)" :formula="t.formulas.open" :path="casesNow({ grid: each.group })">{{ each.late || '' }}</Figure>
+          <Figure :value="each.open" :of="textOf(each)" :formula="t.formulas.open" :path="casesNow({ grid: each.group })"><b v-if="each.late">{{ each.late }}</b><span v-else /></Figure>
         </li>
       </ul>
       <p class="rate"><template v-if="rate?.denominator"><span class="unseen">{{ t.completion }} </span><span>{{ rate.numerator }}/{{ rate.denominator }}</span><strong>{{ percent(rate.numerator, rate.denominator) }}</strong></template></p>
@@ -114,6 +114,10 @@ h3 {
 }
 .tiles .late {
   border: 2px solid var(--seal);
+}
+b {
+  padding: 0 0.25em;
+  border-radius: 1em;
   background: var(--seal-pale);
   color: var(--seal);
 }

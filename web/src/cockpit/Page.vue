@@ -2,6 +2,7 @@
 import { computed } from 'vue'
 import Frame from '../desk/Frame.vue'
 import { readNames } from '../desk/queue/names'
+import { plus } from '../desk/report/period'
 import { wide } from '../shell/router'
 import Listing from '../ui/Listing.vue'
 import { dark } from '../ui/theme'
@@ -15,6 +16,7 @@ import Needs from './Needs.vue'
 import { clock, dayOf, most, readMap, readOverview } from './overview'
 import Rates from './Rates.vue'
 import Steps from './Steps.vue'
+import Views from './Views.vue'
 import { t } from './words'
 
 /** 驾驶舱: how the district stands now. Every number opens its cases and says how it is counted. */
@@ -24,19 +26,14 @@ const { reading, overview, steps, late, today } = readOverview()
 const { outlines, isInvented, hasNone } = readMap()
 void readNames()
 
-/** In the order of their codes: each keeps its place while its numbers move. */
-const busiest = computed(() =>
-  most(overview.value?.communities ?? [], 'open', ROWS)
-    .map(({ group }) => group)
-    .sort(),
-)
+const busiest = computed(() => most(overview.value?.communities ?? [], 'open', ROWS).map(({ group }) => group))
 </script>
 
 <template>
   <Frame :title="t.title">
     <div class="cockpit">
       <header>
-        <h2>{{ t.title }}</h2>
+        <Views />
         <p v-if="overview" class="soft" role="status">{{ t.asOf(clock(overview.at)) }}</p>
         <div class="ways">
           <button type="button" class="button plain" :aria-pressed="dark" @click="dark = !dark">{{ t.night }}</button>
@@ -66,7 +63,7 @@ const busiest = computed(() =>
           </section>
           <Rates :overview="overview" of="communities" class="card half" />
           <Rates :overview="overview" of="departments" class="card half" />
-          <p class="soft whole">{{ t.ratesHow(dayOf(overview.since), dayOf(overview.until)) }}</p>
+          <p class="soft whole">{{ t.ratesHow(dayOf(overview.since), dayOf(plus(overview.until, -1))) }}</p>
           <section class="card half"><Months :months="overview.months" /></section>
           <section class="card half"><h2>{{ t.moved }}</h2><Moved :moved="overview.moved" /></section>
         </template>
@@ -94,11 +91,9 @@ const busiest = computed(() =>
 }
 header {
   display: flex;
+  flex-wrap: wrap;
   align-items: baseline;
   gap: var(--gap-4);
-}
-header h2 {
-  font-size: var(--size-xl);
 }
 .ways {
   display: flex;

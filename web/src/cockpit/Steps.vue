@@ -12,7 +12,7 @@ import { t } from './words'
 const props = defineProps<{ steps: (StepCount & { reached: number })[] }>()
 const isFixed = inject(WITHOUT_CONTROLS, false)
 const scale = computed(() => scaleOf(props.steps))
-/** A wall has no room for what waits there. */
+/** A wall has room for one name, which says what the cases wait for. */
 const howOf = ({ step, reached }: { step: number; reached: number }) =>
   [!isFixed && t.stepIs(step), step < 6 && t.reached(number(reached))].filter(Boolean).join(' · ')
 </script>
@@ -21,7 +21,7 @@ const howOf = ({ step, reached }: { step: number; reached: number }) =>
   <section class="steps" :aria-label="t.steps">
     <ol>
       <li v-for="each in steps" :key="each.step" :data-step="each.step">
-        <h2>{{ t.step(each.step) }}</h2>
+        <h2>{{ isFixed ? t.stepIs(each.step) : t.step(each.step) }}</h2>
         <p class="here"><Figure :value="each.cases" :of="t.stepIs(each.step)" :formula="t.formulas.step(each.step, number(each.reached))" :path="casesNow({ step: each.step })" /></p>
         <Pile v-if="each.step <= WORKED" class="pile" :cases="each.cases" :late="each.late" v-bind="scale" />
         <p class="how">{{ howOf(each) }}</p>

@@ -22,11 +22,7 @@ const MOVES = 3
 const { reading, overview, steps, late, today } = readOverview()
 const { problem } = reading
 const { outlines, isInvented, hasNone } = readMap()
-const busiest = computed(() =>
-  most(overview.value?.communities ?? [], 'open', ROWS)
-    .map(({ group }) => group)
-    .sort(),
-)
+const busiest = computed(() => most(overview.value?.communities ?? [], 'open', ROWS).map(({ group }) => group))
 void readNames()
 provide(WITHOUT_CONTROLS, true)
 onMounted(() => (document.documentElement.dataset.room = 'wall'))

@@ -46,12 +46,6 @@ const DESKS: readonly Desk[] = [
     roles: ['dispatcher'],
     page: () => import('./announcements/Announcements.vue'),
   },
-  {
-    name: 'report',
-    to: '/desk/report',
-    roles: ['dispatcher', 'archivist', 'inspector'],
-    page: () => import('./report/Report.vue'),
-  },
   { name: 'decisions', to: '/desk/decisions', roles: ['committee'], page: () => import('./decisions/Decisions.vue') },
   {
     name: 'conference',
@@ -103,6 +97,8 @@ const DESKS: readonly Desk[] = [
     page: () => import('./organisation/Organisation.vue'),
   },
   { name: 'cockpit', to: '/cockpit', roles: DISTRICT, page: () => import('../cockpit/Page.vue') },
+  { name: 'cockpit', to: '/cockpit/review', roles: [], page: () => import('./report/Report.vue') },
+  { name: 'cockpit', to: '/desk/report', roles: [], page: () => import('./report/Moved.vue') },
   // Reached from the triage desk and from the reference data.
   { name: 'reference', to: '/desk/danger-rules', roles: [], page: () => import('./danger/Rules.vue') },
   // Reached from the decisions.

@@ -36,7 +36,7 @@ async function open(message: MessageView) {
     return go(`/${receipts.length ? 'votes' : 'recount'}/${message.vote_id}`)
   }
   if (message.vote_id && may('resident')) return go(`/votes/${message.vote_id}`)
-  if (message.template === 'week.figures') return go('/desk/report')
+  if (message.template === 'week.figures') return go('/cockpit/review')
   if (message.template.startsWith('watch.')) return go('/watches')
   if (!message.number) return void marked?.then(messages.refresh)
   const isOwnWork = message.template.startsWith('order.') && (may('clerk') || may('committee'))

@@ -1,47 +1,58 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, nextTick, ref, watch } from 'vue'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import { now } from '../../api/time'
 import type { GroupWork, LateCase, OrderView, Workload } from '../../api/types'
+import { percent } from '../../cockpit/overview'
+import Views from '../../cockpit/Views.vue'
 import { Letterhead } from '../../district/lazyLetterhead'
 import Listing from '../../ui/Listing.vue'
 import { usePageClass } from '../../ui/pageClass'
 import { moment } from '../../words/time'
 import { tableAddress, type TableFilters } from '../cases/address'
+import { mounted } from '../print/sheet'
 import Frame from '../Frame.vue'
 import { daysOf } from '../queue/days'
 import { howLong } from '../queue/due'
 import { nameOfCode, readNames, streetOf, streets } from '../queue/names'
+import Changes from './Changes.vue'
+import DepartmentSheets from './DepartmentSheets.vue'
 import Groups from './Groups.vue'
+import { compared, districtDay, periodOf, plus } from './period'
+import PeriodPicker from './PeriodPicker.vue'
+import { nameOfDays, readReview } from './review'
+import Review from './Review.vue'
 import { t } from './words'
 
-/** 周报: what came in, what was closed, what is late and where; on the screen and on paper. */
-const DAY_MS = 86_400_000
-const WEEK_DAYS = 7
-const DISTRICT_AHEAD_MS = 8 * 3_600_000
+/** 周报和月报: a period for the Monday meeting, beside the one before and a year earlier; on the screen and on paper. */
 const MOST_LATE = 15
 const LISTED = 100
 
-const dayAt = (ms: number): string => new Date(ms).toISOString().slice(0, 10)
-const plus = (day: string, days: number): string => dayAt(Date.parse(day) + days * DAY_MS)
-const today = dayAt(now() + DISTRICT_AHEAD_MS)
-/** Weeks begin on Monday; the report opens with the one that is running. */
-const thisMonday = plus(today, -((new Date(today).getUTCDay() + 6) % WEEK_DAYS))
+const today = districtDay(now())
+const chosen = ref(periodOf(location.hash, today))
+watch(chosen, period => history.replaceState(history.state, '', `#${new URLSearchParams({ ...period })}`))
+const days = computed(() => compared(chosen.value, today))
+const period = computed(() => days.value.shown)
 
-const monday = ref(thisMonday)
-const periodOf = (first: string) => ({ since: first, until: plus(first, WEEK_DAYS) })
-const found = read(() => url('/figures/workload', periodOf(monday.value)))
-const before = read(() => url('/figures/workload', periodOf(plus(monday.value, -WEEK_DAYS))), { canWait: true }).answer
-const isPast = computed(() => monday.value !== thisMonday)
-const figures = read(() => (isPast.value ? url('/figures', { until: periodOf(monday.value).until }) : '/figures'), {
+const shown = readReview(() => period.value)
+const before = readReview(() => days.value.before)
+const lastYear = readReview(() => days.value.lastYear)
+const reviews = computed(
+  () =>
+    shown.review.value && { shown: shown.review.value, before: before.review.value, lastYear: lastYear.review.value },
+)
+const failed = computed(() => [shown, before, lastYear].filter(({ reading }) => reading.problem.value))
+const found = read(() => url('/figures/workload', period.value), { isPushed: true })
+const workBefore = read(() => url('/figures/workload', days.value.before), { isPushed: true, canWait: true }).answer
+const isPast = computed(() => period.value.until <= today)
+const figures = read(() => (isPast.value ? url('/figures', { until: period.value.until }) : '/figures'), {
   canWait: true,
 }).answer
 const lateNow = read(() => url('/orders', { overdue: true, order: 'due', limit: LISTED }), { canWait: true }).answer
 void readNames()
 
 const work = found.answer
-const period = computed(() => periodOf(monday.value))
 const casesOf = (count: TableFilters['work']): string => tableAddress({ ...period.value, work: count })
 /** The numbers of the whole district, or of a street office. */
 const sumOf = (of: Workload | null, street?: string): Omit<GroupWork, 'group'> => {
@@ -54,7 +65,6 @@ const sumOf = (of: Workload | null, street?: string): Omit<GroupWork, 'group'> =
 }
 const district = computed(() => sumOf(work.value))
 const ofStreets = computed(() => streets.value.map(group => ({ group, ...sumOf(work.value, group) })))
-const districtBefore = computed(() => sumOf(before.value))
 
 const rates = computed(() =>
   (figures.value?.groups[0]?.figures ?? [])
@@ -63,14 +73,11 @@ const rates = computed(() =>
       figure,
       numerator,
       denominator,
-      percent: percentOf(numerator, denominator),
+      percent: percent(numerator, denominator),
     })),
 )
-/** Rounded down, so that only all is 100%. */
-const percentOf = (numerator: number, denominator: number): string =>
-  `${(Math.floor((1000 * numerator) / denominator) / 10).toFixed(1)}%`
 
-/** A week that is over brings its own late cases. */
+/** A period that is over brings its own late cases. */
 const late = computed<(LateCase | OrderView)[] | undefined>(() => work.value?.late_cases ?? lateNow.value?.items)
 const longest = computed(() =>
   (late.value ?? [])
@@ -82,7 +89,13 @@ const allLate = computed(() => `${late.value?.length ?? 0}${late.value?.length =
 const matterOf = (each: { excerpt?: string | null; category: string | null }) =>
   each.excerpt || nameOfCode(each.category)
 const lateBy = (due: string) => howLong((work.value?.late_cases ? Date.parse(work.value.at) : now()) - Date.parse(due))
-const print = () => window.print()
+
+async function print() {
+  // The departments' sheets stay on the page after they were printed.
+  mounted.value = null
+  await nextTick()
+  window.print()
+}
 
 usePageClass('has-report')
 </script>
@@ -90,23 +103,26 @@ usePageClass('has-report')
 <template>
   <Frame :title="t.title">
     <article class="report">
+      <Views />
       <header>
         <div>
           <Letterhead on-paper />
-          <p class="soft">{{ t.title }}</p>
-          <h2>{{ daysOf(monday, plus(monday, WEEK_DAYS - 1)) }}</h2>
+          <p class="soft">{{ t.titles[chosen.unit] }}</p>
+          <h2>{{ nameOfDays(period) }}</h2>
         </div>
         <div class="ways">
-          <button type="button" class="button" @click="monday = plus(monday, -WEEK_DAYS)">{{ t.earlier }}</button>
-          <button type="button" class="button" :disabled="monday === thisMonday" @click="monday = plus(monday, WEEK_DAYS)">{{ t.later }}</button>
+          <PeriodPicker v-model="chosen" :today="today" />
+          <DepartmentSheets v-if="reviews?.before && reviews.lastYear" :reviews="reviews" :is-month="chosen.unit === 'month'" />
           <button type="button" class="button main" @click="print">{{ t.print }}</button>
         </div>
       </header>
+      <Listing v-if="failed[0]" :reading="failed[0].reading" :empty="false" nothing="" />
+      <Changes v-if="reviews?.before" :shown="reviews.shown" :before="reviews.before" :last-year="reviews.lastYear" />
       <Listing :reading="found" :empty="false" nothing="">
         <template v-if="work">
           <dl class="numbers">
-            <div><dt>{{ t.reported }}</dt><dd><a :href="casesOf('reported')">{{ district.reported }}</a></dd><dd v-if="before" class="soft">{{ t.before(districtBefore.reported) }}</dd></div>
-            <div><dt>{{ t.closed }}</dt><dd><a :href="casesOf('closed')">{{ district.closed }}</a></dd><dd v-if="before" class="soft">{{ t.before(districtBefore.closed) }}</dd></div>
+            <div><dt>{{ t.reported }}</dt><dd><a :href="casesOf('reported')">{{ district.reported }}</a></dd><dd class="soft">{{ t.withMerged }}</dd></div>
+            <div><dt>{{ t.closed }}</dt><dd><a :href="casesOf('closed')">{{ district.closed }}</a></dd><dd v-if="workBefore" class="soft">{{ t.before(sumOf(workBefore).closed) }}</dd></div>
             <div><dt>{{ isPast ? t.openThen : t.openNow }}</dt><dd><a :href="casesOf('open')">{{ district.open }}</a></dd></div>
             <div><dt>{{ isPast ? t.lateThen : t.lateNow }}</dt><dd :class="{ by: district.late }"><a :href="casesOf('late')">{{ district.late }}</a></dd></div>
           </dl>
@@ -130,6 +146,7 @@ usePageClass('has-report')
               </tbody>
             </table>
           </section>
+          <Review v-if="reviews" :reviews="reviews" />
           <section v-if="figures">
             <h3>{{ isPast ? t.ratesThen : t.rates }}</h3>
             <p class="soft">{{ t.ratesHow(daysOf(figures.since, plus(figures.until, -1))) }}</p>

@@ -1,17 +1,69 @@
 import { bilingual } from '../../words/words'
 
+const apart = (other: string, more: number): string =>
+  more ? `比${other}${more > 0 ? '多' : '少'}${Math.abs(more)}件` : `与${other}持平`
+const than = (other: string, more: number): string =>
+  more ? `${Math.abs(more)} ${more > 0 ? 'more' : 'fewer'} than ${other}` : `as many as ${other}`
+
 const zh = {
-  title: '周报',
-  earlier: '上一周',
-  later: '下一周',
+  title: '周报和月报',
+  titles: { week: '周报', month: '月报', quarter: '季报', days: '阶段报告' },
+  period: '统计时段',
+  units: { week: '按周', month: '按月', quarter: '按季度', days: '自选日期' },
+  earlier: { week: '上一周', month: '上个月', quarter: '上一季度', days: '上一段' },
+  later: { week: '下一周', month: '下个月', quarter: '下一季度', days: '下一段' },
+  firstDay: '第一天',
+  lastDay: '最后一天',
+  wrongDays: (most: number): string => `请重选日期：第一天不能晚于今天和最后一天，最长${most}天。`,
+  periods: ['本期', '上期', '去年同期'],
+  comparedWith: (before: string, lastYear: string): string => `上期是${before}，去年同期是${lastYear}。`,
+
+  changes: '主要变化',
+  whole: (n: number, more: number, thanLastYear: number | null): string =>
+    `全区有效上报${n}件，${apart('上期', more)}${thanLastYear === null ? '' : `，${apart('去年同期', thanLastYear)}`}。`,
+  named: {
+    category: name => `“${name}”类`,
+    community: name => name,
+    department: name => name,
+  } as Record<string, (name: string) => string>,
+  countChanged: (name: string, was: number, is: number): string =>
+    `${name}的案件从${was}件${is > was ? '增加' : '减少'}到${is}件。`,
+  rateChanged: (name: string, rate: string, rose: boolean, was: string, is: string): string =>
+    `${name}的${rate}从${was}${rose ? '升' : '降'}到${is}。`,
+  withCounts: (rate: string, counts: string): string => `${rate}（${counts}）`,
+  noChange: '各类别、社区和部门都没有明显变化。',
+  nothingBefore: '上期没有案件，无法比较。',
+
+  comparison: (measure: string): string => `环比和同比：${measure}`,
+  measure: '比较哪项指标',
+  scopes: { category: '类别', community: '社区', department: '部门' } as Record<string, string>,
+  ofDistrict: (now: string, [before, lastYear]: string[]): string => `全区${now}，上期${before}，去年同期${lastYear}。`,
+  few: (n: number): string => `不足${n}件的比率说明不了什么。`,
+  formulas: {
+    reported: '有效上报不含并案和撤销的；部门按主办计。',
+    on_time: '按期办结率＝按期答复的案件÷应当答复的案件（答复已被认可的和已经超期的）。',
+    rework: '返工率＝核查不通过或重新办理的案件÷答复过的案件。',
+    returns: '退回率＝该部门退回的案件÷派给该部门的案件。',
+    satisfaction: '满意率＝评4分或5分的回访÷有效回访。',
+  },
+
+  everyDepartment: '全部部门',
+  printMonthly: '打印部门月报',
+  printSheets: '打印部门报表',
+  sheet: (name: string, isMonth: boolean): string => `${name}办理情况${isMonth ? '月报' : '报表'}`,
+  sheetOf: (days: string): string => `${days}上报的案件，按目前的办理结果计。`,
+  led: '主办案件',
+  nobodyRanked: '本表只反映部门整体情况，不对个人排名。',
+
+  withMerged: '含并案和撤销的',
   print: '打印',
-  before: (n: number): string => `前一周${n}`,
+  before: (n: number): string => `上期${n}`,
   reported: '上报',
   closed: '结案',
   openNow: '现在在办',
   lateNow: '现在超期',
-  openThen: '当周末在办',
-  lateThen: '当周末超期',
+  openThen: '期末在办',
+  lateThen: '期末超期',
   lateOf: '超期/在办',
   streets: '各街道',
   communities: '各社区',
@@ -25,7 +77,7 @@ const zh = {
   department: '部门',
   by: '已超期',
   rates: '近半年',
-  ratesThen: '截至当周的半年',
+  ratesThen: '截至本期的半年',
   ratesHow: (days: string): string => `${days}上报的案件，按目前的办理结果计，与公开数据一致。`,
   figures: {
     completion: '办结率',
@@ -34,16 +86,59 @@ const zh = {
     resolution: '解决率',
     satisfaction: '满意率',
     rework: '返工率',
+    returns: '退回率',
+    reported: '有效上报',
   } as Record<string, string>,
   asOf: (when: string): string => `数据截至${when}`,
 }
 
 const en: typeof zh = {
-  title: 'Weekly report',
-  earlier: 'Week before',
-  later: 'Week after',
+  title: 'Weeks and months',
+  titles: { week: 'Weekly report', month: 'Monthly report', quarter: 'Quarterly report', days: 'Report' },
+  period: 'Period',
+  units: { week: 'Week', month: 'Month', quarter: 'Quarter', days: 'Any days' },
+  earlier: { week: 'Week before', month: 'Month before', quarter: 'Quarter before', days: 'Earlier' },
+  later: { week: 'Week after', month: 'Month after', quarter: 'Quarter after', days: 'Later' },
+  firstDay: 'First day',
+  lastDay: 'Last day',
+  wrongDays: most => `Choose at most ${most} days. The first cannot be after today, or after the last.`,
+  periods: ['Period', 'Before', 'Last year'],
+  comparedWith: (before, lastYear) => `Before is ${before}; last year is ${lastYear}.`,
+
+  changes: 'What changed most',
+  whole: (n, more, thanLastYear) =>
+    `The district had ${n} valid ${n === 1 ? 'report' : 'reports'}, ${than('in the period before', more)}${thanLastYear === null ? '' : ` and ${than('a year earlier', thanLastYear)}`}.`,
+  named: { category: name => `Category “${name}”`, community: name => name, department: name => name },
+  countChanged: (name, was, is) => `${name}: cases ${is > was ? 'rose' : 'fell'} from ${was} to ${is}.`,
+  rateChanged: (name, rate, rose, was, is) => `${name}: “${rate}” ${rose ? 'rose' : 'fell'} from ${was} to ${is}.`,
+  withCounts: (rate, counts) => `${rate} (${counts})`,
+  noChange: 'No category, community or department has changed markedly.',
+  nothingBefore: 'The period before has no cases to compare with.',
+
+  comparison: measure => `Compared: ${measure}`,
+  measure: 'Figure to compare',
+  scopes: { category: 'Category', community: 'Community', department: 'Department' },
+  ofDistrict: (now, [before, lastYear]) => `The whole district: ${now}; before ${before}; last year ${lastYear}.`,
+  few: n => `A rate of fewer than ${n} cases says little.`,
+  formulas: {
+    reported: 'Valid reports leave out merged and cancelled ones. A department has those that it leads.',
+    on_time: 'Answered in time: of the cases that have an accepted answer or are overdue.',
+    rework: 'Done again: cases that failed a check or were reopened, of those answered.',
+    returns: 'Returned: cases that the department returned, of those that it was offered.',
+    satisfaction: 'Satisfied: return visits with a score of 4 or 5, of all valid ones.',
+  },
+
+  everyDepartment: 'Every department',
+  printMonthly: 'Print monthly sheets',
+  printSheets: 'Print departments’ sheets',
+  sheet: (name, isMonth) => `${name}: ${isMonth ? 'monthly sheet' : 'results'}`,
+  sheetOf: days => `Cases reported ${days}, by their results so far.`,
+  led: 'Cases led',
+  nobodyRanked: 'This sheet is about the department as a whole and ranks nobody.',
+
+  withMerged: 'with merged and cancelled ones',
   print: 'Print',
-  before: n => `week before: ${n}`,
+  before: n => `before: ${n}`,
   reported: 'Reported',
   closed: 'Closed',
   openNow: 'Open now',
@@ -64,7 +159,7 @@ const en: typeof zh = {
   department: 'Department',
   by: 'Late by',
   rates: 'The last half-year',
-  ratesThen: 'The half-year up to that week',
+  ratesThen: 'The half-year up to that period',
   ratesHow: days => `Cases reported ${days}, by their results so far, as in the public figures.`,
   figures: {
     completion: 'Closed',
@@ -73,9 +168,11 @@ const en: typeof zh = {
     resolution: 'Solved',
     satisfaction: 'Satisfied',
     rework: 'Done again',
+    returns: 'Returned',
+    reported: 'Valid reports',
   },
   asOf: when => `As of ${when}`,
 }
 
-/** The texts of the weekly report. */
+/** The texts of the cockpit's weeks and months. */
 export const t = bilingual(zh, en)

@@ -1,0 +1,70 @@
+<script setup lang="ts">
+import { nameOf, words } from '../../words/words'
+import { scoreOf } from '../story'
+import { t as ofCase } from '../words'
+import { fullMoment, type Dossier } from './dossier'
+import { t } from './words'
+
+/** The page in a dossier's file. */
+const props = defineProps<{ dossier: Dossier }>()
+const { view, names, lines, files, seal, district } = props.dossier
+
+const at = view.reported_at
+const facts = [
+  [words.number, view.number],
+  [t.state, words.states[view.state] ?? view.state],
+  [ofCase.reported, [fullMoment(at), ofCase.channels[view.channel]].filter(Boolean).join(' · ')],
+  [words.where, [names.place(view.grid, at), view.address].filter(Boolean).join(' ')],
+  [words.category, view.category && names.category(view.category, at)],
+  [ofCase.lead, view.lead && names.department(view.lead, view.updated_at)],
+  [t.coHandlers, view.co_handlers.map(code => names.department(code, view.updated_at)).join(' · ')],
+  [t.score, view.score ? scoreOf(view.score) : t.noScore],
+  [t.merged, view.merged?.map(({ number }) => number).join(' · ')],
+].filter(([, value]) => value)
+</script>
+
+<template>
+  <main>
+    <p v-if="district.code">{{ nameOf(district) }}</p>
+    <h1>{{ t.title(view.number) }}</h1>
+    <p>{{ t.made(fullMoment(dossier.at), dossier.by) }}</p>
+    <table>
+      <tbody><tr v-for="[name, value] in facts" :key="name!"><th scope="row">{{ name }}</th><td>{{ value }}</td></tr></tbody>
+    </table>
+    <h2>{{ t.report }}</h2>
+    <p v-if="view.confidential"><strong>{{ view.withheld ? t.redacted : t.confidential }}</strong></p>
+    <p>{{ view.text }}</p>
+    <h2>{{ ofCase.story }}</h2>
+    <table>
+      <thead><tr><th scope="col" class="narrow">{{ t.when }}</th><th scope="col" class="narrow">{{ t.who }}</th><th scope="col">{{ t.what }}</th></tr></thead>
+      <tbody>
+        <tr v-for="line in lines" :key="line.key">
+          <td>{{ fullMoment(line.at) }}</td>
+          <td>{{ line.who || ofCase.roles.system }}</td>
+          <td>
+            <p><strong>{{ line.title }}</strong>{{ ['', ...(line.isUnused ? [ofCase.unused] : []), ...line.facts].join(' · ') }}</p>
+            <p v-for="({ label, text }, index) in line.quotes" :key="index">{{ label }}{{ text }}</p>
+            <p v-if="line.link">{{ line.link.text }}</p>
+          </td>
+        </tr>
+      </tbody>
+    </table>
+    <h2>{{ t.evidence }}</h2>
+    <p v-if="!files.length">{{ t.noEvidence }}</p>
+    <figure v-for="({ label, file, content }, index) in files" :key="index">
+      <figcaption><strong>{{ label }}</strong><br><code>{{ t.hash(file.sha256) }}</code></figcaption>
+      <p v-if="!content">{{ t.lost }}</p>
+      <img v-else-if="file.kind === 'photo'" :src="content" :alt="label">
+      <a v-else :href="content" :download="`${view.number}-${index + 1}`">{{ t.saveFile }}</a>
+    </figure>
+    <h2>{{ ofCase.seal }}</h2>
+    <template v-if="seal">
+      <p>{{ ofCase.sealed(fullMoment(seal.sealed_at), seal.commitments.length) }}</p>
+      <p><strong>{{ seal.seal }}</strong></p>
+      <p>{{ ofCase.sealHow }} {{ ofCase.sealPublic }}</p>
+      <p>{{ t.sealedText }}</p>
+      <p><code>{{ JSON.stringify({ case_id: seal.case_id, commitments: seal.commitments, number: seal.number }) }}</code></p>
+    </template>
+    <p v-else>{{ t.notSealed }}</p>
+  </main>
+</template>

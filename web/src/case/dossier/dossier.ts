@@ -1,0 +1,79 @@
+import { Unreachable } from '../../api/call'
+import { api } from '../../api/client'
+import { url } from '../../api/routes'
+import { now } from '../../api/time'
+import type { CaseView, DistrictView, EvidenceFile, SealView } from '../../api/types'
+import { exactly, fullDate } from '../../desk/times'
+import { readDistrict } from '../../district/district'
+import { account } from '../../shell/session'
+import { words } from '../../words/words'
+import { namesWith, type Names } from '../names'
+import { groupsOf } from '../pictures'
+import { entriesOf } from '../record'
+import { storyOf, type Line } from '../story'
+import { t } from '../words'
+
+/** All that is on record about a case, as far as its reader may see it. A lost file has no `content`. */
+export interface Dossier {
+  view: CaseView
+  names: Names
+  lines: Line[]
+  files: { label: string; file: EvidenceFile; content: string }[]
+  seal: SealView | null
+  district: DistrictView
+  at: string
+  by: string
+}
+
+export const fullMoment = (at: string): string => `${fullDate(at)} ${exactly(at)}`
+
+/** Return a file as a `data:` address. Throws: Unreachable, since a dossier with a hole is none. */
+async function contentOf({ url: link }: EvidenceFile): Promise<string> {
+  const response = await fetch(link!).catch(() => null)
+  const blob = response?.ok && (await response.blob().catch(() => null))
+  if (!blob) throw new Unreachable(words.unreachable)
+  return new Promise((resolve, reject) => {
+    const reader = new FileReader()
+    reader.onload = () => resolve(reader.result as string)
+    reader.onerror = () => reject(new Unreachable(words.unreachable))
+    reader.readAsDataURL(blob)
+  })
+}
+
+async function withContents(evidence: EvidenceFile[]): Promise<Dossier['files']> {
+  const files = []
+  for (const group of groupsOf(evidence))
+    for (const [index, file] of group.files.entries())
+      files.push({ label: t.picture(group.label, index + 1), file, content: await contentOf(file) })
+  const lost = evidence.filter(file => !file.url)
+  return [...files, ...lost.map(file => ({ label: t.stages[file.stage] ?? '', file, content: '' }))]
+}
+
+/** Read a case anew, with its files. Throws: Problem, Unreachable. */
+export async function gather(caseId: string): Promise<Dossier> {
+  const of = { case_id: caseId }
+  const [view, timeline, orders, evidence, actors, departments, district] = await Promise.all([
+    api.get(url('/cases/{case_id}', of)),
+    api.get(url('/cases/{case_id}/timeline', of)),
+    api.get(url('/cases/{case_id}/orders', of)),
+    api.get(url('/cases/{case_id}/evidence', of)),
+    api.get(url('/cases/{case_id}/actors', of)),
+    api.get('/reference/departments'),
+    readDistrict(),
+  ])
+  const names = { ...namesWith(() => departments.items), moment: fullMoment }
+  const people = new Map(actors.items.map(({ position, name }) => [String(position), name]))
+  return {
+    view,
+    names,
+    lines: storyOf(entriesOf(timeline), orders.items, names).map(line => ({
+      ...line,
+      who: [line.who, people.get(line.key)].filter(Boolean).join(' '),
+    })),
+    files: await withContents(evidence.items),
+    seal: view.seal ? await api.get(url('/cases/{case_id}/seal', of)) : null,
+    district,
+    at: new Date(now()).toISOString(),
+    by: account.value?.display_name ?? '',
+  }
+}

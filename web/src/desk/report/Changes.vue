@@ -1,0 +1,58 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import type { PeriodReview } from '../../api/types'
+import { nameOfCode } from '../queue/names'
+import { changesOf, groupOf, type Change } from './changes'
+import { casesBehind, countsOf, rateOf } from './review'
+import { t } from './words'
+
+/** What has changed most since the period before, in sentences that open their cases. */
+const props = defineProps<{ shown: PeriodReview; before: PeriodReview; lastYear: PeriodReview | null }>()
+const DISTRICT = { scope: 'district', group: '*' }
+
+const whole = computed(() => {
+  const [now, before] = [groupOf(props.shown, DISTRICT).reported, groupOf(props.before, DISTRICT).reported]
+  const lastYear = props.lastYear?.groups.length ? groupOf(props.lastYear, DISTRICT).reported : null
+  return t.whole(now, now - before, lastYear === null ? null : now - lastYear)
+})
+const changes = computed(() => (props.before.groups.length ? changesOf(props.shown, props.before) : []))
+
+function sentenceOf({ measure, now, before, rose }: Change): string {
+  const name = t.named[now.scope]!(nameOfCode(now.group))
+  if (measure === 'reported') return t.countChanged(name, before.reported, now.reported)
+  const [was, is] = [before, now].map(each => t.withCounts(rateOf(each[measure]), countsOf(each[measure])))
+  return t.rateChanged(name, t.figures[measure]!, rose, was!, is!)
+}
+</script>
+
+<template>
+  <section>
+    <h3>{{ t.changes }}</h3>
+    <p>{{ whole }}</p>
+    <ul v-if="changes.length">
+      <li v-for="each in changes" :key="each.now.scope + each.now.group + each.measure"><a :href="casesBehind(shown, each.now, each.measure)">{{ sentenceOf(each) }}</a></li>
+    </ul>
+    <p v-else class="soft">{{ before.groups.length ? t.noChange : t.nothingBefore }}</p>
+  </section>
+</template>
+
+<style scoped>
+h3 {
+  margin: 0 0 var(--gap-2);
+  font-size: var(--size-l);
+}
+ul {
+  padding-left: 1.25em;
+  list-style: disc;
+}
+li {
+  margin-top: var(--gap-1);
+}
+a {
+  color: inherit;
+  text-decoration: none;
+}
+a[href]:hover {
+  text-decoration: underline;
+}
+</style>

@@ -1,0 +1,10 @@
+<script setup lang="ts">
+import { go } from '../../shell/router'
+
+/** The weekly report's address, which messages and bookmarks have. */
+go('/cockpit/review', 'replaceState')
+</script>
+
+<template>
+  <div />
+</template>

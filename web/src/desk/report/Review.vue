@@ -1,0 +1,63 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { groupOf, LEAST_CASES, RATES, SCOPES, type Rate } from './changes'
+import Comparison from './Comparison.vue'
+import { casesBehind, countsOf, nameOfDays, rateOf, type Reviews } from './review'
+import { t } from './words'
+
+/** One measure of every category, community and department, in three periods. */
+const props = defineProps<{ reviews: Reviews }>()
+const DISTRICT = { scope: 'district', group: '*' }
+const MEASURES = ['reported', ...RATES] as const
+
+const measure = ref<'reported' | Rate>('reported')
+const district = computed(() => groupOf(props.reviews.shown, DISTRICT))
+const earlier = (rate: Rate): string[] =>
+  [props.reviews.before, props.reviews.lastYear].map(each => rateOf(each && groupOf(each, DISTRICT)[rate]))
+</script>
+
+<template>
+  <section>
+    <header>
+      <h3>{{ t.comparison(t.figures[measure]!) }}</h3>
+      <select v-model="measure" class="input unprinted" :aria-label="t.measure">
+        <option v-for="each in MEASURES" :key="each" :value="each">{{ t.figures[each] }}</option>
+      </select>
+    </header>
+    <p class="soft">{{ t.formulas[measure] }} <template v-if="measure !== 'reported'">{{ t.few(LEAST_CASES) }}</template> <template v-if="reviews.before && reviews.lastYear">{{ t.comparedWith(nameOfDays(reviews.before), nameOfDays(reviews.lastYear)) }}</template></p>
+    <p v-if="measure !== 'reported' && district[measure]"><a :href="casesBehind(reviews.shown, district, measure)">{{ t.ofDistrict(t.withCounts(rateOf(district[measure]), countsOf(district[measure]) || '0'), earlier(measure)) }}</a></p>
+    <div class="tables"><Comparison v-for="scope in SCOPES" :key="scope" :reviews="reviews" :scope="scope" :measure="measure" /></div>
+  </section>
+</template>
+
+<style scoped>
+header {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: var(--gap-3);
+  margin-bottom: var(--gap-2);
+  break-after: avoid;
+}
+h3 {
+  margin: 0;
+  font-size: var(--size-l);
+}
+header .input {
+  width: auto;
+  margin: 0;
+}
+.tables {
+  display: grid;
+  align-items: start;
+  gap: var(--gap-8);
+  margin-top: var(--gap-3);
+  grid-template-columns: repeat(auto-fit, minmax(min(20rem, 100%), 1fr));
+}
+@media print {
+  .tables {
+    gap: 5mm;
+    grid-template-columns: repeat(3, minmax(0, 1fr));
+  }
+}
+</style>

@@ -1,0 +1,37 @@
+import { computed } from 'vue'
+import { read } from '../../api/answers'
+import { url } from '../../api/routes'
+import type { PeriodReview, ReviewedGroup, Share } from '../../api/types'
+import { percent } from '../../cockpit/overview'
+import { tableAddress } from '../cases/address'
+import { dayOf, daysOf } from '../queue/days'
+import { plus, type Days } from './period'
+
+/** A period, and the two that it is compared with; those are null until they have come. */
+export interface Reviews {
+  shown: PeriodReview
+  before: PeriodReview | null
+  lastYear: PeriodReview | null
+}
+
+/** Read the review of some days. While other days are being read there is none, so no number stands under a wrong heading. */
+export function readReview(days: () => Days) {
+  const reading = read(() => url('/figures/review', days()), { isPushed: true })
+  const review = computed(() => {
+    const found = reading.answer.value
+    return found?.since === days().since && found.until === days().until ? found : null
+  })
+  return { reading, review }
+}
+
+export const nameOfDays = ({ since, until }: Days): string =>
+  plus(since, 1) === until ? dayOf(since) : daysOf(since, plus(until, -1))
+
+export const rateOf = (share: Share | null | undefined): string =>
+  percent(share?.numerator ?? 0, share?.denominator ?? 0)
+export const countsOf = (share: Share | null | undefined): string =>
+  share?.denominator ? `${share.numerator}/${share.denominator}` : ''
+
+/** Return the table's address for the cases behind a number. Returns are no published figure, and have none. */
+export const casesBehind = ({ since, until }: Days, { scope, group }: ReviewedGroup, figure: string) =>
+  figure === 'returns' ? undefined : tableAddress({ figure, scope, group, since, until })
