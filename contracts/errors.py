@@ -302,7 +302,7 @@ CODES: dict[str, Problem] = {
     "not_overdue": Problem(
         409,
         "Nobody is late with this case now; you can urge it once its due time has passed",
-        "本件目前没有逾期，过了办理期限才能催办",
+        "本件目前没有超期，过了办理期限才能催办",
     ),
     "urged_today": Problem(
         409,

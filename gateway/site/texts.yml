@@ -258,8 +258,8 @@ received: { zh: "收入", en: "Received" }
 paid: { zh: "支出", en: "Paid" }
 closing_balance: { zh: "结余", en: "Balance" }
 promised: { zh: "{day}前应到{amount}元，已到{arrived}元", en: "{amount} promised by {day}, {arrived} arrived" }
-money_late: { zh: "经费逾期", en: "The money is late" }
-paused: { zh: "经费逾期，已暂停", en: "Paused: the money is late" }
+money_late: { zh: "经费超期", en: "The money is overdue" }
+paused: { zh: "经费超期，已暂停", en: "Paused: the money is overdue" }
 entries: { zh: "明细", en: "Entries" }
 entry_budget: { zh: "工作经费", en: "Work budget" }
 entry_arrival: { zh: "事项经费到账", en: "Money for a task" }
@@ -270,4 +270,4 @@ reversal: { zh: "冲正", en: "Reversal" }
 to_person: { zh: "付给个人", en: "Paid to a person" }
 agreements: { zh: "共驻共建协议", en: "Agreements with local units" }
 pledges_kept: { zh: "到期的{all}个事项办到了{part}个。", en: "{part} of {all} promises that were due have been kept." }
-pledge_late: { zh: "已逾期", en: "Late" }
+pledge_late: { zh: "已超期", en: "Overdue" }

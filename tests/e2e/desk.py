@@ -4,6 +4,7 @@ With QIAOTOU_PICTURES=1 the pictures in docs/images/desk are taken anew.
 """
 
 import os
+import re
 from collections.abc import Iterator
 from contextlib import contextmanager
 from io import BytesIO
@@ -40,6 +41,16 @@ def open_desk(browser: Browser, base: str, login: str, path: str) -> Iterator[Pa
         page = window.open(path)
         page.locator(".bar").wait_for()
         yield page
+
+
+def open_tab(page: Page, name: str) -> None:
+    """Open a tab of the desk by its name, whether it stands in the bar or under "more"."""
+    bar = page.locator(".bar nav")
+    tab = bar.locator("a", has_text=re.compile(rf"^{name}\d*$"))
+    tab.wait_for(state="attached")
+    if not tab.is_visible():
+        bar.locator("summary").click()
+    tab.click()
 
 
 def check(page: Page) -> None:

@@ -1,10 +1,13 @@
 """Staff at a wide screen work at a desk with a tab for each thing that they do."""
 
+import re
+
 import pytest
 from playwright.sync_api import expect
 
-from tests.e2e.conftest import SitDown
-from tests.e2e.desk import DESK, check, sign_in_again
+from tests.e2e.conftest import District, SitDown
+from tests.e2e.desk import DESK, check, open_tab, sign_in_again
+from tests.e2e.district import a_report, eventually
 from tests.e2e.phone import SIZE, Handset
 
 pytestmark = pytest.mark.slow
@@ -14,6 +17,7 @@ FIRST = {
     "clerk-c02": "/desk/visits",
     "hotline": "/desk/window",
     "officer-cgj": "/desk/orders",
+    "inspector": "/cockpit",
     "operator": "/accounts",
 }
 
@@ -25,6 +29,7 @@ def test_staff_who_sign_in_on_a_wide_screen_come_to_their_first_desk(phone: Hand
     sign_in_again(page, login)
     page.locator(".bar [aria-current=page]").wait_for()
     assert page.evaluate("() => location.pathname") == FIRST[login]
+    assert page.locator(".bar nav").get_by_role("link").count() <= 6
     check(page)
     page.keyboard.press("?")
     page.get_by_role("dialog", name="快捷键").wait_for()
@@ -40,6 +45,34 @@ def test_a_phone_and_a_grid_worker_keep_their_pages(phone: Handset, login: str, 
     phone.enter(page, login)
     page.get_by_role("navigation", name="桥头").wait_for()
     assert page.evaluate("() => location.pathname") == "/"
+
+
+def test_a_seventh_desk_stands_under_more(sit_down: SitDown) -> None:
+    page = sit_down("dispatcher", "/desk/triage")
+    tabs, more = page.locator(".bar nav").get_by_role("link"), page.locator(".bar summary")
+    expect(tabs).to_have_count(6)
+    more.click()
+    check(page)
+    page.screenshot(path="/tmp/mon_more.png")  # TMP
+    page.keyboard.press("Escape")
+    expect(tabs).to_have_count(6)
+    open_tab(page, "网格")
+    page.wait_for_url("**/desk/grids")
+    expect(more).to_contain_text("网格")
+
+
+def test_the_bell_counts_unread_messages_until_all_are_marked(district: District, sit_down: SitDown) -> None:
+    def unread() -> set[str]:
+        found = district.person("officer-cgj").get("/messages", unread_only="true", limit=100).json()
+        return {each["message_id"] for each in found["items"]}
+
+    assert district.person("resident").post("/cases", a_report()).status_code == 201
+    before = eventually(unread, bool)
+    page = sit_down("officer-cgj", "/desk/orders")
+    page.get_by_role("link", name=re.compile(r"消息，\d+条未读")).click()
+    page.get_by_role("button", name="全部标为已读").click()
+    eventually(unread, before.isdisjoint)
+    check(page)
 
 
 def test_the_sign_in_page_asks_again_while_the_system_starts(phone: Handset) -> None:

@@ -9,7 +9,7 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from tests.e2e.conftest import District
-from tests.e2e.desk import check, open_desk, picture
+from tests.e2e.desk import check, open_desk, open_tab, picture
 from tests.e2e.phone import show_as
 
 pytestmark = pytest.mark.slow
@@ -81,11 +81,11 @@ def test_whoever_leaves_finds_the_file_again(desk: Page) -> None:
     check_file(desk, [*ROWS[:2], *ROWS[3:] * LONG])
     desk.get_by_role("progressbar").wait_for()
     check(desk)
-    desk.get_by_role("link", name="居民").click()
+    open_tab(desk, "居民")
     desk.get_by_role("searchbox").fill(RIGHT)
     desk.get_by_role("button", name="查找", exact=True).click()
     desk.get_by_role("heading", name="登记内容").wait_for()
-    desk.get_by_role("link", name="导入").click()
+    open_tab(desk, "导入")
     desk.get_by_role("heading", name=f"已检查，{LONG}行有错误").wait_for()
     check(desk)
 

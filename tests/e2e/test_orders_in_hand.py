@@ -4,7 +4,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.e2e.conftest import District, SitDown
-from tests.e2e.desk import check
+from tests.e2e.desk import check, open_tab
 from tests.e2e.district import CLERK, a_word, eventually
 from tests.e2e.phone import Handset
 from tests.e2e.walking import PHONE, RESIDENT, Trail
@@ -124,7 +124,7 @@ def test_a_clerk_finds_signs_and_completes_the_communitys_order(
     case_id = trail.report(CLERK, category=PLUMBING, text=f"{word} 厨房下水堵了", **trail.caller(CLERK))
     trail.heard(case_id, "work_order.offered")
     desk = sit_down(CLERK, "/desk")
-    desk.get_by_role("link", name="工单").click()
+    open_tab(desk, "工单")
     desk.get_by_role("searchbox").fill(word)
     desk.locator("main li", has_text=word).get_by_role("button").click()
     desk.locator("article", has_text=word).get_by_role("button", name="签收").click()

@@ -231,11 +231,11 @@ CATALOGUE: dict[Template, Text] = {
         "Details were added to your department's case {subject}; please read them.",
     ),
     Template.URGED: Text(
-        "案件{subject}已逾期，居民催办，请跟进。",
+        "案件{subject}已超期，居民催办，请跟进。",
         "A resident has urged the overdue case {subject}; please follow it up.",
     ),
     Template.ORDER_URGED: Text(
-        "贵单位的案件{subject}已逾期，居民催办，请尽快办结。",
+        "贵单位的案件{subject}已超期，居民催办，请尽快办结。",
         "A resident has urged your department's overdue case {subject}; please complete it soon.",
     ),
     Template.HANDED_OVER: Text(

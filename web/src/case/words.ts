@@ -68,7 +68,7 @@ const zh = {
     release_picture: '公开照片',
     withdraw_picture: '撤下公开照片',
     'work_order.corrected': '调整时限',
-    give_up: '逾期未补充',
+    give_up: '超期未补充',
     merge: '合并办理',
     split: '分件',
     refuse: '不予受理',

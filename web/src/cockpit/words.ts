@@ -77,20 +77,20 @@ const en: typeof zh = {
   step: n => ['Report', 'Classify', 'Handle', 'Answer', 'Close', 'Archive'][n - 1] ?? '',
   stepIs: n =>
     ['to be classified', 'to be signed', 'being handled', 'to be checked', 'to be archived', 'archived'][n - 1] ?? '',
-  dot: n => (n === 1 ? 'One dot is one case; red is late' : `One dot is ${n} cases; red is late`),
+  dot: n => (n === 1 ? 'One dot is one case; red is overdue' : `One dot is ${n} cases; red is overdue`),
   reached: n => `${n} in all`,
-  late: 'Late',
+  late: 'Overdue',
   today: 'Due today',
-  lateOf: n => `${n} late`,
+  lateOf: n => `${n} overdue`,
   open: 'Open',
   communities: 'Communities',
   departments: 'Departments',
   grids: 'Grids',
-  gridsHow: 'Darker means more open cases; a number is what is late',
+  gridsHow: 'Darker means more open cases; a number is what is overdue',
   map: 'Map',
   mapOf: (open, late) =>
-    `Map of the grids: ${open} open cases, ${late} of them late. The table beside it has the numbers of each grid.`,
-  mapHow: 'Darker means more open cases; a number is what is open, a red one what is late',
+    `Map of the grids: ${open} open cases, ${late} of them overdue. The table beside it has the numbers of each grid.`,
+  mapHow: 'Darker means more open cases; a number is what is open, a red one what is overdue',
   invented: 'The outlines are invented',
   grid: 'Grid',
   community: 'Community',
@@ -102,7 +102,7 @@ const en: typeof zh = {
   fewHow: n => `A rate of fewer than ${n} cases says little, so it has no rank.`,
   group: 'Unit',
   ratesHow: (first, last) =>
-    `Both rates count cases reported from ${first} to ${last}, as in the public figures. Open and late count now.`,
+    `Both rates count cases reported from ${first} to ${last}, as in the public figures. Open and overdue count now.`,
   showAll: n => `Show all ${n}`,
   showFewer: 'Show fewer',
   moved: 'Latest steps',
@@ -130,7 +130,7 @@ const en: typeof zh = {
     completion:
       'Cases that grid workers reported and that are closed ÷ all that they reported. Disputes, petitions and matters settled on the spot are counted apart.',
     on_time:
-      'Cases answered in time ÷ cases whose answer was due: those with an accepted answer, and those that are late.',
+      'Cases answered in time ÷ cases whose answer was due: those with an accepted answer, and those that are overdue.',
   },
 }
 

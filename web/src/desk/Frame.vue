@@ -6,7 +6,10 @@ import { account, may } from '../shell/session'
 import Sheet from '../ui/Sheet.vue'
 import './desk.css'
 import { desksOfMine } from './desks'
+import Bell from './frame/Bell.vue'
 import { readCounts } from './frame/counts'
+import More from './frame/More.vue'
+import { tabsOf } from './frame/tabs'
 import { t } from './frame/words'
 import Keys from './Keys.vue'
 import { useKeys } from './keys'
@@ -15,12 +18,14 @@ import { useKeys } from './keys'
 defineProps<{ title: string }>()
 
 const PendingDangers = defineAsyncComponent(() => import('./frame/PendingDangers.vue'))
-const desks = desksOfMine()
+const { tabs, more } = tabsOf(desksOfMine())
+const isOpen = ({ to }: { to: string }) => to === path.value || (to === '/cockpit' && path.value.startsWith(to))
 const counts = readCounts()
 /** The tasks are the first part of the organisation's page, and what was handed over is a view of the table. */
 const TABS: Record<string, string> = { tasks: 'organisation', handed_over: 'cases' }
 const countOf = (name: string) =>
   counts.value?.items.find(({ desk, waiting }) => (TABS[desk] ?? desk) === name && waiting)
+const waitingUnderMore = () => more.reduce((all, { name }) => all + (countOf(name)?.waiting ?? 0), 0)
 const helping = ref(false)
 useKeys(
   [
@@ -37,7 +42,7 @@ const nav = ref<HTMLElement>()
 onMounted(() => {
   furnish()
   // On a narrow screen the tabs are wider than the bar.
-  nav.value?.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest', inline: 'center' })
+  nav.value?.querySelector('.tabs [aria-current]')?.scrollIntoView({ block: 'nearest', inline: 'center' })
   wide.addEventListener('change', furnish)
 })
 onUnmounted(() => {
@@ -51,9 +56,16 @@ onUnmounted(() => {
     <header class="bar">
       <a href="/desk" class="home"><img src="/icon.svg" alt="" width="24" height="24"><span class="unseen">{{ t.desk }}</span></a>
       <nav ref="nav" :aria-label="t.desk">
-        <a v-for="each in desks" :key="each.to" :href="each.to" :aria-current="each.to === path ? 'page' : undefined">{{ t.desks[each.name] }}<span v-if="countOf(each.name)" class="count" :class="{ late: countOf(each.name)!.late }" :title="t.late(countOf(each.name)!.late)">{{ countOf(each.name)!.waiting }}</span></a>
+        <div class="tabs">
+          <a v-for="each in tabs" :key="each.to" :href="each.to" :aria-current="isOpen(each) ? 'page' : undefined">{{ t.desks[each.name] }}<span v-if="countOf(each.name)" class="count" :class="{ late: countOf(each.name)!.late }" :title="t.late(countOf(each.name)!.late)">{{ countOf(each.name)!.waiting }}</span></a>
+        </div>
+        <More v-if="more.length" :is-current="more.some(isOpen)">
+          <template #label>{{ t.desks[more.find(isOpen)?.name ?? 'more'] }}<span v-if="waitingUnderMore()" class="count">{{ waitingUnderMore() }}</span></template>
+          <a v-for="each in more" :key="each.to" :href="each.to" :aria-current="isOpen(each) ? 'page' : undefined">{{ t.desks[each.name] }}<span v-if="countOf(each.name)" class="count" :class="{ late: countOf(each.name)!.late }" :title="t.late(countOf(each.name)!.late)">{{ countOf(each.name)!.waiting }}</span></a>
+        </More>
       </nav>
       <button type="button" class="button plain keys" @click="helping = true">{{ t.keys }} <kbd>?</kbd></button>
+      <Bell />
       <a href="/me" class="who">{{ account?.display_name }}</a>
     </header>
     <div>
@@ -91,6 +103,11 @@ onUnmounted(() => {
 nav {
   display: flex;
   flex: 1;
+  align-items: center;
+  min-width: 0;
+}
+.tabs {
+  display: flex;
   gap: var(--gap-1);
   min-width: 0;
   padding: 0.25rem;

@@ -24,7 +24,7 @@ const STAFF = [
 ]
 const DISTRICT = ['dispatcher', 'archivist', 'inspector', 'operator']
 
-/** In the order of the tabs. The first of somebody's desks is where they begin. */
+/** In the order of the tabs, of which `frame/tabs.ts` shows six. The first of somebody's desks is where they begin. */
 const DESKS: readonly Desk[] = [
   { name: 'triage', to: '/desk/triage', roles: ['dispatcher'], page: () => import('./triage/Triage.vue') },
   { name: 'orders', to: '/desk/orders', roles: ['department'], page: () => import('./orders/Orders.vue') },
@@ -34,6 +34,7 @@ const DESKS: readonly Desk[] = [
   { name: 'checks', to: '/desk/checks', roles: ['grid_worker'], page: () => import('./visits/Checks.vue') },
   { name: 'reporting', to: '/', roles: ['grid_worker'] },
   { name: 'archive', to: '/desk/archive', roles: ['archivist'], page: () => import('./archive/Archive.vue') },
+  { name: 'cockpit', to: '/cockpit', roles: ['inspector'], page: () => import('../cockpit/Page.vue') },
   {
     name: 'conference',
     to: '/desk/conference',

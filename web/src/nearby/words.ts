@@ -10,7 +10,7 @@ const zh = {
   place: '楼栋',
   progress: '进度',
   all: '全部',
-  progresses: { waiting: '等待处理', working: '正在处理', overdue: '已逾期', done: '已办好' },
+  progresses: { waiting: '等待处理', working: '正在处理', overdue: '已超期', done: '已办好' },
   shownAs: '显示方式',
   list: '列表',
   map: '地图',

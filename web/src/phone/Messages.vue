@@ -1,18 +1,21 @@
 <script setup lang="ts">
-import { watch } from 'vue'
+import { defineAsyncComponent, watch } from 'vue'
 import { read, readList } from '../api/answers'
 import { callerId } from '../api/call'
 import { api } from '../api/client'
 import { url } from '../api/routes'
 import type { MessageView } from '../api/types'
 import { factsOf } from '../outbox/store'
-import { go } from '../shell/router'
+import { go, hasDesk, wide } from '../shell/router'
 import { may } from '../shell/session'
 import Listing from '../ui/Listing.vue'
 import { since } from '../words/time'
 import { inChinese, words } from '../words/words'
-import Frame from './Frame.vue'
+import PhoneFrame from './Frame.vue'
 import { unread } from './home/unread'
+
+const isAtDesk = hasDesk.value && wide.matches
+const Frame = isAtDesk ? defineAsyncComponent(() => import('../desk/frame/MessagesFrame.vue')) : PhoneFrame
 
 const messages = readList(url('/messages', { everything: true }))
 watch(messages.answer, page => page && (unread.value = page.unread))
@@ -48,7 +51,7 @@ async function open(message: MessageView) {
 
 <template>
   <Frame>
-    <h1>{{ words.messages }}</h1>
+    <h1 v-if="!isAtDesk">{{ words.messages }}</h1>
     <Listing :reading="messages" :empty="!messages.answer.value?.items.length" :nothing="words.noMessages">
       <ul>
         <li v-for="message in messages.answer.value?.items" :key="message.message_id" :data-unread="!message.read || undefined" :data-danger="message.danger || undefined">

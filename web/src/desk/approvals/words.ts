@@ -4,7 +4,7 @@ const zh = {
   title: '审批',
   decided: '已处理，没有要决定的事',
   nothing: '没有要决定的。部门申请延期、挂起或退回工单时会出现在这里。',
-  views: { all: '全部', approval: '延期和挂起', redirect: '待改派', signature: '逾时未签收' } as Record<string, string>,
+  views: { all: '全部', approval: '延期和挂起', redirect: '待改派', signature: '超期未签收' } as Record<string, string>,
   extension: (days: number): string => `延期${days}天`,
   suspension: '挂起',
   redirect: '改派',

@@ -2,6 +2,7 @@ import { bilingual } from '../../words/words'
 
 const zh = {
   desks: {
+    more: '更多',
     triage: '分类',
     orders: '工单',
     approvals: '审批',
@@ -30,15 +31,18 @@ const zh = {
   },
   desk: '工作台',
   keys: '快捷键',
+  bell: (n: number): string => (n ? `消息，${n}条未读` : '消息'),
+  markAll: '全部标为已读',
   keyNames: { arrowdown: '↓', arrowup: '↑', enter: 'Enter', escape: 'Esc', ctrl: 'Ctrl' } as Record<string, string>,
   dangers: (n: number): string => `${n}件生命危险待确认`,
   answerNow: '立即处理',
   help: '显示快捷键',
-  late: (n: number): string => (n ? `${n}件已超时` : ''),
+  late: (n: number): string => (n ? `${n}件已超期` : ''),
 }
 
 const en: typeof zh = {
   desks: {
+    more: 'More',
     triage: 'Triage',
     orders: 'Orders',
     approvals: 'Approvals',
@@ -67,6 +71,8 @@ const en: typeof zh = {
   },
   desk: 'Desk',
   keys: 'Keys',
+  bell: n => (n ? `Messages, ${n} unread` : 'Messages'),
+  markAll: 'Mark all as read',
   keyNames: { arrowdown: '↓', arrowup: '↑', enter: 'Enter', escape: 'Esc', ctrl: 'Ctrl' },
   dangers: n => (n === 1 ? 'A danger to life is waiting' : `${n} dangers to life are waiting`),
   answerNow: 'Answer now',

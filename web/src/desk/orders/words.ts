@@ -51,7 +51,7 @@ const en: typeof zh = {
   find: 'Number, words or address',
   views: {
     open: 'Open, due first',
-    late: 'Late',
+    late: 'Overdue',
     offered: 'To sign',
     signed: 'In progress',
     suspended: 'Suspended',

@@ -43,7 +43,7 @@ const zh = {
 
 const en: typeof zh = {
   dueIn: left => `${left} left`,
-  lateBy: late => `${late} late`,
+  lateBy: late => `${late} overdue`,
   stopped: 'clock stopped',
   limit: (n, unit) =>
     `Limit for this category: ${n} ${{ h: 'hours', wh: 'working hours', wd: 'working days', d: 'days' }[unit] ?? unit}`.replace(
@@ -54,7 +54,7 @@ const en: typeof zh = {
   days: (first, last) => `${first} to ${last}`,
   provisional: 'May change once the holidays are published',
   count: (n, more) => (more ? `First ${n}` : n === 1 ? '1 item' : `${n} items`),
-  lateCount: n => `${n} late`,
+  lateCount: n => `${n} overdue`,
   pick: title => `Select: ${title}`,
   pickAll: 'Select all',
   picked: n => `${n} selected`,

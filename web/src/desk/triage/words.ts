@@ -88,7 +88,7 @@ const zh = {
 
   // Asking
   question: '问题',
-  questionHow: '上报人有两个工作日答复，逾期本次办理结束；有并案或附议的，回到待分类。',
+  questionHow: '上报人有两个工作日答复，超期本次办理结束；有并案或附议的，回到待分类。',
   asked: (n: number, isMore: boolean): string => `${n}${isMore ? '件以上' : '件'}等待答复`,
   askedOne: '等待答复',
   send: '发送',

@@ -1,0 +1,39 @@
+"""Screens, the public site and the manual use the glossary's term for an idea, and no other."""
+
+import re
+from pathlib import Path
+
+import pytest
+
+REPOSITORY = Path(__file__).parents[3]
+GLOSSARY = (REPOSITORY / "docs" / "reference" / "glossary.md").read_text(encoding="utf-8")
+RIVALS = re.findall(r"^\| (.+?) \(never (.+?)\) \| (.+?) \(不用(.+?)\) \|$", GLOSSARY, re.MULTILINE)
+WORD_LISTS = [
+    *(REPOSITORY / "web" / "src").rglob("words.ts"),
+    *(REPOSITORY / "web" / "src" / "words" / name for name in ("zh.ts", "en.ts")),
+]
+PROSE = [REPOSITORY / "gateway" / "site" / "texts.yml", *(REPOSITORY / "docs" / "user").glob("*.md")]
+QUOTED = re.compile(r"'[^'\n]*'|`[^`\n]*`")
+PLACEHOLDER = re.compile(r"\$\{.*?\}")
+# These are about people and facts that arrive, not about a time limit.
+OTHER_MEANINGS = re.compile(r"\b(too|came|comes|come|arrives?) late\b")
+
+
+def shown_texts() -> list[tuple[str, str]]:
+    texts = [
+        (str(path.relative_to(REPOSITORY)), PLACEHOLDER.sub("", text))
+        for path in WORD_LISTS
+        for text in QUOTED.findall(path.read_text(encoding="utf-8"))
+    ]
+    return texts + [(path.name, line) for path in PROSE for line in path.read_text(encoding="utf-8").splitlines()]
+
+
+def test_the_glossary_has_one_term_for_lateness() -> None:
+    assert ("overdue", "超期") in {(english, chinese) for english, _, chinese, _ in RIVALS}
+
+
+@pytest.mark.parametrize(("english", "chinese"), [(row[1], row[3]) for row in RIVALS])
+def test_no_text_has_a_word_that_the_glossary_rules_out(english: str, chinese: str) -> None:
+    words = [*(rf"\b{each}\b" for each in english.split(", ")), *chinese.split("、")]
+    ruled_out = re.compile("|".join(words), re.IGNORECASE)
+    assert not [each for each in shown_texts() if ruled_out.search(OTHER_MEANINGS.sub("", each[1]))]

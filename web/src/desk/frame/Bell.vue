@@ -1,0 +1,46 @@
+<script setup lang="ts">
+import { watch } from 'vue'
+import { read } from '../../api/answers'
+import { url } from '../../api/routes'
+import { unread } from '../../phone/home/unread'
+import { t } from './words'
+
+/** The way to one's messages, with the number of those that are unread. */
+const MOST = 99
+const { answer } = read(() => url('/messages', { everything: true, limit: 1 }), { canWait: true, isPrivate: true })
+watch(answer, page => page && (unread.value = page.unread))
+</script>
+
+<template>
+  <a href="/messages" :aria-label="t.bell(unread)" :title="t.bell(unread)">
+    <svg viewBox="0 0 24 24" width="22" height="22" aria-hidden="true"><path d="M6,17V11a6,6,0,0,1,12,0v6l2,2H4ZM10,22h4" /></svg>
+    <span v-if="unread" aria-hidden="true">{{ unread > MOST ? `${MOST}+` : unread }}</span>
+  </a>
+</template>
+
+<style scoped>
+a {
+  display: flex;
+  flex: none;
+  align-items: center;
+  min-width: 1.5rem;
+  min-height: var(--touch);
+  color: var(--ink-soft);
+  text-decoration: none;
+}
+svg {
+  fill: none;
+  stroke: currentcolor;
+  stroke-linejoin: round;
+  stroke-width: 1.75;
+}
+span {
+  padding: 0 0.375rem;
+  border-radius: 1rem;
+  background: var(--seal-pale);
+  color: var(--seal);
+  font-size: 0.75rem;
+  font-variant-numeric: tabular-nums;
+  line-height: 1.25rem;
+}
+</style>
