@@ -48,7 +48,7 @@ def test_a_phone_and_a_grid_worker_keep_their_pages(phone: Handset, login: str, 
 
 
 def test_a_seventh_desk_stands_under_more(sit_down: SitDown) -> None:
-    page = sit_down("dispatcher", "/desk/triage")
+    page = sit_down("dispatcher", "/cockpit")
     tabs, more = page.locator(".bar nav").get_by_role("link"), page.locator(".bar summary")
     expect(tabs).to_have_count(6)
     more.click()

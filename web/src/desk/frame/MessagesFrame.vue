@@ -17,7 +17,9 @@ async function markAll() {
   await marking.run(async () => {
     let cursor: string | null = null
     do {
-      const page: MessagePage = await api.get(url('/messages', { everything: true, unread_only: true, limit: AT_ONCE, cursor }))
+      const page: MessagePage = await api.get(
+        url('/messages', { everything: true, unread_only: true, limit: AT_ONCE, cursor }),
+      )
       await Promise.all(page.items.map(each => api.post(url('/messages/{message_id}/read', each), { body: {} })))
       cursor = page.next_cursor
     } while (cursor)

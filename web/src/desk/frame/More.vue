@@ -6,7 +6,8 @@ defineProps<{ isCurrent: boolean }>()
 const menu = ref<HTMLDetailsElement>()
 
 function close(event: Event) {
-  if (!menu.value?.open || (event.type === 'click' && menu.value.firstElementChild!.contains(event.target as Node))) return
+  if (!menu.value?.open || (event.type === 'click' && menu.value.firstElementChild!.contains(event.target as Node)))
+    return
   menu.value.open = false
   if (event.type === 'keydown') menu.value.querySelector('summary')!.focus()
 }
