@@ -53,7 +53,6 @@ def test_a_seventh_desk_stands_under_more(sit_down: SitDown) -> None:
     expect(tabs).to_have_count(6)
     more.click()
     check(page)
-    page.screenshot(path="/tmp/mon_more.png")  # TMP
     page.keyboard.press("Escape")
     expect(tabs).to_have_count(6)
     open_tab(page, "网格")

@@ -47,7 +47,6 @@ def test_the_head_compares_a_month_and_prints_the_meeting_and_the_departments_sh
     page.get_by_label("比较哪项指标").select_option("satisfaction")
     expect(page.locator(".tables a[href*='figure=satisfaction']").first).to_be_visible()
     check(page)
-    page.screenshot(path="/tmp/mon_page.png")  # TMP
     page.get_by_label("部门", exact=True).select_option(archived["lead"])
     sheet = printed(page, "打印部门月报", tmp_path / "sheet.pdf")
     assert re.search(r"满意率\s+[\d.]+%（\d+/\d+）", sheet)
@@ -76,7 +75,6 @@ def test_an_auditor_reads_a_dossier_without_a_network_and_computes_its_seal(
         assert not re.search(r"(?<![年\d])\d+月\d+日", text)
         assert dossier.locator("figure figcaption").count() >= 2
         assert dossier.evaluate("() => [...document.images].every(each => each.naturalWidth)")
-        dossier.pdf(path=tmp_path / "dossier.pdf")  # TMP
         sealed = dossier.locator("code").last.inner_text()
         assert hashlib.sha256(b"\0" + sealed.encode()).hexdigest() == archived["seal"]
 

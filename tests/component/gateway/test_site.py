@@ -23,6 +23,7 @@ from contracts.governance.views.topics import TopicPage, TopicState, TopicView
 from contracts.governance.views.votes import VotePage
 from contracts.intake.views.figures import Figures, FigureView, GroupFigures
 from contracts.intake.views.review import CaseTotals, FigureRows
+from contracts.registry.views.announcements import PublicAnnouncements
 from gateway.site.rates import FIGURES, format_figure
 from gateway.site.words import TEXTS
 from tests.component.gateway.cell import CASE_ID, THEN, Cell
@@ -72,6 +73,7 @@ def test_the_first_page_is_found_without_its_last_slash(cell: Cell) -> None:
 def public(cell: Cell) -> Cell:
     cell.rpc.answers["intake", "figures"] = figures
     cell.rpc.tell("intake", "case_totals", CaseTotals(reported=1400, closed=1340, refused=10))
+    cell.rpc.tell("registry", "public_announcements", PublicAnnouncements(items=()))
     cell.rpc.tell("governance", "decided_work", WorkPage(items=(), next_cursor=None))
     cell.rpc.tell("governance", "topics", TopicPage(items=(TOPIC,), next_cursor="next"))
     cell.rpc.tell("governance", "hearings", HearingPage(items=(), next_cursor=None))

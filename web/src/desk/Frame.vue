@@ -60,7 +60,7 @@ onUnmounted(() => {
           <a v-for="each in tabs" :key="each.to" :href="each.to" :aria-current="isOpen(each) ? 'page' : undefined">{{ t.desks[each.name] }}<span v-if="countOf(each.name)" class="count" :class="{ late: countOf(each.name)!.late }" :title="t.late(countOf(each.name)!.late)">{{ countOf(each.name)!.waiting }}</span></a>
         </div>
         <More v-if="more.length" :is-current="more.some(isOpen)">
-          <template #label>{{ t.desks[more.find(isOpen)?.name ?? 'more'] }}<span v-if="waitingUnderMore()" class="count">{{ waitingUnderMore() }}</span></template>
+          <template #label>{{ more.some(isOpen) ? t.desks[more.find(isOpen)!.name] : t.more }}<span v-if="waitingUnderMore()" class="count">{{ waitingUnderMore() }}</span></template>
           <a v-for="each in more" :key="each.to" :href="each.to" :aria-current="isOpen(each) ? 'page' : undefined">{{ t.desks[each.name] }}<span v-if="countOf(each.name)" class="count" :class="{ late: countOf(each.name)!.late }" :title="t.late(countOf(each.name)!.late)">{{ countOf(each.name)!.waiting }}</span></a>
         </More>
       </nav>

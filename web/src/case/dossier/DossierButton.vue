@@ -15,11 +15,14 @@ const save = () =>
   making.run(async () => {
     const dossier = await gather(props.of)
     const title = t.title(dossier.view.number)
-    const holder = document.createElement('div')
-    render(h(Dossier, { dossier }), holder)
-    const head = `<!doctype html><html lang="${document.documentElement.lang}"><meta charset="utf-8">`
-    const parts = [head, `<title>${title}</title><style>${style}</style>`, holder.innerHTML]
-    render(null, holder)
+    const page = document.implementation.createHTMLDocument(title)
+    page.documentElement.lang = document.documentElement.lang
+    page.head.appendChild(page.createElement('meta')).setAttribute('charset', 'utf-8')
+    render(h(Dossier, { dossier }), page.body)
+    const doctype = new XMLSerializer().serializeToString(page.doctype!)
+    // The client's policy allows no style element, not even in a document that is never shown.
+    const parts = [doctype, page.documentElement.outerHTML.replace('</head>', () => `<style>${style}</style></head>`)]
+    render(null, page.body)
     const link = document.createElement('a')
     link.href = URL.createObjectURL(new Blob(parts, { type: 'text/html' }))
     link.download = `${title}.html`

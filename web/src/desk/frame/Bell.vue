@@ -14,7 +14,7 @@ watch(answer, page => page && (unread.value = page.unread))
 <template>
   <a href="/messages" :aria-label="t.bell(unread)" :title="t.bell(unread)">
     <svg viewBox="0 0 24 24" width="22" height="22" aria-hidden="true"><path d="M6,17V11a6,6,0,0,1,12,0v6l2,2H4ZM10,22h4" /></svg>
-    <span v-if="unread" aria-hidden="true">{{ unread > MOST ? `${MOST}+` : unread }}</span>
+    <span v-if="unread" aria-hidden="true">{{ unread > MOST ? t.over(MOST) : unread }}</span>
   </a>
 </template>
 

@@ -2,7 +2,6 @@ import { bilingual } from '../../words/words'
 
 const zh = {
   desks: {
-    more: '更多',
     triage: '分类',
     orders: '工单',
     approvals: '审批',
@@ -32,6 +31,8 @@ const zh = {
   desk: '工作台',
   keys: '快捷键',
   bell: (n: number): string => (n ? `消息，${n}条未读` : '消息'),
+  more: '更多',
+  over: (n: number): string => `${n}+`,
   markAll: '全部标为已读',
   keyNames: { arrowdown: '↓', arrowup: '↑', enter: 'Enter', escape: 'Esc', ctrl: 'Ctrl' } as Record<string, string>,
   dangers: (n: number): string => `${n}件生命危险待确认`,
@@ -42,7 +43,6 @@ const zh = {
 
 const en: typeof zh = {
   desks: {
-    more: 'More',
     triage: 'Triage',
     orders: 'Orders',
     approvals: 'Approvals',
@@ -72,6 +72,8 @@ const en: typeof zh = {
   desk: 'Desk',
   keys: 'Keys',
   bell: n => (n ? `Messages, ${n} unread` : 'Messages'),
+  more: 'More',
+  over: n => `${n}+`,
   markAll: 'Mark all as read',
   keyNames: { arrowdown: '↓', arrowup: '↑', enter: 'Enter', escape: 'Esc', ctrl: 'Ctrl' },
   dangers: n => (n === 1 ? 'A danger to life is waiting' : `${n} dangers to life are waiting`),

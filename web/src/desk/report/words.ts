@@ -32,7 +32,7 @@ const zh = {
     `${name}的${rate}从${was}${rose ? '升' : '降'}到${is}。`,
   withCounts: (rate: string, counts: string): string => `${rate}（${counts}）`,
   noChange: '各类别、社区和部门都没有明显变化。',
-  nothingBefore: '上期没有案件，无法比较。',
+  nothingBefore: '上期没有案件，不作分项比较。',
 
   comparison: (measure: string): string => `环比和同比：${measure}`,
   measure: '比较哪项指标',
