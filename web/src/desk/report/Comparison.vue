@@ -86,6 +86,16 @@ small {
   display: block;
 }
 @media print {
+  table {
+    margin-bottom: 5mm;
+  }
+  td {
+    width: 20%;
+  }
+  small {
+    display: inline;
+    margin-left: 0.5em;
+  }
   a {
     min-height: 0;
   }

@@ -56,8 +56,7 @@ header .input {
 }
 @media print {
   .tables {
-    gap: 5mm;
-    grid-template-columns: repeat(3, minmax(0, 1fr));
+    display: block;
   }
 }
 </style>
