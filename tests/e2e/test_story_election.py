@@ -73,7 +73,7 @@ def uphold_an_objection_to_the_roll(people: Neighbourhood, page: Page, vote: str
     page.reload()
     page.get_by_role("button", name="答复异议").first.click()
     page.get_by_text("是", exact=True).click()
-    page.locator("[data-field=answer] textarea").fill("属实，补入名册。")
+    page.locator("[data-field=reason] textarea").fill("属实，补入名册。")
     page.get_by_role("button", name="答复异议").last.click()
     page.get_by_role("link", name="打开居民档案").wait_for()
     take(page, "编制名册")
