@@ -74,6 +74,33 @@ class OrderChanged(msgspec.Struct, frozen=True, kw_only=True):
     review_on: date | None = None
 
 
+class OrderUrged(msgspec.Struct, frozen=True, kw_only=True):
+    """催办: somebody in this `role` urges the order. Software may ignore it, or answer over HTTP."""
+
+    type: ClassVar[str] = "department.order.urged.v1"
+    order_id: UUID
+    case_id: UUID
+    number: str
+    role: str
+    state: str
+    due_at: datetime | None = None
+
+
+class OrderSupervised(msgspec.Struct, frozen=True, kw_only=True):
+    """督办: the case is under supervision and is to be done by `due_on`; None ends the supervision.
+
+    The instruction is in the order's `supervision`, over HTTP. Software may ignore this message.
+    """
+
+    type: ClassVar[str] = "department.order.supervised.v1"
+    order_id: UUID
+    case_id: UUID
+    number: str
+    state: str
+    due_at: datetime | None = None
+    due_on: date | None = None
+
+
 class ReplyAccepted(msgspec.Struct, frozen=True, kw_only=True):
     """The department's message `in_reply_to` was carried out; `state` is the new state of the order.
 
@@ -182,7 +209,15 @@ class CompleteOrder(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fi
     result_sha256: str
 
 
-TO_DEPARTMENT = (OrderOffered, OrderChanged, ReplyAccepted, ReplyRefused, CellRestored)
+TO_DEPARTMENT = (
+    OrderOffered,
+    OrderChanged,
+    OrderUrged,
+    OrderSupervised,
+    ReplyAccepted,
+    ReplyRefused,
+    CellRestored,
+)
 FROM_DEPARTMENT = (
     SignOrder,
     ReturnOrder,

@@ -354,6 +354,9 @@ SENTENCES = {
     "a district's code has six digits, such as 110101": "行政区划代码是6位数字，如110101",
     "a community or a grid has this code already": "已有社区或网格用了这个编码，请核对行政区划代码",
     "write the district's name in one short line": "区名请写在一行以内，最多30个字",
+    "choose today or a later day": "请选今天或以后的日期",
+    "choose somebody who works in your department today": "请选择本单位在岗的同事",
+    "write one number in digits, such as 0353-2296000": "请用数字填写一个号码，如 0353-2296000",
     "say in a few words what each number is for": "请写明每个电话的用途，如“值班电话”",
     "write a phone number in digits, such as 010-12345678": "电话号码请用数字填写，如010-12345678",
     "an emblem is a PNG file of at most 512 by 512 pixels and 512 KB": (

@@ -304,6 +304,11 @@ CODES: dict[str, Problem] = {
         "Nobody is late with this case now; you can urge it once its due time has passed",
         "本件目前没有超期，过了办理期限才能催办",
     ),
+    "not_with_department": Problem(
+        409,
+        "No department is at work on this case now; open it to see whom it waits for",
+        "本件目前没有部门在办，请打开案件看它在等谁",
+    ),
     "urged_today": Problem(
         409,
         "You have urged this case today; you can do so again tomorrow",

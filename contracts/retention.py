@@ -199,6 +199,18 @@ RETENTION = (
         why="they are the district's earlier archive; an operator can remove each imported file",
     ),
     Kept(
+        database="dispatch",
+        table="work_order_note",
+        holds="a department's notes on a case, and who wrote them",
+        why="the case may come back, and whoever goes there next needs them",
+    ),
+    Kept(
+        database="dispatch",
+        table="supervision",
+        holds="the instruction on a supervised case, and who gave it",
+        why="it is a part of the case's record",
+    ),
+    Kept(
         database="governance",
         table="roll_entry",
         holds="which accounts are on the roll of a vote",

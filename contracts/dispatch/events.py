@@ -177,6 +177,43 @@ class WorkOrderCompleted(WorkOrderEvent, frozen=True, kw_only=True):
     done_at: datetime | None = None
 
 
+class WorkOrderUrged(WorkOrderEvent, frozen=True, kw_only=True):
+    """催办: the urging of the case has reached the order, whose departments owe an answer."""
+
+    type: ClassVar[str] = "dispatch.work_order.urged.v1"
+
+
+class WorkOrderProgressReported(WorkOrderEvent, frozen=True, kw_only=True):
+    """反馈进展: `party` has answered an urging, if it was `urged`, and the `supervisor`, if there is one."""
+
+    type: ClassVar[str] = "dispatch.work_order.progress_reported.v1"
+    party: str
+    urged: bool
+    supervisor: UUID | None = None
+
+
+class WorkOrderSupervised(WorkOrderEvent, frozen=True, kw_only=True):
+    """督办: the case has an instruction, to be carried out by `due_on`. `co_handlers` are still at work."""
+
+    type: ClassVar[str] = "dispatch.work_order.supervised.v1"
+    due_on: date
+    co_handlers: tuple[str, ...] = ()
+
+
+class WorkOrderSupervisionEnded(WorkOrderEvent, frozen=True, kw_only=True):
+    """解除督办: the case is no longer under supervision."""
+
+    type: ClassVar[str] = "dispatch.work_order.supervision_ended.v1"
+
+
+class WorkOrderAssigned(WorkOrderEvent, frozen=True, kw_only=True):
+    """指派: `party` has changed who does its part. `to` is the colleague who does not know that yet."""
+
+    type: ClassVar[str] = "dispatch.work_order.assigned.v1"
+    party: str
+    to: UUID | None = None
+
+
 ALL = (
     WorkOrderOffered,
     WorkOrderOfferedAgain,
@@ -195,4 +232,9 @@ ALL = (
     WorkOrderPartExcused,
     WorkOrderCardShown,
     WorkOrderCompleted,
+    WorkOrderUrged,
+    WorkOrderProgressReported,
+    WorkOrderSupervised,
+    WorkOrderSupervisionEnded,
+    WorkOrderAssigned,
 )

@@ -59,6 +59,8 @@ class ListOrders(DispatchQuery[OrderPage]):
     limit: PageSize = 20
     or_number: Code | None = None
     communities: tuple[Code, ...] | None = None
+    mine: Annotated[bool, described("Only those that are assigned to the caller.")] = False
+    supervised: Annotated[bool, described("Only the latest order of each case under supervision.")] = False
 
 
 class ListOrdersOfCase(DispatchQuery[OrderPage]):

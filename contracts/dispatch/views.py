@@ -5,7 +5,7 @@ from uuid import UUID
 
 import msgspec
 
-from contracts.vocabulary import Evidence, Name
+from contracts.vocabulary import Evidence, Name, Point
 
 
 class ResultReceipt(msgspec.Struct, frozen=True, kw_only=True):
@@ -39,6 +39,9 @@ class PartView(msgspec.Struct, frozen=True, kw_only=True):
 
     `state` is `open`, `done` or `excused`. `due_at` is None while the clock is stopped. `card` is the last
     warning 黄牌/红牌. `result_text` and `evidence` are present if the part has its own result.
+
+    `urged_at` is the time of an urging that the department has not answered, and `progress` its latest
+    answer. Only the departments of the order and district staff get these.
     """
 
     department: str
@@ -50,6 +53,17 @@ class PartView(msgspec.Struct, frozen=True, kw_only=True):
     result_id: UUID | None = None
     result_text: str | None = None
     evidence: tuple[Evidence, ...] = ()
+    urged_at: datetime | None = None
+    progress: str | None = None
+    progress_at: datetime | None = None
+
+
+class SupervisionView(msgspec.Struct, frozen=True, kw_only=True):
+    """督办: an instruction that was given `at` some time, to be carried out by the end of `due_on`."""
+
+    text: str
+    due_on: date
+    at: datetime
 
 
 class AnswerView(msgspec.Struct, frozen=True, kw_only=True):
@@ -148,7 +162,8 @@ class OrderEntry(msgspec.Struct, frozen=True, kw_only=True):
     """A step of an order in which somebody gave a reason or a result.
 
     `department` asked, was answered, completed or was excused. `detail` can have `text`, `days`, `cause` (of
-    a suspension), `review_on`, `contact_channel`, `contact_at` and `contact_note`.
+    a suspension), `review_on`, `due_on` (of a supervision), `contact_channel`, `contact_at` and
+    `contact_note`.
 
     A `redirect` of this order has the new lead in `to`, and the new order in `next` if the lead is the same.
     The `redirect` that created this order is listed if the dispatcher gave a reason, and has only `text`.
@@ -171,9 +186,12 @@ class OrderView(msgspec.Struct, frozen=True, kw_only=True):
     empty in lists of several cases. `designates` tells a dispatcher that whichever department the order is
     redirected to becomes the designated lead.
 
-    The gateway adds the case's `excerpt`, `address`, `picture` and `preview`, as in a list of cases. These
-    fields are None if the caller may not see the case now. `redirect_by` is when the dispatcher must have
-    redirected a case whose order is returned or recalled.
+    `supervision` is on the latest order of a supervised case, for its departments and district staff.
+    `assignee` and `crew` say who does the part of the caller's own department.
+
+    The gateway adds the case's `excerpt`, `address`, `point`, `picture` and `preview`, as in a list of cases.
+    These fields are None if the caller may not see the case now. `redirect_by` is when the dispatcher must
+    have redirected a case whose order is returned or recalled.
     """
 
     order_id: UUID
@@ -215,6 +233,10 @@ class OrderView(msgspec.Struct, frozen=True, kw_only=True):
     redirect_by: datetime | None = None
     history: tuple[OrderEntry, ...] = ()
     designates: bool = False
+    supervision: SupervisionView | None = None
+    assignee: UUID | None = None
+    crew: str | None = None
+    point: Point | None = None
 
 
 class OrderPage(msgspec.Struct, frozen=True, kw_only=True):

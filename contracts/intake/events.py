@@ -262,7 +262,7 @@ class CaseFollowingChanged(OpenCaseEvent, frozen=True, kw_only=True):
 
 
 class CaseUrged(OpenCaseEvent, frozen=True, kw_only=True):
-    """催办: somebody in this `role` has urged the overdue case; the state does not change.
+    """催办: somebody in this `role` has urged the case; the state does not change.
 
     Either the role `waits_for` is late, or the departments are. `first_today` is false for further urgings
     of the same day.

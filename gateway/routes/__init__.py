@@ -2,7 +2,7 @@
 
 from gateway.operations import routes as operations
 from gateway.routes import desks, files, filters, guests, live, media, messages, system, uploads
-from gateway.routes.dispatch import department, officer, orders, reaching, responsibility, results
+from gateway.routes.dispatch import department, officer, orders, reaching, responsibility, results, steering
 from gateway.routes.governance import (
     assemblies,
     ballots,
@@ -89,6 +89,7 @@ ALL = (
     results.routes,
     officer.routes,
     reaching.routes,
+    steering.routes,
     desks.routes,
     conference.routes,
     topics.routes,

@@ -18,6 +18,7 @@ SELECT t.order_id, t.at, t.step, coalesce(t.detail ->> 'party', o.lead) AS depar
            'days', t.detail ->> 'days',
            'cause', t.detail ->> 'reason',
            'review_on', t.detail ->> 'review_on',
+           'due_on', CASE t.step WHEN 'supervise' THEN t.detail ->> 'due_on' END,
            'contact_channel', r.contact ->> 'channel',
            'contact_at', r.contact ->> 'at',
            'contact_note', nullif(r.contact ->> 'note', '')
@@ -34,7 +35,7 @@ LEFT JOIN work_order_result r ON r.id = CASE t.step
 WHERE t.order_id = ANY(:ids) AND NOT t.late AND (
     t.step IN (
         'ask_extension', 'deny_extension', 'ask_suspension', 'deny_suspension',
-        'complete_part', 'excuse_part', 'complete'
+        'complete_part', 'excuse_part', 'complete', 'report_progress', 'supervise', 'end_supervision'
     )
     OR t.step = 'redirect' AND coalesce(t.detail ->> 'to', t.detail ->> 'text') IS NOT NULL
 )

@@ -20,20 +20,25 @@ from services import parked, traces
 from services.dispatch import metrics
 from services.dispatch.responsibility import handlers as responsibility_handlers
 from services.dispatch.responsibility import queries as responsibility_queries
+from services.dispatch.steering import handlers as steering_handlers
+from services.dispatch.steering import queries as steering_queries
 from services.dispatch.work_order import deadline_queries, desk_counts, queries, routes, timer_handlers
 from services.dispatch.work_order import handlers as order_handlers
 from services.dispatch.work_order.replies import outcomes
 from services.dispatch.work_order.replies.handlers import ReplyProcessor
 
 NAME = "dispatch"
-COMMANDS = CommandProcessor(NAME, (*routes.COMMANDS, *parked.COMMANDS))
-EVENTS = EventProcessor(NAME, (*order_handlers.EVENTS, *responsibility_handlers.EVENTS))
+COMMANDS = CommandProcessor(NAME, (*routes.COMMANDS, *steering_handlers.COMMANDS, *parked.COMMANDS))
+EVENTS = EventProcessor(
+    NAME, (*order_handlers.EVENTS, *steering_handlers.EVENTS, *responsibility_handlers.EVENTS)
+)
 QUERIES = QueryProcessor(
     NAME,
     (
         *queries.QUERIES,
         *outcomes.QUERIES,
         *desk_counts.QUERIES,
+        *steering_queries.QUERIES,
         *deadline_queries.QUERIES,
         *responsibility_queries.QUERIES,
         *parked.QUERIES,

@@ -32,6 +32,8 @@ SILENT: dict[type[Payload], str] = {
     intake.CaseSplit: "both cases are told of by their own steps",
     dispatch.WorkOrderSigned: "the reporter hears that the work has started from the case",
     dispatch.WorkOrderCompleted: "everybody hears of the result from the case",
+    dispatch.WorkOrderUrged: "the departments hear of the urging from the case",
+    dispatch.WorkOrderSupervisionEnded: "it asks nothing of anybody, and the order's story has it",
     governance.ResolutionAdopted: _BY_THE_CASE,
     governance.ResolutionDeclined: _BY_THE_CASE,
     governance.ResolutionCertified: "it becomes a case, which is told of by its own steps",

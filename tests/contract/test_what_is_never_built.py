@@ -26,6 +26,7 @@ ALLOWED = {
         f"{each}.point"
         for each in ("CaseView", "CorrectPlace", "MediaPosition", "OwnReport", "ReportCase", "SettleOnSpot")
     },
+    "where the case of an order is": {"OrderView.point", "DepartmentOrder.point"},
     "where somebody is about to report": {"ListNearbyCases.latitude_deg"},
     "where a check was made": {"PassCheck.point", "FailCheck.point"},
     "where a place is": {

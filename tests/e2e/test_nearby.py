@@ -66,7 +66,7 @@ def test_a_passer_by_finds_a_matter_signs_in_to_join_it_and_urges_it(district, r
     page.get_by_role("button", name="催办").click()
     expect(page.get_by_text("您今天已催办")).to_be_visible()
     has_no_barriers(page)
-    expect(desk.get_by_text("居民已催办1次")).to_be_visible()
+    expect(desk.get_by_text("已催办1次")).to_be_visible()
     for login in ("officer-cgj", "dispatcher"):
         eventually(
             lambda login=login: district.person(login).get("/messages", limit=100).json()["items"],

@@ -3,7 +3,8 @@
 from typing import Any
 
 from devtools.compatibility.baselines import Baseline
-from tests.e2e.district import WORKER, a_report
+from tests.e2e.district import WORKER, a_report, eventually
+from tests.e2e.walking import Trail
 from tests.support.released import EVERY, run
 
 WATER, BURST_MAIN = "GSS", "0204"
@@ -27,11 +28,24 @@ department.run()
 """
 
 
+def urge_and_supervise_an_order(district: Any) -> None:
+    """Put messages into the queue that no released kit knows."""
+    trail, dispatcher = Trail(district), district.person("dispatcher")
+    case_id = trail.report(category=BURST_MAIN)
+    order_id = trail.offered(case_id, "case.classified")
+    trail.take("dispatcher", case_id, "urging")
+    eventually(lambda: trail.order(order_id)["parts"][0]["urged_at"], bool)
+    instruction = {"text": "尽快恢复供水", "due_on": "2099-01-01"}
+    assert dispatcher.post(f"/orders/{order_id}/supervision", instruction).ok
+    assert dispatcher.post(f"/orders/{order_id}/supervision/end", {}).ok
+
+
 @EVERY
 def test_an_old_kit_takes_an_order_from_its_queue_signs_and_completes_it(
     district: Any, released: Baseline
 ) -> None:
     worker, kit = district.person(WORKER), released.wheel("qiaotou_department")
+    urge_and_supervise_an_order(district)
     reported = worker.post("/cases", a_report(category=BURST_MAIN, evidence=[worker.photo()]))
     case_id = reported.json()["case_id"]
     run(kit, "-c", SUBSCRIBER, kit, case_id, district.photo, **district.department(WATER))

@@ -1,4 +1,4 @@
-"""A water main bursts, and forty people report it: the dispatcher makes one case of them, and exports it."""
+"""A water main bursts, and forty people report it: they become one case, which is done and exported."""
 
 import secrets
 import string
@@ -7,15 +7,17 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 from playwright.sync_api import Page, expect
 
+from tests.e2e import steering
 from tests.e2e.conftest import District, SitDown
 from tests.e2e.desk import check, exported_rows
 from tests.e2e.district import eventually
-from tests.e2e.phone import WAIT_MS
+from tests.e2e.phone import WAIT_MS, Handset
 from tests.e2e.walking import DISPATCHER, Trail
 
 pytestmark = pytest.mark.slow
 
 REPORTS, KEYSTROKES = 40, 15
+NOTE = "阀门井在东门内侧"
 
 
 class Keyboard:
@@ -31,7 +33,7 @@ class Keyboard:
 
 
 def test_a_burst_main_of_forty_reports_takes_under_fifteen_keystrokes(
-    district: District, sit_down: SitDown
+    district: District, sit_down: SitDown, phone: Handset
 ) -> None:
     trail, road = Trail(district), "".join(secrets.choice(string.ascii_lowercase) for _ in range(4))
     other = trail.report(category=None, text="小区门口的路灯不亮")
@@ -51,6 +53,16 @@ def test_a_burst_main_of_forty_reports_takes_under_fifteen_keystrokes(
     merge_and_classify(keys, road, main)
     eventually(lambda: trail.case(main), lambda case: case["merged_count"] == REPORTS - 1 and case["lead"])
     assert trail.case(other)["state"] == "reported"
+
+    order = trail.order(trail.offered(main, "case.classified"))
+    steering.urge(sit_down(DISPATCHER, f"/cases/{main}"))
+    keys.pressed += 1
+    login, account_id = steering.a_crew_member(district, order["department"])
+    office = sit_down(f"officer-{order['department'].lower()}", f"/desk/orders#{order['order_id']}")
+    steering.assign(office, account_id, note=NOTE)
+    steering.complete_my_order(phone.sign_in(login), district.photo, note=NOTE)
+    trail.case_when(main, "answered")
+    supervise(sit_down("inspector", f"/desk/urging#{main}"), road, trail)
 
     rows = export(keys)
     assert keys.pressed < KEYSTROKES
@@ -72,6 +84,16 @@ def merge_and_classify(keys: Keyboard, road: str, main: str) -> None:
     keys.press("m")
     expect(desk.locator(f"article[data-case='{main}']")).to_be_visible()
     keys.press("1")
+
+
+def supervise(leader: Page, road: str, trail: Trail) -> None:
+    """Put the open case under supervision, find it in the list, and end the supervision."""
+    steering.supervise(leader, "请排查整条管线", trail.day(7))
+    listed = leader.locator(".queue li", has_text=road)
+    expect(listed).to_be_visible(timeout=WAIT_MS)
+    check(leader)
+    leader.get_by_role("button", name="解除督办").click()
+    expect(listed).to_have_count(0, timeout=WAIT_MS)
 
 
 def export(keys: Keyboard) -> list[dict[str, object]]:

@@ -24,6 +24,7 @@ class UrgeCase(CaseCommand):
     """催办: urge an overdue case that you have reported or follow, once a day.
 
     Each is recorded. The first of a day is also told to those who are late, and to the dispatchers.
+    A dispatcher urges any case that a department is at work on, and the department is always told.
     """
 
     method: ClassVar[str] = "urge_case"

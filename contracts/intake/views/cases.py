@@ -114,6 +114,7 @@ class CaseExcerpt(msgspec.Struct, frozen=True, kw_only=True):
     address: str | None
     picture: UUID | None
     redirect_by: datetime | None = None
+    point: Point | None = None
 
 
 class CaseExcerpts(msgspec.Struct, frozen=True, kw_only=True):

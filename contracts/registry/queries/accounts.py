@@ -72,6 +72,12 @@ class ListColleagues(RegistryQuery[Colleagues]):
     grid: str
 
 
+class ListHandlers(RegistryQuery[Colleagues]):
+    """Those who handle the same orders as you today, yourself included."""
+
+    method: ClassVar[str] = "department_colleagues"
+
+
 class NameColleagues(RegistryQuery[Colleagues]):
     """The names of up to a hundred staff accounts, including closed ones."""
 

@@ -93,7 +93,10 @@ routes.command(
     f"{_MATTER}/following/end", commands.UnfollowCase, _NEIGHBOURS, problems=("not_found", "key_reused")
 )
 routes.command(
-    f"{CASE}/urging", commands.UrgeCase, _NEIGHBOURS, problems=(*_STEP, "not_overdue", "urged_today")
+    f"{CASE}/urging",
+    commands.UrgeCase,
+    only(Role.RESIDENT, Role.GRID_WORKER, Role.DISPATCHER),
+    problems=(*_STEP, "not_overdue", "not_with_department", "urged_today"),
 )
 routes.command(
     f"{CASE}/media/<uuid:media_id>/release",

@@ -7,7 +7,7 @@ from typing import Any, NamedTuple, TypeVar
 import msgspec
 
 from chassis.working_time import Due
-from contracts.department import Change, OrderChanged, OrderOffered, Part
+from contracts.department import Change, OrderChanged, OrderOffered, OrderSupervised, OrderUrged, Part
 from contracts.dispatch.events import WorkOrderEvent
 from contracts.vocabulary import DeadlineReason
 from services.dispatch.deadline.deadline import Clock, Deadline, new_term
@@ -24,7 +24,7 @@ class ToDepartment(NamedTuple):
     """A message for one department's queue."""
 
     department: str
-    message: OrderOffered | OrderChanged
+    message: OrderOffered | OrderChanged | OrderUrged | OrderSupervised
 
 
 class StepOutcome(msgspec.Struct, frozen=True):

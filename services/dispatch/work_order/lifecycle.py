@@ -52,6 +52,7 @@ class By(StrEnum):
     INTAKE = "intake"  # 受理服务
     DEPARTMENT = "department"  # 区直部门
     DISPATCHER = "dispatcher"  # 区指导中心调度员
+    INSPECTOR = "inspector"  # 督查员
     SYSTEM = "system"  # 系统
 
 

@@ -155,3 +155,35 @@ refused_reply = sa.Table(
     sa.Column("code", sa.Text, nullable=False),
     sa.Column("refused_at", _TIME, nullable=False),
 )
+
+supervision = sa.Table(
+    "supervision",
+    metadata,
+    sa.Column("case_id", UUID, primary_key=True),
+    sa.Column("text", sa.Text, nullable=False),
+    sa.Column("due_on", sa.Date, nullable=False),
+    sa.Column("at", _TIME, nullable=False),
+    sa.Column("supervisor", UUID, nullable=False),
+    sa.Column("ended_at", _TIME),
+)
+
+work_order_note = sa.Table(
+    "work_order_note",
+    metadata,
+    sa.Column("note_id", UUID, primary_key=True),
+    sa.Column("case_id", UUID, nullable=False),
+    sa.Column("unit", sa.Text, nullable=False),
+    sa.Column("at", _TIME, nullable=False),
+    sa.Column("author", UUID),
+    sa.Column("text", sa.Text, nullable=False),
+    sa.Index("work_order_note_of_case", "case_id"),
+)
+
+duty_phone = sa.Table(
+    "duty_phone",
+    metadata,
+    sa.Column("unit", sa.Text, primary_key=True),
+    sa.Column("phone", sa.Text, nullable=False),
+    sa.Column("set_at", _TIME, nullable=False),
+    sa.Column("set_by", UUID),
+)

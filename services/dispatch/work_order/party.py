@@ -20,13 +20,22 @@ class PartState(StrEnum):
 
 
 class Party(msgspec.Struct, frozen=True, kw_only=True):
-    """A department in an order, with its own deadline. `result_id` is a co-handler's own result."""
+    """A department in an order, with its own deadline. `result_id` is a co-handler's own result.
+
+    `urged_at` is the time of an urging without an answer, and `progress` the latest answer. `assignee` and
+    `crew` do the work.
+    """
 
     department: str
     part: Part
     term: Term
     state: PartState = PartState.OPEN
     result_id: UUID | None = None
+    urged_at: datetime | None = None
+    progress: str | None = None
+    progress_at: datetime | None = None
+    assignee: UUID | None = None
+    crew: str | None = None
 
     @property
     def is_open(self) -> bool:

@@ -11,7 +11,7 @@ from sqlalchemy import Connection
 from chassis.cursors import Cursors
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
-from chassis.principal import COMMUNITY_WORK, Principal
+from chassis.principal import COMMUNITY_WORK, Principal, own_account
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden, Invalid
 from contracts.dispatch.queries import GetOrder, ListOrders, ListOrdersOfCase, ListResultTexts, ResultTexts
@@ -80,6 +80,8 @@ def list_orders(database: Database, principal: Principal, query: ListOrders) -> 
         case_ids=query.case_ids,
         or_number=query.or_number,
         communities=query.communities,
+        assignee=own_account(principal) if query.mine else None,
+        supervised=query.supervised,
         drills=department == SANDBOX and principal.has(Role.DISPATCHER, Role.DEPARTMENT),
         order=order,
         after=behind and reads.PagePosition(behind.offered_at, behind.order_id, behind.danger, behind.due_at),

@@ -10,6 +10,7 @@ from sqlalchemy import Connection
 
 from chassis.data import direct
 from chassis.data.table_store import columns
+from contracts.dispatch.views import SupervisionView
 from contracts.intake.views.cases import PageOrder
 from contracts.vocabulary import Evidence
 from services.dispatch.work_order.lifecycle import State
@@ -26,16 +27,20 @@ SELECT {columns(work_order, "o")}, c.reporter_id,
            SELECT jsonb_object_agg(own.id, jsonb_build_object('text', own.text, 'evidence', own.evidence))
            FROM jsonb_to_recordset(o.parties) AS party(result_id uuid)
            JOIN work_order_result own ON own.id = party.result_id
-       ), '{{}}') AS parts
+       ), '{{}}') AS parts,
+       CASE WHEN s.case_id IS NOT NULL
+           THEN jsonb_build_object('text', s.text, 'due_on', s.due_on, 'at', s.at) END AS supervision
 FROM work_order o
 LEFT JOIN work_order_result r ON r.id = o.result_id
 LEFT JOIN work_order_case c ON c.case_id = o.case_id
+LEFT JOIN supervision s ON s.case_id = o.case_id AND s.ended_at IS NULL AND c.order_id = o.id
 LEFT JOIN work_order_statement asked ON asked.id = (o.request ->> 'statement_id')::uuid
 LEFT JOIN work_order_statement ended ON ended.id = (o.ending ->> 'statement_id')::uuid
 """  # noqa: S608 - the model's names
 _ORDER = f"{_VIEW} WHERE o.id = %(order_id)s"
 _WITH_RESULTS = f"{_VIEW} WHERE o.id = ANY(%(order_ids)s::uuid[]) AND o.result_id IS NOT NULL"
 _OF_CASE = f"{_VIEW} WHERE o.case_id = %(case_id)s ORDER BY o.cycle DESC, o.redirect DESC"
+_ASSIGNED = "o.parties @> jsonb_build_array(jsonb_build_object('assignee', %(assignee)s::uuid))"
 _OPEN = sa.text(
     "SELECT state, count(*) AS number FROM work_order WHERE ended_at IS NULL AND NOT sandbox GROUP BY state"
 )
@@ -75,6 +80,8 @@ class OrderFilters(NamedTuple):
     after: PagePosition | None
     limit: int
     communities: tuple[str, ...] | None = None
+    assignee: UUID | None = None
+    supervised: bool = False
 
 
 class _Sorting(NamedTuple):
@@ -117,6 +124,7 @@ class OrderDocuments(msgspec.Struct, frozen=True, kw_only=True):
     ending_text: str | None
     legal_basis: str | None
     parts: dict[UUID, PartResult]
+    supervision: SupervisionView | None = None
 
 
 class OrderDetails(NamedTuple):
@@ -185,6 +193,8 @@ def _filter_conditions(filters: OrderFilters) -> list[str]:
         "o.waits = %(waiting)s": filters.waiting is not None,
         _found_condition(filters): filters.case_ids is not None,
         "o.community = ANY(%(communities)s)": filters.communities is not None,
+        _ASSIGNED: filters.assignee is not None,
+        "s.case_id IS NOT NULL": filters.supervised,
         "NOT o.sandbox": not filters.drills,
         _due_before_condition("(SELECT cell_now())", filters): filters.overdue,
         _due_before_condition("%(due_before)s", filters): filters.due_before is not None,
@@ -212,6 +222,7 @@ def _sql_parameters(filters: OrderFilters) -> dict[str, Any]:
         "due_before": filters.due_before,
         "case_ids": None if filters.case_ids is None else list(filters.case_ids),
         "communities": None if filters.communities is None else list(filters.communities),
+        "assignee": filters.assignee,
         "or_number": filters.or_number,
         **filters.case,
     }

@@ -8,7 +8,7 @@ from chassis.principal import Principal
 from contracts.dispatch.views import EndingView, OrderEntry, OrderView, PartView, RequestView
 from contracts.vocabulary import Role
 from services.dispatch.responsibility.matrix import SANDBOX
-from services.dispatch.work_order.decision import due_of
+from services.dispatch.work_order.decision import due_of, is_open_to
 from services.dispatch.work_order.lifecycle import Step
 from services.dispatch.work_order.party import Party
 from services.dispatch.work_order.reads import OrderDetails
@@ -48,6 +48,7 @@ def view_for(principal: Principal, found: OrderDetails) -> OrderView:
     order = found.order
     own = department_in(principal, order)
     inside = own == order.lead or principal.has(*SEES_DISTRICT)
+    steers = own is not None or principal.has(*SEES_DISTRICT)
     party = order.party(own or order.lead) or order.parties[0]
     parts = [each for each in order.parties if sees_party(principal, order, each.department)]
     return msgspec.structs.replace(
@@ -55,7 +56,10 @@ def view_for(principal: Principal, found: OrderDetails) -> OrderView:
         due_at=due_of(order, party.department),
         provisional=party.term.provisional,
         card=party.term.card,
-        parts=tuple(_part_view(order, each, found) for each in parts),
+        parts=tuple(_part_view(order, each, found, steers=steers) for each in parts),
+        supervision=found.papers.supervision if steers else None,
+        assignee=party.assignee if own else None,
+        crew=party.crew if own else None,
         asked=_request_view(found) if inside else None,
         denied_text=order.denied_text if inside else None,
         ending=_ending_view(found) if inside else None,
@@ -121,7 +125,7 @@ def _common_view(found: OrderDetails) -> OrderView:
     )
 
 
-def _part_view(order: WorkOrder, party: Party, found: OrderDetails) -> PartView:
+def _part_view(order: WorkOrder, party: Party, found: OrderDetails, *, steers: bool) -> PartView:
     result = found.papers.parts.get(party.result_id) if party.result_id else None
     return PartView(
         department=party.department,
@@ -133,6 +137,9 @@ def _part_view(order: WorkOrder, party: Party, found: OrderDetails) -> PartView:
         result_id=party.result_id,
         result_text=result.text if result else None,
         evidence=result.evidence if result else (),
+        urged_at=party.urged_at if steers and is_open_to(order, party.department) else None,
+        progress=party.progress if steers else None,
+        progress_at=party.progress_at if steers else None,
     )
 
 

@@ -63,6 +63,12 @@ class NotOverdue(Refusal):
     code = "not_overdue"
 
 
+class NotWithDepartment(Refusal):
+    """No department is at work on the case, so a dispatcher has nobody to urge."""
+
+    code = "not_with_department"
+
+
 class UrgedToday(Refusal):
     """The caller has urged the case on this day already."""
 

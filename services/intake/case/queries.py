@@ -350,12 +350,14 @@ def _case_view(connection: Connection, found: VisibleCase, principal: Principal)
     followed = bool(merged or extras.supporters)
     seen = ((each, merged_disclosure(principal, each, found.case)) for each in merged)
     may_urge = urging.may_urge(found.case, extras.wait, principal.account, follows=follows, now=now)
+    may_urge = may_urge and principal.has(*publicity.FOLLOWERS)
+    may_urge = may_urge or urging.dispatcher_may_urge(found.case, extras.wait, principal, now)
     # Most readers cannot release a photo, and are spared reading the list.
     is_releaser = bool(found.case.documents) and principal.has(*publicity.RELEASERS)
     return msgspec.structs.replace(
         view,
         actions=(
-            *([CaseAction(step=Step.URGE)] if may_urge and principal.has(*publicity.FOLLOWERS) else []),
+            *([CaseAction(step=Step.URGE)] if may_urge else []),
             *actions_of(found.case, principal, follows=follows, followed=followed, now=now),
             *publicity.actions_of(found.case, principal, public_codes(connection) if is_releaser else ()),
         ),

@@ -9,7 +9,7 @@ import msgspec
 
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, Invalid, NotFound
-from contracts.dispatch.events import WorkOrderEvent
+from contracts.dispatch.events import WorkOrderAssigned, WorkOrderEvent, WorkOrderProgressReported
 from contracts.intake.events import CaseEvent, CaseHandedOver
 from services.notify.message.followers import NOBODY, CaseFollowers
 from services.notify.message.rules import NotifiedEvent, Rule, To, relations, resolve_recipient, rules_of
@@ -95,7 +95,10 @@ def _recipients(rule: Rule, event: NotifiedEvent, people: People, followers: Cas
         reporter = event.reporter_id if isinstance(event, CaseEvent) else followers.reporter
         return set() if reporter is None else {reporter}
     if to is To.COLLEAGUE:
-        return {event.to} if isinstance(event, CaseHandedOver) else set()
+        return {event.to} if isinstance(event, CaseHandedOver | WorkOrderAssigned) and event.to else set()
+    if to is To.SUPERVISOR:
+        supervisor = event.supervisor if isinstance(event, WorkOrderProgressReported) else None
+        return set() if supervisor is None else {supervisor}
     if to is To.SUPPORTERS:
         return set(followers.supporters)
     return {person for relation in relations(to, event) for person in people(relation)}

@@ -17,7 +17,12 @@ NotifiedEvent = CaseEvent | WorkOrderEvent
 CARDS = (intake.CaseReminded, dispatch.WorkOrderCardShown)
 DANGER_ANSWERS = (intake.CaseDangerConfirmed, intake.CaseDangerDismissed)
 WITH_LEAD = (*DANGER_ANSWERS, intake.CaseReporterAnswered, intake.CaseTextAdded, intake.CaseUrged)
-WITH_CO_HANDLERS = (dispatch.WorkOrderOffered, intake.CaseReporterAnswered, intake.CaseUrged)
+WITH_CO_HANDLERS = (
+    dispatch.WorkOrderOffered,
+    dispatch.WorkOrderSupervised,
+    intake.CaseReporterAnswered,
+    intake.CaseUrged,
+)
 PARTIES = (dispatch.WorkOrderCardShown, dispatch.WorkOrderPartExcused)
 
 
@@ -34,7 +39,8 @@ class To(StrEnum):
     PARTY = "party"  # the officers of the department that a warning card or a part of the order concerns
     RETURNED_BY = "returned_by"  # the officers of the department that returned the previous order
     WAITED_FOR = "waited_for"  # those who have to act next
-    COLLEAGUE = "colleague"  # whom a case is handed over to
+    COLLEAGUE = "colleague"  # whom a case is handed over or an order is assigned to
+    SUPERVISOR = "supervisor"  # who has put the case under supervision
     SUPPORTERS = "supporters"  # 附议人: those who joined it, or whose own reports were merged into it
 
 
@@ -127,7 +133,15 @@ def _added_during(*states: str) -> Callable[[NotifiedEvent], bool]:
 
 def _is_first_urging(event: NotifiedEvent) -> bool:
     """Return whether it is the day's first urging: forty neighbours must not make forty messages."""
-    return isinstance(event, intake.CaseUrged) and event.first_today
+    return isinstance(event, intake.CaseUrged) and event.first_today and event.role != Role.DISPATCHER
+
+
+def _is_urging_of_centre(event: NotifiedEvent) -> bool:
+    return isinstance(event, intake.CaseUrged) and event.role == Role.DISPATCHER
+
+
+def _answers_urging(event: NotifiedEvent) -> bool:
+    return isinstance(event, dispatch.WorkOrderProgressReported) and event.urged
 
 
 def _urges_grid_worker(event: NotifiedEvent) -> bool:
@@ -220,6 +234,8 @@ RULES: dict[type[NotifiedEvent], tuple[Rule, ...]] = {
     intake.CaseFollowingChanged: (),
     intake.CasePictureChanged: (),
     intake.CaseUrged: (
+        Rule(To.LEAD, Template.ORDER_URGED_BY_CENTRE, _is_urging_of_centre),
+        Rule(To.CO_HANDLERS, Template.ORDER_URGED_BY_CENTRE, _is_urging_of_centre),
         Rule(To.LEAD, Template.ORDER_URGED, _is_first_urging),
         Rule(To.CO_HANDLERS, Template.ORDER_URGED, _is_first_urging),
         Rule(To.GRID_WORKER, Template.URGED, _urges_grid_worker),
@@ -289,6 +305,15 @@ RULES: dict[type[NotifiedEvent], tuple[Rule, ...]] = {
     dispatch.WorkOrderResumed: (Rule(To.LEAD, Template.ORDER_RESUMED),),
     dispatch.WorkOrderPartCompleted: (Rule(To.LEAD, Template.PART_COMPLETED),),
     dispatch.WorkOrderPartExcused: (Rule(To.PARTY, Template.PART_EXCUSED),),
+    dispatch.WorkOrderProgressReported: (
+        Rule(To.SUPERVISOR, Template.PROGRESS_REPORTED),
+        Rule(To.DISPATCHER, Template.PROGRESS_REPORTED, _answers_urging),
+    ),
+    dispatch.WorkOrderSupervised: (
+        Rule(To.LEAD, Template.ORDER_SUPERVISED),
+        Rule(To.CO_HANDLERS, Template.ORDER_SUPERVISED),
+    ),
+    dispatch.WorkOrderAssigned: (Rule(To.COLLEAGUE, Template.ORDER_ASSIGNED),),
     dispatch.WorkOrderCardShown: (
         Rule(To.PARTY, Template.ORDER_DUE_SOON, _is_yellow_card),
         Rule(To.PARTY, Template.ORDER_OVERDUE, _is_red_card),

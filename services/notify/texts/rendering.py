@@ -14,7 +14,9 @@ from services.notify.texts.votes import VOTE_TEXTS, VoteTemplate
 
 _FOR_SUPPORTERS = frozenset(each for each in Template if each.startswith("case.supported_"))
 # Their readers may not know the exact place of a case.
-_WITHOUT_BUILDING = frozenset({Template.TO_ARCHIVE, Template.HANDED_OVER, *_FOR_SUPPORTERS})
+_WITHOUT_BUILDING = frozenset(
+    {Template.TO_ARCHIVE, Template.HANDED_OVER, Template.ORDER_ASSIGNED, *_FOR_SUPPORTERS}
+)
 _FOR_RESIDENTS = frozenset(
     {
         Template.REPORTED,

@@ -82,6 +82,10 @@ class Template(StrEnum):
     ORDER_TEXT_ADDED = "order.text_added"
     URGED = "case.urged"
     ORDER_URGED = "order.urged"
+    ORDER_URGED_BY_CENTRE = "order.urged_by_centre"
+    ORDER_SUPERVISED = "order.supervised"
+    ORDER_ASSIGNED = "order.assigned"
+    PROGRESS_REPORTED = "case.progress_reported"
     ORDER_DUE_SOON = "order.due_soon"
     ORDER_OVERDUE = "order.overdue"
     ORDER_OVERDUE_ELSEWHERE = "order.overdue_elsewhere"
@@ -237,6 +241,20 @@ CATALOGUE: dict[Template, Text] = {
     Template.ORDER_URGED: Text(
         "贵单位的案件{subject}已超期，居民催办，请尽快办结。",
         "A resident has urged your department's overdue case {subject}; please complete it soon.",
+    ),
+    Template.ORDER_URGED_BY_CENTRE: Text(
+        "区指导中心催办案件{subject}，请尽快办理并反馈进展。",
+        "The guidance centre urges case {subject}; please act on it and report your progress.",
+    ),
+    Template.ORDER_SUPERVISED: Text(
+        "案件{subject}已列入督办，请查看督办要求和期限。",
+        "Case {subject} is under supervision; please read the instruction and its date.",
+    ),
+    Template.ORDER_ASSIGNED: Text(
+        "案件{subject}的工单已指派给您。", "The order of case {subject} is assigned to you."
+    ),
+    Template.PROGRESS_REPORTED: Text(
+        "承办部门已反馈案件{subject}的进展。", "The department has reported its progress on case {subject}."
     ),
     Template.HANDED_OVER: Text(
         "案件{subject}已交接给您，请看内部备注。",

@@ -9,7 +9,7 @@ from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden, Invalid
 from contracts.intake.views.notes import Colleague, Colleagues
-from contracts.registry.queries.accounts import ListColleagues, NameColleagues
+from contracts.registry.queries.accounts import ListColleagues, ListHandlers, NameColleagues
 from contracts.vocabulary import Role
 from services.registry.accounts import staff_reads
 from services.registry.accounts.account import Account
@@ -29,6 +29,23 @@ def colleagues(database: Database, principal: Principal, query: ListColleagues) 
         each
         for each in found
         if each.account_id != principal.account and works_at(each, query.community, query.grid)
+    )
+
+
+def handlers(database: Database, principal: Principal, _query: ListHandlers) -> Colleagues:
+    """Return the officers of the caller's department, or the staff of their community. Raises: Forbidden."""
+    department, community = principal.department, principal.working_community
+    if department is None:
+        raise Forbidden("only a department may do this")
+    with database.reading() as connection:
+        today = local_day(cell_now(connection))
+        found = [account.on(today) for account in staff_reads.open_accounts(connection)]
+    if community is None:
+        return _colleagues_view(
+            each for each in found if Role.DEPARTMENT in each.roles and each.department == department
+        )
+    return _colleagues_view(
+        each for each in found if _OF_COMMUNITY.intersection(each.roles) and each.community == community
     )
 
 
@@ -63,4 +80,8 @@ def _colleagues_view(accounts: Iterable[Account]) -> Colleagues:
     return Colleagues(items=tuple(sorted(items, key=lambda each: (each.name, each.account_id))))
 
 
-QUERIES = (answer(ListColleagues, colleagues), answer(NameColleagues, name_colleagues))
+QUERIES = (
+    answer(ListColleagues, colleagues),
+    answer(ListHandlers, handlers),
+    answer(NameColleagues, name_colleagues),
+)

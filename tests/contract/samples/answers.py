@@ -39,6 +39,7 @@ from tests.contract.samples import (
     rounds,
     setup,
     staffing,
+    steering,
     votes,
 )
 from tests.contract.samples.common import (
@@ -541,6 +542,7 @@ ANSWERS = {
         own_data.REPORTS,
     ),
     "dispatch": (
+        *steering.ANSWERS,
         dispatch.ResultReceipt(result_id=RESULT, order_id=ORDER, sha256=HASH),
         dispatch.StatementReceipt(statement_id=STATEMENT, order_id=ORDER, sha256=HASH),
         dispatch.OrderReceipt(order_id=ORDER, case_id=CASE, number=NUMBER, state="signed", version=2),

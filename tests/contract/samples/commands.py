@@ -33,6 +33,7 @@ from tests.contract.samples import (
     rounds,
     setup,
     staffing,
+    steering,
     votes,
 )
 from tests.contract.samples.common import (
@@ -188,6 +189,7 @@ COMMANDS = {
         intake.ArchiveCase(command_id=COMMAND, case_id=CASE, expected_version=6),
     ),
     "dispatch": (
+        *steering.COMMANDS,
         dispatch.HandInResult(
             command_id=COMMAND,
             result_id=RESULT,

@@ -38,6 +38,12 @@ TO_DEPARTMENT = (
         state="signed",
         due_at=LATER,
     ),
+    department.OrderUrged(
+        order_id=ORDER, case_id=CASE, number=NUMBER, role="dispatcher", state="signed", due_at=LATER
+    ),
+    department.OrderSupervised(
+        order_id=ORDER, case_id=CASE, number=NUMBER, state="signed", due_at=LATER, due_on=DAY
+    ),
     department.ReplyAccepted(in_reply_to=COMMAND, order_id=ORDER, state="signed"),
     department.ReplyRefused(in_reply_to=COMMAND, order_id=None, code="unknown_order"),
     department.CellRestored(epoch=848_000_000, restored_at=LATER, known_until=AT),

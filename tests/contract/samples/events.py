@@ -188,6 +188,11 @@ DISPATCH: tuple[Payload, ...] = (
         **_ORDER, party="GDS", result_id=RESULT, result_sha256=HASH, evidence=EVIDENCE
     ),
     dispatch.WorkOrderPartExcused(**_ORDER, party="GDS"),
+    dispatch.WorkOrderUrged(**_ORDER),
+    dispatch.WorkOrderProgressReported(**_ORDER, party="CGJ", urged=True, supervisor=an_id(72)),
+    dispatch.WorkOrderSupervised(**_ORDER, due_on=DAY, co_handlers=("GDS",)),
+    dispatch.WorkOrderSupervisionEnded(**_ORDER),
+    dispatch.WorkOrderAssigned(**_ORDER, party="CGJ", to=an_id(72)),
     dispatch.WorkOrderCardShown(**_ORDER, party="CGJ", card=Card.RED, due_at=LATER),
     dispatch.WorkOrderCompleted(
         **_ORDER,

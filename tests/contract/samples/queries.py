@@ -48,6 +48,7 @@ from tests.contract.samples import (
     rounds,
     setup,
     staffing,
+    steering,
 )
 from tests.contract.samples.common import AT, CASE, DAY, EXPORT, ORDER, PHOTO, POINT, TOPIC, VOTE, WORKER
 
@@ -169,6 +170,8 @@ QUERIES = (
         department="CGJ",
         waiting="approval",
         or_number="0123",
+        mine=True,
+        supervised=True,
         communities=("c01",),
         overdue=True,
         due_before=AT,
@@ -286,6 +289,7 @@ QUERIES = (
     *danger.QUERIES,
     *hotline.QUERIES,
     *nearby.QUERIES,
+    *steering.QUERIES,
     *attendance.QUERIES,
     *courtyard.QUERIES,
     intake.ListOwnReports(cursor="WzFd"),

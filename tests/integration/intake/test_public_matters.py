@@ -197,6 +197,16 @@ def test_each_resident_urges_an_overdue_case_once_a_day(intake: Intake) -> None:
     assert get_case(intake.database, OFFICER, GetCase(case_id=case.case_id)).times_urged == 3
 
 
+def test_a_dispatcher_urges_an_order_before_it_is_overdue_but_no_other_step(intake: Intake) -> None:
+    case, urge = reported(intake), commands.UrgeCase
+    due_at = datetime.now(UTC) + timedelta(days=1)
+    intake.tell("dispatch", an_order(WorkOrderOffered, case, uuid4(), due_at=due_at))
+    assert "urge" in steps(intake, case, DISPATCHER)
+    assert do(intake, urge, case, DISPATCHER) == "ok"
+    assert [(each.role, each.lead) for each in urgings(intake, case)] == [("dispatcher", "CGJ")]
+    assert do(intake, urge, answered(intake), DISPATCHER) == "not_with_department"
+
+
 def test_a_late_check_is_urged_with_the_grid_worker_and_not_the_department(intake: Intake) -> None:
     case = answered(intake)
     move_clock(intake, timedelta(days=20))

@@ -70,6 +70,13 @@ def test_the_golden_offer_says_when_it_is_due_and_whether_it_may_be_returned() -
     assert (offer.designated, offer.provisional, offer.again, offer.state) == (False, False, 0, "offered")
 
 
+@pytest.mark.parametrize(("kind", "has_date"), [("urged", False), ("supervised", True)])
+def test_an_urging_and_a_supervision_are_read_as_changes(kind: str, *, has_date: bool) -> None:
+    change = read((GOLDEN / f"department.order.{kind}.v1.json").read_bytes())
+    assert isinstance(change, Change)
+    assert (change.change, change.due_on is not None) == (kind, has_date)
+
+
 def test_the_golden_change_is_read() -> None:
     change = read((GOLDEN / f"{CHANGED}.json").read_bytes())
     assert change == Change(

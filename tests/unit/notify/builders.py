@@ -94,6 +94,9 @@ _MORE: dict[type[Any], dict[str, Any]] = {
     dispatch.WorkOrderResumed: {"due_at": AT},
     dispatch.WorkOrderPartCompleted: {"party": "GDS", "result_id": CASE, "result_sha256": "0" * 64},
     dispatch.WorkOrderPartExcused: {"party": "GDS"},
+    dispatch.WorkOrderProgressReported: {"party": "CGJ", "urged": True},
+    dispatch.WorkOrderSupervised: {"due_on": date(2012, 7, 1), "co_handlers": ("GDS",)},
+    dispatch.WorkOrderAssigned: {"party": "CGJ"},
     dispatch.WorkOrderCardShown: {"party": "GDS", "card": Card.YELLOW, "due_at": AT},
 }
 

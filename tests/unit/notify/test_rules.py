@@ -32,7 +32,7 @@ SAID_BY_THE_CASE = {
     dispatch.WorkOrderSigned: intake.CaseStarted,
     dispatch.WorkOrderCompleted: intake.CaseAnswered,
 }
-SAID_TO_NOBODY: set[type[NotifiedEvent]] = set()
+SAID_TO_NOBODY: set[type[NotifiedEvent]] = {dispatch.WorkOrderUrged, dispatch.WorkOrderSupervisionEnded}
 
 EXPECTED: list[tuple[type[NotifiedEvent], set[tuple[UUID, str]]]] = [
     (intake.CaseReported, {(REPORTER, "case.reported")}),
@@ -116,6 +116,9 @@ EXPECTED: list[tuple[type[NotifiedEvent], set[tuple[UUID, str]]]] = [
     (dispatch.WorkOrderResumed, {(OFFICER, "order.resumed")}),
     (dispatch.WorkOrderPartCompleted, {(OFFICER, "order.part_completed")}),
     (dispatch.WorkOrderPartExcused, {(CO_OFFICER, "order.part_excused")}),
+    (dispatch.WorkOrderProgressReported, {(DISPATCHER, "case.progress_reported")}),
+    (dispatch.WorkOrderSupervised, {(OFFICER, "order.supervised"), (CO_OFFICER, "order.supervised")}),
+    (dispatch.WorkOrderAssigned, set()),
     (dispatch.WorkOrderCardShown, {(CO_OFFICER, "order.due_soon")}),
 ]
 
@@ -323,3 +326,15 @@ def test_a_communitys_own_order_is_told_to_the_staff_of_that_community() -> None
 )
 def test_the_first_urging_of_a_day_goes_to_whoever_is_late(changes, expected) -> None:
     assert whom(an_event(intake.CaseUrged, **changes)) == expected
+
+
+@pytest.mark.parametrize("first_today", [True, False])
+def test_a_dispatchers_urging_always_reaches_the_departments_and_nobody_else(*, first_today: bool) -> None:
+    urged = an_event(intake.CaseUrged, role="dispatcher", first_today=first_today, co_handlers=("GDS",))
+    assert whom(urged) == {(OFFICER, "order.urged_by_centre"), (CO_OFFICER, "order.urged_by_centre")}
+
+
+def test_an_assignment_reaches_the_colleague_and_a_progress_report_the_supervisor() -> None:
+    assert whom(an_event(dispatch.WorkOrderAssigned, to=OFFICER)) == {(OFFICER, "order.assigned")}
+    reported = an_event(dispatch.WorkOrderProgressReported, urged=False, supervisor=CO_OFFICER)
+    assert whom(reported) == {(CO_OFFICER, "case.progress_reported")}

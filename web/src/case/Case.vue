@@ -49,6 +49,9 @@ const Notice = defineAsyncComponent(() => import('../desk/confidential/Notice.vu
 const AddedSince = defineAsyncComponent(() => import('./steps/AddedSince.vue'))
 const Orders = defineAsyncComponent(() => import('./Orders.vue'))
 const Merged = defineAsyncComponent(() => import('./Merged.vue'))
+const Demands = defineAsyncComponent(() => import('./steering/Demands.vue'))
+const Inside = defineAsyncComponent(() => import('./steering/Inside.vue'))
+const Steer = defineAsyncComponent(() => import('./steering/Steer.vue'))
 // A pane shows none of these.
 const Course = defineAsyncComponent(() => import('./Course.vue'))
 const DeskSteps = defineAsyncComponent(() => import('./steps/DeskSteps.vue'))
@@ -109,13 +112,20 @@ const laterOrder = computed(() => {
   const later = orders.value.filter(each => each.department === order?.department && each.cycle > order.cycle)
   return later.sort((one, other) => other.cycle - one.cycle)[0]
 })
+/** The order that is urged and supervised: one's own, or the case's latest. */
+const steered = computed(() => props.order ?? orders.value[0])
+const hasDemands = computed(
+  () => steered.value?.supervision || steered.value?.parts?.some(each => each.urged_at || each.progress),
+)
+const steers = !props.order && (may('dispatcher') || may('inspector'))
 const hasNotes = props.layout !== 'pane' && !props.order && hasDesk.value
 
 /** While the notice of a danger asks for the dispatcher's answer, the steps do not offer it again. */
 const isAskedAbove = ref(false)
+const isElsewhere = (name: string) => (isAskedAbove.value && name.endsWith('_danger')) || (steers && name === 'urge')
 const withSteps = computed(() =>
-  props.view && isAskedAbove.value
-    ? { ...props.view, actions: props.view.actions?.filter(each => !each.step.endsWith('_danger')) ?? [] }
+  props.view && (isAskedAbove.value || steers)
+    ? { ...props.view, actions: props.view.actions?.filter(each => !isElsewhere(each.step)) ?? [] }
     : props.view,
 )
 
@@ -162,6 +172,7 @@ const print = () => window.print()
           <Parts v-if="atHand" :order="atHand" :names="names" />
           <CallReporter v-if="order" :order="order" />
           <AddedSince v-if="view && allows(view, 'pass_check')" :added="addedSinceResult(lines)" />
+          <Steer v-if="steers && view && steered" :view="view" :order="steered" :names="names" @done="recorded" />
           <slot name="now"><DeskSteps v-model="step" :view="withSteps" :order="atHand" @done="recorded" /></slot>
         </div>
         <Earlier v-if="layout === 'desk' && !order" :of="caseId" />
@@ -179,6 +190,7 @@ const print = () => window.print()
       <p v-if="laterOrder"><a class="button" :href="`/orders/${laterOrder.order_id}`">{{ t.laterOrder(laterOrder.cycle) }}</a></p>
       <Redirected v-if="order?.history?.length" :order="order" :orders="orders" :names="names" />
       <p v-if="view?.urged_at && view.due_at" class="urged">{{ t.urged(view.times_urged ?? 1, moment(view.urged_at)) }}</p>
+      <Demands v-if="steered && hasDemands" :order="steered" :names="names" :own="!!order" />
       <p v-if="nextStep" class="unprinted" role="status"><strong>{{ nextStep }}</strong></p>
       <Standing v-if="view" :view="view" :lines="lines" @done="recorded" />
       <p v-else class="soft">{{ t.handedOn }}</p>
@@ -201,8 +213,10 @@ const print = () => window.print()
       <template v-if="isPhone">
         <CheckForm v-if="view && allows(view, 'pass_check')" :case="view" :lines="lines" />
         <CallReporter v-if="order" :order="order" />
+        <Steer v-if="steers && view && steered" :view="view" :order="steered" :names="names" @done="recorded" />
         <PhoneSteps v-model="step" :view="withSteps" :order="order" :title="text" @done="recorded" />
       </template>
+      <Inside v-if="order" :order="order" :class="{ card: isPhone }" />
       <slot :lines="lines" />
       <Orders v-if="otherOrders.length" :orders="otherOrders" :at-hand="atHand" :redirects="redirectsIn(entries)" :ledger="ledger" :names="names" :class="{ card: isPhone }" @done="recorded" />
       <Story v-if="lines.length" :lines="lines" :class="{ card: isPhone }" />

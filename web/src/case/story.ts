@@ -60,7 +60,7 @@ const FACTS: Record<string, (value: string, source: Source, names: Names) => str
 export const scoreOf = (score: number): string => t.facts.score(score, words.scores[score - 1] ?? '')
 
 /** The steps of an order that the guidance centre takes; the department is the one that they concern. */
-const OF_THE_CENTRE = /offered|recalled|extended|suspended|resumed|corrected|deny_|excuse_/
+const OF_THE_CENTRE = /offered|recalled|extended|suspended|resumed|corrected|deny_|excuse_|supervis/
 /** Those of them that a dispatcher always decides; the others can also follow from a rule. */
 const DECIDED = /extended|suspended|deny_|excuse_/
 

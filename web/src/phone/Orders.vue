@@ -1,9 +1,12 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue'
+import { computed, defineAsyncComponent, ref, watch } from 'vue'
 import { readList } from '../api/answers'
+import { callerId } from '../api/call'
 import { url } from '../api/routes'
 import { now } from '../api/time'
 import type { OrderPage } from '../api/types'
+import { marksOf } from '../case/steering/marks'
+import { t } from '../case/steering/words'
 import { entries } from '../outbox/outbox'
 import Listing from '../ui/Listing.vue'
 import SearchField from '../ui/SearchField.vue'
@@ -17,18 +20,29 @@ import LastCompletion from './orders/LastCompletion.vue'
 import Row from './Row.vue'
 
 /** The orders of a department that somebody has to do something about; words find those of the past too. */
+const Tools = defineAsyncComponent(() => import('../case/steering/Tools.vue'))
 const search = ref('')
 const first = readList(() =>
   url('/department/orders', search.value ? { q: search.value } : { state: 'offered', order: 'due' }),
 )
 const signed = readList(url('/department/orders', { state: 'signed', order: 'due' }))
-const pages = computed(() => [first.answer.value, search.value ? null : signed.answer.value])
+// One's own need not be among the first of the department's.
+const mine = readList(url('/department/orders', { mine: true, order: 'due' }), 100)
+const pages = computed(() => (search.value ? [first] : [mine, first, signed]).map(({ answer }) => answer.value))
 const orders = computed(() => {
-  const all = pages.value.flatMap(page => page?.items ?? [])
+  const all = [...new Map(pages.value.flatMap(page => page?.items ?? []).map(each => [each.order_id, each])).values()]
   return search.value ? all : all.sort(byUrgency)
 })
+const groups = computed(() => {
+  const own = search.value ? [] : orders.value.filter(({ assignee }) => assignee === callerId())
+  const others = orders.value.filter(each => !own.includes(each))
+  return [
+    { name: t.mine, orders: own },
+    { name: own.length ? t.others : undefined, orders: others },
+  ].filter(each => each.orders.length)
+})
 const names = computed(() => Object.assign({}, ...pages.value.map(page => page?.names)))
-for (const { answer, problem } of [signed, first])
+for (const { answer, problem } of [mine, signed, first])
   watch(answer, page => page && !search.value && !problem.value && keepOrders(page.items))
 
 type Order = OrderPage['items'][number]
@@ -40,6 +54,7 @@ const isOpen = ({ state }: Order) => ['offered', 'signed', 'suspended'].includes
 const toneOf = (order: Order) => (isLate(order) ? 'late' : isOpen(order) ? 'waits' : 'done')
 const stateOf = (order: Order) =>
   [
+    ...marksOf(order),
     order.cycle > 1 && words.rework(order.cycle),
     words.orderStates[order.state],
     order.due_at && (isLate(order) ? words.late : words.dueBy(moment(order.due_at))),
@@ -55,23 +70,30 @@ const stateOf = (order: Order) =>
     <LastCompletion />
     <SearchField v-model="search" :label="words.casesFind" />
     <Listing :reading="first" :empty="!orders.length" :nothing="search ? words.nothingFound : words.nothingToDo">
-      <ul>
-        <Row
-          v-for="order in orders"
-          :key="order.order_id"
-          :href="`/orders/${order.order_id}`"
-          :preview="order.preview"
-          :title="inOneLanguage(order.excerpt ?? '') || named(names, order.category)"
-          :note="[named(names, order.grid), order.address].filter(Boolean).join(' ')"
-          :state="stateOf(order)"
-          :tone="toneOf(order)"
-        />
-      </ul>
+      <section v-for="group in groups" :key="group.name ?? ''" :aria-label="group.name">
+        <h2 v-if="group.name">{{ group.name }}</h2>
+        <ul>
+          <Row
+            v-for="order in group.orders"
+            :key="order.order_id"
+            :href="`/orders/${order.order_id}`"
+            :preview="order.preview"
+            :title="inOneLanguage(order.excerpt ?? '') || named(names, order.category)"
+            :note="[named(names, order.grid), order.address, order.crew].filter(Boolean).join(' ')"
+            :state="stateOf(order)"
+            :tone="toneOf(order)"
+          />
+        </ul>
+      </section>
     </Listing>
+    <Tools />
   </Frame>
 </template>
 
 <style scoped>
+h2 {
+  margin-top: var(--gap-4);
+}
 ul {
   display: grid;
   gap: var(--gap-3);

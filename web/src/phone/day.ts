@@ -86,10 +86,12 @@ async function fetchChecks(checks: CasePage['items']): Promise<EvidenceFile[]> {
 }
 
 async function fetchOrders(orders: OrderPage['items']): Promise<EvidenceFile[]> {
+  if (orders.length && !(await isFresh('/department/colleagues'))) await fetchCopy('/department/colleagues')
   for (const each of orders)
     await fetchPage(url('/department/orders/{order_id}', each), each.version, [
       ...storyOf(each),
       url('/department/orders/{order_id}/evidence', each),
+      url('/department/orders/{order_id}/notes', each),
     ])
   return fetchPhotos(orders.map(each => url('/department/orders/{order_id}/evidence', each)))
 }
@@ -131,7 +133,8 @@ export const keepDay = (isGridWorker: boolean): Promise<void> =>
         orders.push(
           ...((await fetchCopy(url('/department/orders', { state, order: 'due', limit: ROWS })))?.items ?? []),
         )
-      await keepOnly(await fetchOrders(orders))
+      const mine = await fetchCopy(url('/department/orders', { mine: true, order: 'due', limit: ROWS }))
+      await keepOnly(await fetchOrders([...(mine?.items ?? []), ...orders]))
     }
     await keepCopy(DAY, true)
   })

@@ -82,6 +82,11 @@ class Api:
         )
         return Receipt(id=UUID(stored["statement_id"]), sha256=stored["sha256"])
 
+    def report_progress(self, order_id: UUID, text: str, *, key: UUID | None = None) -> None:
+        """反馈进展: answer an urging or a supervision. Raises: ApiProblem, ApiUnavailable."""
+        path, headers = f"/department/orders/{order_id}/progress", _idempotency_header(key or uuid4())
+        self._request("POST", path, json={"text": text}, headers=headers)
+
     def make_sandbox_order(self, category: str) -> dict[str, Any]:
         """演练工单: create a test order, as the sandbox department. Each call creates another one.
 

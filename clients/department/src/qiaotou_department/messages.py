@@ -5,7 +5,7 @@ Unknown fields and types are ignored.
 
 import json
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, datetime
 from typing import Any
 from uuid import UUID
@@ -15,6 +15,8 @@ from qiaotou_department.errors import MalformedMessage
 CONTENT_TYPE = "application/cloudevents+json"
 OFFERED = "department.order.offered.v1"
 CHANGED = "department.order.changed.v1"
+URGED = "department.order.urged.v1"
+SUPERVISED = "department.order.supervised.v1"
 ACCEPTED = "department.reply.accepted.v1"
 REFUSED = "department.reply.refused.v1"
 RESTORED = "department.cell.restored.v1"
@@ -56,6 +58,7 @@ class Change:
     """A decision of the district centre about an order; `change` names it, e.g. `extended`.
 
     `state` and `due_at` are the order's current ones; `review_on` is the last day of a suspension.
+    `urged`, `supervised` and `supervision_ended` change nothing; `due_on` is the date of a supervision.
     """
 
     order_id: UUID
@@ -65,6 +68,7 @@ class Change:
     state: str
     due_at: datetime | None = None
     review_on: date | None = None
+    due_on: date | None = None
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -175,6 +179,16 @@ def _parse_change(data: Mapping[str, Any], _: Mapping[str, Any]) -> Change:
     )
 
 
+def _parse_urging(data: Mapping[str, Any], event: Mapping[str, Any]) -> Change:
+    return _parse_change({**data, "change": "urged"}, event)
+
+
+def _parse_supervision(data: Mapping[str, Any], event: Mapping[str, Any]) -> Change:
+    due_on = data.get("due_on")
+    change = _parse_change({**data, "change": "supervised" if due_on else "supervision_ended"}, event)
+    return replace(change, due_on=date.fromisoformat(due_on) if due_on else None)
+
+
 def _parse_acceptance(data: Mapping[str, Any], _: Mapping[str, Any]) -> Answer:
     return Answer(
         in_reply_to=UUID(data["in_reply_to"]),
@@ -207,6 +221,8 @@ def _optional_datetime(text: str | None) -> datetime | None:
 _READERS: dict[str, Callable[[Mapping[str, Any], Mapping[str, Any]], Incoming]] = {
     OFFERED: _parse_offer,
     CHANGED: _parse_change,
+    URGED: _parse_urging,
+    SUPERVISED: _parse_supervision,
     ACCEPTED: _parse_acceptance,
     REFUSED: _parse_refusal,
     RESTORED: _parse_restore,

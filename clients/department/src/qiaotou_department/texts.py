@@ -85,6 +85,9 @@ WORDS: dict[str, dict[str, tuple[str, str]]] = {
         "resumed": ("已恢复", "resumed"),
         "part_excused": ("协办免办", "our part excused"),
         "corrected": ("更正类别", "category corrected"),
+        "urged": ("催办", "urged"),
+        "supervised": ("督办", "under supervision"),
+        "supervision_ended": ("解除督办", "supervision ended"),
     },
     "code": {
         "illegal_transition": ("当前状态不能办理这一步", "not possible in its present state"),

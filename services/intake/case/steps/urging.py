@@ -1,4 +1,4 @@
-"""催办: urging a case whose current step is overdue. It changes no state and has no row. Pure."""
+"""催办: urging an overdue case, or as dispatcher any order. It changes no state and has no row. Pure."""
 
 from datetime import datetime
 from uuid import UUID
@@ -12,13 +12,14 @@ from chassis.refusal import NotFound
 from contracts.intake.commands.nearby import UrgeCase
 from contracts.intake.events import CaseUrged
 from services.intake.case.case import Actor, Case, Outcome, Urging, check_version, record_event
-from services.intake.case.errors import NotOverdue, UrgedToday
+from services.intake.case.errors import NotOverdue, NotWithDepartment, UrgedToday
 from services.intake.case.lifecycle import By, State, Step
 from services.intake.case.steps.merging import SupportedCase
 from services.intake.case.time_limits import CurrentDeadline, Wait, current_deadline
 
 # The reporter can end these by answering or by rating, so residents have nobody to urge.
 _WITH_THE_REPORTER = frozenset({State.AWAITING_REPORTER, State.CHECKED})
+_AT_WORK = frozenset({State.CLASSIFIED, State.IN_PROGRESS})
 
 
 def deadline_of(case: Case, wait: Wait | None) -> CurrentDeadline:
@@ -38,26 +39,42 @@ def urged_today_by(case: Case, now: datetime) -> tuple[UUID, ...]:
     return urging.by if urging is not None and local_day(urging.at) == local_day(now) else ()
 
 
+def is_with_department(case: Case, wait: Wait | None) -> bool:
+    """Return whether a department has the case's order, and its clock runs."""
+    return case.state in _AT_WORK and deadline_of(case, wait).waits_for is None
+
+
 def may_urge(case: Case, wait: Wait | None, account: UUID | None, *, follows: bool, now: datetime) -> bool:
     """Return whether an account may urge the case now; `follows` is true for its reporter too."""
     return follows and is_overdue(case, wait, now) and account not in urged_today_by(case, now)
 
 
+def dispatcher_may_urge(case: Case, wait: Wait | None, principal: Principal, now: datetime) -> bool:
+    """Return whether the caller may urge the order as dispatcher, who need not wait until it is late."""
+    is_open = principal.has(By.DISPATCHER) and is_with_department(case, wait)
+    return is_open and principal.account not in urged_today_by(case, now)
+
+
 def urge(
     joined: SupportedCase, wait: Wait | None, command: UrgeCase, principal: Principal, *, now: datetime
 ) -> Outcome:
-    """催办: urge as reporter or follower. Raises: NotFound, NotOverdue, UrgedToday, StaleVersion."""
-    case, account = joined.case, own_account(principal)
-    if not case.is_reported_by(account) and not joined.entry_of(account):
+    """催办: urge as reporter, follower or dispatcher.
+
+    Raises: NotFound, NotOverdue, NotWithDepartment, UrgedToday, StaleVersion.
+    """
+    case, account, dispatches = joined.case, own_account(principal), principal.has(By.DISPATCHER)
+    if not dispatches and not case.is_reported_by(account) and not joined.entry_of(account):
         raise NotFound
     check_version(case, command.expected_version)
-    if not is_overdue(case, wait, now):
+    if dispatches and not is_with_department(case, wait):
+        raise NotWithDepartment
+    if not dispatches and not is_overdue(case, wait, now):
         raise NotOverdue
     earlier = urged_today_by(case, now)
     if account in earlier:
         raise UrgedToday
     follower = By.GRID_WORKER if principal.has(By.GRID_WORKER) else By.RESIDENT
-    by = By.REPORTER if case.is_reported_by(account) else follower
+    by = By.DISPATCHER if dispatches else By.REPORTER if case.is_reported_by(account) else follower
     urging = Urging(times=case.times_urged + 1, at=now, by=(*earlier, account))
     waits_for = deadline_of(case, wait).waits_for
     departments = {} if waits_for else {"lead": case.lead, "co_handlers": case.co_handlers}

@@ -5,6 +5,7 @@ import { withRedaction } from '../../desk/confidential/redaction'
 import Actions from '../../desk/forms/Actions.vue'
 import { usualStep } from '../../desk/forms/form'
 import Colleague from '../../desk/queue/Colleague.vue'
+import { may } from '../../shell/session'
 import { t } from '../words'
 
 /** What can be done at a desk: the steps of one's own order, then those of the case. */
@@ -14,6 +15,12 @@ const emit = defineEmits<{ done: [] }>()
 
 const isActing = computed(() =>
   [props.view, props.order].some(each => each?.actions?.some(action => action.step === step.value)),
+)
+/** While a department is at work, these two can urge or supervise it. */
+const isSteered = computed(
+  () =>
+    (may('dispatcher') || may('inspector')) &&
+    ['classified', 'in_progress', 'suspended'].includes(props.view?.state ?? ''),
 )
 const waitsFor = computed(
   () => !props.order && props.view && !usualStep(props.view) && t.roles[props.view.waits_for ?? ''],
@@ -25,7 +32,7 @@ const waitsFor = computed(
   <template v-else-if="!isActing">
     <h3>{{ t.mayNow }}</h3>
     <p v-if="waitsFor" class="soft">{{ t.waitsFor(waitsFor) }}</p>
-    <p v-else-if="!view?.actions?.length && !order?.actions?.length" class="soft">{{ t.nothingLeft }}</p>
+    <p v-else-if="!view?.actions?.length && !order?.actions?.length && !isSteered" class="soft">{{ t.nothingLeft }}</p>
   </template>
   <Actions v-if="order" v-model="step" :view="order" @done="emit('done')" />
   <Actions v-if="view && !order?.sandbox" v-model="step" :view="step === 'redact' ? withRedaction(view) : view" @done="emit('done')" />

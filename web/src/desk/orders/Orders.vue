@@ -1,8 +1,10 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { readList } from '../../api/answers'
+import { read, readList } from '../../api/answers'
 import { explain } from '../../api/attempt'
 import { filteredUrl, url, type Filter } from '../../api/routes'
+import { marksOf } from '../../case/steering/marks'
+import Tools from '../../case/steering/Tools.vue'
 import SearchField from '../../ui/SearchField.vue'
 import { inOneLanguage } from '../../words/title'
 import { since } from '../../words/time'
@@ -19,6 +21,7 @@ import { t } from './words'
 /** 工单: what a department has to do, by its due time; any number is signed at once. */
 const FILTERS: Record<string, Filter<'/department/orders'> & Record<string, string>> = {
   open: { order: 'due' },
+  mine: { mine: 'true', order: 'due' },
   late: { overdue: 'true', order: 'due' },
   offered: { state: 'offered', order: 'due' },
   signed: { state: 'signed', order: 'due' },
@@ -36,6 +39,7 @@ const field = ref<InstanceType<typeof SearchField>>()
 const orders = readList(() => filteredUrl('/department/orders', search.value ? { q: search.value } : filter.value), 50)
 const page = orders.answer
 const items = computed(() => page.value?.items ?? [])
+const colleagues = read(() => '/department/colleagues', { canWait: true }).answer
 const isToSign = (key: string) => items.value.some(({ order_id, state }) => order_id === key && state === 'offered')
 
 const lines = computed<Line[]>(() =>
@@ -44,6 +48,8 @@ const lines = computed<Line[]>(() =>
     title: inOneLanguage(order.excerpt ?? '') || named(page.value?.names, order.category),
     note: [
       order.cycle > 1 && words.rework(order.cycle),
+      colleagues.value?.items.find(({ account_id: id }) => id === order.assignee)?.name,
+      order.crew,
       named(page.value?.names, order.grid),
       since(Date.parse(order.offered_at)),
     ]
@@ -51,7 +57,7 @@ const lines = computed<Line[]>(() =>
       .join(' · '),
     due: dueOf(order.due_at),
     isDanger: order.danger,
-    waits: order.state === 'signed' ? '' : words.orderStates[order.state]!,
+    waits: [...marksOf(order), ...(order.state === 'signed' ? [] : [words.orderStates[order.state]])].join(' · '),
   })),
 )
 
@@ -102,6 +108,7 @@ function done(what: string) {
     <template #tools>
       <SearchField ref="field" v-model="search" :label="t.find" />
       <Filters v-if="!search" v-model="filter" list="department_orders" :views="views" by="community" />
+      <Tools />
       <p v-if="lastCompleted" class="soft">{{ t.lastCompleted }} <a :href="`/orders/${lastCompleted}`">{{ t.openIt }}</a></p>
     </template>
     <template #bulk><button type="button" class="button main" :disabled="!toSign.length" @click="sign">{{ t.signAll(toSign.length) }} <Cap of="s" /></button></template>

@@ -5,6 +5,7 @@ const zh = {
   find: '编号、内容或地址',
   views: {
     open: '在办，先到期的在前',
+    mine: '我的工单',
     late: '已超期',
     offered: '待签收',
     signed: '处理中',
@@ -51,6 +52,7 @@ const en: typeof zh = {
   find: 'Number, words or address',
   views: {
     open: 'Open, due first',
+    mine: 'My orders',
     late: 'Overdue',
     offered: 'To sign',
     signed: 'In progress',

@@ -42,6 +42,7 @@ import Steps from './Steps.vue'
 import Unheard from './Unheard.vue'
 import { t } from './words'
 
+const Behind = defineAsyncComponent(() => import('../urging/Behind.vue'))
 const FindMain = defineAsyncComponent(() => import('./FindMain.vue'))
 
 const filters = useFilters()
@@ -292,6 +293,7 @@ useKeys([
           <button type="button" class="button plain" :aria-label="t.previous" @click="move(-1)">↑ <Cap of="k" /></button>
           <button type="button" class="button plain" :aria-label="t.next" @click="move(1)">↓ <Cap of="j" /></button>
         </header>
+        <Behind />
         <div class="narrowing">
           <Words ref="field" v-model="filters" />
           <button type="button" class="button plain" :aria-expanded="areFiltersShown" @click="areFiltersShown = !areFiltersShown">{{ filterCount ? t.filtered(filterCount) : t.filter }} <Cap of="q" /></button>

@@ -1,0 +1,108 @@
+"""Supervision 督办, progress reports, duty numbers, and the work inside a department."""
+
+from datetime import date, datetime
+from typing import Annotated, ClassVar
+from uuid import UUID
+
+import msgspec
+
+from contracts.dispatch.commands import DispatchCommand, OrderCommand
+from contracts.dispatch.queries import DispatchQuery
+from contracts.limits import Code, described, words
+
+LONGEST_TEXT, LONGEST_CREW, LONGEST_PHONE = 2_000, 30, 30
+_Text = Annotated[str, words(1, LONGEST_TEXT)]
+_Unit = Annotated[Code, described("A department, or a community for its own work.")]
+
+
+class SuperviseOrder(OrderCommand):
+    """督办: put the case of this order under supervision, or replace the instruction and the date.
+
+    It lasts through redirects and rework until somebody ends it. The order's due time does not change.
+    """
+
+    method: ClassVar[str] = "supervise_order"
+    text: _Text
+    due_on: date
+
+
+class EndSupervision(OrderCommand):
+    """解除督办: end the supervision of this order's case."""
+
+    method: ClassVar[str] = "end_supervision"
+
+
+class ReportProgress(OrderCommand):
+    """反馈进展: answer an urging or a supervision. The guidance centre reads it, the reporter does not."""
+
+    method: ClassVar[str] = "report_progress"
+    text: _Text
+
+
+class AssignOrder(OrderCommand):
+    """指派: give your department's part to a colleague, a crew 班组 or both; with neither, to nobody.
+
+    Every officer of the department can still act on it.
+    """
+
+    method: ClassVar[str] = "assign_order"
+    assignee: Annotated[UUID, described("Somebody of `GET /department/colleagues`.")] | None = None
+    crew: Annotated[str, words(0, LONGEST_CREW)] = ""
+
+
+class AddOrderNote(OrderCommand):
+    """内部备注: write a note that only your own department reads, on every order of this case."""
+
+    method: ClassVar[str] = "add_order_note"
+    text: _Text
+
+
+class DutyPhone(msgspec.Struct, frozen=True, kw_only=True):
+    """The duty number 值班电话 of a department or a community; empty once it is removed."""
+
+    unit: str
+    phone: str
+
+
+class SetDutyPhone(DispatchCommand[DutyPhone]):
+    """Set the number at which the guidance centre reaches your unit. A dispatcher may set anybody's."""
+
+    method: ClassVar[str] = "set_duty_phone"
+    command_id: UUID
+    unit: _Unit
+    phone: Annotated[str, words(0, LONGEST_PHONE)]
+
+
+class DutyPhones(msgspec.Struct, frozen=True, kw_only=True):
+    """Duty numbers by the code of their department or community."""
+
+    phones: dict[str, str]
+
+
+class ListDutyPhones(DispatchQuery[DutyPhones]):
+    """All duty numbers for district staff; for those who handle orders, their own."""
+
+    method: ClassVar[str] = "duty_phones"
+
+
+class OrderNote(msgspec.Struct, frozen=True, kw_only=True):
+    """A department's note, and the account that wrote it."""
+
+    note_id: UUID
+    at: datetime
+    by: UUID | None
+    text: str
+
+
+class OrderNotes(msgspec.Struct, frozen=True, kw_only=True):
+    """A department's notes on a case, latest first, and the `crews` of its latest orders."""
+
+    items: tuple[OrderNote, ...]
+    crews: tuple[str, ...]
+
+
+class ListOrderNotes(DispatchQuery[OrderNotes]):
+    """Your department's notes on the case of one of its orders."""
+
+    method: ClassVar[str] = "order_notes"
+    order_id: UUID

@@ -1,0 +1,87 @@
+"""Supervision 督办, progress reports, duty numbers, and the work inside a department."""
+
+from typing import Any
+from uuid import UUID
+
+from flask import Response
+
+from chassis.refusal import Invalid
+from contracts.dispatch import steering
+from contracts.dispatch.views import OrderReceipt
+from contracts.registry.queries.accounts import ListHandlers
+from contracts.vocabulary import Role
+from gateway.app_services import principal, send_command, send_query
+from gateway.auth.access import HANDLERS, only
+from gateway.http.headers import command_id
+from gateway.http.responses import answer
+from gateway.routes.common import WORDS
+from gateway.routes.dispatch.department import ORDER
+from gateway.routing.routes import Routes
+from gateway.schemas.derived import body_of
+
+routes = Routes("steering", "Supervision, progress reports, and the work inside a department.")
+
+_SUPERVISION = "/orders/<uuid:order_id>/supervision"
+_SUPERVISORS = only(Role.INSPECTOR, Role.DISPATCHER)
+_HANDLING = (Role.DEPARTMENT, Role.CLERK, Role.COMMITTEE)
+_OF_ORDER = ("unknown_order", "key_reused")
+_OF_CURRENT = (*_OF_ORDER, "not_current", "not_the_sandbox")
+
+routes.command(
+    _SUPERVISION,
+    steering.SuperviseOrder,
+    _SUPERVISORS,
+    problems=(*_OF_CURRENT, *WORDS),
+    example={"text": "请主要负责人到场, 周五前恢复供水并反馈。", "due_on": "2026-03-20"},
+)
+routes.command(f"{_SUPERVISION}/end", steering.EndSupervision, _SUPERVISORS, problems=_OF_CURRENT)
+routes.command(
+    f"{ORDER}/progress",
+    steering.ReportProgress,
+    HANDLERS,
+    problems=(*_OF_ORDER, *WORDS, "part_not_open"),
+    example={"text": "抢修队已到场, 预计今晚八点恢复供水。"},
+)
+routes.query("/department/colleagues", ListHandlers, HANDLERS)
+
+
+@routes.view(
+    "POST",
+    f"{ORDER}/assignment",
+    HANDLERS,
+    body=body_of(steering.AssignOrder, without=("command_id", "order_id")),
+    answer=OrderReceipt,
+    problems=(*_OF_ORDER, "text_too_long", "part_not_open"),
+    example={"crew": "抢修一班"},
+)
+def assign_order(body: dict[str, Any], order_id: UUID) -> Response:
+    """指派: give your department's part to a colleague, a crew 班组 or both; with neither, to nobody.
+
+    The colleague gets a message. Every officer of the department can still act on the order.
+    """
+    command, to = command_id(principal().subject), body.get("assignee")
+    if to is not None and all(each.account_id != to for each in send_query(ListHandlers()).items):
+        raise Invalid("choose somebody who works in your department today", field="assignee")
+    return answer(send_command(steering.AssignOrder(command_id=command, order_id=order_id, **body)))
+
+
+routes.query(f"{ORDER}/notes", steering.ListOrderNotes, HANDLERS, problems=("unknown_order",))
+routes.command(
+    f"{ORDER}/notes",
+    steering.AddOrderNote,
+    HANDLERS,
+    problems=(*_OF_ORDER, *WORDS),
+    example={"text": "阀门井在东门内侧, 要带加长扳手。"},
+)
+routes.query(
+    "/duty-phones",
+    steering.ListDutyPhones,
+    only(Role.DISPATCHER, Role.ARCHIVIST, Role.INSPECTOR, Role.OPERATOR, *_HANDLING),
+)
+routes.command(
+    "/duty-phones",
+    steering.SetDutyPhone,
+    only(Role.DISPATCHER, *_HANDLING),
+    problems=("key_reused", "text_too_long"),
+    example={"unit": "CGJ", "phone": "0353-2296000"},
+)

@@ -1,0 +1,155 @@
+"""The decisions of urging, supervision and assignment. They have no row in the life cycle. Pure."""
+
+from datetime import date, datetime
+from enum import StrEnum
+from typing import Any
+from uuid import UUID
+
+import msgspec
+from msgspec.structs import replace
+
+from chassis.local_time import local_day
+from chassis.principal import COMMUNITY_WORK
+from chassis.refusal import Invalid
+from contracts.department import OrderSupervised, OrderUrged
+from contracts.dispatch import events
+from contracts.dispatch.steering import LONGEST_CREW, LONGEST_TEXT, AssignOrder, SuperviseOrder
+from services.dispatch.work_order.decision import StepOutcome, ToDepartment, due_of, event, is_open_to
+from services.dispatch.work_order.errors import PartNotOpen
+from services.dispatch.work_order.work_order import WorkOrder
+from services.wording import fit_text
+
+
+class Step(StrEnum):
+    """The names of these steps in an order's timeline."""
+
+    URGE = "urge"  # 催办
+    REPORT_PROGRESS = "report_progress"  # 反馈进展
+    SUPERVISE = "supervise"  # 督办
+    END_SUPERVISION = "end_supervision"  # 解除督办
+    ASSIGN = "assign"  # 指派
+
+
+class Supervision(msgspec.Struct, frozen=True, kw_only=True):
+    """The latest instruction on a case; the timelines of its orders have the earlier ones."""
+
+    case_id: UUID
+    text: str
+    due_on: date
+    at: datetime
+    supervisor: UUID
+    ended_at: datetime | None = None
+
+
+def unit_of(order: WorkOrder, department: str) -> str:
+    """Return the code of those who work on an order: the communities share one department."""
+    return order.community if department == COMMUNITY_WORK else department
+
+
+def urge(order: WorkOrder, *, role: str, now: datetime) -> StepOutcome | None:
+    """催办: ask every department that still has work to do for an answer; None if there is none."""
+    departments = _at_work(order)
+    if not departments:
+        return None
+    urged = _changed(order, departments, urged_at=now)
+    about: dict[str, Any] = {"order_id": order.id, "case_id": order.case_id, "number": order.number}
+    messages = tuple(
+        ToDepartment(each, OrderUrged(**about, role=role, state=order.state, due_at=due_of(order, each)))
+        for each in departments
+    )
+    return StepOutcome(urged, event(events.WorkOrderUrged, urged, at=now), messages=messages)
+
+
+def report_progress(
+    order: WorkOrder, supervision: Supervision | None, text: str, *, department: str, now: datetime
+) -> StepOutcome:
+    """反馈进展: answer an urging or a supervision. Raises: PartNotOpen, TextTooShort, TextTooLong."""
+    party = order.party(department)
+    if party is None or (supervision is None and not is_open_to(order, department)):
+        raise PartNotOpen(department=department)
+    detail = {"party": department, "text": fit_text(text, "text", 1, LONGEST_TEXT)}
+    answered = _changed(order, (department,), urged_at=None, progress=detail["text"], progress_at=now)
+    told = event(
+        events.WorkOrderProgressReported,
+        answered,
+        at=now,
+        party=department,
+        urged=party.urged_at is not None,
+        supervisor=supervision and supervision.supervisor,
+    )
+    return StepOutcome(answered, told, detail=detail)
+
+
+def supervise(
+    order: WorkOrder, command: SuperviseOrder, *, by: UUID, now: datetime
+) -> tuple[StepOutcome, Supervision]:
+    """督办: give an instruction with a date. Raises: Invalid, TextTooShort, TextTooLong."""
+    text, due_on = fit_text(command.text, "text", 1, LONGEST_TEXT), command.due_on
+    if due_on < local_day(now):
+        raise Invalid("choose today or a later day", field="due_on")
+    changed = _changed(order)
+    outcome = StepOutcome(
+        changed,
+        event(events.WorkOrderSupervised, changed, at=now, due_on=due_on, co_handlers=_co_handlers(order)),
+        messages=_supervision_messages(order, due_on),
+        detail={"text": text, "due_on": due_on.isoformat()},
+    )
+    return outcome, Supervision(case_id=order.case_id, text=text, due_on=due_on, at=now, supervisor=by)
+
+
+def end_supervision(order: WorkOrder, *, now: datetime) -> StepOutcome:
+    """解除督办: tell the departments that the supervision is over."""
+    changed = _changed(order)
+    told = event(events.WorkOrderSupervisionEnded, changed, at=now)
+    return StepOutcome(changed, told, messages=_supervision_messages(order, None))
+
+
+def assign(
+    order: WorkOrder, command: AssignOrder, *, department: str, by: UUID | None, now: datetime
+) -> StepOutcome:
+    """指派: name who does a department's part. Raises: PartNotOpen, TextTooLong."""
+    party = order.party(department)
+    if party is None or not is_open_to(order, department):
+        raise PartNotOpen(department=department)
+    assignee, crew = command.assignee, fit_text(command.crew, "crew", 0, LONGEST_CREW)
+    assigned = _changed(order, (department,), assignee=assignee, crew=crew or None)
+    to = None if assignee in (by, party.assignee) else assignee
+    return StepOutcome(
+        assigned,
+        event(events.WorkOrderAssigned, assigned, at=now, party=department, to=to),
+        detail={"party": department, "assignee": str(assignee or ""), "crew": crew},
+    )
+
+
+def _changed(order: WorkOrder, departments: tuple[str, ...] = (), **changes: Any) -> WorkOrder:
+    """Return the order after one more event, with changes to the parts of these departments."""
+    parties = tuple(
+        replace(each, **changes) if each.department in departments else each for each in order.parties
+    )
+    emitted = order.emitted + (not order.sandbox)
+    return replace(order, parties=parties, emitted=emitted, version=order.version + 1)
+
+
+def _at_work(order: WorkOrder) -> tuple[str, ...]:
+    return tuple(each for each in order.departments if is_open_to(order, each))
+
+
+def _co_handlers(order: WorkOrder) -> tuple[str, ...]:
+    return tuple(each for each in _at_work(order) if each != order.lead)
+
+
+def _supervision_messages(order: WorkOrder, due_on: date | None) -> tuple[ToDepartment, ...]:
+    return tuple(
+        ToDepartment(
+            each,
+            OrderSupervised(
+                order_id=order.id,
+                case_id=order.case_id,
+                number=order.number,
+                state=order.state,
+                due_at=due_of(order, each),
+                due_on=due_on,
+            ),
+        )
+        for each in (order.lead, *_co_handlers(order))
+    )

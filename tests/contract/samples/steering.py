@@ -1,0 +1,23 @@
+"""One fixed instance of each message about supervision and the work inside a department."""
+
+from contracts.dispatch import steering
+from contracts.registry.queries.accounts import ListHandlers
+from tests.contract.samples.common import AT, COMMAND, DAY, ORDER, an_id
+
+COMMANDS = (
+    steering.SuperviseOrder(command_id=COMMAND, order_id=ORDER, text="周五前恢复供水。", due_on=DAY),
+    steering.EndSupervision(command_id=COMMAND, order_id=ORDER),
+    steering.ReportProgress(command_id=COMMAND, order_id=ORDER, text="抢修队已到场。"),
+    steering.AssignOrder(command_id=COMMAND, order_id=ORDER, assignee=an_id(72), crew="抢修一班"),
+    steering.AddOrderNote(command_id=COMMAND, order_id=ORDER, text="要带加长扳手。"),
+    steering.SetDutyPhone(command_id=COMMAND, unit="CGJ", phone="0353-2296000"),
+)
+QUERIES = (steering.ListOrderNotes(order_id=ORDER), steering.ListDutyPhones(), ListHandlers())
+ANSWERS = (
+    steering.DutyPhone(unit="CGJ", phone="0353-2296000"),
+    steering.DutyPhones(phones={"CGJ": "0353-2296000"}),
+    steering.OrderNotes(
+        items=(steering.OrderNote(note_id=COMMAND, at=AT, by=an_id(72), text="要带加长扳手。"),),
+        crews=("抢修一班",),
+    ),
+)

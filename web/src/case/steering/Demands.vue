@@ -1,0 +1,84 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { refreshAll } from '../../api/answers'
+import { attempt } from '../../api/attempt'
+import { ReportProgressLimits } from '../../api/lengths'
+import { url } from '../../api/routes'
+import { now } from '../../api/time'
+import type { OrderView } from '../../api/types'
+import { take } from '../../desk/queue/step'
+import { draft } from '../../outbox/draft'
+import { dayOf, moment } from '../../words/time'
+import type { Names } from '../names'
+import { endOf, ownDepartment } from './marks'
+import { t } from './words'
+
+/** What the guidance centre demands of an order, and what was answered. The department answers here if it is its `own`. */
+const props = defineProps<{ order: OrderView; names: Names; own: boolean }>()
+
+const parts = computed(() => (props.order.parts ?? []).filter(each => each.urged_at || each.progress))
+const isLate = computed(
+  () => props.order.state !== 'completed' && Date.parse(endOf(props.order.supervision?.due_on ?? '')) < now(),
+)
+const isAsked = computed(() => {
+  const part = props.order.parts?.find(each => each.department === ownDepartment())
+  return props.own && !!(props.order.supervision || part?.urged_at || (part?.progress && part.due_at))
+})
+const form = draft(`progress ${props.order.order_id}`, { text: '' }, [])
+const fields = form.fields
+const sending = attempt()
+
+async function report() {
+  const text = fields.value.text.trim()
+  if (!text) return void (sending.fault = t.writeFirst)
+  await sending.run(async () => {
+    await take(url('/department/orders/{order_id}/progress', props.order), { text })
+    form.clear()
+    refreshAll()
+  })
+}
+</script>
+
+<template>
+  <section class="demands" :aria-label="t.title">
+    <template v-if="order.supervision">
+      <strong>{{ (isLate ? t.supervisedLate : t.supervised)(dayOf(order.supervision.due_on)) }}</strong>
+      <p>{{ order.supervision.text }}</p>
+    </template>
+    <template v-for="each in parts" :key="each.department">
+      <strong v-if="each.urged_at">{{ t.urged(names.department(each.department, each.urged_at), moment(each.urged_at)) }}</strong>
+      <p v-if="each.progress_at">{{ t.progress(names.department(each.department, each.progress_at), moment(each.progress_at)) }}{{ each.progress }}</p>
+    </template>
+    <form v-if="isAsked" class="unprinted" novalidate @submit.prevent="report">
+      <div class="field">
+        <label for="progress">{{ t.newProgress }}</label>
+        <textarea id="progress" v-model="fields.text" class="input" rows="2" v-bind="ReportProgressLimits.text" />
+      </div>
+      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <button class="button" :disabled="sending.busy">{{ t.report }}</button>
+    </form>
+  </section>
+</template>
+
+<style scoped>
+.demands,
+form {
+  display: grid;
+  gap: var(--gap-2);
+}
+.demands {
+  padding: var(--gap-4);
+  border-radius: var(--round);
+  background: var(--lantern-pale);
+}
+p {
+  white-space: pre-wrap;
+  overflow-wrap: anywhere;
+}
+.input {
+  min-height: 4rem;
+}
+.button {
+  justify-self: start;
+}
+</style>

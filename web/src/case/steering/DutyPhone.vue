@@ -1,0 +1,36 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { read, refreshAll } from '../../api/answers'
+import { attempt } from '../../api/attempt'
+import { SetDutyPhoneLimits } from '../../api/lengths'
+import { take } from '../../desk/queue/step'
+import { t } from './words'
+
+/** 值班电话: the number of a department or a community, which can be put right where it is shown. */
+const props = defineProps<{ unit: string; name: string; editable: boolean }>()
+
+const phones = read(() => '/duty-phones').answer
+const phone = computed(() => phones.value?.phones[props.unit] ?? '')
+const typed = ref<string | null>(null)
+const sending = attempt()
+const save = () =>
+  sending.run(async () => {
+    await take('/duty-phones', { unit: props.unit, phone: typed.value ?? '' })
+    typed.value = null
+    refreshAll()
+  })
+</script>
+
+<template>
+  <form v-if="typed !== null" class="wrap" @submit.prevent="save">
+    <input v-model="typed" class="input" type="tel" :aria-label="t.dutyPhone" v-bind="SetDutyPhoneLimits.phone">
+    <button class="button" :disabled="sending.busy">{{ t.save }}</button>
+    <button type="button" class="button plain" @click="typed = null">{{ t.cancel }}</button>
+    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+  </form>
+  <p v-else-if="phones">
+    {{ name }} {{ t.dutyPhone }}
+    <a v-if="phone" :href="`tel:${phone}`">{{ phone }}</a><span v-else class="soft">{{ t.noPhone }}</span>
+    <button v-if="editable" type="button" class="button plain" :aria-label="t.setPhone(name)" @click="typed = phone">{{ t.edit }}</button>
+  </p>
+</template>

@@ -1,0 +1,56 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { read } from '../../api/answers'
+import { url } from '../../api/routes'
+import { thisMinute } from '../../desk/forms/form'
+import Listing from '../../ui/Listing.vue'
+import { ownDepartment } from './marks'
+import { t } from './words'
+
+/** A department's published figures of one month, with their counts. */
+const MONTHS = 13
+const [year, present] = thisMinute().split('-').map(Number) as [number, number]
+const firstDay = (back: number) => new Date(Date.UTC(year, present - 1 - back)).toISOString().slice(0, 10)
+
+const back = ref(0)
+const found = read(() =>
+  url('/figures', { scope: 'department', since: firstDay(back.value), until: firstDay(back.value - 1) }),
+)
+const own = computed(() => found.answer.value?.groups.find(({ group }) => group === ownDepartment())?.figures ?? [])
+const rates = computed(() => Object.keys(t.rates).flatMap(name => own.value.filter(({ figure }) => figure === name)))
+const percent = (value: string | null) => (value === null ? '—' : `${(Number(value) * 100).toFixed(1)}%`)
+</script>
+
+<template>
+  <select v-model="back" class="input" :aria-label="t.month">
+    <option v-for="each in MONTHS" :key="each" :value="each - 1">{{ firstDay(each - 1).slice(0, 7) }}</option>
+  </select>
+  <Listing :reading="found" :empty="!rates.length" :nothing="t.noFigures">
+    <table>
+      <tbody>
+        <tr v-for="each in rates" :key="each.figure">
+          <th scope="row">{{ t.rates[each.figure] }}</th>
+          <td><strong>{{ percent(each.value) }}</strong></td>
+          <td class="soft">{{ t.outOf(each.numerator, each.denominator) }}</td>
+        </tr>
+      </tbody>
+    </table>
+  </Listing>
+  <p class="soft">{{ t.figuresHow }}</p>
+</template>
+
+<style scoped>
+table {
+  width: 100%;
+  margin: var(--gap-3) 0;
+  font-variant-numeric: tabular-nums;
+}
+th {
+  padding: var(--gap-2) 0;
+  font-weight: 400;
+  text-align: left;
+}
+td {
+  text-align: right;
+}
+</style>

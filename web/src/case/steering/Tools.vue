@@ -1,0 +1,35 @@
+<script setup lang="ts">
+import { defineAsyncComponent, ref } from 'vue'
+import { account, may } from '../../shell/session'
+import Sheet from '../../ui/Sheet.vue'
+import DutyPhone from './DutyPhone.vue'
+import { ownDepartment, unitOf } from './marks'
+import { t } from './words'
+
+/** What a department has beside its list of orders, on the phone and at the desk. */
+const OrderMap = defineAsyncComponent(() => import('./OrderMap.vue'))
+const OwnFigures = defineAsyncComponent(() => import('./OwnFigures.vue'))
+const [showsMap, showsFigures, showsPhone] = [ref(false), ref(false), ref(false)]
+</script>
+
+<template>
+  <div class="department-tools">
+    <button type="button" class="button plain" @click="showsMap = true">{{ t.map }}</button>
+    <button v-if="may('department')" type="button" class="button plain" @click="showsFigures = true">{{ t.figures }}</button>
+    <button type="button" class="button plain" @click="showsPhone = true">{{ t.dutyPhone }}</button>
+    <Sheet v-model="showsMap" :title="t.map"><OrderMap /></Sheet>
+    <Sheet v-model="showsFigures" :title="t.figures"><OwnFigures /></Sheet>
+    <Sheet v-model="showsPhone" :title="t.dutyPhone"><DutyPhone :unit="unitOf(ownDepartment(), account?.community)" name="" editable /></Sheet>
+  </div>
+</template>
+
+<style scoped>
+.department-tools {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 var(--gap-4);
+}
+.department-tools > .button {
+  padding-inline: 0;
+}
+</style>

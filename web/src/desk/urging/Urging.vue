@@ -1,0 +1,72 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { read, readList } from '../../api/answers'
+import { url } from '../../api/routes'
+import type { OrderView } from '../../api/types'
+import { endOf } from '../../case/steering/marks'
+import { may } from '../../shell/session'
+import { inOneLanguage } from '../../words/title'
+import { named, words } from '../../words/words'
+import { dueOf } from '../queue/due'
+import { useQueue, type Line } from '../queue/queue'
+import Queue from '../queue/Queue.vue'
+import { firstDue, joined, OVERDUE, UNSIGNED, whomToRing } from './behind'
+import Urged from './Urged.vue'
+import { t } from './words'
+
+/** 催办督办: the orders that are overdue, and the cases under supervision. An inspector begins with the latter. */
+const view = ref<keyof typeof t.views>(may('dispatcher') ? 'behind' : 'supervised')
+const FILTERS = {
+  behind: OVERDUE,
+  offered: { state: 'offered', order: 'due' },
+  supervised: { supervised: true },
+} as const
+const listed = readList(() => url('/orders', FILTERS[view.value]), 50)
+const unsigned = readList(() => url('/orders', UNSIGNED), 50)
+const phones = read(() => '/duty-phones').answer
+const readings = computed(() => (view.value === 'behind' ? [unsigned, listed] : [listed]))
+const reading = {
+  ...listed,
+  hasMore: () => readings.value.some(({ hasMore }) => hasMore()),
+  more: () => readings.value.forEach(({ hasMore, more }) => hasMore() && more()),
+}
+
+function standingOf({ state, parts = [] }: OrderView): string {
+  if (parts.some(each => each.urged_at)) return t.urged
+  if (state === 'signed' && parts.some(each => each.progress)) return t.answered
+  return state === 'offered' ? t.unsigned : (words.orderStates[state] ?? '')
+}
+
+function dueAt(order: OrderView): string | null | undefined {
+  if (view.value !== 'supervised' || !order.supervision) return firstDue(order)?.due_at
+  return order.state === 'completed' ? null : endOf(order.supervision.due_on)
+}
+
+const lines = computed<Line[]>(() => {
+  const pages = readings.value.map(({ answer }) => answer.value)
+  const [orders, names] = [joined(pages), Object.assign({}, ...pages.map(page => page?.names))]
+  if (view.value === 'supervised') orders.sort((one, other) => (dueAt(one) ?? '').localeCompare(dueAt(other) ?? ''))
+  return orders.map(order => ({
+    key: order.case_id,
+    title: inOneLanguage(order.excerpt ?? '') || named(names, order.category),
+    note: whomToRing(order, names, phones.value?.phones),
+    due: dueOf(dueAt(order)),
+    isDanger: order.danger,
+    waits: standingOf(order),
+  }))
+})
+const queue = useQueue(() => lines.value)
+const { chosen } = queue
+queue.follow(() => view.value)
+</script>
+
+<template>
+  <Queue :title="t.title" :lines="lines" :queue="queue" :reading="reading" :nothing="t.nothing[view]">
+    <template #tools>
+      <select v-model="view" class="input" :aria-label="t.title">
+        <option v-for="(name, key) in t.views" :key="key" :value="key">{{ name }}</option>
+      </select>
+    </template>
+    <Urged v-if="chosen" :id="chosen" :key="chosen" />
+  </Queue>
+</template>

@@ -1,0 +1,38 @@
+import { bilingual } from '../../words/words'
+
+const zh = {
+  title: '催办督办',
+  views: { behind: '超期未签收、超期未办结', offered: '全部待签收', supervised: '督办中' },
+  nothing: {
+    behind: '没有超期的工单。',
+    offered: '工单都已签收。',
+    supervised: '没有督办中的案件。打开已派遣的案件，点“督办”。',
+  },
+  behind: (n: number, more: boolean): string => `${n}${more ? '+' : ''}张工单超期未签收或未办结`,
+  unsigned: '未签收',
+  urged: '已催办',
+  answered: '已反馈',
+  openCase: '打开案件',
+}
+
+const en: typeof zh = {
+  title: 'Urge and supervise',
+  views: {
+    behind: 'Overdue: to sign or to complete',
+    offered: 'All that are not signed',
+    supervised: 'Under supervision',
+  },
+  nothing: {
+    behind: 'No order is overdue.',
+    offered: 'All orders are signed.',
+    supervised: 'No case is under supervision. Open a case that has an order, and choose Supervise.',
+  },
+  behind: (n, more) => `Orders overdue to sign or complete: ${n}${more ? '+' : ''}`,
+  unsigned: 'Not signed',
+  urged: 'Urged',
+  answered: 'Answered',
+  openCase: 'Open the case',
+}
+
+/** The texts of the lists of overdue and supervised orders. */
+export const t = bilingual(zh, en)
