@@ -24,7 +24,7 @@ const zh = {
     score: '评分',
   },
   totals: (all: number, open: number, late: number): string =>
-    `共${count(all)}件，在办${count(open)}件，超期${count(overdue)}件`,
+    `共${count(all)}件，在办${count(open)}件，超期${count(late)}件`,
   nothing: '没有符合条件的结果。换个说法，或减少条件。',
   noneHandedOver: '没有符合条件的交接案件。同事交接过来的，会列在这里，直到归档或再交给别人。',
   confidential: '保密',
@@ -125,7 +125,7 @@ const en: typeof zh = {
     closure: 'Closed because',
     score: 'Score',
   },
-  totals: (all, open, late) => `${count(all)} in all, ${count(open)} open, ${count(overdue)} overdue`,
+  totals: (all, open, late) => `${count(all)} in all, ${count(open)} open, ${count(late)} overdue`,
   nothing: 'Nothing matches. Try other words, or fewer filters.',
   noneHandedOver:
     'No such case has been handed over to you. Those that colleagues hand over stay here until they are archived or handed on.',
