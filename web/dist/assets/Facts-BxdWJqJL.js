@@ -1,1 +1,0 @@
-import{$n as e,Mr as t,Xn as n,dr as r,n as i,pr as a,qn as o,rr as s}from"./index-Du-C0u7p.js";var c=i(s({__name:`Facts`,props:{items:{}},setup(i){return(s,c)=>(r(),e(`dl`,null,[(r(!0),e(o,null,a(i.items.filter(e=>e[1]),([i,a])=>(r(),e(`div`,{key:i},[n(`dt`,null,t(i),1),n(`dd`,null,t(a),1)]))),128))]))}}),[[`__scopeId`,`data-v-ef15c4ad`]]);export{c as t};

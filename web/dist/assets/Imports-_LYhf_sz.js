@@ -1,1 +1,0 @@
-import{Zn as e,br as t,dr as n,kr as r,n as i,rr as a,tr as o}from"./index-Du-C0u7p.js";import{t as s}from"./Frame-CH9wB6as.js";import{r as c,t as l}from"./Import-Dq_HDViM.js";var u=i(a({__name:`Imports`,setup(i){return(i,a)=>(n(),e(s,{title:r(c).title},{default:t(()=>[o(l,{class:`import`})]),_:1},8,[`title`]))}}),[[`__scopeId`,`data-v-a665fa9e`]]);export{u as default};

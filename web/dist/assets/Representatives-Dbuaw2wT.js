@@ -1,1 +1,0 @@
-import{$n as e,Mr as t,Xn as n,dr as r,kr as i,rr as a,tr as o}from"./index-Du-C0u7p.js";import{t as s}from"./Register-DOI7QfZ7.js";import{t as c}from"./words-C8eD2MCg.js";var l={class:`stack`},u={class:`soft`},d=a({__name:`Representatives`,setup(a){return(a,d)=>(r(),e(`article`,l,[n(`h2`,null,t(i(c).register),1),n(`p`,u,t(i(c).registerHow),1),o(s)]))}});export{d as default};

@@ -1,1 +1,0 @@
-import{$n as e,Mr as t,dr as n,kr as r,on as i,rr as a}from"./index-Du-C0u7p.js";import{t as o}from"./words-nDn4CBZV.js";var s={class:`soft`},c=a({__name:`WindowLimits`,setup(a){let c=i(()=>`/sessions/code-delivery`);return(i,a)=>{var l;return n(),e(`p`,s,t((l=r(c).answer.value)!=null&&l.by_phone?r(o).limits:r(o).limitsWithoutCodes),1)}}});export{c as default};

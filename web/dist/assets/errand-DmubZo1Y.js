@@ -1,0 +1,1 @@
+var e=`1201`;export{e as t};

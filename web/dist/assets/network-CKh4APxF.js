@@ -1,1 +1,0 @@
-import{Dr as e}from"./index-Du-C0u7p.js";var t=e(!navigator.onLine);for(let e of[`online`,`offline`])addEventListener(e,()=>t.value=!navigator.onLine);export{t};

@@ -1,0 +1,1 @@
+function e(e,t,n){if(!t)return 0;let r=Math.round(1e3*e/t);return([n,1].some(n=>e/t<n&&r/1e3>=n)?Math.floor(1e3*e/t):r)/10}export{e as t};

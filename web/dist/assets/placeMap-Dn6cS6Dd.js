@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/PlaceMap-C51lERc9.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index-Du-C0u7p.js","assets/index-B-Uddt3n.css","assets/source-BxOJBzfW.js","assets/source-ltrEmLwk.css","assets/shapes-J2UzirAO.js","assets/PlaceMap-D5HHPIeG.css"])))=>i.map(i=>d[i]);
-import{Ln as e,Rn as t,nr as n}from"./index-Du-C0u7p.js";var r=n({loader:()=>t(()=>import(`./PlaceMap-C51lERc9.js`),__vite__mapDeps([0,1,2,3,4,5,6,7])),errorComponent:()=>e.noMapNow});export{r as t};

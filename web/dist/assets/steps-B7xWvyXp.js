@@ -1,1 +1,0 @@
-import{Sn as e,Zt as t,vt as n,wn as r}from"./index-Du-C0u7p.js";function i(i){let a=n({concurrent:!0});async function o(n,o){let s;return await a.run(()=>r(n,{body:o,key:t()}),t=>s=t instanceof e?t.code:`unreachable`),i(),s}return{act:o,sending:a}}export{i as t};
