@@ -530,7 +530,6 @@ def test_the_card_at_a_doorway_leads_anybody_to_what_is_near_and_to_a_complaint(
     looks_well(page, "near")
     page.get_by_text("家政服务").click()
     page.get_by_role("button", name="投诉").click()
-    another_phone.enter(page, "resident")
     expect(page.locator("#text")).to_have_value("投诉好邻居家政：")
 
 

@@ -8,6 +8,7 @@ import pytest
 
 from chassis.rpc_client import RemoteRefusal
 from contracts.intake.views.cases import OwnReports
+from contracts.intake.views.hotline import AnsweredQuestions
 from contracts.notify.views import MessagePage, MessageView
 from tests.component.gateway.cell import Cell, code_of
 from tests.component.gateway.fakes import Asked
@@ -37,6 +38,7 @@ def known(cell: Cell) -> Cell:
     cell.rpc.tell("registry", "own_record", own_data.RECORD)
     cell.rpc.tell("registry", "hand_out_record", own_data.RECORD)
     cell.rpc.tell("intake", "own_reports", reports)
+    cell.rpc.tell("intake", "own_questions", AnsweredQuestions(items=()))
     cell.rpc.tell("governance", "own_votes", own_data.VOTES)
     cell.rpc.tell("governance", "own_statements", own_data.STATEMENTS)
     cell.rpc.tell("notify", "list_messages", MessagePage(items=(TOLD,), next_cursor=None, unread=1))
@@ -82,7 +84,7 @@ def test_a_clerk_gets_the_file_once_the_reason_is_on_record(known: Cell) -> None
     # The others answer as they would answer that person.
     askers = [each.context.principal for each in others if each.service != "registry"]
     assert {UUID(each.subject) for each in askers if each} == {PERSON}
-    assert len(askers) == 5
+    assert len(askers) == 6
 
 
 def test_nobody_else_is_asked_where_registry_refuses(known: Cell) -> None:

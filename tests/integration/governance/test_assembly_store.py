@@ -184,11 +184,15 @@ def test_an_assembly_is_run_by_its_own_community(room: Room, who: Principal | No
     assert rows(room.database, "SELECT state FROM assembly") == [("convened",)]
 
 
-@pytest.mark.parametrize("who", [STRANGER, COMMITTEE, CLERK, None])
-def test_residents_of_the_community_alone_object(room: Room, who: Principal | None) -> None:
+@pytest.mark.parametrize(
+    ("who", "refusal"), [(STRANGER, "forbidden"), (None, "forbidden"), (COMMITTEE, None), (CLERK, None)]
+)
+def test_only_the_communitys_residents_and_its_window_object(
+    room: Room, who: Principal | None, refusal: str | None
+) -> None:
     room.publish()
     objected = {"objection_id": OBJECTION, "text": "到会人数有误"}
-    assert room.ask(asks.ObjectToAssembly, who, **objected)["code"] == "forbidden"
+    assert room.ask(asks.ObjectToAssembly, who, **objected).get("code") == refusal
 
 
 def test_an_action_elsewhere_makes_no_case(room: Room) -> None:

@@ -39,7 +39,8 @@ def test_a_template_with_a_variable_that_nobody_fills_in_is_named(database: Call
         assert list(problems(provider.with_notices, database("registry"))) == []
         provider.content = "您反映的${what}，编号${number}，有了进展。"
         assert list(problems(provider.with_notices, database("registry"))) == [
-            "the provider of text messages answers SMS_1 with the unknown variable what"
+            "the provider of text messages answers "
+            + "; ".join(f"SMS_{number} with the unknown variable what" for number in (1, 2, 3))
         ]
 
 

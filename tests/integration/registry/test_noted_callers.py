@@ -47,13 +47,15 @@ def test_a_clerk_learns_whom_to_call_and_that_stays_on_record(estate: Database) 
     assert (entry.revealed_to, entry.fields, entry.reason) == (CLERK.subject, ("name", "phone"), REASON)
 
 
-def test_the_hotline_alone_finds_who_has_called_from_a_number(estate: Database) -> None:
+def test_only_the_hotline_and_the_window_find_who_has_called_from_a_number(estate: Database) -> None:
     both = {UUID(noting(estate, name=name)["caller"]) for name in ("王女士", None)}
     noting(estate, phone="139 0353 0002")
     assert set(queries.list_callers(estate, HOTLINE, ListCallers(phone="139-0353-0001"))) == both
     assert queries.list_callers(estate, HOTLINE, ListCallers(phone="20260302-000001")) == ()
+    assert set(queries.list_callers(estate, CLERK, ListCallers(phone="13903530001"))) == both
+    committee = Principal(subject="c", roles=frozenset({Role.COMMITTEE}), scope=CLERK.scope)
     with pytest.raises(Forbidden):
-        queries.list_callers(estate, CLERK, ListCallers(phone="13903530001"))
+        queries.list_callers(estate, committee, ListCallers(phone="13903530001"))
 
 
 def test_a_caller_is_encrypted_and_forgotten_in_time(estate: Database) -> None:

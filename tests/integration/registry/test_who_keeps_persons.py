@@ -117,6 +117,8 @@ ELSEWHERE = (
     ("POST", "/people/callers"),
     ("POST", "/people/callers/notes"),
     ("POST", "/people/search"),
+    # Leaves out those of other communities, as test_attendees.py shows.
+    ("POST", "/people/names"),
     ("POST", "/people/import-jobs"),
     ("GET", JOB),
     ("GET", f"{JOB}/file"),
