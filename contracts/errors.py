@@ -171,8 +171,8 @@ CODES: dict[str, Problem] = {
     ),
     "wrong_lookup_code": Problem(
         401,
-        "No report has this lookup code; compare it with your note",
-        "没有找到这个查询码的上报，请核对后再输入",
+        "No report has this lookup code. A case's number is no lookup code, and an anonymous report has none",
+        "没有找到这个查询码的上报，请核对。案件编号不是查询码，匿名上报不能查询",
     ),
     "internal": Problem(
         500,

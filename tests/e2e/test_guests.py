@@ -93,6 +93,17 @@ def test_without_text_messages_it_takes_two_taps_and_a_private_link_follows_it(d
         page.get_by_role("link", name=text).wait_for()
         assert "#" not in page.url
 
+        secret = f"隔壁在楼顶加盖{a_word()}"
+        page = another.open("/report")
+        page.fill("#text", secret)
+        page.locator("#place").click()
+        page.get_by_role("option").first.click()
+        page.get_by_label("匿名").check()
+        page.locator("form button.main").click()
+        page.get_by_role("button", name="从这部手机上删除").click()
+        expect(page.get_by_text(secret)).to_have_count(0)
+        assert len(found(district.person("dispatcher"), secret)) == 1
+
 
 def test_a_confidential_report_does_not_tell_that_its_reporter_is_on_no_register(district):
     guest, dispatcher = signed_in(district, a_strangers_number()), district.person("dispatcher")

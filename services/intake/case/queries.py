@@ -143,9 +143,7 @@ def reporter_for_department(
         timeline = reads.timeline_of(connection, case.case_id)
     is_responsible = any(each.department == principal.department for each in categories)
     account = reporter_to_ring(case, department_name=query.department_name, is_responsible=is_responsible)
-    return ReporterToCall(
-        account_id=account, number=case.number, stated_phone=stated_phone(case.text, timeline)
-    )
+    return ReporterToCall(account_id=account, number=case.number, stated_phone=stated_phone(case, timeline))
 
 
 def case_for_department(database: Database, principal: Principal, query: GetCaseForDepartment) -> CaseView:

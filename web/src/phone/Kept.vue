@@ -45,6 +45,7 @@ async function correct(entry: Entry) {
             <button v-if="isHeld(entry)" type="button" class="button" @click="release(entry)">{{ words.sendUnchanged }}</button>
             <button type="button" class="button" @click="askAndDiscard(entry)">{{ words.discard }}</button>
           </div>
+          <div v-else-if="entry.body.anonymous" class="actions"><button type="button" class="button" @click="discard(entry)">{{ words.forget }}</button></div>
         </template>
       </Row>
     </ul>

@@ -131,6 +131,7 @@ export const en: typeof zh = {
   dangerUnsent: 'This has not arrived yet. If somebody is in danger, call:',
   gas: 'If you smell gas: touch no switch, light no flame, and go outside before you call.',
   dangerReported: 'The guidance centre has been alerted',
+  forget: 'Remove from this phone',
   dangerFirst: 'Call for help first:',
   where: 'Exact place',
   whereHow: 'For example: the gate of building 3',

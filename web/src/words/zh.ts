@@ -105,6 +105,7 @@ export const zh = {
   dangerUnsent: '还没有送达。如果有人有危险，请直接打电话：',
   gas: '如果闻到燃气味：不要开关电器，不要用火，先到室外再打电话。',
   dangerReported: '险情已报给区指导中心',
+  forget: '从这部手机上删除',
   dangerFirst: '请先拨打急救或报警电话：',
   where: '具体位置',
   whereHow: '如：3号楼门口',

@@ -58,13 +58,14 @@ def reporter_to_ring(case: Case, *, department_name: str, is_responsible: bool) 
     return case.reporter_id
 
 
-def stated_phone(text: str, timeline: Sequence[Entry]) -> str | None:
-    """Return the last number that an answer gives, or else the one that the report names as its contact.
+def stated_phone(case: Case, timeline: Sequence[Entry]) -> str | None:
+    """Return the last number that an answer gives, or else the one that the reporter has named as a contact.
 
     Departments read both without the number.
     """
     answers = (each.detail.get("answer", "") for each in timeline if each.step is Step.ANSWER_QUESTION)
-    stated = [phone for each in (*_CONTACT.findall(text), *answers) for phone in phones_in(each)]
+    own = "\n".join((case.text, *(each.text for each in case.additions if each.role == By.REPORTER)))
+    stated = [phone for each in (*_CONTACT.findall(own), *answers) for phone in phones_in(each)]
     return stated[-1] if stated else None
 
 

@@ -69,7 +69,7 @@ async function add() {
 
 <template>
   <section v-if="notes.answer.value && colleagues" class="own unprinted" :aria-label="t.inside">
-    <h3>{{ t.inside }}</h3>
+    <h2>{{ t.inside }}</h2>
     <p class="soft">{{ t.insideHow }}</p>
     <div v-if="canAssign" class="pair">
       <div class="field">

@@ -28,6 +28,7 @@ async function copy() {
       <button type="button" class="button" @click="copy">{{ t.copyLink }}</button>
       <p class="soft outcome" role="status">{{ outcome }}</p>
     </section>
+    <p v-if="code && hasReported" class="soft">{{ t.leaveNumber }}</p>
     <p class="soft">{{ code ? t.limits : t.notRegistered + t.limits }}</p>
   </div>
 </template>
