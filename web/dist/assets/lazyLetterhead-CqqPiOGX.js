@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/Letterhead-DlM9uMys.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index-Cd4BEggl.js","assets/index-CSJVVjoI.css","assets/district-8obQK2mz.js","assets/_plugin-vue_export-helper-BDNMzG2s.js","assets/Letterhead-BHU7IHaI.css"])))=>i.map(i=>d[i]);
-import{Jt as e,kt as t}from"./index-Cd4BEggl.js";var n=e(()=>t(()=>import(`./Letterhead-DlM9uMys.js`).then(e=>e.n),__vite__mapDeps([0,1,2,3,4,5,6])));export{n as t};
