@@ -46,7 +46,7 @@ def sink(tmp_path_factory):
 def district(wechat, sink, tmp_path_factory):
     """The demo's 3,050 households; the account `resident` has linked WeChat."""
     more = {
-        "QIAOTOU_WECHAT_TEMPLATES": "case.answered=ANSWERED:thing1,daily=DAILY:thing1",
+        "QIAOTOU_WECHAT_TEMPLATES": "case.answered=MATTER:thing1,daily=DAILY:thing1",
         "QIAOTOU_DELIVERY_RATES": "sms=300",
     }
     with own_cell("told") as cell:
@@ -123,7 +123,7 @@ def test_an_open_page_shows_the_answer_within_two_seconds_and_a_closed_one_leave
             page.get_by_text("责任部门已处理").click()
     unseen = answered(district)
     let_it_be(district, 10, 30)
-    assert taken(wechat) == [("ANSWERED", unseen)]
+    assert taken(wechat) == [("MATTER", unseen)]
     print(f"the answer was shown after {took_s:.2f} s")
     assert took_s < 2
 
@@ -134,7 +134,7 @@ def test_a_night_a_digest_and_an_opt_out(district, wechat):
     let_it_be(district, 7, 20)
     assert taken(wechat) == []
     let_it_be(district, 7, 30)
-    assert taken(wechat) == [("ANSWERED", late)]
+    assert taken(wechat) == [("MATTER", late)]
 
     choose(district, daily=True)
     answered(district)
@@ -142,7 +142,7 @@ def test_a_night_a_digest_and_an_opt_out(district, wechat):
     let_it_be(district, 17, 50)
     assert taken(wechat) == []
     let_it_be(district, 18)
-    assert taken(wechat) == [("DAILY", "2")]
+    assert taken(wechat) == [("DAILY", "您关心的事今天有2条新进展")]
 
     answered(district)
     let_it_be(district, 19)

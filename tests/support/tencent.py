@@ -18,6 +18,8 @@ TEMPLATES = {
     "ANSWERED": "工单编号:{{character_string1.DATA}}\n工单名称:{{thing2.DATA}}\n处理时间:{{time3.DATA}}\n"
     "处理结果:{{phrase4.DATA}}\n处理单位:{{thing5.DATA}}",
     "WITH_CHOICE": "事项:{{thing1.DATA}}\n状态:{{const2.DATA}}\n预计完成时间:{{time3.DATA}}",
+    "MATTER": "事项:{{thing1.DATA}}",
+    "DAILY": "内容:{{thing1.DATA}}",
 }
 # developers.weixin.qq.com, 模板消息: 参数值内容限制说明. A `const` takes what was approved for it.
 _RULES = {

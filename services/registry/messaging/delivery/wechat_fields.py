@@ -58,7 +58,7 @@ def filled(fields: tuple[Field, ...], message: TemplateMessage, fixed: Mapping[s
     for field in fields:
         value = fixed.get(field.name) or _by_type(field, message)
         if value is None and field.kind in _TEXTS:
-            text = _by_label(field.label, message) or next(words, message.text) or message.number
+            text = _by_label(field.label, message) or next(words, _news_of(message))
             value = fit_to_channel(text, Channel.WECHAT)
         if value:
             values[field.name] = value
@@ -84,6 +84,13 @@ def _by_label(label: str, message: TemplateMessage) -> str:
     if _ASKS_FOR_NUMBER.search(label):
         return message.number.partition("-")[2]
     return message.sender if _ASKS_FOR_SENDER.search(label) else ""
+
+
+def _news_of(message: TemplateMessage) -> str:
+    # A field holds too little for several texts, so the evening's digest says how many there are.
+    if message.template == "daily":
+        return f"您关心的事今天有{message.number}条新进展"
+    return message.text or message.number
 
 
 def _state_of(message: TemplateMessage) -> str:
