@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, defineAsyncComponent, ref, watch } from 'vue'
+import { computed, defineAsyncComponent, effectScope, ref, shallowRef, watch } from 'vue'
 import { readList } from '../api/answers'
 import { callerId } from '../api/call'
 import { url } from '../api/routes'
@@ -26,9 +26,15 @@ const first = readList(() =>
   url('/department/orders', search.value ? { q: search.value } : { state: 'offered', order: 'due' }),
 )
 const signed = readList(url('/department/orders', { state: 'signed', order: 'due' }))
-// One's own need not be among the first of the department's.
-const mine = readList(url('/department/orders', { mine: true, order: 'due' }), 100)
-const pages = computed(() => (search.value ? [first] : [mine, first, signed]).map(({ answer }) => answer.value))
+// Where the department has more than these lists hold, one's own are asked for apart.
+const mine = shallowRef<typeof signed>()
+const scope = effectScope()
+watch(
+  () => first.hasMore() || signed.hasMore(),
+  () => (mine.value = scope.run(() => kept(readList(url('/department/orders', { mine: true, order: 'due' }), 100)))),
+  { once: true },
+)
+const pages = computed(() => (search.value ? [first] : [mine.value, first, signed]).map(list => list?.answer.value))
 const orders = computed(() => {
   const all = [...new Map(pages.value.flatMap(page => page?.items ?? []).map(each => [each.order_id, each])).values()]
   return search.value ? all : all.sort(byUrgency)
@@ -42,8 +48,14 @@ const groups = computed(() => {
   ].filter(each => each.orders.length)
 })
 const names = computed(() => Object.assign({}, ...pages.value.map(page => page?.names)))
-for (const { answer, problem } of [mine, signed, first])
-  watch(answer, page => page && !search.value && !problem.value && keepOrders(page.items))
+kept(signed)
+kept(first)
+
+/** Keep the orders of a list on the phone. */
+function kept(list: typeof signed): typeof signed {
+  watch(list.answer, page => page && !search.value && !list.problem.value && keepOrders(page.items))
+  return list
+}
 
 type Order = OrderPage['items'][number]
 const dueOf = ({ due_at: due }: Order) => (due ? Date.parse(due) : Number.MAX_SAFE_INTEGER)
