@@ -180,7 +180,7 @@ def test_a_committee_leads_a_hearing_that_a_program_has_drafted_step_by_step(
     take(page, "笔录签署完毕")
     page.get_by_role("button", name="答复意见").click()
     page.get_by_text("采纳", exact=True).click()
-    page.get_by_label("原因").fill("保留原有通道。")
+    page.get_by_label("答复内容").fill("保留原有通道。")
     page.get_by_role("button", name="答复意见").click()
     take(page, "公布报告", 报告="意见已答复。")
     commission(page, "请教育局答复办园条件。")

@@ -14,7 +14,9 @@ OTHER_OPERATIONS = {
     *FOR_PROGRAMS,
     "bulk",  # the steps that are here, for many cases at once
     "write_entry_of_case",  # the diary, which is not for those who handle the case
-    "find_nearby_cases",  # a search, which keeps nothing
+    *("find_nearby_cases", "table_page", "table_ids"),  # searches, which keep nothing
+    # Typed and found again in the stories of `steering.py`.
+    *("add_order_note", "assign_order", "report_progress", "supervise_order"),
 }
 # Not entered by anybody: how a program names what it has handed in before.
 OTHER_FIELDS = {"result_id", "result_sha256", "statement_id", "statement_sha256"}

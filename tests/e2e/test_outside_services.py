@@ -125,7 +125,7 @@ def test_inside_wechat_a_linked_resident_needs_no_code_and_is_told_how_to_save(d
         )
         assert ["在浏览器打开" in each for each in said] == [True, True]
 
-        page.get_by_role("button", name="退出登录").click()
+        page.get_by_role("button", name="退出登录", exact=True).click()
         page.locator("#phone").wait_for()
         # Somebody else's link to their own sign-in does nothing.
         phone.open("/?code=theirs&state=theirs").locator("#phone").wait_for()

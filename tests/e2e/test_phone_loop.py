@@ -64,8 +64,8 @@ def middle_of(tile: str) -> Point:
 
 
 def test_a_case_goes_round_on_three_phones(district: District, phones: dict[str, Handset]) -> None:
+    phones["resident"].enter(phones["resident"].open("/"), "resident")
     resident = phones["resident"].open("/report")
-    phones["resident"].enter(resident, "resident")
 
     resident.get_by_role("button", name="更多类别").click()
     resident.get_by_role("combobox").fill("0202")

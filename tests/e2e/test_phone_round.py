@@ -453,7 +453,7 @@ def test_the_window_takes_any_matter_and_a_volunteer_gets_a_certificate(
         check(desk)
         picture(desk, "window")
         desk.get_by_role("button", name="受理").click()
-        expect(desk.get_by_label("情况")).to_have_value("", timeout=30_000)
+        expect(desk.locator("#text")).to_have_value("", timeout=30_000)
     assert len(re.findall(rb"/Type /Page\b", desk.pdf(format="A4"))) == 5
     clerk = district.person("clerk-c02")
     assert {"name": "settled_at_once", "numerator": 1, "denominator": 3} in clerk.get(

@@ -69,6 +69,8 @@ def test_a_joint_conference_is_held_to_its_end_with_a_committee(
     expect(committee.get_by_role("link", name=work)).to_be_visible()
     assert_plain(committee)
     committee.get_by_role("link", name="查看公布的结果").click()
+    # The public site keeps a page for a while, and another story may have just read this one.
+    eventually(lambda: committee.reload().text(), lambda page: title in page)
     result = committee.locator("section", has_text=title)
     expect(result).to_contain_text(f"应到15人，实到12人 · {COMMUNITY_NAME}")
     expect(result).to_contain_text(work)
