@@ -512,7 +512,7 @@ def test_the_card_at_a_doorway_leads_anybody_to_what_is_near_and_to_a_complaint(
     ):
         desk.get_by_role("region", name=sort).get_by_role("button", name="登记").click()
         for label, value in fields.items():
-            desk.get_by_label(label).fill(value)
+            desk.locator("form", has_text="名称").get_by_label(label).fill(value)
         check(desk)
         desk.get_by_role("button", name="保存").click()
         desk.get_by_role("button", name=fields["名称"]).wait_for()

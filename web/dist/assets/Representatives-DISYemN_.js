@@ -1,1 +1,0 @@
-import{Gt as e,Ht as t,Sn as n,Tn as r,Yt as i,in as a,qt as o}from"./index-DJIsDbQK.js";import{t as s}from"./Register-D1LfpJch.js";import{t as c}from"./words-QwtRg0_1.js";var l={class:`stack`},u={class:`soft`},d=i({__name:`Representatives`,setup(i){return(i,d)=>(a(),e(`article`,l,[t(`h2`,null,r(n(c).register),1),t(`p`,u,r(n(c).registerHow),1),o(s)]))}});export{d as default};

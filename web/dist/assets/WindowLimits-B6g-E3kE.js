@@ -1,1 +1,0 @@
-import{Gt as e,Sn as t,Tn as n,U as r,Yt as i,in as a}from"./index-DJIsDbQK.js";import{t as o}from"./words-DSMJkBtd.js";var s={class:`soft`},c=i({__name:`WindowLimits`,setup(i){let c=r(()=>`/sessions/code-delivery`);return(r,i)=>{var l;return a(),e(`p`,s,n((l=t(c).answer.value)!=null&&l.by_phone?t(o).limits:t(o).limitsWithoutCodes),1)}}});export{c as default};

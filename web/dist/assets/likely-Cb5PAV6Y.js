@@ -1,1 +1,0 @@
-import{bn as e,kt as t}from"./index-DJIsDbQK.js";var n=e();t(()=>import(`./everyday-CqPyiBq5.js`).then(e=>n.value=e.likely,()=>{}),[]);var r=(e,t)=>{var r;return((r=n.value)==null?void 0:r.call(n,e,t))??[]};export{r as t};

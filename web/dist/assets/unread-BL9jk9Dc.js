@@ -1,1 +1,0 @@
-import{bn as e,dn as t,i as n}from"./index-DJIsDbQK.js";var r=e(0);t(()=>{var e;return(e=n.value)==null?void 0:e.account_id},()=>r.value=0);export{r as t};
