@@ -211,7 +211,8 @@ def test_events_after_the_restore_have_a_higher_epoch(restored: RestoredCell) ->
     for life in lives.values():
         assert life == sorted(life)
         assert life[-1] == epoch
-    assert {life[0] for life in lives.values()} >= {1}
+    # What a service had yet to apply is sent again in the new epoch; that can be all of an open case.
+    assert {epoch_of(each) for each in events} == {1, epoch}
 
 
 @pytest.mark.parametrize("department", CATEGORIES.values())
