@@ -11,10 +11,10 @@ import { prefilled } from '../shell/prefill'
 import { go, id } from '../shell/router'
 import { account, categories, isOffered, may, refreshFacts } from '../shell/session'
 import Emergency from '../ui/Emergency.vue'
-import Finder from '../ui/Finder.vue'
 import { usePageClass } from '../ui/pageClass'
 import Photos from '../ui/Photos.vue'
 import Sheet from '../ui/Sheet.vue'
+import { soon } from '../ui/soon'
 import { likelyCategories } from '../words/likely'
 import { caseTitle } from '../words/title'
 import { nameOf, words } from '../words/words'
@@ -24,6 +24,7 @@ import { ERRAND } from './home/errand'
 const OFFERED = 3
 const VISIBLE_KINDS = ['E', 'C']
 
+const Finder = soon(() => import('../ui/Finder.vue'))
 const Recorder = defineAsyncComponent(() => import('./voice/Recorder.vue'))
 const Nearby = defineAsyncComponent(() => import('./Nearby.vue'))
 const Identify = defineAsyncComponent(() => import('../shell/guest/Identify.vue'))

@@ -2,8 +2,8 @@
 import { computed, defineAsyncComponent, ref } from 'vue'
 import { ReportCaseLimits } from '../api/lengths'
 import Sheet from '../ui/Sheet.vue'
+import { soon } from '../ui/soon'
 import { nameOf, words } from '../words/words'
-import PlaceFinder from './PlaceFinder.vue'
 import { fits, offeredPlaces, placeOf, type Home, type Place } from './place'
 
 /**
@@ -12,6 +12,7 @@ import { fits, offeredPlaces, placeOf, type Home, type Place } from './place'
  */
 defineProps<{ hint?: string; simple?: boolean }>()
 const place = defineModel<Place>({ required: true })
+const PlaceFinder = soon(() => import('./PlaceFinder.vue'))
 const MarkPlace = defineAsyncComponent(() => import('./MarkPlace.vue'))
 const Households = defineAsyncComponent(() => import('./Households.vue'))
 
