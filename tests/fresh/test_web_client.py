@@ -63,7 +63,7 @@ def test_the_first_page_of_the_phone_is_at_most_70_kb_of_compressed_javascript()
 
 
 def test_the_first_page_of_any_desk_is_at_most_120_kb_of_compressed_javascript() -> None:
-    pages = re.findall(r"import\([`\"']\./([\w.-]+\.js)", built("desks").read_text(encoding="utf-8"))
+    pages = re.findall(r"import\([`\"']\./([\w.-]+\.js)", built("tabs").read_text(encoding="utf-8"))
     assert len(pages) > 10
     sizes = {page: first_load_kb(built("Desk").name, page) for page in pages}
     assert {page: size for page, size in sizes.items() if size > DESK_GZIP_KB} == {}

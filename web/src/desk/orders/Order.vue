@@ -4,8 +4,8 @@ import { allows } from '../../api/actions'
 import { read, refreshAll } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { OrderReceipt } from '../../api/types'
-import Case from '../../case/Case.vue'
 import Listing from '../../ui/Listing.vue'
+import { soon } from '../../ui/soon'
 import Cap from '../Cap.vue'
 import Actions from '../forms/Actions.vue'
 import Colleague from '../queue/Colleague.vue'
@@ -18,6 +18,7 @@ const step = defineModel<string>('step', { required: true })
 const emit = defineEmits<{ sign: []; done: [notice: string] }>()
 
 /** Only paper shows it, so the desk does not wait for it. */
+const Case = soon(() => import('../../case/Case.vue'))
 const Slip = defineAsyncComponent(() => import('./Slip.vue'))
 
 const found = read(() => url('/department/orders/{order_id}', { order_id: props.id }))
