@@ -60,7 +60,8 @@ def enter(clerk: Page, scan: Path, typed: str) -> None:
     clerk.get_by_label("选择扫描件").set_input_files(scan)
     clerk.get_by_label("1号选票的选择").last.wait_for()
     clerk.keyboard.type(f"{typed}\n")
-    clerk.get_by_text("✓").wait_for()
+    clerk.get_by_text("都录完了").wait_for()
+    assert clerk.get_by_text("✓").is_visible()
 
 
 def test_a_committee_leads_a_vote_by_one_page(

@@ -26,6 +26,7 @@ const fault = ref('')
 const field = ref<HTMLInputElement>()
 
 const numbers = computed(() => (isResolving.value ? differing.value.map(({ number }) => number) : open.value))
+const isSending = computed(() => lines.value.some(({ state }) => state === 'held' || state === 'waiting'))
 const missing = computed(() => numbers.value.filter(number => !scans.value.has(number)))
 const entries = computed(() =>
   isResolving.value ? differing.value.find(({ number }) => number === current.value)?.entries : undefined,
@@ -128,7 +129,7 @@ function goBack(event: KeyboardEvent) {
     <template v-else>
       <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
       <div v-if="!numbers.length" class="done">
-        <h3>{{ t.allEntered }}</h3>
+        <h3>{{ isSending ? t.stillSending : t.allEntered }}</h3>
         <p class="soft">{{ t.allEnteredHow }}</p>
         <Lines :vote="vote" :lines="lines" :envelopes="envelopes" />
       </div>
