@@ -92,6 +92,7 @@ def test_without_text_messages_it_takes_two_taps_and_a_private_link_follows_it(d
         page = another.open(f"/follow#{code.lower().replace('-', '')}")
         page.get_by_role("link", name=text).wait_for()
         assert "#" not in page.url
+        another.open("/follow").get_by_text("现有的记录就不再显示").wait_for()
 
         secret = f"隔壁在楼顶加盖{a_word()}"
         page = another.open("/report")

@@ -25,6 +25,7 @@ if (linked && (!account.value || linked === localStorage.lookupCode)) void open(
         <label for="lookup-code">{{ t.code }}</label>
         <input id="lookup-code" v-model="code" class="input" autocomplete="off" autocapitalize="characters" v-bind="LookupCodeSignInLimits.lookup_code" required>
         <p class="soft">{{ account && !account.guest ? t.signsOut : t.whereIsCode }}</p>
+        <p v-if="account?.guest">{{ t.replaces }}</p>
       </div>
       <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
       <button class="button main" :disabled="sending.busy">{{ t.open }}</button>

@@ -16,6 +16,7 @@ const zh = {
   code: '查询码',
   whereIsCode: '没留手机号的上报，提交后会显示查询码。',
   signsOut: '查询后会退出现在的账号。',
+  replaces: '查询别的查询码后，这部手机上现有的记录就不再显示，请先记下它们的编号和查询码。',
   open: '查询',
 }
 
@@ -36,6 +37,7 @@ const en: typeof zh = {
   code: 'Lookup code',
   whereIsCode: 'A report without a phone number gets its code when it is sent.',
   signsOut: 'This signs you out of your present account.',
+  replaces: 'Another code replaces the records on this phone. Note their numbers and lookup code first.',
   open: 'Look it up',
 }
 
