@@ -117,7 +117,7 @@ const zh = {
     unmerge: '本件回到待分类，单独办理。',
     restore: '案件回到待分类，上报人会收到消息。',
     resume_triage: '案件回到待分类，上报人以后仍可答复。',
-    add_text: '正在办理的人会看到这段说明。',
+    add_text: '正在办理的人会看到这段说明。保密的上报除外：补充的内容只给区指导中心。',
     remove_evidence: '案件中不再显示这张照片。',
     urge: '本件已超期。办理人员和区指导中心会看到您的催办，每天可以催一次。',
     release_picture: '任何人都能在“身边事”看到它。请确认照片里没有人脸、车牌、门牌或室内。每件只公开一张。',
@@ -495,7 +495,8 @@ const en: typeof zh = {
     unmerge: 'The report goes back to triage as a case of its own.',
     restore: 'The case goes back to triage, and its reporter is told.',
     resume_triage: 'The case goes back to triage. The reporter can still answer.',
-    add_text: 'Whoever is handling the case will read this.',
+    add_text:
+      'Whoever is handling the case will read this. For a confidential report, that is the district centre only.',
     remove_evidence: 'The case will no longer show it.',
     urge: 'This case is overdue. Those handling it and the guidance centre will see that you urge it. You can do so once a day.',
     release_picture:

@@ -17,8 +17,8 @@ const props = defineProps<{ id: string }>()
 const step = defineModel<string>('step', { required: true })
 const emit = defineEmits<{ sign: []; done: [notice: string] }>()
 
-/** Only paper shows it, so the desk does not wait for it. */
 const Case = soon(() => import('../../case/Case.vue'))
+/** Only paper shows it, so the desk does not wait for it. */
 const Slip = defineAsyncComponent(() => import('./Slip.vue'))
 
 const found = read(() => url('/department/orders/{order_id}', { order_id: props.id }))
