@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/Letterhead-C66He29-.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index-boMnXsOi.js","assets/index-CSJVVjoI.css","assets/district-BkrvtS6v.js","assets/_plugin-vue_export-helper-BDNMzG2s.js","assets/Letterhead-BHU7IHaI.css"])))=>i.map(i=>d[i]);
-import{Jt as e,kt as t}from"./index-boMnXsOi.js";var n=e(()=>t(()=>import(`./Letterhead-C66He29-.js`).then(e=>e.n),__vite__mapDeps([0,1,2,3,4,5,6])));export{n as t};

@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/PlaceMap-B8cfE2P5.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index-boMnXsOi.js","assets/index-CSJVVjoI.css","assets/tiles-CPUxv25C.js","assets/tiles-ltrEmLwk.css","assets/shapes-J2UzirAO.js","assets/_plugin-vue_export-helper-BDNMzG2s.js","assets/PlaceMap-CwMFREQZ.css"])))=>i.map(i=>d[i]);
-import{Jt as e,Ot as t,kt as n}from"./index-boMnXsOi.js";var r=e({loader:()=>n(()=>import(`./PlaceMap-B8cfE2P5.js`),__vite__mapDeps([0,1,2,3,4,5,6,7,8])),errorComponent:()=>t.noMapNow});export{r as t};
