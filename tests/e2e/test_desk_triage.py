@@ -40,6 +40,22 @@ WATCH = """() => {
 }"""
 
 
+@pytest.fixture(scope="module", autouse=True)
+def empty_queue(district: District) -> None:
+    """Refuse what other files have left in the shared cell: some of it takes more than a key to classify."""
+
+    def refuse_some() -> list[str]:
+        waiting = left(district)
+        items = [{"case_id": each, "reason": "not_public", "channel": "hotline_12345"} for each in waiting]
+        assert (
+            not items
+            or district.person("dispatcher").post("/cases/bulk", {"step": "refuse", "items": items}).ok
+        )
+        return waiting
+
+    eventually(refuse_some, lambda waiting: not waiting)
+
+
 def cpu_s(devtools: CDPSession) -> float:
     """Return the CPU time of the page's main thread, which other programs on the machine do not lengthen."""
     metrics = devtools.send("Performance.getMetrics")["metrics"]
