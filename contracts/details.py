@@ -257,7 +257,7 @@ SENTENCES = {
     "name more candidates than there are seats": "候选人须多于名额，请增加候选人",
     "somebody who votes for others cannot be a candidate": "受他人委托投票的人不能作候选人",
     "two candidates have the same name; add what tells them apart": "有候选人同名，请加上楼号等说明来区分",
-    "more votes than people present": "赞成、反对和弃权的人数加起来超过了到会人数，请重新清点",
+    "more votes than people present": "同意、反对和弃权的人数加起来超过了到会人数，请重新清点",
     "the due date is before the decision": "办完日期不能早于今天",
     "the notice names this venue already": "地点和公告上的一样，请改好再提交",
     "the same candidate is named twice": "候选人重复",

@@ -21,6 +21,7 @@ Field = dict[str, Any]
 _NAMED = {
     "admit_topic": "topic.admit",
     "decline_topic": "topic.decline",
+    "withdraw_topic": "topic.withdraw",
     "edit_draft": "edit",
     "edit_hearing": "hearing.edit",
     "notice_hearing": "hearing.notice",

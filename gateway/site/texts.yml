@@ -118,8 +118,8 @@ assembly_unregistered: { zh: "应到数由居委会填写，未与名册核对�
 assembly_entitled_before: { zh: "更正前的应到数：{earlier}", en: "The number entitled before it was corrected: {earlier}" }
 assembly_signed_in: { zh: "按姓名签到{number}人。", en: "{number} signed in by name." }
 assembly_counted: { zh: "到会人数由工作人员清点后填写。", en: "Staff counted those present and typed the number." }
-assembly_hands: { zh: "赞成{yes}人，占到会人数的{share}%，{reach}", en: "{yes} in favour, {share}% of those present, {reach}" }
-assembly_earlier: { zh: "更正前：到会{present}人，赞成{yes}人，反对{no}人，弃权{abstain}人。更正原因：{reason}", en: "Before the correction: {present} present, {yes} in favour, {no} against, {abstain} abstained. Reason: {reason}" }
+assembly_hands: { zh: "同意{yes}人，占到会人数的{share}%，{reach}", en: "{yes} in favour, {share}% of those present, {reach}" }
+assembly_earlier: { zh: "更正前：到会{present}人，同意{yes}人，反对{no}人，弃权{abstain}人。更正原因：{reason}", en: "Before the correction: {present} present, {yes} in favour, {no} against, {abstain} abstained. Reason: {reason}" }
 assembly_owner: { zh: "由{owner}负责，{day}前完成。", en: "{owner} is responsible, by {day}." }
 assembly_others: { zh: "反对{no}人，弃权{abstain}人", en: "{no} against, {abstain} abstained" }
 in_favour: { zh: "同意", en: "Yes" }

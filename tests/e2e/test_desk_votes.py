@@ -228,8 +228,9 @@ def commission(page: Page, text: str) -> None:
     section = page.get_by_role("region", name="下一步")
     section.get_by_role("button", name="添加一项").click()
     section.get_by_label("要办的事").fill(text)
-    for field, choice in (("网格", "段南沟第二网格"), ("类别", "1101")):
-        section.get_by_role("button", name=field, exact=True).click()
-        page.get_by_role("combobox").fill(choice)
-        page.get_by_role("option").first.click()
+    section.get_by_role("button", name="类别", exact=True).click()
+    page.get_by_role("combobox").fill("1101")
+    page.get_by_role("option").first.click()
+    section.get_by_text("办完后由段南沟第一网格的网格员核查").click()
+    section.get_by_label("网格", exact=True).select_option(label="段南沟第二网格")
     take(page, "交办")

@@ -75,6 +75,8 @@ def wished(people: Estate) -> str:
     press(pages, "附议")
     for page in pages:
         page.get_by_text("您已附议").wait_for()
+    pages[0].get_by_role("button", name="撤回议题").wait_for()
+    assert pages[1].get_by_role("button", name="撤回议题").count() == 0
     return topic
 
 

@@ -2,12 +2,14 @@
 
 import re
 from collections.abc import Iterator
+from datetime import datetime
 from pathlib import Path
 from typing import Any
 
 import pytest
 from playwright.sync_api import Page, expect
 
+from chassis.local_time import local_day
 from tests.e2e.committee import FOR_PROGRAMS, assert_plain, begin, printed
 from tests.e2e.conftest import SitDown
 from tests.e2e.desk import check
@@ -89,20 +91,28 @@ def sign_in_and_open(page: Page, names: list[str]) -> None:
     page.get_by_text("已到5人。").wait_for()
 
 
+def assert_dated_as_held(minutes: str, dates: dict[str, str]) -> None:
+    planned, opened = (local_day(datetime.fromisoformat(dates[each])) for each in ("held_at", "opened_at"))
+    assert planned < opened
+    assert f"时间：{opened.year}年{opened.month}月{opened.day}日" in minutes
+
+
 def object_at(window: Page) -> None:
     window.reload()
     window.get_by_role("button", name=TITLE).first.click()
-    press(window, "登记异议", 哪里不对="赞成的是四人。")
+    press(window, "登记异议", 哪里不对="同意的是四人。")
     window.get_by_text("异议已提交").wait_for()
 
 
 def hand_on(page: Page) -> None:
-    """Grid and category are filled in from the resolution and its responsible unit."""
+    """The category is filled in from the resolution and its responsible unit."""
     press(page, "确认结果")
     press(page, "交办")
     page.get_by_text(re.compile("将派给：.*教育局")).wait_for()
     press(page, "交办")
     page.get_by_role("link", name=RESOLUTION).wait_for()
+    expect(page.get_by_text("已交办 ·")).to_contain_text("正在办理")
+    expect(page.get_by_role("button", name="交办", exact=True)).to_have_count(0)
 
 
 def uphold_and_correct(page: Page) -> None:
@@ -112,14 +122,14 @@ def uphold_and_correct(page: Page) -> None:
     press(page, "答复异议")
     press(page, "更正票数")
     page.locator("[data-field=reason] textarea").fill("数字写反了。")
-    press(page, "更正票数", 赞成人数="4", 反对人数="1")
+    press(page, "更正票数", 同意人数="4", 反对人数="1")
 
 
 def read_the_public_pages(page: Page, base: str, hearing: str, assembly: str, names: list[str]) -> None:
     page.goto(f"{base}/public{assembly}")
     expect(page.locator("main")).to_contain_text(re.compile("应到\\s*6"))
-    expect(page.locator("main")).to_contain_text("赞成4人，占到会人数的80%，超过半数")
-    expect(page.locator("main")).to_contain_text("更正前：到会5人，赞成1人")
+    expect(page.locator("main")).to_contain_text("同意4人，占到会人数的80%，超过半数")
+    expect(page.locator("main")).to_contain_text("更正前：到会5人，同意1人")
     expect(page.locator("main")).to_contain_text("按姓名签到5人")
     assert not any(each in page.content() for each in (*names, SAID))
 
@@ -152,15 +162,16 @@ def test_the_kindergarten_is_heard_and_decided_on_screen_and_reaches_the_bureau(
     people.pass_days(12)
     sign_in_and_open(page, names)
     press(page, "登记举手表决")
-    hands = {"赞成人数": "2", "反对人数": "4", "弃权人数": "0", "负责单位": "区教育局"}
+    hands = {"同意人数": "2", "反对人数": "4", "弃权人数": "0", "负责单位": "区教育局"}
     press(page, "登记举手表决", **hands, 决议内容=RESOLUTION, 办完日期=people.at(days=60)[:10])
     page.get_by_text("超过了到会人数").wait_for()
-    press(page, "登记举手表决", 赞成人数="1")
-    page.get_by_text("赞成1人，占到会人数的20%，未过半数，未通过。").wait_for()
+    press(page, "登记举手表决", 同意人数="1")
+    page.get_by_text("同意1人，占到会人数的20%，未过半数，未通过。").wait_for()
     press(page, "保存会议记录", 发言和讨论情况=SAID)
     page.get_by_role("button", name="修改会议记录").wait_for()
     minutes = printed(page, "打印会议记录", tmp_path / "minutes.pdf")
     assert SAID in minutes
+    assert_dated_as_held(minutes, people.committee.get(assembly).json())
     assert f"未签到1人：{names[5]}" in minutes
     # The list beside the assembly has the titles that other tests have typed.
     assert FOR_PROGRAMS.findall(page.get_by_role("article").inner_text()) == []
@@ -171,7 +182,7 @@ def test_the_kindergarten_is_heard_and_decided_on_screen_and_reaches_the_bureau(
     object_at(window)
     page.reload()
     uphold_and_correct(page)
-    page.get_by_text("赞成4人，占到会人数的80%，超过半数，通过。").wait_for()
+    page.get_by_text("同意4人，占到会人数的80%，超过半数，通过。").wait_for()
     check(page)
     result = printed(page, "打印结果", tmp_path / "result.pdf")
     assert all(each in result for each in ("超过半数，通过", "居民委员会", "窗口"))

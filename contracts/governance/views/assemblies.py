@@ -141,7 +141,10 @@ class AssemblyObjectionView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class AssemblySummary(msgspec.Struct, frozen=True, kw_only=True):
-    """An assembly in a list. `present` is null until attendance was recorded."""
+    """An assembly in a list. `present` is null until attendance was recorded.
+
+    `held_at` is the time in the notice, and `opened_at` when the sitting really began.
+    """
 
     assembly_id: UUID
     community: str
@@ -156,6 +159,7 @@ class AssemblySummary(msgspec.Struct, frozen=True, kw_only=True):
     present: int | None
     published_at: datetime | None
     certifiable_from: datetime | None
+    opened_at: datetime | None = None
 
 
 class WorkView(msgspec.Struct, frozen=True, kw_only=True):

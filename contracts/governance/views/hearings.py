@@ -118,7 +118,10 @@ class EarlierMinutes(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class HearingSummary(msgspec.Struct, frozen=True, kw_only=True):
-    """A hearing in a list. `present` is the number of occupied seats in the last sitting."""
+    """A hearing in a list. `present` is the number of occupied seats in the last sitting.
+
+    `held_at` is the time in the notice, and `opened_at` when the sitting really began.
+    """
 
     hearing_id: UUID
     topic_id: UUID
@@ -133,6 +136,7 @@ class HearingSummary(msgspec.Struct, frozen=True, kw_only=True):
     held_at: datetime | None
     venue: str
     registration_until: datetime | None
+    opened_at: datetime | None = None
 
 
 class HearingView(HearingSummary, frozen=True, kw_only=True):

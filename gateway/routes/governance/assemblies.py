@@ -196,7 +196,7 @@ routes.command(
     assemblies.CorrectHands,
     COMMITTEE,
     problems=(*_STEP, *WORDS, "points_open", "objection_needed"),
-    example={"yes": 280, "no": 20, "abstain": 0, "reason": "赞成票数少写一位。"},
+    example={"yes": 280, "no": 20, "abstain": 0, "reason": "同意票数少写一位。"},
 )
 routes.command(
     f"{_ASSEMBLY}/objections",

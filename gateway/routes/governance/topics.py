@@ -64,7 +64,7 @@ csv_route(routes, "/topics/csv", ListTopics, _COLUMNS, name="topics")
 routes.query("/topics/raised", ListTopicsOfCommunity, _READERS, problems=("malformed_cursor",))
 routes.query(_TOPIC, GetTopic, PUBLIC, problems=("not_found",))
 routes.query(f"{_TOPIC}/course", GetTopicCourse, PUBLIC)
-routes.query(f"{_TOPIC}/actions", ListTopicActions, COMMITTEE, problems=("not_found",))
+routes.query(f"{_TOPIC}/actions", ListTopicActions, _RAISERS, problems=("not_found",))
 routes.command(
     "/topics",
     topics.RaiseTopic,

@@ -72,6 +72,7 @@ class Assembly(msgspec.Struct, frozen=True, kw_only=True):
     present: int | None = None
     agenda: tuple[AgendaPoint, ...] = ()
     objections: tuple[Objection, ...] = ()
+    opened_at: datetime | None = None
     published_at: datetime | None = None
     reason: str | None = None
     entitled: Entitled | None = None

@@ -130,6 +130,10 @@ def take_plain_step(
     changes: dict[str, object] = {}
     if named in _REASONED:
         changes["reason"] = fit_text(reason, "reason", SHORTEST_REASON, LONGEST_REASON)
+    if named is Step.OPEN:
+        changes["opened_at"] = now
+    if named is Step.ADJOURN:
+        changes["opened_at"] = None
     if named is Step.PUBLISH:
         changes["published_at"] = now
     return apply_row(assembly, row, **changes)

@@ -36,6 +36,7 @@ _ALIKE = (
     "seats",
     "noticed_at",
     "held_at",
+    "opened_at",
     "venue",
     "registration_until",
     "speech_minutes",
@@ -49,7 +50,7 @@ _ALIKE = (
 )
 _LINE = """
 SELECT h.id AS hearing_id, h.topic_id, h.community, h.title, h.state, h.sitting, h.seats, h.noticed_at,
-       h.held_at, h.venue, h.registration_until, h.drafted_at,
+       h.held_at, h.opened_at, h.venue, h.registration_until, h.drafted_at,
        (SELECT count(*) FROM hearing_registration r WHERE r.hearing_id = h.id AND r.withdrawn_at IS NULL)
            AS registered,
        (SELECT count(*) FROM hearing_registration r WHERE r.hearing_id = h.id AND r.present) AS present

@@ -1,4 +1,4 @@
-"""The steps that a residents' committee may take on a topic now. Pure."""
+"""The steps that the caller may take on a topic now. Pure."""
 
 from chassis.principal import Principal
 from chassis.refusal import Forbidden
@@ -8,7 +8,7 @@ from services.governance.topic.lifecycle import TOPIC, Step, roles_of
 from services.governance.topic.topic import Topic
 
 # `hear` is taken by the report of a hearing, which is drafted for it. A decision is taken elsewhere too.
-_OFFERED = (Step.ADMIT, Step.DECLINE, Step.HEAR)
+_OFFERED = (Step.ADMIT, Step.DECLINE, Step.HEAR, Step.WITHDRAW)
 
 
 def actions_of(topic: Topic, principal: Principal, *, under_way: bool = False) -> tuple[DecisionAction, ...]:
@@ -24,4 +24,4 @@ def _is_permitted(topic: Topic, step: Step, principal: Principal) -> bool:
         authorize(principal, topic.community, *roles_of(step, topic.state))
     except Forbidden:
         return False
-    return True
+    return step is not Step.WITHDRAW or principal.subject == str(topic.raised_by)

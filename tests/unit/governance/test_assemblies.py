@@ -329,3 +329,10 @@ def test_a_mistyped_count_is_corrected_through_its_steps_once_the_objection_is_u
     (point,) = service.tables[Assemblies][IT["assembly_id"]].agenda
     assert (point.yes, point.passed) == (228, True)
     assert [(each.yes, each.passed, each.objection_id) for each in point.earlier] == [(28, False, objected)]
+
+
+def test_an_assembly_keeps_when_it_was_opened_until_it_is_adjourned() -> None:
+    late = HELD_AT + timedelta(days=2)
+    opened = taken(deciding.attend(called(), 187, by=THE_COMMITTEE, now=late), "open", now=late)
+    assert (opened.held_at, opened.opened_at) == (HELD_AT, late)
+    assert taken(opened, "adjourn", "有人离开, 人数不够", now=late).opened_at is None

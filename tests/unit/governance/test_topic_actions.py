@@ -1,4 +1,4 @@
-"""What a committee may do with a topic."""
+"""What a committee or a resident may do with a topic."""
 
 from typing import Any
 
@@ -32,3 +32,12 @@ def test_a_topic_has_one_hearing(heard: dict[str, Any]) -> None:
 
 def test_another_community_is_offered_nothing() -> None:
     assert not steps(State.RAISED, community="c99")
+
+
+@pytest.mark.parametrize("role", ["resident", "committee"])
+@pytest.mark.parametrize("state", State)
+@pytest.mark.parametrize("caller", ["raiser", "neighbour"])
+def test_only_its_raiser_is_offered_to_withdraw_a_new_topic(role: str, state: State, caller: str) -> None:
+    topic = a_topic(state, raised_by=an_id("raiser"))
+    offered = [each.step for each in actions_of(topic, somebody(caller, role, community=topic.community))]
+    assert ("withdraw" in offered) is (caller == "raiser" and state is State.RAISED)

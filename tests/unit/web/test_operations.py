@@ -1,4 +1,4 @@
-"""Whatever a person can change through the HTTP API has a screen, or stands in the list of known gaps."""
+"""Whatever a person can change through the HTTP API has a screen."""
 
 import re
 
@@ -21,11 +21,6 @@ FOR_PROGRAMS = {
     "give_upload_up": "a part of the tus protocol; an upload that nobody finishes is deleted after a week",
     "make_export": "programs; people export a view of the table, with its texts",
     "rule_outcome": "changes nothing: it computes an outcome for counts that are made up",
-}
-# A person needs the API for these. The list may only get shorter.
-KNOWN_GAPS = {
-    # Others
-    "withdraw_topic",
 }
 
 SOURCES = [COMMENT.sub("", each.read_text("utf-8")) for each in (*COMPONENTS, *MODULES)]
@@ -54,14 +49,13 @@ def has_screen(operation: Operation) -> bool:
     return has_form or any(is_sent(operation, source) for source in SOURCES)
 
 
-def test_a_writing_operation_has_a_screen_or_is_a_known_gap() -> None:
+def test_a_writing_operation_has_a_screen_or_is_for_programs() -> None:
     without = {name for name, each in OPERATIONS.items() if not has_screen(each)}
-    assert without - KNOWN_GAPS - FOR_PROGRAMS.keys() == set(), "give it a screen"
+    assert without - FOR_PROGRAMS.keys() == set(), "give it a screen"
 
 
-def test_an_operation_that_has_got_a_screen_or_is_gone_leaves_the_lists() -> None:
-    listed = KNOWN_GAPS | FOR_PROGRAMS.keys()
-    assert {name for name in listed if name not in OPERATIONS or has_screen(OPERATIONS[name])} == set()
+def test_an_operation_that_has_got_a_screen_or_is_gone_leaves_the_list() -> None:
+    assert {name for name in FOR_PROGRAMS if name not in OPERATIONS or has_screen(OPERATIONS[name])} == set()
 
 
 @pytest.mark.parametrize(

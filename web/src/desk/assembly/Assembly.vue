@@ -105,7 +105,7 @@ const publish = () =>
     <header>
       <p class="soft">{{ t.kind }} · {{ t.states[assembly.state] }}</p>
       <h2>{{ assembly.title }}</h2>
-      <p>{{ moment(assembly.held_at) }} · {{ assembly.venue }}</p>
+      <p>{{ moment(assembly.opened_at ?? assembly.held_at) }} · {{ assembly.venue }}</p>
       <p>{{ attendance(assembly) }}</p>
       <p class="soft">{{ origin(assembly) }}</p>
       <p v-if="assembly.reason">{{ assembly.reason }}</p>
@@ -151,10 +151,6 @@ const publish = () =>
           <ActionForm v-else-if="open === each.objection_id" :view="{ ...ids, objection_id: each.objection_id, actions: [{ step: ANSWER, needs: ['upheld'] }] }" :step="ANSWER" @done="refresh" @cancel="open = ''" />
           <button v-else type="button" class="button" @click="open = each.objection_id">{{ ofForms.steps[ANSWER] }}</button>
         </div>
-      </section>
-      <section v-if="assembly.work.length">
-        <h3>{{ t.work }}</h3>
-        <ul><li v-for="each in assembly.work" :key="each.case_id"><a :href="`/cases/${each.case_id}`">{{ each.text }}</a></li></ul>
       </section>
       <CorrectEntitled v-if="record && assembly.state === 'convened' && may('committee')" :assembly="assembly" :members="record.members" @changed="refresh" />
       <template v-for="step in others" :key="step">

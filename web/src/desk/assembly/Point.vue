@@ -2,6 +2,7 @@
 import { computed, ref } from 'vue'
 import type { AssemblyView, PointView } from '../../api/types'
 import RowLink from '../decisions/RowLink.vue'
+import WorkLine from '../decisions/WorkLine.vue'
 import ActionForm from '../forms/ActionForm.vue'
 import type { View } from '../forms/form'
 import { t as ofForms } from '../forms/words'
@@ -17,6 +18,7 @@ const emit = defineEmits<{ changed: [] }>()
 const isOpen = ref(false)
 const propose = useProposal()
 
+const work = computed(() => props.assembly.work.filter(each => each.origin_id === props.point.point_id))
 const step = computed(() => {
   const [{ state }, { passed }] = [props.assembly, props.point]
   if (state === 'certified') return passed ? 'assembly.dispatch' : ''
@@ -24,10 +26,11 @@ const step = computed(() => {
   return ['open', 'closed'].includes(state) || (state === 'published' && props.upheld) ? 'assembly.correct_hands' : ''
 })
 const view = computed<View>(() => {
-  const { assembly_id, present, work } = props.assembly
+  const { assembly_id, present } = props.assembly
   const { point_id, yes, no, abstain, resolution, question, owner } = props.point
-  const actions = [{ ...propose(`${question} ${resolution}`, owner ?? ''), text: orderOf(props.assembly, props.point) }]
-  const isFurther = step.value === 'assembly.dispatch' && work.some(each => each.origin_id === point_id)
+  const isFurther = work.value.length > 0
+  const text = isFurther ? '' : orderOf(props.assembly, props.point)
+  const actions = [{ ...propose(`${question} ${resolution}`, owner ?? ''), text }]
   return {
     assembly_id,
     point_id,
@@ -53,8 +56,9 @@ function finish() {
       <p v-if="point.passed">{{ point.resolution }} {{ t.owner(point.owner!, dayOf(point.due_on!)) }}</p>
       <p v-for="(each, at) in point.earlier" :key="at" class="soft">{{ t.earlier(each.yes, each.no, each.abstain, each.present, each.reason) }}</p>
     </template>
+    <p v-for="each in work" :key="each.case_id">{{ t.handedOn }} · <WorkLine :work="each" /></p>
     <ActionForm v-if="step && isOpen" :key="step" :view="view" :step="step" @done="finish" @cancel="isOpen = false" />
-    <button v-else-if="step" type="button" class="button" @click="isOpen = true">{{ ofForms.steps[step] }}</button>
+    <button v-else-if="step" type="button" class="button" :class="{ plain: work.length }" @click="isOpen = true">{{ work.length ? ofForms.steps.add_work : ofForms.steps[step] }}</button>
   </li>
 </template>
 

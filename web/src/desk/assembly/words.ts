@@ -33,10 +33,10 @@ const zh = {
   enough: '人数已够。',
   agenda: '议程',
   result: (yes: number, share: number, passed: boolean): string =>
-    `赞成${yes}人，占到会人数的${share}%，${passed ? '超过半数，通过' : '未过半数，未通过'}。`,
+    `同意${yes}人，占到会人数的${share}%，${passed ? '超过半数，通过' : '未过半数，未通过'}。`,
   others: (no: number, abstain: number): string => `反对${no}人，弃权${abstain}人。`,
   earlier: (yes: number, no: number, abstain: number, present: number, reason: string): string =>
-    `更正前：到会${present}人，赞成${yes}人，反对${no}人，弃权${abstain}人。更正原因：${reason}`,
+    `更正前：到会${present}人，同意${yes}人，反对${no}人，弃权${abstain}人。更正原因：${reason}`,
   owner: (owner: string, day: string): string => `由${owner}负责，${day}前完成。`,
   committee: '居委会',
   doubted: '这一项可能须先听证，或者只能由业主表决决定。请核对；如果是，请取消会议后另行办理。',
@@ -57,7 +57,7 @@ const zh = {
   objected: '异议已提交。居委会的答复会显示在这次会议的页面上。',
   upheld: '异议成立',
   dismissed: '异议不成立',
-  work: '交办事项',
+  handedOn: '已交办',
   publicPage: '公开页面',
   meetings: {
     representatives: '居民代表会议',
@@ -192,7 +192,7 @@ const en: typeof zh = {
   objected: 'Your objection was handed in. The answer will be on the page of this assembly.',
   upheld: 'Upheld',
   dismissed: 'Dismissed',
-  work: 'Work for departments',
+  handedOn: 'Handed on',
   publicPage: 'Public page',
   meetings: {
     representatives: 'Representative assembly',

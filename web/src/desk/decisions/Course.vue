@@ -7,6 +7,7 @@ import { t as ofAssemblies } from '../assembly/words'
 import Resolutions from './Resolutions.vue'
 import RowLink from './RowLink.vue'
 import { t } from './words'
+import WorkLine from './WorkLine.vue'
 
 /** Where a topic was heard and decided, and its work. A proceeding's own page leaves itself out. */
 const props = defineProps<{ topicId: string; without?: string }>()
@@ -26,6 +27,6 @@ const PREFIXES: Record<string, string> = { hearing: 'hearing-', assembly: 'assem
       </p>
       <Resolutions v-if="kind === 'assembly' && adopted" :assembly-id="about" :topic-id="topicId" />
     </div>
-    <p v-for="each in work" :key="each.case_id">{{ t.work }} · <a :href="`/cases/${each.case_id}`">{{ each.text }}</a> {{ ofPhones.workEnds[each.case_state ?? ''] ?? ofPhones.workOpen }}</p>
+    <p v-for="each in work" :key="each.case_id">{{ t.work }} · <WorkLine :work="each" /></p>
   </section>
 </template>

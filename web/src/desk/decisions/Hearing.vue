@@ -19,6 +19,7 @@ import Opinions from './Opinions.vue'
 import { pathOfHearing } from './path'
 import Path from './Path.vue'
 import { t } from './words'
+import WorkLine from './WorkLine.vue'
 
 /** One hearing as a path, from its draft to the work that it has led to. */
 const props = defineProps<{ hearingId: string }>()
@@ -85,7 +86,7 @@ async function refresh() {
     <header>
       <p class="soft">{{ t.hearing }} · {{ t.hearingStates[offered.state] }}</p>
       <h2>{{ offered.title }}</h2>
-      <p v-if="hearing?.held_at">{{ moment(hearing.held_at) }} · {{ hearing.venue }}</p>
+      <p v-if="hearing?.held_at">{{ moment(hearing.opened_at ?? hearing.held_at) }} · {{ hearing.venue }}</p>
     </header>
     <div class="now">
       <Floor v-if="offered.state === 'open'" :hearing-id="hearingId" :panel="people.panel" @changed="readAgain" />
@@ -100,7 +101,7 @@ async function refresh() {
       <p v-if="hearing?.report && hearing.led_to !== 'no_action'"><button type="button" class="button" @click="emit('topic', hearing.topic_id)">{{ t.toTopic }}</button></p>
       <section v-if="hearing?.work.length">
         <h3>{{ t.work }}</h3>
-        <ul><li v-for="each in hearing.work" :key="each.case_id"><a :href="`/cases/${each.case_id}`">{{ each.text }}</a></li></ul>
+        <ul><li v-for="each in hearing.work" :key="each.case_id"><WorkLine :work="each" /></li></ul>
       </section>
       <details v-if="others.actions?.length">
         <summary>{{ t.others }}</summary>

@@ -11,13 +11,13 @@ import { offeredKinds, ownGrids } from './work'
 /** Work for departments: each item has a grid, a category and a text, and becomes a case. */
 const props = defineProps<{
   id: string
-  /** The grid that a new item begins with. */
+  /** The grid that a new item begins with. Work for the whole community is checked by its first grid. */
   grid?: string | undefined
 }>()
 const items = defineModel<WorkItem[]>({ required: true })
 
 const departments = read(() => '/reference/departments').answer
-const grids = computed(() => ownGrids.value.map(each => ({ key: each.code, name: nameOf(each), hint: '' })))
+const gridName = (grid: string): string => nameOf(ownGrids.value.find(({ code }) => code === grid))
 const kinds = computed(() =>
   offeredKinds.value.map(each => ({
     key: each.code,
@@ -35,10 +35,7 @@ const change = (at: number, changed: Partial<WorkItem>): void => {
   items.value = items.value.map((each, index) => (index === at ? { ...each, ...changed } : each))
 }
 const add = (): void => {
-  items.value = [
-    ...items.value,
-    { grid: props.grid ?? (grids.value.length === 1 ? grids.value[0]!.key : ''), category: '', text: '' },
-  ]
+  items.value = [...items.value, { grid: props.grid ?? ownGrids.value[0]?.code ?? '', category: '', text: '' }]
 }
 </script>
 
@@ -47,12 +44,16 @@ const add = (): void => {
     <legend class="unseen">{{ at + 1 }}</legend>
     <label :for="`${id}-text${at}`">{{ t.task }}</label>
     <textarea :id="`${id}-text${at}`" class="input" :value="item.text" @input="change(at, { text: ($event.target as HTMLTextAreaElement).value })" />
-    <label :for="`${id}-grid${at}`">{{ t.fields.grid }}</label>
-    <PickField :id="`${id}-grid${at}`" :model-value="item.grid ? [item.grid] : []" :items="grids" :label="t.fields.grid!" @update:model-value="([grid = '']) => change(at, { grid })" />
-    <p class="soft">{{ t.gridChecks }}</p>
     <label :for="`${id}-kind${at}`">{{ t.fields.category }}</label>
     <PickField :id="`${id}-kind${at}`" :model-value="item.category ? [item.category] : []" :items="kinds" :likely="likely" :label="t.fields.category!" @update:model-value="([category = '']) => change(at, { category })" />
     <p v-if="departmentOf(item.category)" role="status">{{ t.goesTo(departmentOf(item.category)) }}</p>
+    <details>
+      <summary>{{ t.checkedBy(gridName(item.grid)) }}</summary>
+      <p class="soft">{{ t.otherGrid }}</p>
+      <select class="input" :value="item.grid" :aria-label="t.fields.grid" @change="change(at, { grid: ($event.target as HTMLSelectElement).value })">
+        <option v-for="each in ownGrids" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
+      </select>
+    </details>
     <button type="button" class="button plain" @click="items = items.filter((_, index) => index !== at)">{{ t.removeTask }}</button>
   </fieldset>
   <button :id="id" type="button" class="button" @click="add">{{ t.addTask }}</button>

@@ -22,7 +22,7 @@ const readAgain = () => Promise.all([found.refresh(), refresh()])
     <header>
       <p class="soft">{{ ofDecisions.hearingStates[hearing.state] }}</p>
       <h2>{{ hearing.title }}</h2>
-      <p>{{ t.whenAndWhere(dayAndTime(hearing.held_at!), hearing.venue) }}</p>
+      <p>{{ t.whenAndWhere(dayAndTime(hearing.opened_at ?? hearing.held_at!), hearing.venue) }}</p>
       <p v-if="hearing.state === 'registration'">{{ t.closes(dayAndTime(hearing.registration_until!)) }}</p>
     </header>
     <Prints :hearing="hearing" :people="people" :reveal="reveal" />

@@ -29,7 +29,7 @@ const rows = computed(() => [
   ...(hearings.answer.value?.items ?? []).map(each => ({
     key: each.hearing_id,
     name: each.title,
-    hint: dayAndTime(each.held_at!),
+    hint: dayAndTime(each.opened_at ?? each.held_at!),
     state: ofDecisions.hearingStates[each.state] ?? '',
   })),
 ])

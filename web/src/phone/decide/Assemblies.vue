@@ -16,7 +16,7 @@ const assemblies = readList(url('/assemblies', { community: account.value?.commu
     <h2>{{ t.kind }}</h2>
     <ul>
       <template v-for="each in assemblies.items" :key="each.assembly_id">
-        <Item :href="`/public/assemblies/${each.assembly_id}`" :title="each.title" :note="`${moment(each.held_at)} · ${each.venue}`" :state="t.states[each.state]" />
+        <Item :href="`/public/assemblies/${each.assembly_id}`" :title="each.title" :note="`${moment(each.opened_at ?? each.held_at)} · ${each.venue}`" :state="t.states[each.state]" />
         <li v-if="each.state === 'published' && may('resident')"><AssemblyObjection :assembly-id="each.assembly_id" /></li>
       </template>
     </ul>

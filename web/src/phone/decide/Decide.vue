@@ -71,7 +71,7 @@ const stateOf = ({ state, hearing_required: needsOne, hearing_id: hearing }: Top
             :key="each.hearing_id"
             :href="`/hearings/${each.hearing_id}`"
             :title="each.title"
-            :note="each.held_at ? moment(each.held_at) : ''"
+            :note="each.held_at ? moment(each.opened_at ?? each.held_at) : ''"
             :state="meetings.hearingStates[each.state]"
             :waits="each.state === 'registration'"
           />

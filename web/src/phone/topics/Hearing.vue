@@ -36,7 +36,7 @@ const own = computed(() => people.answer.value?.items[0] ?? null)
           <h1>{{ hearing.title }}</h1>
         </header>
         <dl>
-          <div v-if="hearing.held_at"><dt>{{ t.when }}</dt><dd>{{ moment(hearing.held_at) }}</dd></div>
+          <div v-if="hearing.held_at"><dt>{{ t.when }}</dt><dd>{{ moment(hearing.opened_at ?? hearing.held_at) }}</dd></div>
           <div><dt>{{ t.where }}</dt><dd>{{ hearing.venue }}</dd></div>
           <div v-if="hearing.registration_until && ['noticed', 'registration'].includes(hearing.state)">
             <dt>{{ t.registerBy }}</dt><dd>{{ moment(hearing.registration_until) }}</dd>

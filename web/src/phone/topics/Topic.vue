@@ -13,6 +13,7 @@ import Frame from '../Frame.vue'
 import Course from './Course.vue'
 import { useSteps } from './steps'
 import Propose from './Propose.vue'
+import Withdraw from './Withdraw.vue'
 import { t } from './words'
 
 /** One topic: support it, and see what became of it. */
@@ -43,6 +44,8 @@ async function retract() {
   if (!(await act(url('/topics/{topic_id}/support/retraction', { topic_id: of }), {}))) supports.value = false
 }
 
+const withdraw = () => act(url('/topics/{topic_id}/withdrawal', { topic_id: of }), {})
+
 const stateOf = ({ state, hearing_required: needsOne, hearing_id: hearing }: TopicView): string =>
   state === 'admitted' && needsOne && !hearing ? t.hearingNext : t.topicStates[state]
 </script>
@@ -70,8 +73,9 @@ const stateOf = ({ state, hearing_required: needsOne, hearing_id: hearing }: Top
             <button type="button" class="button" :disabled="sending.busy" @click="retract">{{ t.retract }}</button>
           </template>
           <button v-else type="button" class="button main" :disabled="sending.busy" @click="support">{{ t.support }}</button>
-          <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
         </section>
+        <Withdraw v-if="topic.state === 'raised' && (may('resident') || may('committee'))" :topic-id="topic.topic_id" :busy="sending.busy" @confirmed="withdraw" />
+        <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
       </article>
     </Listing>
   </Frame>

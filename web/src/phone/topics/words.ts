@@ -18,6 +18,8 @@ const zh = {
   support: '附议',
   supported: '您已附议',
   retract: '撤回附议',
+  withdrawTopic: '撤回议题',
+  reallyWithdraw: '撤回这个议题？撤回后附议作废，需要时可以重新提出。',
   course: '议事经过',
   proceedings: {
     consultation: '楼院议事',
@@ -138,6 +140,8 @@ const en: typeof zh = {
   support: 'Support',
   supported: 'You support it',
   retract: 'Take back',
+  withdrawTopic: 'Withdraw the topic',
+  reallyWithdraw: 'Withdraw this topic? Its support lapses. You can raise it again.',
   course: 'Proceedings',
   proceedings: {
     consultation: 'Consultation',

@@ -1,0 +1,18 @@
+"""An assembly keeps when it was opened, which may be later than its notice said."""
+
+from alembic import op
+
+revision = "0039"
+down_revision = "0038"
+branch_labels = None
+depends_on = None
+
+
+def upgrade() -> None:
+    """Add the column."""
+    op.execute("ALTER TABLE assembly ADD COLUMN IF NOT EXISTS opened_at timestamptz")
+
+
+def downgrade() -> None:
+    """Drop the column."""
+    op.execute("ALTER TABLE assembly DROP COLUMN IF EXISTS opened_at")

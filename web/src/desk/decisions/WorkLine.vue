@@ -1,0 +1,11 @@
+<script setup lang="ts">
+import type { WorkView } from '../../api/types'
+import { t } from '../../phone/topics/words'
+
+/** Work that a decision has led to: its case, and how far that has come. */
+defineProps<{ work: WorkView }>()
+</script>
+
+<template>
+  <a :href="`/cases/${work.case_id}`">{{ work.text }}</a> <strong>{{ t.workEnds[work.case_state ?? ''] ?? t.workOpen }}</strong> <span class="soft">{{ work.number }}</span>
+</template>

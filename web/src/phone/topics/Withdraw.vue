@@ -1,0 +1,20 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { read } from '../../api/answers'
+import { url } from '../../api/routes'
+import { t } from './words'
+
+/** The button that withdraws a topic. Only whoever raised the topic sees it. */
+const props = defineProps<{ topicId: string; busy: boolean }>()
+const emit = defineEmits<{ confirmed: [] }>()
+const offered = read(() => url('/topics/{topic_id}/actions', { topic_id: props.topicId })).answer
+const isOffered = computed(() => offered.value?.actions.some(({ step }) => step === 'withdraw'))
+
+function ask() {
+  if (confirm(t.reallyWithdraw)) emit('confirmed')
+}
+</script>
+
+<template>
+  <button v-if="isOffered" type="button" class="button" :disabled="busy" @click="ask">{{ t.withdrawTopic }}</button>
+</template>
