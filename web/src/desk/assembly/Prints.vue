@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import type { AssemblyRecord, AssemblyView } from '../../api/types'
 import Letterhead from '../../district/Letterhead.vue'
-import QrCode from '../../ui/QrCode.vue'
+import Closing from '../print/Closing.vue'
 import Issuer from '../print/Issuer.vue'
 import PrintOut from '../print/PrintOut.vue'
 import { clock } from '../times'
@@ -16,7 +16,9 @@ const props = defineProps<{ assembly: AssemblyView; record: AssemblyRecord; name
 const BLANK_LINES = 16
 
 const when = (at: string): string => `${t.day(at)} ${clock(at)}`
-const where = computed(() => t.whenWhere(when(props.assembly.held_at), props.assembly.venue))
+const where = computed(() =>
+  t.whenWhere(when(props.assembly.opened_at ?? props.assembly.held_at), props.assembly.venue),
+)
 const isIn = (...states: string[]): boolean => states.includes(props.assembly.state)
 const here = computed(() => new Set(props.record.signed_in))
 const members = computed(() => props.record.members.map(each => each.person_id))
@@ -38,18 +40,16 @@ const page = computed(() => `/public/assemblies/${props.assembly.assembly_id}`)
         <p>{{ where }}</p>
         <p>{{ attendance(assembly) }} {{ origin(assembly) }}</p>
         <p v-for="(each, at) in assembly.agenda" :key="at">{{ t.numbered(at + 1, each.question) }}</p>
-        <p>{{ t.scanNotice }}</p>
-        <QrCode :to="page" />
-        <Issuer :community="assembly.community" />
+        <Closing :to="page" :community="assembly.community">{{ t.scanNotice }}</Closing>
       </section>
     </PrintOut>
-    <PrintOut v-if="!isIn('adjourned', 'cancelled')" :label="t.printSheet" :prepare="names.load">
+    <PrintOut v-if="!isIn('adjourned', 'cancelled')" :label="t.printSheet" :prepare="names.load" numbered>
       <section>
         <Letterhead />
         <h1>{{ t.sheetOf(assembly.title) }}</h1>
         <p>{{ where }}</p>
         <table>
-          <thead><tr><th>{{ t.columns.number }}</th><th class="wide">{{ t.columns.name }}</th><th class="wide">{{ t.columns.home }}</th><th class="short">{{ t.columns.signedIn }}</th><th class="wide">{{ t.columns.signature }}</th></tr></thead>
+          <thead><tr><th>{{ t.columns.number }}</th><th class="wide">{{ t.columns.name }}</th><th class="home">{{ t.columns.home }}</th><th class="short">{{ t.columns.signedIn }}</th><th class="wide">{{ t.columns.signature }}</th></tr></thead>
           <tbody>
             <tr v-for="(each, at) in listed" :key="each"><td>{{ at + 1 }}</td><td>{{ names.name(each) }}</td><td>{{ names.home(each) }}</td><td>{{ here.has(each) ? t.yes : '' }}</td><td /></tr>
             <tr v-for="line in blank" :key="line"><td>{{ listed.length + line }}</td><td /><td /><td /><td /></tr>
@@ -58,8 +58,8 @@ const page = computed(() => `/public/assemblies/${props.assembly.assembly_id}`)
         <Issuer :community="assembly.community" />
       </section>
     </PrintOut>
-    <PrintOut v-if="isIn('open', 'closed', 'published', 'certified')" :label="t.printMinutes" :prepare="names.load">
-      <section>
+    <PrintOut v-if="isIn('open', 'closed', 'published', 'certified')" :label="t.printMinutes" :prepare="names.load" numbered>
+      <section class="record">
         <Letterhead />
         <h1>{{ t.minutesOf(assembly.title) }}</h1>
         <p>{{ where }}</p>
@@ -70,7 +70,7 @@ const page = computed(() => `/public/assemblies/${props.assembly.assembly_id}`)
         </template>
         <p v-if="minutes">{{ minutes.text }}</p>
         <template v-for="(each, at) in assembly.agenda" :key="at">
-          <p><strong>{{ t.numbered(at + 1, each.question) }}</strong></p>
+          <p class="point"><strong>{{ t.numbered(at + 1, each.question) }}</strong></p>
           <p v-for="(line, place) in outcome(assembly, each)" :key="place">{{ line }}</p>
         </template>
         <p v-if="minutes && record.minutes.length > 1">{{ t.minutesCorrected(when(minutes.written_at)) }}</p>
@@ -78,19 +78,17 @@ const page = computed(() => `/public/assemblies/${props.assembly.assembly_id}`)
         <Issuer :community="assembly.community" />
       </section>
     </PrintOut>
-    <PrintOut v-if="isIn('published', 'certified')" :label="t.printResult">
+    <PrintOut v-if="isIn('published', 'certified')" :label="t.printResult" numbered>
       <section>
         <Letterhead />
         <h1>{{ t.resultOf(assembly.title) }}</h1>
         <p>{{ where }}</p>
         <p>{{ attendance(assembly) }} {{ origin(assembly) }}</p>
         <template v-for="(each, at) in assembly.agenda" :key="at">
-          <p><strong>{{ t.numbered(at + 1, each.question) }}</strong></p>
+          <p class="point"><strong>{{ t.numbered(at + 1, each.question) }}</strong></p>
           <p v-for="(line, place) in outcome(assembly, each)" :key="place">{{ line }}</p>
         </template>
-        <p>{{ assembly.state === 'certified' ? t.isCertified : t.objectUntil(when(assembly.certifiable_from!)) }}</p>
-        <QrCode :to="page" />
-        <Issuer :community="assembly.community" />
+        <Closing :to="page" :community="assembly.community">{{ assembly.state === 'certified' ? t.isCertified : t.objectUntil(when(assembly.certifiable_from!)) }}</Closing>
       </section>
     </PrintOut>
   </div>
@@ -98,12 +96,23 @@ const page = computed(() => `/public/assemblies/${props.assembly.assembly_id}`)
 
 <style scoped>
 .wide {
-  width: 26%;
+  width: 21%;
+}
+.home {
+  width: 38%;
+}
+.point {
+  break-after: avoid;
+  break-inside: avoid;
+}
+.record > p {
+  font-size: 12pt;
 }
 .short {
   white-space: nowrap;
 }
 .signatures {
   padding-top: 12mm;
+  break-before: avoid;
 }
 </style>

@@ -5,8 +5,7 @@ import Letterhead from '../../district/Letterhead.vue'
 import Door from '../../phone/courtyard/Door.vue'
 import Summary from '../../phone/courtyard/Summary.vue'
 import { t as shared } from '../../phone/courtyard/words'
-import QrCode from '../../ui/QrCode.vue'
-import Issuer from '../print/Issuer.vue'
+import Closing from '../print/Closing.vue'
 import PrintOut from '../print/PrintOut.vue'
 import Correct from './Correct.vue'
 import Record from './Record.vue'
@@ -48,13 +47,11 @@ function finish() {
     <Summary :matter="matter" />
     <label class="field"><span class="label">{{ t.link }}</span><input class="input" readonly :value="link" @focus="($event.target as HTMLInputElement).select()"></label>
     <div class="buttons">
-      <PrintOut v-for="{ label, isPoster } in sheets" :key="label" :label="label">
+      <PrintOut v-for="{ label, isPoster } in sheets" :key="label" :label="label" :numbered="!isPoster">
         <section>
           <Letterhead />
           <Summary :matter="matter" :is-poster="isPoster" />
-          <p>{{ isPoster && isConsultation(matter) ? t.scan : t.follow }}</p>
-          <QrCode :to="isPoster ? path : page" />
-          <Issuer :community="matter.community" />
+          <Closing :to="isPoster ? path : page" :community="matter.community">{{ isPoster && isConsultation(matter) ? t.scan : t.follow }}</Closing>
         </section>
       </PrintOut>
       <button v-for="(name, each) in steps" :key="each" type="button" class="button" :aria-expanded="step === each" @click="step = step === each ? '' : each">{{ name }}</button>

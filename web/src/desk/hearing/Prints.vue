@@ -5,7 +5,7 @@ import { url } from '../../api/routes'
 import type { HearingView } from '../../api/types'
 import Letterhead from '../../district/Letterhead.vue'
 import { t as ofPhones } from '../../phone/topics/words'
-import QrCode from '../../ui/QrCode.vue'
+import Closing from '../print/Closing.vue'
 import Issuer from '../print/Issuer.vue'
 import PrintOut from '../print/PrintOut.vue'
 import type { Participants } from './participants'
@@ -16,7 +16,9 @@ const props = defineProps<{ hearing: HearingView; people: Participants; reveal: 
 const matter = ref('')
 const readMatter = async () => void (matter.value = (await api.get(url('/topics/{topic_id}', props.hearing))).text)
 const isAhead = computed(() => ['noticed', 'registration', 'seats_locked', 'check_in'].includes(props.hearing.state))
-const meeting = computed(() => t.whenAndWhere(dayAndTime(props.hearing.held_at!, true), props.hearing.venue))
+const meeting = computed(() =>
+  t.whenAndWhere(dayAndTime(props.hearing.opened_at ?? props.hearing.held_at!, true), props.hearing.venue),
+)
 const present = computed(() => props.people.panel.filter(each => each.present))
 </script>
 
@@ -31,25 +33,23 @@ const present = computed(() => props.people.panel.filter(each => each.present))
         <p>{{ t.closes(dayAndTime(hearing.registration_until!, true)) }} {{ t.howToRegister }}</p>
         <p>{{ hearing.automatic ? t.seating(hearing.seats) : t.drawing(hearing.seats) }} {{ t.drawnBy(hearing.draw_source) }}</p>
         <p>{{ t.speechLimit(hearing.speech_minutes) }}</p>
-        <p>{{ t.noticedOn(dayAndTime(hearing.noticed_at!, true)) }}</p>
-        <QrCode :to="`/public/hearings/${hearing.hearing_id}`" />
-        <Issuer :community="hearing.community" />
+        <Closing :to="`/public/hearings/${hearing.hearing_id}`" :community="hearing.community">{{ t.noticedOn(dayAndTime(hearing.noticed_at!, true)) }}</Closing>
       </section>
     </PrintOut>
-    <PrintOut v-if="hearing.panel && (isAhead || hearing.state === 'open')" :label="t.printSheet" :prepare="reveal">
+    <PrintOut v-if="hearing.panel && (isAhead || hearing.state === 'open')" :label="t.printSheet" :prepare="reveal" numbered>
       <section>
         <Letterhead />
         <h1>{{ t.sheetOf(hearing.title) }}</h1>
         <p>{{ meeting }}</p>
         <table>
-          <thead><tr><th>{{ t.askHow }}</th><th>{{ t.name }}</th><th class="capacity">{{ t.capacity }}</th><th class="signature">{{ t.signature }}</th></tr></thead>
+          <thead><tr><th class="seat">{{ t.askHow }}</th><th>{{ t.name }}</th><th class="capacity">{{ t.capacity }}</th><th class="signature">{{ t.signature }}</th></tr></thead>
           <tbody><tr v-for="each in people.panel" :key="each.registration_id"><td>{{ each.seat }}</td><td>{{ each.name }}</td><td>{{ ofPhones.capacities[each.capacity] }}</td><td /></tr></tbody>
         </table>
         <Issuer :community="hearing.community" />
       </section>
     </PrintOut>
-    <PrintOut v-if="people.minutes" :label="t.printMinutes" :prepare="reveal">
-      <section>
+    <PrintOut v-if="people.minutes" :label="t.printMinutes" :prepare="reveal" numbered>
+      <section class="record">
         <Letterhead />
         <h1>{{ t.minutesOf(hearing.title) }}</h1>
         <p>{{ meeting }} {{ t.attendance(hearing.present, hearing.panel) }}</p>
@@ -57,13 +57,13 @@ const present = computed(() => props.people.panel.filter(each => each.present))
         <p v-for="each in hearing.opinions" :key="each.opinion_id"><strong>{{ t.opinionOf(each.seat, !!each.after_signing) }}</strong>{{ each.text }}</p>
         <p>{{ t.readFirst }}</p>
         <table>
-          <thead><tr><th>{{ t.askHow }}</th><th>{{ t.name }}</th><th class="signature">{{ t.signature }}</th></tr></thead>
+          <thead><tr><th class="seat">{{ t.askHow }}</th><th>{{ t.name }}</th><th class="signature">{{ t.signature }}</th></tr></thead>
           <tbody><tr v-for="each in present" :key="each.registration_id"><td>{{ each.seat }}</td><td>{{ each.name }}</td><td>{{ signatureOf(each) }}</td></tr></tbody>
         </table>
         <Issuer :community="hearing.community" />
       </section>
     </PrintOut>
-    <PrintOut v-if="hearing.report" :label="t.printReport">
+    <PrintOut v-if="hearing.report" :label="t.printReport" numbered>
       <section>
         <Letterhead />
         <h1>{{ t.reportOf(hearing.title) }}</h1>
@@ -73,9 +73,7 @@ const present = computed(() => props.people.panel.filter(each => each.present))
           <thead><tr><th>{{ t.opinion }}</th><th class="signature">{{ t.answer }}</th></tr></thead>
           <tbody><tr v-for="each in hearing.opinions" :key="each.opinion_id"><td><strong>{{ t.opinionOf(each.seat, !!each.after_signing) }}</strong>{{ each.text }}</td><td><strong>{{ ofPhones.answers[each.answer!] }}</strong> {{ each.reason }}</td></tr></tbody>
         </table>
-        <p>{{ t.scan }}</p>
-        <QrCode :to="`/public/hearings/${hearing.hearing_id}`" />
-        <Issuer :community="hearing.community" />
+        <Closing :to="`/public/hearings/${hearing.hearing_id}`" :community="hearing.community">{{ t.scan }}</Closing>
       </section>
     </PrintOut>
   </div>
@@ -85,10 +83,16 @@ const present = computed(() => props.people.panel.filter(each => each.present))
 td {
   height: 11mm;
 }
+.record > p {
+  font-size: 12pt;
+}
+.seat {
+  width: 16mm;
+}
 .capacity {
   width: 18%;
 }
 .signature {
-  width: 40%;
+  width: 33%;
 }
 </style>

@@ -6,7 +6,7 @@ import { readNames } from '../queue/names'
 import { mounted } from './sheet'
 
 /** A button that prints its content on A4, after `prepare` has loaded what it needs. Each `section` begins a page. */
-const props = defineProps<{ label: string; prepare?: (() => Promise<unknown>) | undefined }>()
+const props = defineProps<{ label: string; numbered?: boolean; prepare?: (() => Promise<unknown>) | undefined }>()
 const own = Symbol()
 const isMounted = computed(() => mounted.value === own)
 const loading = attempt()
@@ -30,7 +30,7 @@ onScopeDispose(() => {
 <template>
   <button type="button" class="button" :disabled="loading.busy" @click="printOut">{{ label }}</button>
   <p v-if="loading.fault" class="fault" role="alert">{{ loading.fault }}</p>
-  <Teleport v-if="isMounted" to="body"><div class="print-out"><slot /></div></Teleport>
+  <Teleport v-if="isMounted" to="body"><div class="print-out" :class="{ numbered }"><slot /></div></Teleport>
 </template>
 
 <style>
@@ -41,6 +41,15 @@ onScopeDispose(() => {
   @page {
     size: A4;
     margin: 15mm;
+  }
+  @page numbered {
+    @bottom-center {
+      content: counter(page) ' / ' counter(pages);
+      font-size: 9pt;
+    }
+  }
+  .print-out.numbered {
+    page: numbered;
   }
   .has-print-out body > :not(.print-out) {
     display: none;
@@ -70,7 +79,8 @@ onScopeDispose(() => {
     height: 40mm;
   }
   .print-out table {
-    width: 100%;
+    /* At full width, the edge of the page cuts off the right border. */
+    width: calc(100% - 0.5mm);
     border-collapse: collapse;
     font-size: 11pt;
   }

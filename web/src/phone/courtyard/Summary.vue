@@ -26,7 +26,7 @@ const percentOf = (households: number): number => Math.round((100 * households) 
     <slot />
     <template v-if="isConsultation(matter)">
       <h3 v-if="!isPoster">{{ t.result }}</h3>
-      <ul>
+      <ul :class="{ options: isPoster }">
         <li v-for="each in matter.options" :key="each.text">
           <strong>{{ each.text }}</strong>
           <template v-if="!isPoster">
@@ -50,7 +50,7 @@ const percentOf = (households: number): number => Math.round((100 * households) 
     </template>
     <p class="soft">{{ isConsultation(matter) ? t.notAVote : t.notFormal }}</p>
     <details v-for="(each, at) in matter.amendments" :key="at">
-      <summary>{{ t.corrected(moment(each.at), each.reason) }}</summary>
+      <summary>{{ t.corrected(moment(each.at), each.reason) }}<span class="hint">{{ t.showEarlier }}</span></summary>
       <p v-for="(text, line) in each.earlier.filter(Boolean)" :key="line">{{ text }}</p>
       <p>{{ moment(each.earlier_time) }}</p>
     </details>
@@ -77,10 +77,37 @@ li {
   display: grid;
   gap: 0 var(--gap-3);
   grid-template-columns: 1fr auto;
+  break-inside: avoid;
+}
+.options li {
+  display: list-item;
+  margin-left: 1.5em;
+  list-style: decimal;
 }
 progress {
   width: 100%;
   grid-column: 1 / -1;
   accent-color: var(--river);
+}
+@media print {
+  /* Browsers break a grid across pages badly. */
+  .summary,
+  ul {
+    display: block;
+    line-height: 1.45;
+  }
+  .summary > *,
+  li {
+    margin-top: var(--gap-2);
+  }
+  h3 {
+    break-after: avoid;
+  }
+  summary {
+    display: block;
+  }
+  .hint {
+    display: none;
+  }
 }
 </style>

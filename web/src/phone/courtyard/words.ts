@@ -29,7 +29,8 @@ const zh = {
   total: (n: number, atDoor: number): string => `共${n}户答复，其中上门代录${atDoor}户。`,
   attended: (n: number): string => `到场${n}人`,
   entered: (option: string): string => `已代录：${option}`,
-  corrected: (at: string, reason: string): string => `${at}更正：${reason}（展开看原文）`,
+  corrected: (at: string, reason: string): string => `${at}更正：${reason}`,
+  showEarlier: '（展开看原文）',
 }
 
 const en: typeof zh = {
@@ -62,7 +63,8 @@ const en: typeof zh = {
   total: (n, atDoor) => `Households that answered: ${n}, of which at the door: ${atDoor}.`,
   attended: n => `${n} present`,
   entered: option => `Entered: ${option}`,
-  corrected: (at, reason) => `Corrected ${at}: ${reason} (open for the earlier text)`,
+  corrected: (at, reason) => `Corrected ${at}: ${reason}`,
+  showEarlier: ' (open for the earlier text)',
 }
 
 /** The texts of consultations and small hearings. */
