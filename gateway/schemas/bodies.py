@@ -7,7 +7,7 @@ from contracts.governance.views.rules import Counts
 from contracts.intake.commands.exports import Language
 from contracts.limits import EMAIL_ADDRESS, LONGEST_ADDRESS, length
 from contracts.registry.commands.accounts import InviteAccount
-from contracts.registry.queries.people import RevealNames
+from contracts.registry.queries.people import RevealNames, RevealRoll
 from contracts.registry.views.outlines import Coordinates
 from contracts.registry.views.people import ImportKind, Revealable
 from contracts.vocabulary import MediaKind
@@ -323,4 +323,5 @@ NewAssembly = body_of(
 CorrectedEntitled = body_of(
     CorrectEntitled, without=("command_id", "assembly_id", "counts", "roster"), base=_Counted
 )
+RollToName = body_of(RevealRoll, without=("roll_id",))
 PersonsToName = body_of(RevealNames)

@@ -163,6 +163,7 @@ class Scene:
             f"{API}/decision-rules/<code>/outcome": {"counts": {}},
             f"{API}/department/orders/<uuid:order_id>/contact": {},
             f"{API}/homes/search": {"address": ADDRESS},
+            f"{API}/rolls/<uuid:roll_id>/names": {},
             f"{API}/people/names": {"person_ids": [self.id_of("reporter")]},
             f"{API}/people/search": {"name": self.words[REPORT].name},
             f"{API}/people/<uuid:person_id>/data": reason,

@@ -143,6 +143,16 @@ class ListRollEntries(RegistryQuery[RollEntryPage]):
     limit: PageSize = 20
 
 
+class RevealRoll(RegistryWritingQuery[RollEntryPage]):
+    """选民名单: a page of a roll with full names. The look is recorded for each person, once a day."""
+
+    method: ClassVar[str] = "reveal_roll"
+    roll_id: UUID
+    place: _Place | None = None
+    cursor: Cursor | None = None
+    limit: PageSize = 20
+
+
 class FindAdults(RegistryQuery[tuple[AdultResident, ...]]):
     """Those of some persons who are adults and live in the caller's community today."""
 

@@ -295,7 +295,7 @@ class RollChanges(msgspec.Struct, frozen=True, kw_only=True):
 class RollEntryView(msgspec.Struct, frozen=True, kw_only=True):
     """An entry of a roll: the households or buildings that it stands for, and who can use it.
 
-    `electors` are masked names. The `organisations` among its owners vote on paper.
+    `electors` are names, masked unless revealed. The `organisations` among its owners vote on paper.
     """
 
     entitlement_id: UUID

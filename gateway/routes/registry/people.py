@@ -26,6 +26,7 @@ from contracts.registry.queries.people import (
     PreviewRoll,
     RevealNames,
     RevealPerson,
+    RevealRoll,
 )
 from contracts.registry.queries.sessions import ListSignOuts
 from contracts.registry.views.people import (
@@ -35,6 +36,7 @@ from contracts.registry.views.people import (
     NamedPersons,
     PersonPage,
     PersonRevealed,
+    RollEntryPage,
     RowFault,
 )
 from contracts.row_faults import row_fault
@@ -46,7 +48,15 @@ from gateway.http.headers import command_id
 from gateway.http.parsing import only_file
 from gateway.http.responses import answer
 from gateway.routing.routes import Routes
-from gateway.schemas.bodies import HomeSearch, ImportForm, PersonSearch, PersonsToName, PhoneNumber, Reveal
+from gateway.schemas.bodies import (
+    HomeSearch,
+    ImportForm,
+    PersonSearch,
+    PersonsToName,
+    PhoneNumber,
+    Reveal,
+    RollToName,
+)
 
 routes = Routes("people", "Persons and units of property.")
 
@@ -107,6 +117,24 @@ routes.query(
     only(Role.RESIDENT, Role.COMMITTEE, Role.CLERK, Role.DISPATCHER, Role.INSPECTOR),
     problems=_PAGE,
 )
+
+
+@routes.view(
+    "POST",
+    "/rolls/<uuid:roll_id>/names",
+    _EDITORS,
+    body=RollToName,
+    answer=RollEntryPage,
+    keyed=False,
+    problems=_PAGE,
+    example={"limit": 100},
+)
+def reveal_roll(body: dict[str, Any], roll_id: UUID) -> Response:
+    """Return a page of your community's roll with full names, to check it or to post it.
+
+    The look is recorded for each person, once a day.
+    """
+    return answer(send_query(RevealRoll(roll_id=roll_id, **body)))
 
 
 @routes.view(

@@ -5,7 +5,7 @@ from typing import Any
 from contracts.governance import queries
 from contracts.governance.commands import assemblies, representatives
 from contracts.governance.views.rules import Counts, Electorate
-from contracts.registry.queries.people import FindAdults, RevealNames
+from contracts.registry.queries.people import FindAdults, RevealNames, RevealRoll
 from contracts.registry.views.people import AdultResident, RollPreview
 from tests.contract.samples.common import COMMAND, an_id
 
@@ -30,6 +30,7 @@ COMMANDS = (
 )
 QUERIES = (
     FindAdults(person_ids=(PERSON,)),
+    RevealRoll(roll_id=PERSON, place="c02-g01", limit=50),
     RevealNames(person_ids=(PERSON,)),
     queries.GetRepresentatives(),
     queries.GetAssemblyRecord(assembly_id=ASSEMBLY),

@@ -7,18 +7,19 @@ import msgspec
 import pytest
 import sqlalchemy as sa
 
+from chassis.context import Context
 from chassis.crypto.merkle import Frontier, leaf_hash
 from chassis.data.engine import Database
 from chassis.principal import INHERITED, Principal
-from chassis.refusal import MalformedCursor, NotFound
+from chassis.refusal import Forbidden, MalformedCursor, NotFound
 from contracts import roll
 from contracts.envelope import decode_data
 from contracts.governance.events import RollRequested
 from contracts.registry.events import RollAnswered, RollEntry
-from contracts.registry.queries.people import ListRollChanges, ListRollEntries, PreviewRoll
+from contracts.registry.queries.people import ListRollChanges, ListRollEntries, PreviewRoll, RevealRoll
 from contracts.registry.views.people import RollChanges
 from contracts.vocabulary import Role, RollKind
-from services.registry.residents.roll.queries import preview_roll, roll_changes, roll_entries
+from services.registry.residents.roll.queries import preview_roll, reveal_roll, roll_changes, roll_entries
 from services.registry.service import COMMANDS, EVENTS
 from tests.support.messages import a_command, an_event, answer_of, rows, sent
 from tests.unit.registry.neighbours import correcting, moving, registering
@@ -205,6 +206,25 @@ def test_staff_read_a_whole_roll_and_electors_what_is_theirs(estate: Database) -
             roll_entries(estate, CLERK, ListRollEntries(roll_id=roll_id, cursor=cursor))
     with pytest.raises(NotFound):
         roll_entries(estate, CLERK, ListRollEntries(roll_id=uuid4()))
+
+
+def test_its_own_staff_read_a_roll_by_name_and_the_look_is_logged_once_a_day(estate: Database) -> None:
+    shown, _ = settle(estate, HOME, NEXT_DOOR, name="欧阳春花")
+    query = RevealRoll(roll_id=ask(estate, RollKind.ADULTS), limit=1)
+    for role, community, refusal in (
+        (Role.COMMITTEE, "c01", NotFound),
+        (Role.RESIDENT, "c02", Forbidden),
+        (Role.INSPECTOR, "c02", Forbidden),
+    ):
+        other = Principal(subject=str(uuid4()), roles=frozenset({role}), scope={"community": community})
+        with pytest.raises(refusal):
+            reveal_roll(estate, Context(principal=other, correlation_id="a test"), query)
+    for _again in range(2):
+        (entry,) = reveal_roll(estate, Context(principal=CLERK, correlation_id="a test"), query).items
+        assert entry.electors == ("欧阳春花",)
+    logged = rows(estate, "SELECT person_id, revealed_to, fields FROM reveal")
+    assert logged == [(shown, CLERK.subject, ["name"])]
+    assert "欧阳春花" not in str(roll_entries(estate, CLERK, ListRollEntries(roll_id=query.roll_id)))
 
 
 def test_a_roll_that_nobody_is_on_is_one_chunk_without_entries(estate: Database) -> None:

@@ -2,18 +2,30 @@
 
 from uuid import UUID, uuid4
 
+from sqlalchemy import Connection
+
+from chassis.context import Context
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.local_time import local_day
 from chassis.principal import Principal
-from chassis.processing.queries import answer
+from chassis.processing.queries import answer, answer_in_context
 from chassis.refusal import Forbidden, Invalid, MalformedCursor, NotFound
-from contracts.registry.queries.people import ListRollChanges, ListRollEntries, PreviewRoll
-from contracts.registry.views.people import RollChange, RollChanges, RollEntryPage, RollEntryView, RollPreview
+from contracts.registry.queries.people import ListRollChanges, ListRollEntries, PreviewRoll, RevealRoll
+from contracts.registry.views.people import (
+    Revealable,
+    RollChange,
+    RollChanges,
+    RollEntryPage,
+    RollEntryView,
+    RollPreview,
+)
 from contracts.vocabulary import Role, RollKind
+from services.registry import metrics
 from services.registry.places.organisation.place import is_code
 from services.registry.residents.people import masking, reads
-from services.registry.residents.people.authority import may_view
+from services.registry.residents.people.authority import managed_community, may_view
+from services.registry.residents.people.repository import log_reveal
 from services.registry.residents.roll import repository
 from services.registry.residents.roll.changes import reason_of
 from services.registry.residents.roll.roll import owners
@@ -22,6 +34,7 @@ MOST, MOST_ENTRIES = 500, 100
 _FIRST = ("", UUID(int=0))
 # In the place of the name of a person whose data was deleted.
 DELETED = "—"
+REASON = "核对或公布选民名单"
 _STAFF = (Role.COMMITTEE, Role.CLERK, Role.DISPATCHER, Role.INSPECTOR)
 
 
@@ -52,28 +65,34 @@ def roll_entries(database: Database, principal: Principal, query: ListRollEntrie
 
     Raises: NotFound, Invalid, MalformedCursor.
     """
-    if not 1 <= query.limit <= MOST_ENTRIES:
-        raise Invalid(f"1 to {MOST_ENTRIES}", field="limit")
-    after = _FIRST if query.cursor is None else _parse_cursor(query.cursor)
     with database.reading() as connection:
-        place = repository.place_of(connection, query.roll_id)
-        if place is None:
-            raise NotFound
-        community = reads.community_of_place(connection, place)
-        found = repository.entries_page(
-            connection,
-            query.roll_id,
-            elector=None if _may_view_all(principal, community) else UUID(principal.subject),
-            place=query.place,
-            after=after,
-            limit=query.limit + 1,
-        )
+        sees_all = _may_view_all(principal, _community_of_roll(connection, query.roll_id))
+        found, cursor = _page(connection, query, elector=None if sees_all else UUID(principal.subject))
         names = repository.names(connection, found)
-    items = tuple(_entry_view(each, names) for each in found[: query.limit])
-    last = found[query.limit - 1] if len(found) > query.limit else None
-    return RollEntryPage(
-        items=items, next_cursor=None if last is None else f"{last.places[0]}~{last.entitlement_id}"
-    )
+    names |= {each: masking.name(names[each]) for each in _electors(found) if each in names}
+    return RollEntryPage(items=tuple(_entry_view(each, names) for each in found), next_cursor=cursor)
+
+
+def reveal_roll(database: Database, context: Context, query: RevealRoll) -> RollEntryPage:
+    """Return a page of a roll with full names to its community's staff, and log the look.
+
+    Raises: Forbidden, NotFound, Invalid, MalformedCursor.
+    """
+    principal = context.required()
+    own = (managed_community(principal), *principal.communities)
+    with database.writing(context) as uow:
+        connection, caller = uow.connection, principal.subject
+        if _community_of_roll(connection, query.roll_id) not in own:
+            raise NotFound
+        found, cursor = _page(connection, query, elector=None)
+        names = repository.names(connection, found)
+        unlogged = repository.unlogged(connection, _electors(found), caller=caller, reason=REASON)
+        for each in unlogged:
+            log_reveal(
+                connection, person_id=each, revealed_to=caller, fields=[Revealable.NAME], reason=REASON
+            )
+    metrics.REVEALS.inc(len(unlogged))
+    return RollEntryPage(items=tuple(_entry_view(each, names) for each in found), next_cursor=cursor)
 
 
 def preview_roll(database: Database, principal: Principal, query: PreviewRoll) -> RollPreview:
@@ -93,6 +112,31 @@ def preview_roll(database: Database, principal: Principal, query: PreviewRoll) -
         adults=len(adults),
         owners=len(owners(shares, uuid4)),
     )
+
+
+def _community_of_roll(connection: Connection, roll_id: UUID) -> str | None:
+    place = repository.place_of(connection, roll_id)
+    if place is None:
+        raise NotFound
+    return reads.community_of_place(connection, place)
+
+
+def _page(
+    connection: Connection, query: ListRollEntries | RevealRoll, *, elector: UUID | None
+) -> tuple[list[repository.StoredRollEntry], str | None]:
+    """Return the entries of a page, and the cursor of the next one."""
+    if not 1 <= query.limit <= MOST_ENTRIES:
+        raise Invalid(f"1 to {MOST_ENTRIES}", field="limit")
+    after = _FIRST if query.cursor is None else _parse_cursor(query.cursor)
+    found = repository.entries_page(
+        connection, query.roll_id, elector=elector, place=query.place, after=after, limit=query.limit + 1
+    )
+    last = found[query.limit - 1] if len(found) > query.limit else None
+    return found[: query.limit], None if last is None else f"{last.places[0]}~{last.entitlement_id}"
+
+
+def _electors(entries: list[repository.StoredRollEntry]) -> list[UUID]:
+    return [each for entry in entries for each in entry.electors]
 
 
 def _may_view_all(principal: Principal, community: str | None) -> bool:
@@ -131,5 +175,6 @@ def _entry_view(entry: repository.StoredRollEntry, names: dict[UUID, str]) -> Ro
 QUERIES = (
     answer(ListRollChanges, roll_changes),
     answer(ListRollEntries, roll_entries),
+    answer_in_context(RevealRoll, reveal_roll),
     answer(PreviewRoll, preview_roll),
 )

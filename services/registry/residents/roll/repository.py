@@ -11,7 +11,6 @@ from sqlalchemy import Connection
 from sqlalchemy.dialects.postgresql import ARRAY, TIMESTAMP
 
 from chassis.data.table_store import TableJournal, TableStore
-from services.registry.residents.people import masking
 from services.registry.residents.people.sealed import decrypt_column
 from services.registry.residents.people.settings import person_settings
 from services.registry.residents.roll.changes import Elector
@@ -107,6 +106,12 @@ AND (%(place)s::text IS NULL OR places && ARRAY(
     ) SELECT code FROM below))
 ORDER BY places[1], entitlement_id LIMIT %(limit)s
 """
+_UNLOGGED = sa.text("""
+SELECT person_id FROM person p WHERE person_id = ANY(:ids) AND NOT EXISTS (
+    SELECT FROM reveal v WHERE v.person_id = p.person_id AND v.revealed_to = :caller
+    AND v.reason = :reason AND v.at > now() - interval '1 day'
+)
+""")
 _PERSONS = sa.text("SELECT person_id, name FROM person WHERE person_id = ANY(:ids)")
 _ORGANISATIONS = sa.text(
     "SELECT organisation_id, name FROM organisation_owner WHERE organisation_id = ANY(:ids)"
@@ -209,14 +214,19 @@ def entries_page(
 
 
 def names(connection: Connection, found: Iterable[StoredRollEntry]) -> dict[UUID, str]:
-    """Return the masked names of persons, and the names of organisations, by id."""
+    """Return the full names of persons and organisations by id."""
     entries, vault = list(found), person_settings().vault
     people = [each for entry in entries for each in entry.electors]
     others = [each for entry in entries for each in entry.organisations]
     persons = connection.execute(_PERSONS, {"ids": people})
-    return {row[0]: masking.name(decrypt_column(row[1], row[0], "name", vault)) for row in persons} | {
+    return {row[0]: decrypt_column(row[1], row[0], "name", vault) for row in persons} | {
         row[0]: row[1] for row in connection.execute(_ORGANISATIONS, {"ids": others})
     }
+
+
+def unlogged(connection: Connection, people: list[UUID], *, caller: str, reason: str) -> Sequence[UUID]:
+    """Return those of some persons whom the caller has not looked at for this reason within a day."""
+    return connection.scalars(_UNLOGGED, {"ids": people, "caller": caller, "reason": reason}).all()
 
 
 def adults(connection: Connection, place: str, parts: Sequence[str] = (), *, as_of: date) -> list[Adult]:
