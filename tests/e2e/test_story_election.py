@@ -44,7 +44,7 @@ def heads_without_namesakes() -> list[str]:
 def pick(within: Page | Locator, label: str, name: str) -> None:
     within.get_by_label(label, exact=True).fill(name)
     within.get_by_label(label, exact=True).press("Enter")
-    within.get_by_role("button", name="年生").click()
+    within.get_by_role("button", name="年生").filter(has_text=name).click()
     expect(within.get_by_role("button", name="年生")).to_have_count(0)
 
 
@@ -99,6 +99,7 @@ def test_a_director_holds_an_election_by_names_alone(
     page.get_by_role("region", name="下一步").get_by_role("heading", name="锁定名册").wait_for()
     vote = f"/votes/{page.evaluate('() => location.hash.slice(1)')}"
     uphold_an_objection_to_the_roll(people, page, vote)
+    assert giver in printed(page, "打印名册", tmp_path / "roll.pdf")
     come_later(people, page, 5.1)
     take(page, "锁定名册")
 

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { markOf } from '../src/desk/election/labels'
 import { nameAndAddress } from '../src/desk/naming/typed'
+import { repeatTitle } from '../src/desk/vote/titles'
 import { percentOf } from '../src/result/percent'
 
 test.each([
@@ -31,4 +32,13 @@ test.each([
   [9999, 10_000, 1 / 2, 99.9],
 ])('%d of %d is rounded, but never up to a share that it misses', (part, whole, needed, shown) => {
   expect(percentOf(part, whole, needed)).toBe(shown)
+})
+
+test.each([
+  ['换届选举（主任）', '换届选举（主任）（第2次投票）'],
+  ['换届选举（第2次投票）', '换届选举（第3次投票）'],
+  ['A lift (round 9)', 'A lift（第10次投票）'],
+  ['长'.repeat(200), `${'长'.repeat(193)}（第2次投票）`],
+])('a vote held again says its round in a title that fits (%#)', (title, again) => {
+  expect(repeatTitle(title)).toBe(again)
 })

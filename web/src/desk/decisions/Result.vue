@@ -4,10 +4,9 @@ import Letterhead from '../../district/Letterhead.vue'
 import Concerns from '../../result/Concerns.vue'
 import VoteResult from '../../result/VoteResult.vue'
 import type { Count } from '../../result/wording'
-import QrCode from '../../ui/QrCode.vue'
-import Issuer from '../print/Issuer.vue'
 import PrintOut from '../print/PrintOut.vue'
 import { clock, fullDate } from '../times'
+import SheetFoot from '../vote/SheetFoot.vue'
 import { t } from './words'
 
 /** What was counted. Once it is public, it can be printed for the notice board. */
@@ -33,9 +32,7 @@ function endOfPublication(): string {
           <p v-if="vote.text !== vote.title">{{ vote.text }}</p>
           <Concerns :vote="vote" />
           <VoteResult :vote="vote" :count="count" />
-          <p>{{ vote.state === 'published' ? t.mayObject(endOfPublication()) : t.scanResult }}</p>
-          <QrCode :to="`/public/votes/${vote.vote_id}`" />
-          <Issuer :community="vote.community" />
+          <SheetFoot :vote="vote">{{ vote.state === 'published' ? t.mayObject(endOfPublication()) : t.scanResult }}</SheetFoot>
         </section>
       </PrintOut>
       <a :href="`/public/votes/${vote.vote_id}`" target="_blank">{{ t.publicResult }}</a>

@@ -20,7 +20,6 @@ const found = ref<OnRoll[] | null>(null)
 const hasMore = ref(false)
 const loading = attempt({ concurrent: true })
 
-const rollId = computed(() => props.vote.roll!.roll_id)
 const mandates = props.vote.candidates.length ? read(() => url('/votes/{vote_id}/mandates', props.vote)).answer : null
 /** A roll of this length is shown at once. */
 const SHORT = 50
@@ -44,7 +43,7 @@ watch(
   code =>
     code &&
     loading.run(
-      async () => void ([typed.value, hasMore.value, found.value] = ['', false, await inBuilding(rollId.value, code)]),
+      async () => void ([typed.value, hasMore.value, found.value] = ['', false, await inBuilding(props.vote, code)]),
     ),
 )
 </script>

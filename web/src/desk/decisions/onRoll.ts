@@ -1,11 +1,11 @@
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { Homes, HomeView, RollEntryPage, RollEntryView, VoteView } from '../../api/types'
-import { account, isOffered, places } from '../../shell/session'
+import { account, isOffered, may, places } from '../../shell/session'
 import { nameOf } from '../../words/words'
 import { buildingOf } from '../people/found'
 
-/** An entry of a roll: the flats that it stands for, and who can use it, behind masks. */
+/** An entry of a roll: the flats that it stands for, and who can use it. */
 export interface OnRoll {
   id: string
   name: string
@@ -39,28 +39,34 @@ function row(
 
 const named = (homes: HomeView[]): Map<string, HomeView> => new Map(homes.map(each => [each.code, each]))
 
-async function entriesOf(rollId: string, place: string | null): Promise<RollEntryView[]> {
+type Vote = Pick<VoteView, 'place' | 'roll' | 'subject'>
+
+/** Return whether a roll is read with full names: that of an election or a recall, by those who post it. */
+const isByName = ({ subject }: Vote): boolean => subject !== 'question' && (may('committee') || may('clerk'))
+
+async function entriesOf(vote: Vote, place: string | null): Promise<RollEntryView[]> {
   const found: RollEntryView[] = []
-  let cursor: string | null = ''
-  while (cursor !== null) {
-    const page: RollEntryPage = await api.get(
-      url('/rolls/{roll_id}/entries', { roll_id: rollId }, { place, limit: AT_ONCE, cursor: cursor || null }),
-    )
+  let cursor: string | null = null
+  do {
+    const part = { place, limit: AT_ONCE }
+    const page: RollEntryPage = await (isByName(vote)
+      ? api.post(url('/rolls/{roll_id}/names', vote.roll!), { body: { ...part, cursor } })
+      : api.get(url('/rolls/{roll_id}/entries', vote.roll!, { ...part, cursor })))
     found.push(...page.items)
     cursor = page.next_cursor
-  }
+  } while (cursor)
   return found
 }
 
 /** Return all that a roll has in a building, in the order of its flats. */
-export async function inBuilding(rollId: string, building: string): Promise<OnRoll[]> {
+export async function inBuilding(vote: Vote, building: string): Promise<OnRoll[]> {
   const homes = named((await homesAt(building)).items)
-  return (await entriesOf(rollId, building)).map(each => row(each, homes))
+  return (await entriesOf(vote, building)).map(each => row(each, homes))
 }
 
 /** Return a whole roll, in the order of its flats. */
-export async function wholeRoll({ roll }: Pick<VoteView, 'roll'>): Promise<OnRoll[]> {
-  const entries = await entriesOf(roll!.roll_id, null)
+export async function wholeRoll(vote: Vote): Promise<OnRoll[]> {
+  const entries = await entriesOf(vote, null)
   const buildings = new Set(entries.flatMap(each => each.places.flatMap(code => buildingOf(code)?.code ?? [])))
   const homes: HomeView[] = []
   for (const building of buildings) homes.push(...(await homesAt(building)).items)
@@ -79,13 +85,13 @@ export function isWithin(code: string, held: string): boolean {
 }
 
 /** Find entries by a part of an address or of a name. What is looked for is personal: it goes in the body. */
-export async function find({ place, roll }: Pick<VoteView, 'place' | 'roll'>, text: string): Promise<Matches> {
+export async function find(vote: Vote, text: string): Promise<Matches> {
   const isName = text.length > 1 && !NUMBER.test(text)
   const [homes, people] = await Promise.all([
     api.post('/homes/search', { body: { address: text } }),
     isName ? api.post('/people/search', { body: { name: text } }) : null,
   ])
-  const known = named(homes.items.filter(({ code }) => isWithin(code, place)))
+  const known = named(homes.items.filter(({ code }) => isWithin(code, vote.place)))
   const others = [
     ...new Set(
       (people?.items ?? []).flatMap(({ household }) => (household && !known.has(household) ? [household] : [])),
@@ -94,11 +100,7 @@ export async function find({ place, roll }: Pick<VoteView, 'place' | 'roll'>, te
   for (const { items } of await Promise.all(others.slice(0, MOST_HOMES).map(homesAt)))
     for (const home of items) known.set(home.code, home)
   const codes = [...known.keys()]
-  const pages = await Promise.all(
-    codes
-      .slice(0, MOST_HOMES)
-      .map(home => api.get(url('/rolls/{roll_id}/entries', { roll_id: roll!.roll_id }, { place: home }))),
-  )
-  const found = new Map(pages.flatMap(({ items }) => items).map(each => [each.entitlement_id, row(each, known)]))
+  const pages = await Promise.all(codes.slice(0, MOST_HOMES).map(home => entriesOf(vote, home)))
+  const found = new Map(pages.flat().map(each => [each.entitlement_id, row(each, known)]))
   return { items: [...found.values()], hasMore: homes.more || codes.length > MOST_HOMES || others.length > MOST_HOMES }
 }

@@ -2,6 +2,7 @@
 import { ref } from 'vue'
 import { attempt } from '../../api/attempt'
 import type { VoteView } from '../../api/types'
+import { repeatTitle, withEnding } from '../vote/titles'
 import { begin, dayIn } from './begin'
 import { t } from './words'
 
@@ -15,9 +16,9 @@ const sending = attempt()
 const submit = () =>
   sending.run(async () => {
     const { vote_id, place, roll_kind, title, text, seats, run_off, run_off_of, rule_data } = props.vote
-    const same = { place, roll_kind, title, text }
+    const same = { place, roll_kind, title: repeatTitle(title), text }
     const draft = run_off
-      ? ({ ...same, title: t.runOffOf(title), subject: 'run_off', run_off_of: vote_id } as const)
+      ? ({ ...same, title: withEnding(title, t.runOffEnding), subject: 'run_off', run_off_of: vote_id } as const)
       : run_off_of
         ? ({ ...same, subject: 'run_off', run_off_of } as const)
         : ({

@@ -88,7 +88,7 @@ const revoke = ({ account, name }: Elector) =>
       </div>
     </form>
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
-    <ElectorField v-if="found.answer.value?.items.length" :roll-id="vote.roll!.roll_id" :label="t.revoke" @pick="revoke" />
+    <ElectorField v-if="found.answer.value?.items.length" :roll-id="vote.roll!.roll_id" :label="t.revoke" :reason="t.reasons.mandate" @pick="revoke" />
   </section>
 </template>
 

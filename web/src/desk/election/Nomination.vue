@@ -119,7 +119,7 @@ function submit() {
             <div class="beside">
               <button v-for="(one, at) in each.nominators" :key="one.account" type="button" class="button plain" @click="each.nominators.splice(at, 1)">{{ t.without(one.name, one.home) }}</button>
             </div>
-            <ElectorField :roll-id="vote.roll!.roll_id" :label="t.addNominator(each.nominators.length)" @pick="add(each.nominators, $event)" />
+            <ElectorField :roll-id="vote.roll!.roll_id" :label="t.addNominator(each.nominators.length)" :reason="t.reasons.candidate" @pick="add(each.nominators, $event)" />
           </template>
         </li>
       </ol>

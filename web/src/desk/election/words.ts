@@ -32,7 +32,7 @@ const zh = {
   alike: (name: string): string => `两位${name}在选票上分不清。请写上不同的说明，如楼号或单元。`,
   stoodBefore: (names: string[]): string => `上次的候选人：${names.join('、')}。可以沿用，也可以在下面重新提名。`,
   keep: '沿用上次的候选人',
-  reasons: { candidate: '选举：提名候选人', mandate: '选举：登记委托投票' },
+  reasons: { candidate: '选举：提名时查找选民', mandate: '选举：办理委托投票时查找选民' },
   nominate: '提名候选人',
   nominees: '已提名',
   nominationHow: (seats: number): string =>
@@ -76,7 +76,7 @@ const zh = {
   ballots: (n: number): string => `${n}票`,
   seatsLeft: (n: number): string => `还有${n}个名额没有选出，须另行选举。`,
   decidedNothing: '参加投票的人不够，须重新选举。',
-  runOffOf: (title: string): string => `${title}（另行选举）`,
+  runOffEnding: '（另行选举）',
   beginRunOff: '发起另行选举',
   beginAgain: '重新选举',
 }
@@ -121,7 +121,7 @@ const en: typeof zh = {
   alike: name => `Two candidates called ${name} would look alike. Add something different, such as the doorway.`,
   stoodBefore: names => `Last time these stood: ${names.join(', ')}. Keep them, or nominate anew below.`,
   keep: 'Keep these candidates',
-  reasons: { candidate: 'Election: nominating a candidate', mandate: 'Election: recording a mandate' },
+  reasons: { candidate: 'Election: a search for a nomination', mandate: 'Election: a search for a mandate' },
   nominate: 'Nominate candidates',
   nominees: 'Nominated',
   nominationHow: seats =>
@@ -166,7 +166,7 @@ const en: typeof zh = {
   ballots: n => `${n} votes`,
   seatsLeft: n => `Seats still to fill: ${n}. A run-off is needed.`,
   decidedNothing: 'Too few took part, so the election is held again.',
-  runOffOf: title => `${title} (run-off)`,
+  runOffEnding: ' (run-off)',
   beginRunOff: 'Begin the run-off',
   beginAgain: 'Hold it again',
 }

@@ -12,6 +12,8 @@ const props = defineProps<{
   pick: (resident: Resident) => unknown
   /** Who can be picked, and what is said if none of those found can. */
   only?: { fits: (resident: Resident) => Promise<boolean>; otherwise: string }
+  /** Unmasks those who can be picked. */
+  reveal?: (resident: Resident) => Promise<Resident>
   /** For somebody who does not live here, and so has a name but no address. */
   outsider?: { label: (name: string) => string; pick: (name: string) => unknown }
 }>()
@@ -30,7 +32,9 @@ const search = () =>
     const { items, hasMore } = await findResidents(typed.value)
     const fits = await Promise.all(items.map(async each => (await props.only?.fits(each)) ?? true))
     const nobody = items.length && props.only ? props.only.otherwise : t.notFound
-    found.value = { items: items.filter((_, at) => fits[at]), hasMore, nobody, nameAlone: address ? '' : name }
+    const offered = items.filter((_, at) => fits[at])
+    const shown = props.reveal ? await Promise.all(offered.map(props.reveal)) : offered
+    found.value = { items: shown, hasMore, nobody, nameAlone: address ? '' : name }
   })
 
 const choose = (action: () => unknown) =>

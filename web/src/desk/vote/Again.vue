@@ -2,6 +2,7 @@
 import { ref } from 'vue'
 import type { VoteView } from '../../api/types'
 import NewVote from './NewVote.vue'
+import { repeatTitle } from './titles'
 import { t } from './words'
 
 /** Says what can follow a vote in which too few took part, and holds it again. */
@@ -9,7 +10,7 @@ const props = defineProps<{ vote: VoteView }>()
 const emit = defineEmits<{ begun: [] }>()
 const { title, text, topic_subject, topic_id, place, places } = props.vote
 const matter = {
-  title,
+  title: repeatTitle(title),
   text,
   subject: topic_subject ?? '',
   places: places?.length ? places : [place],

@@ -3,12 +3,12 @@ import { computed, shallowRef } from 'vue'
 import type { VoteView } from '../../api/types'
 import Letterhead from '../../district/Letterhead.vue'
 import Concerns from '../../result/Concerns.vue'
-import QrCode from '../../ui/QrCode.vue'
 import { wholeRoll, type OnRoll } from '../decisions/onRoll'
 import { optionName } from '../papers/choices'
 import Issuer from '../print/Issuer.vue'
 import PrintOut from '../print/PrintOut.vue'
 import { clock, date } from '../times'
+import SheetFoot from './SheetFoot.vue'
 import { t } from './words'
 
 /** What a vote needs on paper: notice, roll and ballots. Named ballots are printed for each entry of the roll. */
@@ -33,9 +33,7 @@ const period = computed(() => t.period(when(props.vote.opens_at!), when(props.vo
         <p v-if="vote.candidates.length">{{ t.candidates(vote.candidates.filter(each => !each.withdrawn).map(each => each.name)) }}</p>
         <p>{{ period }}</p>
         <p>{{ t.onRoll(vote.roll!.count ?? 0) }} {{ isNamed ? t.isNamed : t.isSecret }}</p>
-        <p>{{ t.howToVote }}</p>
-        <QrCode :to="`/public/votes/${vote.vote_id}`" />
-        <Issuer :community="vote.community" />
+        <SheetFoot :vote="vote">{{ t.howToVote }}</SheetFoot>
       </section>
     </PrintOut>
     <PrintOut :label="t.printRoll" :prepare="readRoll">
@@ -43,10 +41,11 @@ const period = computed(() => t.period(when(props.vote.opens_at!), when(props.vo
         <Letterhead />
         <h1>{{ t.rollOf(vote.title) }}</h1>
         <p>{{ t.asOf(date(vote.roll!.as_of)) }} {{ t.onRoll(roll.length) }}</p>
-        <table>
+        <table class="names">
           <thead><tr><th>{{ t.number }}</th><th>{{ t.flat }}</th><th>{{ t.electors }}</th></tr></thead>
           <tbody><tr v-for="(each, at) in roll" :key="each.id"><td>{{ at + 1 }}</td><td>{{ each.name }}</td><td>{{ each.electors }}</td></tr></tbody>
         </table>
+        <Issuer :community="vote.community" />
       </section>
     </PrintOut>
     <PrintOut v-if="vote.opens_at" :label="t.printBallots" :prepare="isNamed ? readRoll : undefined">
@@ -80,5 +79,15 @@ const period = computed(() => t.period(when(props.vote.opens_at!), when(props.vo
   font-size: 12pt;
   line-height: 1.2;
   columns: 3;
+}
+.many li {
+  padding: 1.2mm 0;
+}
+.names th:nth-child(2) {
+  width: 45%;
+}
+.names td {
+  padding-block: 1mm;
+  line-height: 1.3;
 }
 </style>

@@ -27,6 +27,7 @@ const zh = {
   announce: '发布表决公告',
   decidedNothing:
     '参加投票的人不够，这件事还没有决定。可以重新表决：把投票时间留长一些，并上门发放纸质选票。上次的票不再计入。',
+  round: (n: number): string => `（第${n}次投票）`,
   again: '重新表决',
   announcing: '正在编制名册……',
   rollIsLate: '名册还没有编好。请稍后再点一次“发布表决公告”。',
@@ -79,6 +80,7 @@ const en: typeof zh = {
   announce: 'Announce the vote',
   decidedNothing:
     'Too few took part, so nothing is decided. You can hold the vote again: allow more days, and take paper ballots to the door. Earlier ballots do not count.',
+  round: n => ` (round ${n})`,
   again: 'Hold the vote again',
   announcing: 'Compiling the roll…',
   rollIsLate: 'The roll is not ready yet. Choose “Announce the vote” again in a moment.',
