@@ -1,6 +1,7 @@
-"""The home page: the district's main figures, decided work and upcoming events."""
+"""The home page: the district's main figures, the latest results, decided work and upcoming events."""
 
 import math
+from collections.abc import Iterable
 from datetime import datetime, timedelta
 from typing import Any
 
@@ -9,9 +10,11 @@ import msgspec
 from contracts.governance.queries import ListAssemblies, ListDecidedWork, ListHearings, ListVotes
 from contracts.governance.views.assemblies import AssemblyState, AssemblySummary
 from contracts.governance.views.hearings import HearingState, HearingSummary
+from contracts.governance.views.votes import VoteSummary
 from contracts.intake.queries import CountReportedCases, GetFigures
 from contracts.registry.queries.announcements import ListPublicAnnouncements
 from gateway.app_services import app_services, send_query
+from gateway.site.latest_results import latest_results
 from gateway.site.pages import page
 from gateway.site.rates import FIGURES, format_figure
 from gateway.site.words import Words
@@ -47,13 +50,15 @@ class UpcomingEvent(msgspec.Struct, frozen=True, kw_only=True):
 
 
 @page("/", "front.html", asks=("community",))
-def front(_words: Words, community: str | None = None) -> dict[str, Any]:
-    """Show the main figures, the work that was decided, and the next votes and hearings."""
+def front(words: Words, community: str | None = None) -> dict[str, Any]:
+    """Show the main figures, the latest results, decided work, and the next votes and hearings."""
     found = send_query(GetFigures())
     figures = {each.figure: each for group in found.groups for each in group.figures}
     totals = send_query(CountReportedCases(since=found.since, until=found.until))
     names = app_services().names.get() or {}
     here = community if community in names else None
+    votes = send_query(ListVotes(community=here, limit=_LOOKED_AT)).items
+    assemblies = send_query(ListAssemblies(community=here, limit=_LOOKED_AT)).items
     return {
         "since": found.since,
         "last": found.until - timedelta(days=1),
@@ -65,7 +70,8 @@ def front(_words: Words, community: str | None = None) -> dict[str, Any]:
         ],
         "work": send_query(ListDecidedWork(community=here, limit=_WORK)).items,
         "announcements": send_query(ListPublicAnnouncements(place=here)).items,
-        "coming": _upcoming_events(here),
+        "coming": _upcoming_events(here, votes=votes, assemblies=assemblies),
+        "results": latest_results(words, votes, assemblies),
         "communities": sorted(set((app_services().places.get() or {}).values())),
         "community": here,
     }
@@ -84,10 +90,10 @@ def _dot_chart(everything: int, closed: int) -> dict[str, Any]:
     }
 
 
-def _upcoming_events(community: str | None) -> list[UpcomingEvent]:
-    votes = send_query(ListVotes(community=community, limit=_LOOKED_AT)).items
+def _upcoming_events(
+    community: str | None, *, votes: Iterable[VoteSummary], assemblies: Iterable[AssemblySummary]
+) -> list[UpcomingEvent]:
     hearings = send_query(ListHearings(community=community, limit=_LOOKED_AT)).items
-    assemblies = send_query(ListAssemblies(community=community, limit=_LOOKED_AT)).items
     found = [
         UpcomingEvent(
             at=at, kind=kind, title=each.title, community=each.community, path=f"/votes/{each.vote_id}"

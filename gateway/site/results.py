@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from contracts.governance.views.rules import Judged
+from contracts.governance.views.rules import Judged, Outcome
 from contracts.governance.views.votes import EarlierCount, VoteView
 from contracts.vocabulary import RollKind
 from gateway.site.words import Words
@@ -53,12 +53,11 @@ def _earlier(words: Words, vote: VoteView, count: EarlierCount) -> str:
     if count.totals is None or count.outcome is None:
         return words("changed_by_nobody")
     then = replace(vote, totals=count.totals, outcome=count.outcome, elected=count.elected)
-    verdict = "invalid" if not count.outcome.valid else "passed" if count.outcome.passed else "rejected"
     ballots = (words("ballots_for", name=each.name, number=each.ballots) for each in lines(words, then))
     return words(
         "count_before",
         ballots=("，" if words.is_chinese else ", ").join(ballots),
-        verdict=verdict_of_election(words, then) or words(verdict),
+        verdict=verdict(words, then, count.outcome),
     )
 
 
@@ -84,6 +83,12 @@ def lines(words: Words, vote: VoteView) -> list[Line]:
         for code, ballots in vote.totals.options.items()
     ]
     return sorted(found, key=lambda line: -line.ballots) if vote.candidates else found
+
+
+def verdict(words: Words, vote: VoteView, outcome: Outcome) -> str:
+    """Return who was elected, or else whether the vote passed."""
+    key = "invalid" if not outcome.valid else "passed" if outcome.passed else "rejected"
+    return verdict_of_election(words, vote) or words(key)
 
 
 def verdict_of_election(words: Words, vote: VoteView) -> str | None:

@@ -29,6 +29,8 @@ still_open: { zh: "还在办，{count}件", en: "Still being worked on: {count}"
 of_many: { zh: "{all}件中的{part}件", en: "{part} of {all}" }
 not_accepted: { zh: "不予受理{count}件", en: "Not accepted: {count}" }
 of_workers: { zh: "其中网格员上报{reported}件，办好了{closed}件。", en: "Grid workers reported {reported} of these matters, and {closed} of those are settled." }
+latest_results: { zh: "最新表决、选举和会议结果", en: "Latest results of votes, elections and assemblies" }
+point_result: { zh: "{verdict}：{question}（{present}票中{yes}票赞成）", en: "{verdict}: {question} ({yes} of {present} present in favour)" }
 decided: { zh: "决定了什么，办得怎样", en: "What was decided, and what became of it" }
 announcement: { zh: "通知", en: "Announcement" }
 warning: { zh: "紧急通知", en: "Warning" }

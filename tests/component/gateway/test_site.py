@@ -11,16 +11,18 @@ import pytest
 from werkzeug.test import TestResponse
 
 from chassis.rpc_client import RemoteRefusal
+from contracts.governance.queries import GetAssembly, GetVote
 from contracts.governance.views.assemblies import (
     AssemblyPage,
     AssemblyState,
     AssemblySummary,
+    AssemblyView,
     WorkPage,
     WorkView,
 )
 from contracts.governance.views.hearings import HearingPage, HearingState, HearingSummary
 from contracts.governance.views.topics import TopicPage, TopicState, TopicView
-from contracts.governance.views.votes import VotePage
+from contracts.governance.views.votes import VotePage, VoteView
 from contracts.intake.views.figures import Figures, FigureView, GroupFigures
 from contracts.intake.views.review import CaseTotals, FigureRows
 from contracts.registry.views.announcements import PublicAnnouncements
@@ -28,6 +30,7 @@ from gateway.site.rates import FIGURES, format_figure
 from gateway.site.words import TEXTS
 from tests.component.gateway.cell import CASE_ID, THEN, Cell
 from tests.component.gateway.test_district_routes import NAMED
+from tests.contract.samples import assembled, votes
 
 TOPIC = TopicView(
     topic_id=UUID("33333333-3333-5333-8333-333333333333"),
@@ -174,6 +177,21 @@ def test_what_is_to_come_is_listed_by_its_day(public: Cell) -> None:
     public.rpc.tell("governance", "assemblies", AssemblyPage(items=(assembly,), next_cursor=None))
     found = re.findall(r'<a href="/public/(\w+)/[^"]+">([^<]+)</a>', opened(public, "/").text)
     assert found == [("assemblies", "居民会议"), ("hearings", "幼儿园听证会")]
+
+
+def test_the_latest_results_are_on_the_first_page_in_words(public: Cell) -> None:
+    vote = next(each for each in votes.ANSWERS if isinstance(each, VoteView))
+    assembly = next(each for each in assembled.ANSWERS if isinstance(each, AssemblyView))
+    later = msgspec.structs.replace(assembly, published_at=assembly.held_at + timedelta(days=1))
+    others = (msgspec.structs.replace(vote, state=state) for state in ("voided", "counting", "preliminary"))
+    public.rpc.tell("governance", "list_votes", VotePage(items=(vote, *others), next_cursor=None))
+    public.rpc.tell("governance", "assemblies", AssemblyPage(items=(later,), next_cursor=None))
+    public.rpc.tell("governance", GetVote.method, vote)
+    public.rpc.tell("governance", GetAssembly.method, later)
+    page = opened(public, "/", "en").text
+    links = re.findall(r'href="/public/(?:votes|assemblies)/([^"]+)"', page)
+    assert links == [str(assembly.assembly_id), str(vote.vote_id)]
+    assert all(each in page for each in ("<br>Passed<br>", "74.9%", "161 of 187 present in favour"))
 
 
 def test_a_chosen_language_stays_on_every_link(public: Cell) -> None:
