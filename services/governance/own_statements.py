@@ -18,7 +18,7 @@ FROM hearing_registration r JOIN hearing h ON h.id = r.hearing_id, jsonb_array_e
 WHERE r.account_id = %(account)s AND each ->> 'registration_id' = CAST(r.id AS text)
 UNION ALL
 SELECT 'objection', v.id, v.title, o.text, o.raised_at FROM objection o JOIN vote v ON v.id = o.vote_id
-WHERE o.raised_by = %(account)s
+WHERE o.raised_by = %(account)s AND NOT o.in_person
 UNION ALL
 SELECT 'objection', a.id, a.title, each ->> 'text', CAST(each ->> 'at' AS timestamptz)
 FROM assembly a, jsonb_array_elements(a.objections) AS each WHERE each ->> 'by' = CAST(%(account)s AS text)

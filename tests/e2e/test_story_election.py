@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from datetime import datetime, timedelta
 from pathlib import Path
 from typing import Any
+from urllib.parse import urljoin
 from uuid import uuid4
 
 import pytest
@@ -66,11 +67,16 @@ def record_mandate(window: Page, giver: str, holder: str, file: Path) -> None:
     check(window)
 
 
-def uphold_an_objection_to_the_roll(people: Neighbourhood, page: Page, vote: str) -> None:
+def uphold_an_objection_to_the_roll(people: Neighbourhood, page: Page, vote: str, *, window: Page) -> None:
     """The roll is made again, for the same day of the election."""
     before = people.committee.get(vote).json()["roll"]
-    made(people.residents[0], f"{vote}/objections", {"text": "我儿媳不在名册上。"})
+    window.get_by_role("button", name=TITLE).click()
+    window.get_by_label("名册哪里不对").fill("3号楼王桂兰：我儿媳不在名册上。")
+    window.get_by_role("button", name="登记异议").click()
+    window.get_by_text("等待居委会答复").wait_for()
+    check(window)
     page.reload()
+    page.get_by_text("我儿媳不在名册上").wait_for()
     page.get_by_role("button", name="答复异议").first.click()
     page.get_by_text("是", exact=True).click()
     page.locator("[data-field=reason] textarea").fill("属实，补入名册。")
@@ -80,6 +86,18 @@ def uphold_an_objection_to_the_roll(people: Neighbourhood, page: Page, vote: str
     page.get_by_role("region", name="下一步").get_by_role("heading", name="锁定名册").wait_for()
     after = people.committee.get(vote).json()["roll"]
     assert (after["as_of"], after["roll_id"] != before["roll_id"]) == (before["as_of"], True)
+
+
+def dismiss_an_objection_to_the_result(page: Page) -> None:
+    page.reload()
+    page.get_by_text("登记当面提出的异议").click()
+    page.get_by_label("结果哪里不对").fill("5号楼李建国：少算了一票。")
+    page.get_by_role("button", name="登记异议").click()
+    page.get_by_role("button", name="答复异议").click()
+    page.get_by_text("否", exact=True).click()
+    page.locator("[data-field=reason] textarea").fill("票数无误。")
+    page.get_by_role("button", name="答复异议").last.click()
+    page.get_by_text("不成立 · 票数无误。").wait_for()
 
 
 def test_a_director_holds_an_election_by_names_alone(
@@ -98,7 +116,7 @@ def test_a_director_holds_an_election_by_names_alone(
     page.get_by_role("button", name="发起选举并公布名册").click()
     page.get_by_role("region", name="下一步").get_by_role("heading", name="锁定名册").wait_for()
     vote = f"/votes/{page.evaluate('() => location.hash.slice(1)')}"
-    uphold_an_objection_to_the_roll(people, page, vote)
+    uphold_an_objection_to_the_roll(people, page, vote, window=sit_down(CLERK, "/desk/hearings"))
     assert giver in printed(page, "打印名册", tmp_path / "roll.pdf")
     come_later(people, page, 5.1)
     take(page, "锁定名册")
@@ -126,6 +144,7 @@ def test_a_director_holds_an_election_by_names_alone(
     cast_all(people.residents[-3:], vote, second)
     come_later(people, page, 3)
     state_when(people, vote, "published")
+    dismiss_an_objection_to_the_result(page)
     come_later(people, page, 15.1)
     take(page, "确认结果")
     members = page.get_by_role("region", name="当选名单").get_by_role("listitem")
@@ -135,9 +154,19 @@ def test_a_director_holds_an_election_by_names_alone(
     assert_plain(page)
     assert f"{candidates[0]}当选" in printed(page, "打印结果", tmp_path / "result.pdf")
 
+    begin_run_off(page)
+    find_on_the_front_page(page, f"{candidates[0]}当选")
+
+
+def begin_run_off(page: Page) -> None:
     page.get_by_role("button", name="发起另行选举").click()
     page.get_by_role("heading", name=f"{TITLE}（另行选举）").wait_for()
     page.get_by_role("region", name="下一步").get_by_role("heading", name="锁定名册").wait_for()
+
+
+def find_on_the_front_page(page: Page, result: str) -> None:
+    page.goto(urljoin(page.url, "/public/"))
+    expect(page.get_by_role("listitem").filter(has_text=TITLE)).to_contain_text(result)
 
 
 def days_until(people: Neighbourhood, moment: str) -> float:

@@ -250,7 +250,8 @@ class VoidVote(VoteCommand):
 class ObjectToVote(GovernanceCommand[ObjectionReceipt]):
     """提出异议: object to the roll or to the result while it is published.
 
-    Only you and those who answer the objection can read it.
+    Only you and those who answer the objection can read it. The committee and the window record an objection
+    that is made in person, and name the objector in its text.
     """
 
     method: ClassVar[str] = "object_to_vote"

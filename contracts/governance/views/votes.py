@@ -176,12 +176,14 @@ class AnsweredObjection(msgspec.Struct, frozen=True, kw_only=True):
 class ObjectionView(AnsweredObjection, frozen=True, kw_only=True):
     """An objection with its text, for the author and for those who answer it.
 
-    Only the committee, which answers it, sees the `objector_id`.
+    Only the committee, which answers it, sees the `objector_id`. An objection made `in_person` has none, and
+    is `mine` for whoever recorded it.
     """
 
     text: str
     mine: bool
     objector_id: UUID | None = None
+    in_person: bool = False
 
 
 class Objections(msgspec.Struct, frozen=True, kw_only=True):

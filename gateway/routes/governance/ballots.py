@@ -36,13 +36,13 @@ routes.command(
 routes.query(
     f"{VOTE}/objections",
     ListObjections,
-    only(Role.RESIDENT, Role.COMMITTEE, Role.DISPATCHER, Role.INSPECTOR),
+    only(Role.RESIDENT, Role.COMMITTEE, Role.CLERK, Role.DISPATCHER, Role.INSPECTOR),
     problems=("not_found",),
 )
 routes.command(
     f"{VOTE}/objections",
     votes.ObjectToVote,
-    RESIDENT,
+    only(Role.RESIDENT, Role.COMMITTEE, Role.CLERK),
     makes="objection",
     status=201,
     problems=(*STEP, *WORDS, "conflict", "too_late"),

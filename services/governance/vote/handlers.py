@@ -228,8 +228,9 @@ def answer_objection(command: commands.AnswerObjection, uow: UnitOfWork) -> Obje
         _unfreeze_roll(vote, uow)
         if vote.state is State.NOTICED:
             notify_voters(VoteNoticeVoided, step.vote, uow)
-    event = results.answered_event(answered)
-    uow.outbox.event(event, subject=f"objection:{answered.id}", sequence=1, ordering_key=str(vote.id))
+    if not answered.in_person:
+        event = results.answered_event(answered)
+        uow.outbox.event(event, subject=f"objection:{answered.id}", sequence=1, ordering_key=str(vote.id))
     return _save_objection(step, answered, uow)
 
 

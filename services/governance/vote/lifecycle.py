@@ -94,6 +94,8 @@ _COMMITTEE = frozenset({By.COMMITTEE})
 _CLERK = frozenset({By.CLERK})
 _DISPATCHER = frozenset({By.DISPATCHER})
 _RESIDENT = frozenset({By.RESIDENT})
+# The committee and the window record the objections that are made in person.
+_OBJECTORS = _RESIDENT | _COMMITTEE | _CLERK
 _REGISTRY = frozenset({By.REGISTRY})
 _SYSTEM = frozenset({By.SYSTEM})
 
@@ -126,7 +128,7 @@ TABLE: tuple[Row, ...] = (
             guard=(roll_guards.day_is_near, roll_guards.day_plausible), emits=RollRequested),
     fact(State.ROLL_REQUESTED, Step.ROLL_ANSWERED, State.ROLL_PUBLISHED, _REGISTRY,
          when=roll_guards.roll_complete),
-    command(State.ROLL_PUBLISHED, Step.OBJECT, State.ROLL_PUBLISHED, _RESIDENT,
+    command(State.ROLL_PUBLISHED, Step.OBJECT, State.ROLL_PUBLISHED, _OBJECTORS,
             guard=(roll_guards.roll_may_be_objected_to,), limit="objection days of the rule"),
     command(State.ROLL_PUBLISHED, Step.ANSWER_OBJECTION, State.ROLL_PUBLISHED, _COMMITTEE,
             guard=(guards.not_answered_before,), emits=VoteObjectionAnswered),
@@ -137,7 +139,7 @@ TABLE: tuple[Row, ...] = (
             limit="objection days of the rule"),
     # A roll that was frozen early is still open to objections, and a justified one leads back to it.
     *list[Row](row for state in (State.ROLL_FROZEN, State.NOTICED) for row in (
-        command(state, Step.OBJECT, state, _RESIDENT, guard=(roll_guards.roll_still_open,),
+        command(state, Step.OBJECT, state, _OBJECTORS, guard=(roll_guards.roll_still_open,),
                 limit="objection days of the rule, or five"),
         command(state, Step.ANSWER_OBJECTION, State.ROLL_PUBLISHED, _COMMITTEE, when=guards.upheld,
                 guard=(guards.not_answered_before,), emits=VoteObjectionAnswered),
@@ -175,7 +177,7 @@ TABLE: tuple[Row, ...] = (
     command(State.COUNTING, Step.FINISH_COUNT, State.PRELIMINARY, _COMMITTEE, when=guards.quorum_reached),
     command(State.COUNTING, Step.FINISH_COUNT, State.FAILED_QUORUM, _COMMITTEE, when=guards.quorum_missed),
     command(State.PRELIMINARY, Step.PUBLISH_RESULT, State.PUBLISHED, _COMMITTEE, emits=VoteResultPublished),
-    command(State.PUBLISHED, Step.OBJECT, State.PUBLISHED, _RESIDENT,
+    command(State.PUBLISHED, Step.OBJECT, State.PUBLISHED, _OBJECTORS,
             guard=(guards.result_may_be_objected_to,), limit="publication days of the rule"),
     command(State.PUBLISHED, Step.ANSWER_OBJECTION, State.PUBLISHED, _COMMITTEE,
             guard=(guards.not_answered_before,), emits=VoteObjectionAnswered),

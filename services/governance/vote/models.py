@@ -129,6 +129,7 @@ objection = sa.Table(
     sa.Column("text", sa.Text, nullable=False),
     sa.Column("raised_at", _TIME, nullable=False),
     sa.Column("raised_by", UUID, nullable=False),
+    sa.Column("in_person", sa.Boolean, nullable=False, server_default=sa.false()),
     sa.Column("upheld", sa.Boolean),
     sa.Column("reason", sa.Text),
     sa.Column("answered_at", _TIME),

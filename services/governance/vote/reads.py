@@ -44,6 +44,7 @@ _STEPS = "SELECT at, step, state FROM vote_timeline WHERE vote_id = %(vote_id)s 
 _PARTICIPATED = sa.text("SELECT count(*) FROM participation WHERE vote_id = :vote_id")
 _OBJECTIONS = """
 SELECT o.id AS objection_id, o.about, o.text, o.raised_at, o.raised_by, o.upheld, o.reason, o.answered_at,
+       o.in_person,
        CASE WHEN o.about = 'roll' AND d.days > 0 THEN o.raised_at + d.days * interval '1 day' END AS due_at
 FROM objection o JOIN vote v ON v.id = o.vote_id
 CROSS JOIN LATERAL (SELECT CAST(v.rule ->> 'ruling_days' AS integer) AS days) AS d
@@ -136,7 +137,11 @@ def objections(
     rows = direct.records(connection, _OBJECTIONS, {"vote_id": vote_id})
     return [
         msgspec.convert(
-            {**row, "mine": row["raised_by"] == of, "objector_id": row["raised_by"] if answers else None},
+            {
+                **row,
+                "mine": row["raised_by"] == of,
+                "objector_id": row["raised_by"] if answers and not row["in_person"] else None,
+            },
             ObjectionView,
         )
         for row in rows

@@ -41,7 +41,10 @@ _UNANNOUNCED: dict[str, object] = {
 
 
 class Objection(msgspec.Struct, frozen=True, kw_only=True):
-    """An objection to a roll or a result, and the answer to it."""
+    """An objection to a roll or a result, and the answer to it.
+
+    If it was made `in_person`, `raised_by` is the member of staff who recorded it.
+    """
 
     id: UUID
     vote_id: UUID
@@ -49,6 +52,7 @@ class Objection(msgspec.Struct, frozen=True, kw_only=True):
     text: str
     raised_at: datetime
     raised_by: UUID
+    in_person: bool = False
     upheld: bool | None = None
     reason: str | None = None
     answered_at: datetime | None = None
@@ -129,7 +133,7 @@ def object_to(
     elector: bool,
     now: datetime,
 ) -> tuple[StepOutcome, Objection]:
-    """提出异议: a local resident or any elector objects to the roll or the result.
+    """提出异议: a local resident or any elector objects to the roll or the result, or staff record it.
 
     Raises: Forbidden, IllegalTransition, TooLate, TextTooShort, TextTooLong.
     """
@@ -142,6 +146,7 @@ def object_to(
         text=fit_text(command.text, "text", SHORTEST, LONGEST_TEXT),
         raised_at=now,
         raised_by=account_of(principal),
+        in_person=by is not By.RESIDENT,
     )
     return apply_row(vote, row), objection
 

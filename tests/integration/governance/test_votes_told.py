@@ -8,11 +8,12 @@ import pytest
 from chassis.data.clock import set_offset
 from chassis.data.engine import Database
 from contracts.governance.commands import votes as asks
-from services.governance.vote import timers
+from contracts.governance.queries import ListObjections
+from services.governance.vote import queries, timers
 from tests.support.messages import data_of, sent
 from tests.support.voting import bind, cast, count, freeze, hear_roll, notice, now, open_vote, pass_time, step
 from tests.unit.governance.a_vote import DAY, ROLL, VOTE, elector, entries
-from tests.unit.governance.builders import an_id
+from tests.unit.governance.builders import an_id, somebody
 
 HOUR = timedelta(hours=1)
 
@@ -44,6 +45,18 @@ def test_whoever_objected_is_told_the_answer_without_a_word_of_either(database: 
     for each in answers:
         assert (each["vote_id"], each["objector_id"]) == (str(VOTE), elector(1).subject)
         assert set(each) == {"vote_id", "objection_id", "objector_id", "about", "upheld", "at"}
+
+
+@pytest.mark.parametrize("role", ["clerk", "committee"])
+def test_whoever_records_an_objection_is_not_taken_for_the_objector(database: Database, role: str) -> None:
+    bind(database)
+    hear_roll(database, entries(12))
+    recorder = somebody("recorder", role, community="c01")
+    step(database, asks.ObjectToVote, by=recorder, objection_id=an_id("said"), text="王桂兰不在名册上。")
+    step(database, asks.AnswerObjection, objection_id=an_id("said"), upheld=False, reason="已核对。")
+    (found,) = queries.objections(database, recorder, ListObjections(vote_id=VOTE)).items
+    assert (found.in_person, found.objector_id, found.reason) == (True, None, "已核对。")
+    assert told(database, "objection_answered") == []
 
 
 def test_an_answer_about_the_result_says_so(database: Database) -> None:

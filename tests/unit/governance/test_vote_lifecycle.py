@@ -98,4 +98,4 @@ def test_only_the_centre_stops_a_vote_that_has_opened() -> None:
     }
     assert by_state[State.NOTICED] == {By.COMMITTEE, By.DISPATCHER}
     assert by_state[State.OPEN] == {By.DISPATCHER}
-    assert roles_of(Step.OBJECT, State.PUBLISHED) == {By.RESIDENT}
+    assert roles_of(Step.OBJECT, State.PUBLISHED) == {By.RESIDENT, By.COMMITTEE, By.CLERK}

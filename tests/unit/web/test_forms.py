@@ -26,7 +26,8 @@ MADE_BY_HAND = {
     case.Step.SETTLE_ON_SPOT: "phone/Report.vue: a report that is settled at once",
 }
 OF_A_MEETING = dict.fromkeys(command.method for command in commands_in(conference))
-ELECTIONS = {
+WITH_OWN_COMPONENT = {
+    vote.Step.OBJECT,
     vote.Step.NAME_CANDIDATES,
     vote.Step.WITHDRAW_CANDIDATE,
     vote.Step.GIVE_MANDATE,
@@ -35,7 +36,7 @@ ELECTIONS = {
 OF_A_VOTE: dict[StrEnum, None] = dict.fromkeys(
     row.step
     for row in vote.TABLE
-    if row.kind is Trigger.COMMAND and vote.By.COMMITTEE in row.roles and row.step not in ELECTIONS
+    if row.kind is Trigger.COMMAND and vote.By.COMMITTEE in row.roles and row.step not in WITH_OWN_COMPONENT
 )
 OF_A_HEARING = dict.fromkeys(
     [f"hearing.{step}" for step in hearing.Step] + [f"topic.{step}" for step in topic.Step]

@@ -21,7 +21,7 @@ import Prints from './Prints.vue'
 import { entitled, quorum } from './quorum'
 import { attendance, origin } from './sentences'
 import SignIn from './SignIn.vue'
-import TakeObjection from './TakeObjection.vue'
+import TakeObjection from '../decisions/TakeObjection.vue'
 import { t } from './words'
 
 /** One assembly, from its notice to the work that it has led to. */
@@ -134,7 +134,7 @@ const publish = () =>
         <button v-if="!upheld" type="button" class="button main" :disabled="sending.busy || isOnDisplay" @click="run(() => move('certify'))">{{ t.certify }}</button>
         <details v-if="isOnDisplay">
           <summary>{{ t.inPerson }}</summary>
-          <TakeObjection :assembly-id="assemblyId" @taken="reread" />
+          <TakeObjection :id="assemblyId" to="assembly" @taken="reread" />
         </details>
       </section>
       <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>

@@ -1,8 +1,9 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { ref, watch } from 'vue'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { VoteView } from '../../api/types'
+import { may } from '../../shell/session'
 import { moment } from '../../words/time'
 import ActionForm from '../forms/ActionForm.vue'
 import { t as ofForms } from '../forms/words'
@@ -10,10 +11,14 @@ import Objector from './Objector.vue'
 import { t } from './words'
 
 /** The objections to a vote's roll or result, each with its answer or the form for one. */
-const props = defineProps<{ vote: VoteView; version: number | undefined }>()
+const props = defineProps<{ vote: VoteView; version?: number | undefined }>()
 const emit = defineEmits<{ answered: [] }>()
 const objections = read(() => url('/votes/{vote_id}/objections', props.vote))
 const open = ref('')
+watch(
+  () => props.vote.objections.length,
+  () => objections.refresh(),
+)
 
 async function finish() {
   open.value = ''
@@ -23,13 +28,15 @@ async function finish() {
 </script>
 
 <template>
-  <section>
+  <section v-if="objections.answer.value?.items.length">
     <h3>{{ t.objections }}</h3>
     <ul>
       <li v-for="each in objections.answer.value?.items" :key="each.objection_id">
         <p>{{ each.text }}</p>
-        <p class="soft">{{ t.about[each.about] }} · {{ moment(each.raised_at) }}<Objector v-if="each.objector_id" :id="each.objector_id" /></p>
+        <p class="soft">{{ t.about[each.about] }} · {{ moment(each.raised_at) }}<Objector v-if="each.objector_id" :id="each.objector_id" /><template v-if="each.in_person"> · {{ t.inPerson }}</template></p>
+        <p v-if="each.due_at && !each.answered_at" class="soft">{{ t.answerBy(moment(each.due_at)) }}</p>
         <p v-if="each.answered_at">{{ each.upheld ? t.upheld : t.dismissed }} · {{ each.reason }}</p>
+        <p v-else-if="!may('committee')">{{ t.awaitsAnswer }}</p>
         <ActionForm v-else-if="open === each.objection_id" :view="{ vote_id: vote.vote_id, objection_id: each.objection_id, version }" step="answer_objection" @done="finish" @cancel="open = ''" />
         <button v-else type="button" class="button" @click="open = each.objection_id">{{ ofForms.steps.answer_objection }}</button>
       </li>

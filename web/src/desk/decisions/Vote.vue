@@ -19,6 +19,7 @@ import Papers from './Papers.vue'
 import Path from './Path.vue'
 import Result from './Result.vue'
 import Roll from './Roll.vue'
+import TakeObjection from './TakeObjection.vue'
 import { kindOf, t } from './words'
 
 /** One vote as a path: what is done, and the next step with its day by law, what it lacks, and its form. */
@@ -70,6 +71,7 @@ const newRoll = computed(() =>
     ? offered.answer.value?.actions.find(each => each.step === 'request_roll' && isOffered(each))
     : undefined,
 )
+const takesObjections = computed(() => others.value.actions?.some(({ step }) => step === 'object'))
 const rollIsOpen = ref(false)
 const until = computed(() => {
   const { state, opens_at, closes_at } = vote.value!
@@ -127,13 +129,17 @@ async function refresh() {
       <Result v-if="count" :vote="vote" :count="count" />
       <Election v-if="vote.subject !== 'question'" :vote="vote" :actions="offered.answer.value?.actions ?? []" @changed="refresh" />
       <Objections v-if="vote.objections.length" :vote="vote" :version="offered.answer.value?.version" @answered="refresh" />
+      <details v-if="takesObjections">
+        <summary>{{ t.takeInPerson }}</summary>
+        <TakeObjection :id="voteId" :to="vote.state === 'published' ? 'result' : 'roll'" @taken="refresh" />
+      </details>
       <details v-if="vote.roll?.count" @toggle="rollIsOpen = ($event.target as HTMLDetailsElement).open">
         <summary>{{ t.roll(vote.roll.count) }}</summary>
         <Roll v-if="rollIsOpen" :key="vote.roll.roll_id" :vote="vote" />
       </details>
       <details v-if="others.actions?.length" class="others">
         <summary>{{ t.others }}</summary>
-        <Actions v-model="other" :view="others" :without="[action?.step ?? '', clarification?.step ?? '', 'answer_objection']" @done="refresh" />
+        <Actions v-model="other" :view="others" :without="[action?.step ?? '', clarification?.step ?? '', 'object', 'answer_objection']" @done="refresh" />
       </details>
     </div>
     <Path class="path" :stages="pathOf(vote)" :is-over="isOver" />

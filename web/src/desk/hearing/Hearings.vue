@@ -4,22 +4,33 @@ import { readList } from '../../api/answers'
 import { url } from '../../api/routes'
 import { account } from '../../shell/session'
 import Listing from '../../ui/Listing.vue'
-import TakeObjection from '../assembly/TakeObjection.vue'
 import { t as ofAssemblies } from '../assembly/words'
 import { useChoice } from '../choice'
-import { t as ofDecisions } from '../decisions/words'
+import TakeObjection from '../decisions/TakeObjection.vue'
+import VoteAtWindow from '../decisions/VoteAtWindow.vue'
+import { kindOf, t as ofDecisions } from '../decisions/words'
 import Panes from '../Panes.vue'
 import Rows from '../Rows.vue'
 import AtWindow from './AtWindow.vue'
 import { dayAndTime, t } from './words'
 
-/** The community's hearings and the published results of its assemblies, for those who come to the window about one. */
+/** The community's hearings and its published rolls and results, for those who come to the window about one. */
 const { chosen, choose } = useChoice()
 const hearings = readList(url('/hearings', { community: account.value?.community }))
 const assemblies = readList(url('/assemblies', { community: account.value?.community }))
 const published = computed(() => assemblies.answer.value?.items.filter(({ state }) => state === 'published') ?? [])
 const assembly = computed(() => published.value.find(each => each.assembly_id === chosen.value))
+const votes = readList(url('/votes', { community: account.value?.community }), 100)
+const ON_DISPLAY = ['roll_published', 'roll_frozen', 'noticed', 'published']
+const displayed = computed(() => votes.answer.value?.items.filter(({ state }) => ON_DISPLAY.includes(state)) ?? [])
+const isVote = computed(() => votes.answer.value?.items.some(each => each.vote_id === chosen.value))
 const rows = computed(() => [
+  ...displayed.value.map(each => ({
+    key: each.vote_id,
+    name: each.title,
+    hint: kindOf(each),
+    state: ofDecisions.states[each.state] ?? '',
+  })),
   ...published.value.map(each => ({
     key: each.assembly_id,
     name: each.title,
@@ -43,8 +54,9 @@ const rows = computed(() => [
     <article v-if="assembly" :key="assembly.assembly_id" class="stack">
       <h2>{{ assembly.title }}</h2>
       <p>{{ ofAssemblies.objectUntil(dayAndTime(assembly.certifiable_from!)) }} <a :href="`/public/assemblies/${chosen}`" target="_blank">{{ ofAssemblies.publicPage }}</a></p>
-      <TakeObjection :assembly-id="chosen" />
+      <TakeObjection :id="chosen" to="assembly" />
     </article>
+    <VoteAtWindow v-else-if="isVote" :key="`vote ${chosen}`" :vote-id="chosen" />
     <AtWindow v-else-if="chosen" :key="chosen" :hearing-id="chosen" />
     <p v-else class="aside">{{ ofDecisions.choose }}</p>
   </Panes>
