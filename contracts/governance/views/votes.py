@@ -219,7 +219,8 @@ class VoteView(VoteSummary, frozen=True, kw_only=True):
     `roll_objections_until` is the deadline for objections to the published roll. `doubted_subjects` lists the
     subjects that the wording of the question suggests, although the committee has named a different subject
     or none. `places` are the parts of `place` that vote, if not all of it does; the gateway names them in
-    `concerned`. An `automatic` vote is counted and published without a further command.
+    `concerned`. An `automatic` vote is counted and published without a further command. `followed_by` is the
+    latest vote that repeats this one or is its run-off, unless that was voided.
     """
 
     text: str
@@ -251,6 +252,7 @@ class VoteView(VoteSummary, frozen=True, kw_only=True):
     places: tuple[str, ...] = ()
     concerned: tuple[ConcernedPlace, ...] = ()
     automatic: bool = False
+    followed_by: UUID | None = None
 
 
 class PreliminaryResult(msgspec.Struct, frozen=True, kw_only=True):

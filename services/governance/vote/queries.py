@@ -220,6 +220,7 @@ def _vote_view(connection: sa.Connection, vote: Vote) -> VoteView:
         objections=reads.answered_objections(connection, vote.id),
         steps=reads.steps(connection, vote.id),
         corrections=repository.corrections_of(connection, vote.id),
+        followed_by=repository.successor_of(connection, vote.id) if shown else None,
         **{name: getattr(vote, name) for name in _SAME},
     )
 

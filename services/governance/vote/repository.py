@@ -22,6 +22,10 @@ _RUN_OFF = sa.text(
     "SELECT EXISTS (SELECT 1 FROM vote WHERE run_off_of = :vote_id "
     "AND state NOT IN ('failed_quorum', 'rejected', 'voided'))"
 )
+_SUCCESSOR = sa.text(
+    "SELECT id FROM vote WHERE :vote_id IN (repeats, run_off_of) AND state <> 'voided' "
+    "ORDER BY drafted_at DESC LIMIT 1"
+)
 _OBJECTED = sa.text(
     "SELECT count(*) FILTER (WHERE upheld IS NULL), max(answered_at) FILTER (WHERE upheld) "
     "FROM objection WHERE vote_id = :vote_id AND about = :about"
@@ -136,3 +140,9 @@ def notice_of(vote: Vote) -> EarlierNotice:
         closes_at=vote.closes_at,
         extended_until=vote.extended_until,
     )
+
+
+def successor_of(connection: sa.Connection, vote_id: UUID) -> UUID | None:
+    """Return the latest vote that repeats a vote or is its run-off, leaving out those that were voided."""
+    found: UUID | None = connection.scalar(_SUCCESSOR, {"vote_id": vote_id})
+    return found

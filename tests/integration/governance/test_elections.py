@@ -316,6 +316,13 @@ def test_an_election_that_is_held_again_can_keep_its_candidates(database: Databa
     assert seen(database, again).candidates == seen(database).candidates != ()
 
 
+def test_an_election_that_is_held_again_leads_to_its_repeat(database: Database) -> None:
+    hold(database, *[("c0",)] * 6)
+    assert seen(database).followed_by is None
+    freeze(database, vote_id=an_id("again"), repeats=VOTE)
+    assert seen(database).followed_by == an_id("again")
+
+
 def test_a_group_of_doorways_elects_representatives_and_holds_their_run_off(database: Database) -> None:
     group = ("c01-g01-s01-d1", "c01-g01-s01-d2")
     assert ask(database, drafting(**ELECTION, places=group))[0]["code"] == "invalid"

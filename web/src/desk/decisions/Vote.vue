@@ -117,13 +117,14 @@ async function refresh() {
         <Next :action="newRoll" form="request_roll" :view="{ ...view, given: givenFor(newRoll, vote) }" @done="refresh" />
       </template>
       <Next v-else-if="action && formOf(action.step)" :action="action" :form="action.step" :view="view" @done="refresh" />
-      <section v-else-if="action?.step !== 'name_candidates'" class="next" :aria-label="t.next">
+      <section v-else-if="action?.step !== 'name_candidates' && !(isOver && count)" class="next" :aria-label="t.next">
         <h3>{{ t.waiting[vote.state] ?? t.states[vote.state] }}</h3>
         <p v-if="until" class="day">{{ t.until(moment(until)) }}</p>
         <p v-if="vote.roll?.count && vote.opens_at" class="tally"><strong>{{ vote.participated }}</strong>/{{ vote.roll.count }} {{ t.participated }}</p>
       </section>
       <Prints v-if="vote.roll?.count && !count && !isOver" :vote="vote" />
       <p v-if="vote.opens_at && !count && !isOver" class="soft">{{ t.papersHow }}</p>
+      <p v-if="vote.followed_by"><a :href="`#${vote.followed_by}`">{{ t.openNextRound }}</a></p>
       <Again v-if="vote.state === 'failed_quorum' && vote.subject === 'question' && may('committee')" :vote="vote" @begun="emit('changed')" />
       <Papers v-if="vote.participated" :vote-id="voteId" />
       <Result v-if="count" :vote="vote" :count="count" />

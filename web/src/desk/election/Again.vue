@@ -36,7 +36,7 @@ const submit = () =>
 </script>
 
 <template>
-  <form class="election" @submit.prevent="submit">
+  <form v-if="!vote.followed_by || sending.busy || sending.fault" class="election" @submit.prevent="submit">
     <p>{{ vote.run_off ? t.seatsLeft(vote.run_off.seats) : t.decidedNothing }}</p>
     <label class="asked">{{ t.day }}<input v-model="day" class="input" type="date" :min="dayIn(SOONEST_DAYS)" :max="dayIn(MOST_DAYS)" required></label>
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>

@@ -25,7 +25,7 @@ function begun(id: string) {
 </script>
 
 <template>
-  <section class="stack">
+  <section v-if="!vote.followed_by || isOpen" class="stack">
     <p>{{ t.decidedNothing }}</p>
     <NewVote v-if="isOpen" :matter="matter" :repeats="vote" @done="begun" />
     <div v-else><button type="button" class="button main" @click="isOpen = true">{{ t.again }}</button></div>
