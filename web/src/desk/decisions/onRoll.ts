@@ -102,5 +102,8 @@ export async function find(vote: Vote, text: string): Promise<Matches> {
   const codes = [...known.keys()]
   const pages = await Promise.all(codes.slice(0, MOST_HOMES).map(home => entriesOf(vote, home)))
   const found = new Map(pages.flat().map(each => [each.entitlement_id, row(each, known)]))
-  return { items: [...found.values()], hasMore: homes.more || codes.length > MOST_HOMES || others.length > MOST_HOMES }
+  const isNamed = ({ electors }: OnRoll): number => Number(electors.includes(text))
+  // The first one gets the focus, so it must be the person who was looked for, and not a housemate.
+  const items = [...found.values()].sort((one, other) => isNamed(other) - isNamed(one))
+  return { items, hasMore: homes.more || codes.length > MOST_HOMES || others.length > MOST_HOMES }
 }

@@ -26,6 +26,9 @@ const reason = ref('')
 /** Pressed again after a time-out, an envelope is still registered once. */
 let pending = { id: '', key: '' }
 
+/** Where each adult votes, a flat has several entries. */
+const labelOf = ({ name, electors }: OnRoll): string => (props.vote.roll_kind === 'adults' ? `${name} ${electors}` : name)
+
 const run = (action: () => Promise<void>) =>
   sending.run(() => {
     notice.value = ''
@@ -40,7 +43,7 @@ async function search() {
 
 async function register(entry: OnRoll) {
   await run(async () => {
-    const { id, name } = entry
+    const { id } = entry
     if (pending.id !== id + channel.value) pending = { id: id + channel.value, key: uuid() }
     try {
       await api.post(url('/votes/{vote_id}/hand-ins', props.vote), {
@@ -53,7 +56,7 @@ async function register(entry: OnRoll) {
     }
     last.value = entry
     pending.id = ''
-    ;[notice.value, address.value, found.value] = [t.registered(name), '', null]
+    ;[notice.value, address.value, found.value] = [t.registered(labelOf(entry)), '', null]
     emit('registered')
   })
   field.value?.focus()
@@ -61,12 +64,12 @@ async function register(entry: OnRoll) {
 
 const undo = () =>
   run(async () => {
-    const { id, name } = last.value!
+    const { id } = last.value!
     await api.post(url('/votes/{vote_id}/hand-ins/corrections', props.vote), {
       key: uuid(),
       body: { entitlement_id: id, reason: reason.value },
     })
-    ;[last.value, reason.value, notice.value] = [null, '', t.undone(name)]
+    ;[last.value, reason.value, notice.value] = [null, '', t.undone(labelOf(last.value!))]
     emit('registered')
   })
 </script>
@@ -85,7 +88,7 @@ const undo = () =>
     <p v-if="notice" class="told" role="status">{{ notice }}</p>
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
     <details v-if="last" :key="last.id">
-      <summary>{{ t.wrong(last.name) }}</summary>
+      <summary>{{ t.wrong(labelOf(last)) }}</summary>
       <form @submit.prevent="undo">
         <input v-model="reason" class="input" :aria-label="t.why" :placeholder="t.why" v-bind="CorrectHandInLimits.reason" required>
         <button class="button" :disabled="sending.busy">{{ t.undo }}</button>
@@ -95,7 +98,7 @@ const undo = () =>
     <ul v-else-if="found?.items.length" ref="list">
       <li v-for="each in found.items" :key="each.id">
         <span><strong>{{ each.name }}</strong> <span class="soft">{{ each.electors }}</span></span>
-        <button type="button" class="button" :disabled="sending.busy" :aria-label="`${t.register} ${each.name}`" @click="register(each)">{{ t.register }}</button>
+        <button type="button" class="button" :disabled="sending.busy" :aria-label="`${t.register} ${labelOf(each)}`" @click="register(each)">{{ t.register }}</button>
       </li>
     </ul>
     <p v-if="found?.hasMore" class="soft">{{ t.more }}</p>
