@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { percentOf } from '../result/percent'
 import type { Recount } from './verify'
 import { t } from './words'
 
@@ -18,9 +19,8 @@ const rows = computed(() => {
 const hasArea = computed(() => !!head.totals.all.area_hundredths_m2)
 const squareMetres = (hundredths = 0): string =>
   (hundredths / 100).toLocaleString(undefined, { minimumFractionDigits: 2 })
-/** Rounded down, so that not quite all are never 100%. */
 const share = computed(() =>
-  head.roll.count ? `${Math.floor((1000 * head.participated) / head.roll.count) / 10}%` : '',
+  head.roll.count ? `${percentOf(head.participated, head.roll.count, 1)}%` : '',
 )
 </script>
 
