@@ -152,7 +152,9 @@ def test_a_director_holds_an_election_by_names_alone(
     expect(members).to_contain_text(candidates[0])
     check(page)
     assert_plain(page)
-    assert f"{candidates[0]}当选" in printed(page, "打印结果", tmp_path / "result.pdf")
+    sheet = printed(page, "打印结果", tmp_path / "result.pdf")
+    assert f"{candidates[0]}当选" in sheet
+    assert people.committee.get(f"{vote}/bundle/notice").json()["digest"] in sheet.replace(" ", "")
 
     begin_run_off(page)
     find_on_the_front_page(page, f"{candidates[0]}当选")

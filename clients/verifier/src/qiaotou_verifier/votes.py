@@ -103,7 +103,7 @@ def _check_notice_board(bundle: Bundle, asked: Asked) -> Line:
 
     def faults() -> Iterator[Fault]:
         for name, printed in asked.printed:
-            if printed.lower() != found[name]:
+            if "".join(printed.lower().split()) != found[name]:
                 yield fault("not_as_printed", name=name, printed=printed, found=found[name])
 
     names = ", ".join(name for name, _ in asked.printed)

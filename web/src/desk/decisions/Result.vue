@@ -1,4 +1,8 @@
 <script setup lang="ts">
+import { ref } from 'vue'
+import { Problem } from '../../api/call'
+import { api } from '../../api/client'
+import { url } from '../../api/routes'
 import type { VoteView } from '../../api/types'
 import Letterhead from '../../district/Letterhead.vue'
 import Concerns from '../../result/Concerns.vue'
@@ -12,6 +16,21 @@ import { t } from './words'
 /** What was counted. Once it is public, it can be printed for the notice board. */
 const props = defineProps<{ vote: VoteView; count: Count }>()
 const DAY_MS = 86_400_000
+const digest = ref('')
+
+/** The posted digest is what shows that nobody has replaced the published bundle since. */
+async function readDigest(tries = 15): Promise<void> {
+  try {
+    const notice = await api.get(url('/votes/{vote_id}/bundle/notice', props.vote))
+    digest.value = notice.digest.replace(/.{8}(?!$)/g, '$& ')
+  } catch (error) {
+    if (!(error instanceof Problem && error.code === 'not_found')) throw error
+    // A bundle is signed in the background, shortly after the count.
+    if (!tries) throw new Error(t.notSignedYet)
+    await new Promise(resolve => setTimeout(resolve, 1000))
+    await readDigest(tries - 1)
+  }
+}
 
 function endOfPublication(): string {
   const { published_at, rule_data } = props.vote
@@ -25,13 +44,15 @@ function endOfPublication(): string {
     <VoteResult :vote="vote" :count="count" />
     <p v-if="!vote.outcome" class="soft">{{ t.notPublicYet }}</p>
     <div v-else class="ways">
-      <PrintOut :label="t.printResult">
+      <PrintOut :label="t.printResult" :prepare="vote.void_reason ? undefined : readDigest">
         <section>
           <Letterhead />
           <h1>{{ t.resultOf(vote.title) }}</h1>
           <p v-if="vote.text !== vote.title">{{ vote.text }}</p>
           <Concerns :vote="vote" />
+          <p>{{ t.votedOn(fullDate(vote.closes_at!), count.totals.roll) }}</p>
           <VoteResult :vote="vote" :count="count" />
+          <p v-if="!vote.void_reason" class="digest">{{ t.digest }}<br>{{ digest }}</p>
           <SheetFoot :vote="vote">{{ vote.state === 'published' ? t.mayObject(endOfPublication()) : t.scanResult }}</SheetFoot>
         </section>
       </PrintOut>
@@ -41,6 +62,9 @@ function endOfPublication(): string {
 </template>
 
 <style scoped>
+.digest {
+  font-size: 10pt;
+}
 .ways {
   display: flex;
   flex-wrap: wrap;

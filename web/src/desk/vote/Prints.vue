@@ -30,6 +30,7 @@ const period = computed(() => t.period(when(props.vote.opens_at!), when(props.vo
         <h1>{{ t.noticeOf(vote.title) }}</h1>
         <p v-if="vote.text !== vote.title">{{ vote.text }}</p>
         <Concerns :vote="vote" />
+        <p v-if="vote.candidates.length && vote.subject !== 'recall'">{{ t.seats(vote.seats) }}</p>
         <p v-if="vote.candidates.length">{{ t.candidates(vote.candidates.filter(each => !each.withdrawn).map(each => each.name)) }}</p>
         <p>{{ period }}</p>
         <p>{{ t.onRoll(vote.roll!.count ?? 0) }} {{ isNamed ? t.isNamed : t.isSecret }}</p>
@@ -41,6 +42,7 @@ const period = computed(() => t.period(when(props.vote.opens_at!), when(props.vo
         <Letterhead />
         <h1>{{ t.rollOf(vote.title) }}</h1>
         <p>{{ t.asOf(date(vote.roll!.as_of)) }} {{ t.onRoll(roll.length) }}</p>
+        <p v-if="vote.roll_objections_until">{{ t.mayObject(when(vote.roll_objections_until)) }}</p>
         <table class="names">
           <thead><tr><th>{{ t.number }}</th><th>{{ t.flat }}</th><th>{{ t.electors }}</th></tr></thead>
           <tbody><tr v-for="(each, at) in roll" :key="each.id"><td>{{ at + 1 }}</td><td>{{ each.name }}</td><td>{{ each.electors }}</td></tr></tbody>

@@ -32,7 +32,7 @@ export function board(bundle: Bundle, digest: string, known: Known): Fault {
     ['rollRoot', known.rollRoot, bundle.roll.root],
     ['ruleHash', known.ruleHash, bundle.rule_hash],
   ] as const
-  const other = values.find(([, printed, found]) => printed && printed.toLowerCase() !== found)
+  const other = values.find(([, printed, found]) => printed && printed.replace(/\s/g, '').toLowerCase() !== found)
   return other && ['board', other[0]]
 }
 
