@@ -19,9 +19,7 @@ const rows = computed(() => {
 const hasArea = computed(() => !!head.totals.all.area_hundredths_m2)
 const squareMetres = (hundredths = 0): string =>
   (hundredths / 100).toLocaleString(undefined, { minimumFractionDigits: 2 })
-const share = computed(() =>
-  head.roll.count ? `${percentOf(head.participated, head.roll.count, 1)}%` : '',
-)
+const share = computed(() => (head.roll.count ? `${percentOf(head.participated, head.roll.count, 1)}%` : ''))
 </script>
 
 <template>

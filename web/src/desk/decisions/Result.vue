@@ -20,13 +20,13 @@ const digest = ref('')
 
 /** The posted digest is what shows that nobody has replaced the published bundle since. */
 async function readDigest(tries = 15): Promise<void> {
+  if (!tries) throw new Error(t.notSignedYet)
   try {
     const notice = await api.get(url('/votes/{vote_id}/bundle/notice', props.vote))
     digest.value = notice.digest.replace(/.{8}(?!$)/g, '$& ')
   } catch (error) {
     if (!(error instanceof Problem && error.code === 'not_found')) throw error
     // A bundle is signed in the background, shortly after the count.
-    if (!tries) throw new Error(t.notSignedYet)
     await new Promise(resolve => setTimeout(resolve, 1000))
     await readDigest(tries - 1)
   }

@@ -27,7 +27,8 @@ const reason = ref('')
 let pending = { id: '', key: '' }
 
 /** Where each adult votes, a flat has several entries. */
-const labelOf = ({ name, electors }: OnRoll): string => (props.vote.roll_kind === 'adults' ? `${name} ${electors}` : name)
+const labelOf = ({ name, electors }: OnRoll): string =>
+  props.vote.roll_kind === 'adults' ? `${name} ${electors}` : name
 
 const run = (action: () => Promise<void>) =>
   sending.run(() => {

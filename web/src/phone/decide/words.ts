@@ -33,7 +33,10 @@ const zh = {
   electors: { households: '每户一票', adults: '每位成年居民一票', owners: '业主按面积投票' } as Record<string, string>,
   untilWhen: '截止',
   modes: { secret: '无记名', open: '记名' },
-  protects: { secret: '投票结束以后，只记录谁投了票，不记录谁选了什么。', open: '每张票都和名册核对，冒投、重复投会被发现。' },
+  protects: {
+    secret: '投票结束以后，只记录谁投了票，不记录谁选了什么。',
+    open: '每张票都和名册核对，冒投、重复投会被发现。',
+  },
   doesNot: {
     secret: '但挡不住旁边看您屏幕的人；投票结束以前，维护系统的技术人员也能查到。',
     open: '但您的选择不保密：其他业主、居委会和区指导中心都能看到。',
