@@ -52,6 +52,7 @@ function endOfPublication(): string {
           <Concerns :vote="vote" />
           <p>{{ t.votedOn(fullDate(vote.closes_at!), count.totals.roll) }}</p>
           <VoteResult :vote="vote" :count="count" />
+          <p v-if="['certified', 'rejected'].includes(vote.state)">{{ t.isFinal }}</p>
           <p v-if="!vote.void_reason" class="digest">{{ t.digest }}<br>{{ digest }}</p>
           <SheetFoot :vote="vote">{{ vote.state === 'published' ? t.mayObject(endOfPublication()) : t.scanResult }}</SheetFoot>
         </section>
