@@ -70,6 +70,7 @@ courtyard_recorded: { zh: "已有结果", en: "Held" }
 courtyard_concerned: { zh: "范围", en: "Concerns" }
 courtyard_heard: { zh: "大家的意见", en: "What was said" }
 courtyard_agreement: { zh: "商定的办法", en: "What was agreed" }
+courtyard_erased: { zh: "原文含个人信息，已删除。", en: "The earlier text held personal data and was erased." }
 courtyard_corrected: { zh: "{at}更正：{reason}（展开看原文）", en: "Corrected {at}: {reason} (open for the earlier text)" }
 
 topics: { zh: "议题", en: "Topics" }

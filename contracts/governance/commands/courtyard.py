@@ -19,6 +19,9 @@ _Places = Annotated[
     described("Doorways, buildings or grids of your community, or the community itself."),
 ]
 _Option = Annotated[int, limited(minimum=0, maximum=7), described("The option's position, from 0.")]
+_Erasure = Annotated[
+    bool, described("Erase all earlier wordings, because they name somebody. Times and reasons stay public.")
+]
 
 
 class ConsultationCommand(GovernanceCommand[ConsultationReceipt]):
@@ -69,6 +72,7 @@ class CorrectConsultation(ConsultationCommand):
     closes_at: datetime
     reason: _Reason
     text: _Text = ""
+    erase_earlier: _Erasure = False
 
 
 class CancelConsultation(ConsultationCommand):
@@ -108,6 +112,7 @@ class CorrectSmallHearing(SmallHearingCommand):
     venue: _Line
     reason: _Reason
     text: _Text = ""
+    erase_earlier: _Erasure = False
 
 
 class RecordSmallHearing(SmallHearingCommand):
@@ -122,6 +127,7 @@ class RecordSmallHearing(SmallHearingCommand):
     agreement: _Text = ""
     actions: Annotated[tuple[Action, ...], limited(maxItems=20)] = ()
     reason: Annotated[str, words(2, 5_000, more=", where one is needed")] = ""
+    erase_earlier: _Erasure = False
 
 
 class CancelSmallHearing(SmallHearingCommand):

@@ -40,7 +40,10 @@ class ConcernedPlace(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Amendment(msgspec.Struct, frozen=True, kw_only=True):
-    """A correction: its time and reason, the texts that it replaced, and the end or beginning until then."""
+    """A correction: its time and reason, the texts that it replaced, and the end or beginning until then.
+
+    `earlier` is empty if the texts were erased.
+    """
 
     at: datetime
     reason: str

@@ -11,6 +11,7 @@ from contracts.governance.commands.courtyard import CorrectConsultation, OpenCon
 from contracts.governance.views.courtyard import Amendment, ConcernedPlace
 from contracts.governance.views.courtyard import ConsultationState as State
 from contracts.registry.views.reference import PlacePath
+from services.governance.amendments import appended
 from services.governance.concerned import codes_of, concerned
 from services.wording import fit_text
 
@@ -101,7 +102,7 @@ def correct(consultation: Consultation, command: CorrectConsultation, *, now: da
         title=fit_text(command.title, "title", 2, 200),
         text=fit_text(command.text, "text", 0, 5_000),
         closes_at=max(command.closes_at, min(now, consultation.closes_at)),
-        amendments=(*consultation.amendments, amendment),
+        amendments=appended(consultation.amendments, amendment, erase=command.erase_earlier),
     )
 
 

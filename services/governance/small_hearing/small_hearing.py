@@ -16,6 +16,7 @@ from contracts.governance.commands.courtyard import (
 )
 from contracts.governance.views.courtyard import Amendment, ConcernedPlace
 from contracts.governance.views.courtyard import SmallHearingState as State
+from services.governance.amendments import appended
 from services.governance.concerned import concerned
 from services.governance.errors import TooEarly
 from services.wording import fit_text
@@ -57,7 +58,7 @@ def announce(command: AnnounceSmallHearing, *, community: str, now: datetime) ->
 def correct(hearing: SmallHearing, command: CorrectSmallHearing, *, now: datetime) -> SmallHearing:
     """更正通知: correct the notice. Raises: Conflict, Invalid, TextTooShort, TextTooLong."""
     _refuse_if_cancelled(hearing)
-    amended = _amend(hearing, command.reason, (hearing.title, hearing.text, hearing.venue), now=now)
+    amended = _amend(hearing, command, (hearing.title, hearing.text, hearing.venue), now=now)
     return replace(amended, **_notice_fields(command, announced_at=hearing.announced_at))
 
 
@@ -68,7 +69,7 @@ def record(hearing: SmallHearing, command: RecordSmallHearing, *, now: datetime)
         raise TooEarly(not_before=first_moment(local_day(hearing.held_at)).isoformat())
     if hearing.state is State.RECORDED:
         earlier = (hearing.heard, hearing.agreement, f"到场{hearing.attended}人")
-        hearing = _amend(hearing, command.reason, earlier, now=now)
+        hearing = _amend(hearing, command, earlier, now=now)
     return replace(
         hearing,
         state=State.RECORDED,
@@ -99,10 +100,16 @@ def _notice_fields(
     }
 
 
-def _amend(hearing: SmallHearing, reason: str, earlier: tuple[str, ...], *, now: datetime) -> SmallHearing:
-    reason = fit_text(reason, "reason", 2, 5_000)
+def _amend(
+    hearing: SmallHearing,
+    command: CorrectSmallHearing | RecordSmallHearing,
+    earlier: tuple[str, ...],
+    *,
+    now: datetime,
+) -> SmallHearing:
+    reason = fit_text(command.reason, "reason", 2, 5_000)
     amendment = Amendment(at=now, reason=reason, earlier=earlier, earlier_time=hearing.held_at)
-    return replace(hearing, amendments=(*hearing.amendments, amendment))
+    return replace(hearing, amendments=appended(hearing.amendments, amendment, erase=command.erase_earlier))
 
 
 def _refuse_if_cancelled(hearing: SmallHearing) -> None:

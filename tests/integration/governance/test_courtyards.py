@@ -134,3 +134,21 @@ def test_a_small_hearing_leads_to_work_and_is_not_the_hearing_of_its_topic(datab
     assert (found.state, len(found.work), len(found.amendments)) == ("recorded", 2, 2)
     assert list_small_hearings(database, reads.ListSmallHearings()).items == (found,)
     assert get_topic(database, reads.GetTopic(topic_id=topic)).hearing_id is None
+
+
+def test_a_name_that_was_published_by_mistake_is_erased_even_after_a_correction(database: Database) -> None:
+    know_places(database)
+    notice = {"title": "院里养鸡", "venue": "楼前", "held_at": now(database) + DAY} | BUILDING
+    send(database, asks.AnnounceSmallHearing, COMMITTEE, **notice, text="王建国家的鸡")
+    consult(database, text="王建国家的鸡")
+    hearing = {name: notice[name] for name in ("title", "venue", "held_at")}
+    consultation = {"title": "院里养鸡", "closes_at": notice["held_at"]}
+    for erase, mentions in ((False, 2), (True, 0)):
+        why = {"reason": "误写了姓名", "erase_earlier": erase}
+        assert send(database, asks.CorrectSmallHearing, COMMITTEE, **hearing, **why) == "ok"
+        assert send(database, asks.CorrectConsultation, COMMITTEE, **consultation, **why) == "ok"
+        public = (
+            list_small_hearings(database, reads.ListSmallHearings()),
+            list_consultations(database, reads.ListConsultations()),
+        )
+        assert repr(public).count("王建国") == mentions

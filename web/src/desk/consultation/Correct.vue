@@ -16,7 +16,7 @@ const { matter, step } = defineProps<{
   step: 'correct' | 'end' | 'cancel'
 }>()
 const emit = defineEmits<{ done: [] }>()
-const form = reactive({ title: matter.title, text: matter.text, reason: '' })
+const form = reactive({ title: matter.title, text: matter.text, reason: '', erase_earlier: false })
 const at = ref(minuteOf(Date.parse(isConsultation(matter) ? matter.closes_at : matter.held_at)))
 const venue = ref(!isConsultation(matter) ? matter.venue : '')
 const sending = attempt()
@@ -46,6 +46,7 @@ function change(): Promise<unknown> {
       <label class="field"><span class="label">{{ !isConsultation(matter) ? t.when : t.until }}</span><input v-model="at" class="input" type="datetime-local" required></label>
     </template>
     <label class="field"><span class="label">{{ t.reason }}</span><input v-model="form.reason" class="input" required v-bind="limits.reason"></label>
+    <label v-if="step === 'correct'"><input v-model="form.erase_earlier" type="checkbox"> {{ t.eraseEarlier }}</label>
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
     <button class="button main" :disabled="sending.busy">{{ t.publish }}</button>
   </form>

@@ -14,7 +14,12 @@ import { t } from './words'
 /** The one form that records a small hearing, or corrects its record. */
 const props = defineProps<{ hearing: SmallHearingView }>()
 const emit = defineEmits<{ done: [] }>()
-const form = reactive({ heard: props.hearing.heard, agreement: props.hearing.agreement, reason: '' })
+const form = reactive({
+  heard: props.hearing.heard,
+  agreement: props.hearing.agreement,
+  reason: '',
+  erase_earlier: false,
+})
 const attended = ref(props.hearing.attended)
 const actions = ref<WorkItem[]>([])
 const sending = attempt()
@@ -36,6 +41,7 @@ async function send() {
     <label class="field"><span class="label">{{ shared.agreement }}</span><textarea v-model="form.agreement" class="input" v-bind="limits.agreement" /></label>
     <div><p class="label">{{ shared.work }}</p><WorkField id="work" v-model="actions" :grid="hearing.places[0]?.grid ?? undefined" /></div>
     <label v-if="hearing.state === 'recorded'" class="field"><span class="label">{{ t.reason }}</span><input v-model="form.reason" class="input" required v-bind="limits.reason"></label>
+    <label v-if="hearing.state === 'recorded'"><input v-model="form.erase_earlier" type="checkbox"> {{ t.eraseEarlier }}</label>
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
     <button class="button main" :disabled="sending.busy">{{ t.publish }}</button>
   </form>

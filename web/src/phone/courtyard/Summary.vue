@@ -52,6 +52,7 @@ const percentOf = (households: number): number => Math.round((100 * households) 
     <details v-for="(each, at) in matter.amendments" :key="at">
       <summary>{{ t.corrected(moment(each.at), each.reason) }}<span class="hint">{{ t.showEarlier }}</span></summary>
       <p v-for="(text, line) in each.earlier.filter(Boolean)" :key="line">{{ text }}</p>
+      <p v-if="!each.earlier.length">{{ t.erased }}</p>
       <p>{{ moment(each.earlier_time) }}</p>
     </details>
   </div>

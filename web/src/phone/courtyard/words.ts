@@ -30,6 +30,7 @@ const zh = {
   attended: (n: number): string => `到场${n}人`,
   entered: (option: string): string => `已代录：${option}`,
   corrected: (at: string, reason: string): string => `${at}更正：${reason}`,
+  erased: '原文含个人信息，已删除。',
   showEarlier: '（展开看原文）',
 }
 
@@ -64,6 +65,7 @@ const en: typeof zh = {
   attended: n => `${n} present`,
   entered: option => `Entered: ${option}`,
   corrected: (at, reason) => `Corrected ${at}: ${reason}`,
+  erased: 'The earlier text held personal data and was erased.',
   showEarlier: ' (open for the earlier text)',
 }
 
