@@ -100,6 +100,13 @@ def dismiss_an_objection_to_the_result(page: Page) -> None:
     page.get_by_text("不成立 · 票数无误。").wait_for()
 
 
+def post_result(people: Neighbourhood, page: Page, vote: str, winner: str, file: Path) -> None:
+    sheet = printed(page, "打印结果", file)
+    assert f"{winner}当选" in sheet
+    assert people.committee.get(f"{vote}/bundle/notice").json()["digest"] in sheet.replace(" ", "")
+    assert "结果已经确认" in sheet
+
+
 def test_a_director_holds_an_election_by_names_alone(
     people: Neighbourhood, sit_down: SitDown, tmp_path: Path
 ) -> None:
@@ -152,9 +159,7 @@ def test_a_director_holds_an_election_by_names_alone(
     expect(members).to_contain_text(candidates[0])
     check(page)
     assert_plain(page)
-    sheet = printed(page, "打印结果", tmp_path / "result.pdf")
-    assert f"{candidates[0]}当选" in sheet
-    assert people.committee.get(f"{vote}/bundle/notice").json()["digest"] in sheet.replace(" ", "")
+    post_result(people, page, vote, candidates[0], tmp_path / "result.pdf")
 
     begin_run_off(page)
     find_on_the_front_page(page, f"{candidates[0]}当选")

@@ -25,6 +25,7 @@ const step = computed(() => {
   if (state === 'open' && passed === null) return 'assembly.count_hands'
   return ['open', 'closed'].includes(state) || (state === 'published' && props.upheld) ? 'assembly.correct_hands' : ''
 })
+const isUnsent = computed(() => step.value === 'assembly.dispatch' && !work.value.length)
 const view = computed<View>(() => {
   const { assembly_id, present } = props.assembly
   const { point_id, yes, no, abstain, resolution, question, owner } = props.point
@@ -57,8 +58,9 @@ function finish() {
       <p v-for="(each, at) in point.earlier" :key="at" class="soft">{{ t.earlier(each.yes, each.no, each.abstain, each.present, each.reason) }}</p>
     </template>
     <p v-for="each in work" :key="each.case_id">{{ t.handedOn }} · <WorkLine :work="each" /></p>
+    <p v-if="isUnsent"><strong>{{ t.notHandedOn }}</strong></p>
     <ActionForm v-if="step && isOpen" :key="step" :view="view" :step="step" @done="finish" @cancel="isOpen = false" />
-    <button v-else-if="step" type="button" class="button" :class="{ plain: work.length }" @click="isOpen = true">{{ work.length ? ofForms.steps.add_work : ofForms.steps[step] }}</button>
+    <button v-else-if="step" type="button" class="button" :class="{ plain: work.length, main: isUnsent }" @click="isOpen = true">{{ work.length ? ofForms.steps.add_work : ofForms.steps[step] }}</button>
   </li>
 </template>
 

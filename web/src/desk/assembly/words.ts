@@ -57,6 +57,7 @@ const zh = {
   objected: '异议已提交。居委会的答复会显示在这次会议的页面上。',
   upheld: '异议成立',
   dismissed: '异议不成立',
+  notHandedOn: '还没有交办。需要部门办理的，点“交办”后部门才会收到。',
   handedOn: '已交办',
   publicPage: '公开页面',
   meetings: {
@@ -192,6 +193,7 @@ const en: typeof zh = {
   objected: 'Your objection was handed in. The answer will be on the page of this assembly.',
   upheld: 'Upheld',
   dismissed: 'Dismissed',
+  notHandedOn: 'No department has this yet. If one has to act, hand the work on.',
   handedOn: 'Handed on',
   publicPage: 'Public page',
   meetings: {

@@ -107,7 +107,7 @@ const zh = {
     `笔录${signed}人签署，${refused}人拒签，${left}人签署时不在场。`,
   opinion: '意见',
   answer: '答复',
-  scan: '扫码查看笔录和落实情况。',
+  scan: '扫码查看笔录和答复。',
 }
 
 const en: typeof zh = {
@@ -218,7 +218,7 @@ const en: typeof zh = {
   signedBy: (signed, refused, left) => `${signed} signed the minutes, ${refused} refused, and ${left} had left.`,
   opinion: 'Opinion',
   answer: 'Answer',
-  scan: 'Scan for the minutes and for what became of it.',
+  scan: 'Scan for the minutes and the answers.',
 }
 
 /** The texts of a hearing, from its notice to its report. */

@@ -60,6 +60,7 @@ const period = computed(() => t.period(when(props.vote.opens_at!), when(props.vo
         <ol class="boxes" :class="{ many: vote.options.length > IN_ONE_COLUMN }">
           <li v-for="(option, at) in vote.options" :key="option">{{ t.box(at + 1, optionName(vote, option)) }}</li>
         </ol>
+        <p v-if="each">{{ t.namedHow }}</p>
         <p>{{ each ? t.signHere : t.doNotSign }}</p>
         <p>{{ period }}</p>
       </section>
