@@ -79,7 +79,8 @@ class CaseReported(OpenCaseEvent, frozen=True, kw_only=True):
 
     `suspected` is true if a danger was detected only in the report's text, and a dispatcher has yet to
     confirm the danger. A report `by_guest` waits for a dispatcher even with a category. A danger `in_flood`
-    wakes nobody, because an earlier one of the flood has just done so.
+    wakes nobody, because an earlier one of the flood has just done so. A `wordless` report has no text that
+    could be checked for a danger.
     """
 
     type: ClassVar[str] = "intake.case.reported.v1"
@@ -91,6 +92,7 @@ class CaseReported(OpenCaseEvent, frozen=True, kw_only=True):
     suspected: bool = False
     by_guest: bool = False
     in_flood: bool = False
+    wordless: bool = False
 
 
 class CaseReporterAsked(OpenCaseEvent, frozen=True, kw_only=True):

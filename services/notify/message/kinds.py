@@ -24,6 +24,7 @@ class Kind(StrEnum):
 KINDS: dict[AnyTemplate, Kind] = {
     Template.DANGER: Kind.URGENT,
     Template.DANGER_ORDER: Kind.URGENT,
+    Template.TO_HEAR_NOW: Kind.URGENT,
     CommunityTemplate.WATCH_MISSED: Kind.URGENT,
     CommunityTemplate.WATCH_WORKER: Kind.URGENT,
     CommunityTemplate.WARNED: Kind.URGENT,
@@ -93,7 +94,7 @@ KINDS: dict[AnyTemplate, Kind] = {
 # They say that a life may be in danger.
 DANGERS = frozenset(
     {Template.REPORTED_DANGER, *(each for each, kind in KINDS.items() if kind is Kind.URGENT)}
-    - {CommunityTemplate.DANGER_OVER}
+    - {CommunityTemplate.DANGER_OVER, Template.TO_HEAR_NOW}
 )
 
 _BY_THEMSELVES = "the recipient has just done this"

@@ -84,6 +84,10 @@ def _is_spoken(event: NotifiedEvent) -> bool:
     return is_report and any(each.kind is MediaKind.SOUND for each in getattr(event, "evidence", ()))
 
 
+def _is_only_spoken(event: NotifiedEvent) -> bool:
+    return _is_spoken(event) and getattr(event, "wordless", False)
+
+
 def _waits_for_triage(event: NotifiedEvent) -> bool:
     return isinstance(event, intake.CaseReporterAnswered) and event.lead is None
 
@@ -167,6 +171,7 @@ RULES: dict[type[NotifiedEvent], tuple[Rule, ...]] = {
         Rule(To.REPORTER, Template.REPORTED),
         Rule(To.DISPATCHER, Template.DANGER, _is_new_danger),
         Rule(To.GRID_WORKER, Template.DANGER, _danger_in_force),
+        Rule(To.DISPATCHER, Template.TO_HEAR_NOW, _is_only_spoken),
         Rule(To.DISPATCHER, Template.TO_HEAR, _is_spoken),
         Rule(To.DISPATCHER, Template.TO_CLASSIFY, _awaits_category),
         Rule(To.DISPATCHER, Template.TO_REDACT, _needs_redaction),

@@ -13,6 +13,7 @@ class Template(StrEnum):
     REPORTED = "case.reported"
     TO_REDACT = "case.to_redact"
     TO_HEAR = "case.to_hear"
+    TO_HEAR_NOW = "case.to_hear_now"
     TO_CLASSIFY = "case.to_classify"
     REPORTED_DANGER = "case.reported_danger"
     DANGER = "case.danger"
@@ -103,6 +104,10 @@ CATALOGUE: dict[Template, Text] = {
     Template.TO_HEAR: Text(
         "案件{subject}是语音上报，可能有险情，请尽快收听。",
         "Case {subject} has a recording, which may tell of a danger; please listen to it soon.",
+    ),
+    Template.TO_HEAR_NOW: Text(
+        "案件{subject}只有语音，无法判断有无险情，请立即收听。",
+        "Case {subject} is only a recording, so a danger cannot be ruled out; please listen to it now.",
     ),
     Template.TO_REDACT: Text(
         "案件{subject}是保密件，请写转办稿。",

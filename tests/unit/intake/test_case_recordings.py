@@ -23,6 +23,11 @@ def test_a_spoken_report_waits_for_a_dispatcher_although_it_has_a_category(text:
     assert (case.state, case.unheard) == (State.REPORTED, True)
 
 
+@pytest.mark.parametrize(("text", "wordless"), [("", True), (TEXT, False)])
+def test_the_event_says_whether_a_report_has_words(*, text: str, wordless: bool) -> None:
+    assert reported(text=text, evidence=(VOICE,)).events[0].wordless is wordless
+
+
 def test_a_spoken_report_of_an_urgent_category_goes_out_at_once_and_is_still_to_be_heard() -> None:
     case = reported(category=replace(LAMP, urgency=Urgency.URGENT), text="", evidence=(VOICE,)).case
     assert (case.state, case.unheard) == (State.CLASSIFIED, True)

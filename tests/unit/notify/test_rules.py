@@ -6,6 +6,7 @@ from contracts.dispatch import events as dispatch
 from contracts.intake import events as intake
 from contracts.intake.events import CaseEvent
 from contracts.vocabulary import Card, Evidence, MediaKind, Role
+from services.notify.message.kinds import KINDS, Kind
 from services.notify.message.message import notes
 from services.notify.message.rules import RULES, NotifiedEvent, To, relations, required_relations
 from services.notify.reference.relations import Relation
@@ -133,6 +134,15 @@ def test_an_event_tells_exactly_whom_it_concerns(
 def test_the_dispatcher_is_asked_to_listen_to_a_spoken_report() -> None:
     voice = Evidence(media_id=UUID(int=1), sha256="ab" * 32, kind=MediaKind.SOUND)
     assert (DISPATCHER, "case.to_hear") in whom(an_event(intake.CaseReported, evidence=(voice,)))
+
+
+@pytest.mark.parametrize(("wordless", "kind"), [(True, Kind.URGENT), (False, Kind.MANDATORY)])
+def test_a_recording_wakes_the_dispatcher_only_if_no_words_could_be_checked(
+    *, wordless: bool, kind: Kind
+) -> None:
+    voice = Evidence(media_id=UUID(int=1), sha256="ab" * 32, kind=MediaKind.SOUND)
+    told = dict(whom(an_event(intake.CaseReported, evidence=(voice,), wordless=wordless)))
+    assert KINDS[told[DISPATCHER]] is kind
 
 
 def test_the_dispatcher_is_told_of_a_confidential_case_and_makes_its_return_visit() -> None:

@@ -273,6 +273,7 @@ def record_report(
         event_fields={
             "channel": case.channel,
             "reported_by": case.reported_by,
+            "wordless": not case.text,
             "suspected": case.danger_status is DangerStatus.SUSPECTED,
             "occurred_at": case.occurred_at,
             "evidence": evidence,
