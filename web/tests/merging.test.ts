@@ -38,3 +38,10 @@ test('a danger is left out of a merge unless the main case is a danger that nobo
   const mains = [{ danger: false, step: 3 }, { danger: true, step: 3 }, { danger: true, step: 4 }, undefined]
   expect(mains.map(main => dangersLeftOut(main, reports).length)).toEqual([1, 0, 1, 1])
 })
+
+test('a merge warns if only one side is confidential', () => {
+  const secret = { ...MAIN, confidential: true }
+  expect(differences(secret, [MAIN])).toEqual(['confidential'])
+  expect(differences(MAIN, [secret])).toEqual(['confidential'])
+  expect(differences(secret, [secret])).toEqual([])
+})

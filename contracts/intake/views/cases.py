@@ -176,6 +176,7 @@ class SimilarCase(msgspec.Struct, frozen=True, kw_only=True):
     distance_m: int | None
     community: str = ""
     category: str | None = None
+    confidential: bool = False
 
 
 class TriageItem(CaseSummary, frozen=True, kw_only=True):

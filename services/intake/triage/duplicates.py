@@ -14,15 +14,16 @@ from contracts.limits import EXCERPT_CHARACTERS
 from contracts.vocabulary import Point
 from services.distance import square
 from services.intake.case.case import Case
+from services.intake.case.lists.conditions import IS_CONFIDENTIAL
 from services.intake.case.search.similarity import LATELY, NEAR_M, DraftReport, Match, best_matches
 from services.intake.case.search.terms import pairs_of
 
 _MOST = 3
 # Of the same community: its open cases have an index. A crowd of new reports must not displace the cases that
 # are classified, so each kind has a limit of its own.
-_AROUND = """
+_AROUND = f"""
 SELECT report.id, c.case_id, c.number, c.category, c.grid, c.longitude_deg, c.latitude_deg, c.text,
-    c.reported_at, kind.is_classified
+    c.reported_at, kind.is_classified, {IS_CONFIDENTIAL}
 FROM unnest(
     %(ids)s::uuid[], %(communities)s::text[], %(grids)s::text[],
     %(wests)s::float8[], %(easts)s::float8[], %(souths)s::float8[], %(norths)s::float8[]
@@ -38,7 +39,7 @@ CROSS JOIN LATERAL (
             AND latitude_deg BETWEEN report.south AND report.north)
     ) ORDER BY reported_at DESC LIMIT kind.most
 ) AS c
-"""
+"""  # noqa: S608 - our own words
 
 
 class OpenCase(NamedTuple):
@@ -52,6 +53,7 @@ class OpenCase(NamedTuple):
     text: str
     reported_at: datetime
     is_classified: bool
+    confidential: bool
 
 
 def find_duplicates(
@@ -68,7 +70,11 @@ def find_duplicates(
 
 def _duplicates_of(report: Case, nearby: list[OpenCase], now: datetime) -> tuple[SimilarCase, ...]:
     draft = DraftReport(None, report.point, report.grid, pairs_of(report.text))
-    ranked = best_matches(nearby, draft, now=now, most=len(nearby))
+    if not draft.pairs:
+        return ()
+    # An ordinary reporter would be led to a confidential case, and learn that somebody else has complained.
+    offered = (each for each in nearby if report.confidential or not each.confidential)
+    ranked = best_matches(offered, draft, now=now, most=len(nearby))
     matches, classified = ranked[:_MOST], next((each for each in ranked if each.case.is_classified), None)
     if classified is not None and classified not in matches:
         matches[-1] = classified
@@ -83,6 +89,7 @@ def _similar_case_view(found: Match[OpenCase], community: str) -> SimilarCase:
         distance_m=None if found.distance_m is None else round(found.distance_m),
         community=community,
         category=found.case.category,
+        confidential=found.case.confidential,
     )
 
 
@@ -102,7 +109,7 @@ def _open_cases_near(
     }
     found: dict[UUID, list[OpenCase]] = defaultdict(list)
     for report_id, *row in direct.rows(connection, _AROUND, params):
-        case_id, number, category, grid, longitude, latitude, text, at, is_classified = row
+        case_id, number, category, grid, longitude, latitude, *rest = row
         point = None if longitude is None else Point(longitude_deg=longitude, latitude_deg=latitude)
-        found[report_id].append(OpenCase(case_id, number, category, grid, point, text, at, is_classified))
+        found[report_id].append(OpenCase(case_id, number, category, grid, point, *rest))
     return found

@@ -10,7 +10,7 @@ from chassis.refusal import Forbidden, Invalid
 from contracts.intake.commands.cases import AnswerQuestion, AskReporter, ClassifyCase
 from contracts.intake.queries import ListTriage
 from contracts.intake.views.cases import TriageItem
-from contracts.vocabulary import Point
+from contracts.vocabulary import Evidence, MediaKind, Point
 from services.intake.suggestion import suggesting
 from services.intake.triage.desk import list_triage
 from services.intake.triage.learning import learn_all
@@ -106,6 +106,22 @@ def test_an_open_case_near_by_in_similar_words_may_be_the_same(intake: Intake) -
     (similar,) = item.similar
     assert (similar.case_id, similar.distance_m) == (first, 0)
     assert similar.excerpt.startswith("街口的路灯")
+
+
+def test_a_confidential_case_is_offered_only_to_another_confidential_report(intake: Intake) -> None:
+    secret = report(intake, confidential=True)
+    plain, other = report(intake, NEIGHBOUR), report(intake, NEIGHBOUR, confidential=True)
+    offered = {
+        item.case_id: {each.case_id: each.confidential for each in item.similar} for item in triage(intake)
+    }
+    assert (offered[plain], offered[other]) == ({}, {secret: True, plain: False})
+
+
+def test_a_report_without_words_is_offered_no_merge(intake: Intake) -> None:
+    report(intake)
+    voice = Evidence(media_id=uuid4(), sha256="ab" * 32, kind=MediaKind.SOUND)
+    report(intake, NEIGHBOUR, text="", evidence=(voice,))
+    assert [each.similar for each in triage(intake)] == [(), ()]
 
 
 def test_a_crowd_of_new_reports_does_not_hide_the_case_that_a_department_has(intake: Intake) -> None:

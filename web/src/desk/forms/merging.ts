@@ -5,14 +5,19 @@ import { isLiveDanger } from '../../phone/danger'
 export interface Compared {
   community?: string | undefined
   category?: string | null | undefined
+  confidential?: boolean | undefined
 }
 
-export type Difference = 'community' | 'category'
+export type Difference = 'community' | 'category' | 'confidential'
 
 /** Return in what the reports differ from their main case; what is unknown on either side is no difference. */
 export const differences = (main: Compared, reports: readonly Compared[]): Difference[] =>
-  (['community', 'category'] as const).filter(name =>
-    reports.some(report => main[name] && report[name] && main[name] !== report[name]),
+  (['community', 'category', 'confidential'] as const).filter(name =>
+    reports.some(report =>
+      name === 'confidential'
+        ? !main[name] !== !report[name]
+        : main[name] && report[name] && main[name] !== report[name],
+    ),
   )
 
 /** Return the reports that cannot go into a main case: a danger to life is merged only into an unresolved danger. */

@@ -367,8 +367,10 @@ const zh = {
   findCase: '编号或内容',
   differs: {
     community: '两件不在同一个社区，请核对是不是同一件事。',
+    confidential: '其中有保密件。并案后，其他上报人可能得知还有人反映过此事。',
     category: '两件的类别不同，请核对是不是同一件事。',
   },
+  telltale: (parts: string[]): string => `“${parts.join('”“')}”可能暴露上报人。请改写；确实无妨的，再点一次即可发出。`,
   noCase: '没有找到其他在办案件。',
   addFiles: '添加照片或PDF文件',
   sending: '正在发送…',
@@ -750,8 +752,11 @@ const en: typeof zh = {
   findCase: 'Number or words',
   differs: {
     community: 'The reports are from different communities. Check that they are about the same matter.',
+    confidential: 'Only some of these are confidential. Other reporters may learn that somebody else has complained.',
     category: 'The reports have different categories. Check that they are about the same matter.',
   },
+  telltale: parts =>
+    `“${parts.join('”, “')}” may give the reporter away. Reword it, or press again to send it as it is.`,
   noCase: 'No other open case found.',
   addFiles: 'Add photos or PDF files',
   sending: 'Sending…',
