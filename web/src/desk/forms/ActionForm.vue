@@ -8,6 +8,7 @@ import { isFinal, upload } from '../../outbox/delivery'
 import { draft } from '../../outbox/draft'
 import { uuid } from '../../outbox/ids'
 import { unready } from '../../outbox/photo'
+import { telltales } from '../confidential/redaction'
 import FormField from './FormField.vue'
 import {
   addressOf,
@@ -81,6 +82,15 @@ function leave(event: KeyboardEvent) {
   if (!event.isComposing && !(event.target as Element).closest('dialog')) emit('cancel')
 }
 
+let warnedOf = ''
+
+/** Warn once of each wording that may give a confidential reporter away. */
+function checkRedaction() {
+  const found = telltales(answers.value.text as string)
+  if (found.length && found.join() !== warnedOf) faults.value.text = t.telltale(found)
+  warnedOf = found.join()
+}
+
 async function submit() {
   sending.fault = ''
   const filled = filesIn.filter(name => shots.value[name]!.length)
@@ -89,6 +99,7 @@ async function submit() {
     const lack = kind === 'work' && lackOfWork(answers.value[name] as WorkItem[])
     if (lack) faults.value[name] = t.workLacks(...lack)
   }
+  if (props.step === 'redact') checkRedaction()
   if (Object.keys(faults.value).length) return showFaults()
   await sending.run(async () => {
     pending = await prepare()
