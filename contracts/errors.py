@@ -169,6 +169,11 @@ CODES: dict[str, Problem] = {
         "This WeChat account is not linked; sign in with your phone number",
         "这个微信还没有关联，请用手机号登录",
     ),
+    "no_guest_reports": Problem(
+        404,
+        "This number has no reports from before it was registered. Sign in as usual to see your records",
+        "没有找到这个手机号登记前的上报。登记后的上报，照常登录就能看到",
+    ),
     "wrong_lookup_code": Problem(
         401,
         "No report has this lookup code. A case's number is no lookup code, and an anonymous report has none",

@@ -186,6 +186,9 @@ class CodeSignIn(OneTimeCode, _OnDevice):
         validate=_length_validator(4, 4),
         metadata={"description": "The last four characters of the identity number; needed to vote."},
     )
+    as_guest = Flag(
+        metadata={"description": "Open what this number reported before it was put on the register."}
+    )
 
 
 class WindowCodeSignIn(_OnDevice):

@@ -74,6 +74,17 @@ def test_a_stranger_goes_from_the_doorway_to_a_followed_report_in_four_taps(dist
         has_no_barriers(page)
     assert refused == []
 
+    page.get_by_role("button", name="退出登录", exact=True).last.click()
+    page.locator("#phone").wait_for()
+    page = phone.sign_in("resident", "/records")
+    page.get_by_role("link", name="登记前反映的事").click()
+    page.fill("#phone", number)
+    with page.expect_response("**/sessions/codes") as asked:
+        page.get_by_role("button", name="获取验证码").click()
+    page.fill("#code", code_of(district, asked.value.json()["request_id"]))
+    page.get_by_role("button", name="查询").click()
+    page.get_by_role("link", name=text).wait_for()
+
 
 def test_without_text_messages_it_takes_two_taps_and_a_private_link_follows_it(district, phone, browser):
     text = f"楼道灯不亮{a_word()}"
@@ -92,7 +103,6 @@ def test_without_text_messages_it_takes_two_taps_and_a_private_link_follows_it(d
         page = another.open(f"/follow#{code.lower().replace('-', '')}")
         page.get_by_role("link", name=text).wait_for()
         assert "#" not in page.url
-        another.open("/follow").get_by_text("现有的记录就不再显示").wait_for()
 
         secret = f"隔壁在楼顶加盖{a_word()}"
         page = another.open("/report")
@@ -104,6 +114,21 @@ def test_without_text_messages_it_takes_two_taps_and_a_private_link_follows_it(d
         page.get_by_role("button", name="从这部手机上删除").click()
         expect(page.get_by_text(secret)).to_have_count(0)
         assert len(found(district.person("dispatcher"), secret)) == 1
+
+        second, other = Stranger(district, "127.0.0.1"), f"井盖松了{a_word()}"
+        second.post("/cases", a_report(text=other))
+        page = another.open(f"/follow#{second.code}")
+        page.get_by_role("button", name="查询").click()
+        page.get_by_role("link", name=other).wait_for()
+        page.get_by_role("link", name="其他记录").click()
+        page.get_by_role("button", name=code[-4:]).click()
+        page.get_by_role("link", name=text).wait_for()
+        page.get_by_role("link", name="其他记录").click()
+        page.once("dialog", lambda dialog: dialog.accept())
+        page.get_by_role("button", name="全部清除").click()
+        page.get_by_role("link", name="用查询码查进展").click()
+        page.get_by_label("查询码").wait_for()
+        expect(page.get_by_role("button", name="尾号")).to_have_count(0)
 
 
 def test_a_confidential_report_does_not_tell_that_its_reporter_is_on_no_register(district):
@@ -164,7 +189,8 @@ class Stranger:
 
     def __init__(self, district, address):
         self._gateway, self._address, self.token = urlsplit(district.base), address, ""
-        self.token = self.post("/sessions/guests", {})[1]["token"]
+        _, opened = self.post("/sessions/guests", {})
+        self.token, self.code = opened["token"], opened["lookup_code"]
 
     def post(self, path, body):
         """Return status and answer; like the client, it sends again what the gateway was too busy for."""

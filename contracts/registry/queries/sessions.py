@@ -31,6 +31,7 @@ class SignInByCode(RegistryWritingQuery[AccountView]):
     code: str
     person_id: UUID | None = None
     id_number_end: str | None = None
+    as_guest: bool = False
 
 
 class ListPhoneHolders(RegistryWritingQuery[PhoneHolders]):

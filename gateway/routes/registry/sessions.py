@@ -117,7 +117,14 @@ def list_phone_holders(body: dict[str, Any]) -> Response:
     answer=SessionOpened,
     status=201,
     keyed=False,
-    problems=("wrong_code", "wrong_proof", "proof_needed", "several_persons", "too_many_requests"),
+    problems=(
+        "wrong_code",
+        "wrong_proof",
+        "proof_needed",
+        "several_persons",
+        "no_guest_reports",
+        "too_many_requests",
+    ),
     headers=("Set-Cookie",),
     example={"request_id": "0b9f7f0e-6f0e-4b0c-8f3e-0d6a1f0f7c11", "code": "042137"},
 )

@@ -68,10 +68,12 @@ def ask(database: Database, phone: str = PHONE) -> UUID:
     return queries.request_code(database, NOBODY, RequestCode(phone=phone)).request_id
 
 
-def sign_in(database: Database, request_id: UUID, code: str) -> AccountView | str:
+def sign_in(database: Database, request_id: UUID, code: str, *, as_guest: bool = False) -> AccountView | str:
     """Who signed in, or the refusal's code."""
     try:
-        return queries.sign_in(database, NOBODY, SignInByCode(request_id=request_id, code=code))
+        return queries.sign_in(
+            database, NOBODY, SignInByCode(request_id=request_id, code=code, as_guest=as_guest)
+        )
     except Refusal as refusal:
         return refusal.code
 
@@ -147,6 +149,21 @@ def test_a_guest_gets_text_messages_only_after_showing_that_the_phone_is_theirs(
         }
         reached = {each.person_id for each in record_reach_changes(connection, [Channel.SMS], limit=99)}
     assert reached & set(noted) == {guest}
+
+
+def test_a_guest_who_was_put_on_the_register_can_still_sign_in_as_that_guest(
+    district: Database, codes_file: Path
+) -> None:
+    guest, person_id = signed_in(district, codes_file, UNKNOWN), uuid4()
+    newcomer = registering("c02-g01-s01-d1-h201", person_id=person_id, phone=UNKNOWN)
+    COMMANDS.process(district, [a_command(newcomer, CLERK)])
+    assert signed_in(district, codes_file, UNKNOWN).account_id == person_id
+    asked = ask(district, UNKNOWN)
+    code = sent_codes(codes_file)[asked]
+    answers = [sign_in(district, asked, each, as_guest=True) for each in (another(code), code, code)]
+    assert answers == ["wrong_code", guest, "wrong_code"]
+    asked = ask(district)
+    assert sign_in(district, asked, sent_codes(codes_file)[asked], as_guest=True) == "no_guest_reports"
 
 
 def test_an_unknown_landline_is_sent_nothing(district: Database, codes_file: Path) -> None:

@@ -103,7 +103,8 @@ const reasonOf = (response: Response): Promise<typeof endReason.value> =>
 let endedAt = -1
 
 function heardOf(status: number, path: string, sentAt: number): void {
-  if (status === 401 || endReason.value) {
+  // A mistyped code does not end the present session.
+  if ((status === 401 && !/^\/sessions\/(lookup|residents)/.test(path)) || endReason.value) {
     signedOut.value = true
     endedAt = performance.now()
   }

@@ -3,7 +3,7 @@ import { computed, defineAsyncComponent } from 'vue'
 import { readList } from '../api/answers'
 import { url } from '../api/routes'
 import { connection, entries } from '../outbox/outbox'
-import { account } from '../shell/session'
+import { account, may } from '../shell/session'
 import Emergency from '../ui/Emergency.vue'
 import Listing from '../ui/Listing.vue'
 import { words } from '../words/words'
@@ -58,5 +58,6 @@ const isTicked = computed(() => kept.value.some(({ state, body }) => state !== '
     </Listing>
     <GuestStanding v-if="account?.guest" :has-reported="!!latest" />
     <WindowLimits v-if="account?.by_window_code" />
+    <a v-else-if="may('resident') && !account?.guest" class="button plain" href="/earlier">{{ words.earlierReports }}</a>
   </Frame>
 </template>

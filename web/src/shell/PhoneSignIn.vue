@@ -9,7 +9,7 @@ import { words } from '../words/words'
 import { signInByCode } from './session'
 
 /** The fields with which somebody signs in by a code. The step outlasts a reload, as when the code is looked up. */
-const props = defineProps<{ focused?: boolean }>()
+const props = defineProps<{ focused?: boolean; signIn?: typeof signInByCode }>()
 const isSent = defineModel<boolean>('sent')
 
 const kept = JSON.parse(sessionStorage.codeRequest ?? '{}')
@@ -49,7 +49,7 @@ async function proceed(): Promise<boolean> {
   if (!requested.value) return send().then(() => false)
   const sent = { request_id: requested.value, code: code.value.normalize('NFKC').trim() }
   try {
-    await signInByCode(sent, who.value, idNumberEnd.value.trim())
+    await (props.signIn ?? signInByCode)(sent, who.value, idNumberEnd.value.trim())
     sessionStorage.removeItem('codeRequest')
     return true
   } catch (error) {

@@ -10,6 +10,16 @@ export async function eraseCopies(account: string): Promise<void> {
   )
 }
 
+/** The lookup codes that this device remembers, by account, with the time of their first use here. */
+export const lookupCodes = (): Record<string, { code: string; since: number }> =>
+  JSON.parse(localStorage.lookupCodes ?? '{}')
+
+/** Delete the lookup codes, and the copies of what was read and sent under them. */
+export async function eraseLookupCodes(): Promise<void> {
+  await Promise.all(Object.keys(lookupCodes()).map(eraseCopies))
+  localStorage.removeItem('lookupCodes')
+}
+
 /** Delete everything of an account; return how many unsent entries were among it. */
 export async function eraseAll(account: string): Promise<number> {
   const own = (await allEntries()).filter(({ owner }) => owner === account)

@@ -39,6 +39,7 @@ const PAGES: Record<string, Page> = {
   '/certificate/:id': () => import('../phone/care/Certificate.vue'),
   '/courtyard/:id': () => import('../phone/courtyard/Courtyard.vue'),
   '/party': () => import('../phone/party/Offers.vue'),
+  '/earlier': () => import('./guest/Earlier.vue'),
   '/follow': () => import('./guest/Follow.vue'),
   '/near': () => import('../phone/care/Near.vue'),
   '/nearby': nearby,
@@ -65,7 +66,17 @@ export const wide = matchMedia('(min-width: 60rem)')
 /** Somebody is signed in who works at a desk. */
 export const hasDesk = shallowRef(false)
 /** What somebody opens who cannot sign in yet, or does not have to. */
-const FOR_ANYBODY = ['invitation', 'second-factor', 'signed-in', 'recount', 'near', 'nearby', 'card', 'follow']
+const FOR_ANYBODY = [
+  'invitation',
+  'second-factor',
+  'signed-in',
+  'recount',
+  'near',
+  'nearby',
+  'card',
+  'follow',
+  'earlier',
+]
 
 const components = new Map<Page, Component>()
 

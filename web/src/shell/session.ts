@@ -11,7 +11,7 @@ import { isFinal } from '../outbox/delivery'
 import { attend } from '../outbox/outbox'
 import { fact, learn } from '../outbox/store'
 import { deviceName } from './device'
-import { eraseAll, eraseCopies } from './erasure'
+import { eraseAll, eraseCopies, eraseLookupCodes } from './erasure'
 import { go, hasDesk, path, wide } from './router'
 
 export const account = shallowRef<Account | null>(null)
@@ -90,7 +90,7 @@ export async function signOut(): Promise<void> {
     if (!(error instanceof Problem && error.status === 401)) throw error
   })
   await learn('account', undefined)
-  localStorage.removeItem('lookupCode')
+  await eraseLookupCodes()
   // WeChat would sign them in again at once.
   sessionStorage.wechat = '{}'
   await eraseCopies(callerId())

@@ -27,6 +27,7 @@ export const zh = {
   codeForRegistered: '今天只能给登记过的号码发验证码了。收不到的话，不留手机号也能反映问题。',
   sendCodeAgain: '重新获取验证码',
   reportAsGuest: '先不登录，直接反映问题',
+  earlierReports: '登记前反映的事',
   byLookupCode: '用查询码查进展',
   leaveElderMode: '退出长辈模式',
   lastStep: '最后一步',

@@ -18,6 +18,12 @@ class WrongProof(Refusal):
     code = "wrong_proof"
 
 
+class NoGuestReports(Refusal):
+    """No guest is known to have signed in with this registered phone."""
+
+    code = "no_guest_reports"
+
+
 class TooManyCodes(Refusal):
     """The phone has asked for too many codes today; `retry_after_s` says when to ask again."""
 

@@ -23,13 +23,23 @@ _UNCONFIRMED = timedelta(hours=1)
 
 def invite(phone: str, uow: UnitOfWork) -> UUID:
     """Return the id of the guest with this phone, who is noted if new. The caller holds the phone's lock."""
-    index = person_settings().vault.index(phone, column="guest").hex()
+    index = _index_of(phone)
     soonest = uow.now + _UNCONFIRMED
     guest = guest_with(uow.connection, index) or Caller(
         caller_id=uuid4(), phone=phone, name=None, noted_by="code", expires_at=soonest, guest_index=index
     )
     uow.store(Callers).put(guest.caller_id, replace(guest, expires_at=max(guest.expires_at, soonest)))
     return guest.caller_id
+
+
+def find(phone: str, uow: UnitOfWork) -> UUID | None:
+    """Return the id of the guest who has signed in with this phone, if any."""
+    guest = guest_with(uow.connection, _index_of(phone))
+    return guest.caller_id if guest is not None and guest.noted_by == SIGNED_IN else None
+
+
+def _index_of(phone: str) -> str:
+    return person_settings().vault.index(phone, column="guest").hex()
 
 
 def admit(guest_id: UUID, uow: UnitOfWork) -> AccountView | None:

@@ -24,7 +24,13 @@ from contracts.retention import period_of
 from services.registry import metrics
 from services.registry.accounts.account import check
 from services.registry.accounts.codes import guests, repository
-from services.registry.accounts.codes.errors import NoMoreCodes, TooManyCodes, WrongCode, WrongProof
+from services.registry.accounts.codes.errors import (
+    NoGuestReports,
+    NoMoreCodes,
+    TooManyCodes,
+    WrongCode,
+    WrongProof,
+)
 from services.registry.accounts.codes.sink import sink
 from services.registry.accounts.handlers import define_account, posting_of
 from services.registry.accounts.repository import AccountStore
@@ -123,7 +129,7 @@ def _channel() -> Channel | None:
 def sign_in(database: Database, context: Context, query: SignInByCode) -> AccountView:
     """Sign a resident in with a code and return their account.
 
-    Raises: WrongCode, SeveralPersons, ProofNeeded, WrongProof.
+    Raises: WrongCode, SeveralPersons, ProofNeeded, WrongProof, NoGuestReports.
     """
     with database.writing(context) as uow:
         found = _sign_in(query, uow)
@@ -140,7 +146,20 @@ def _sign_in(query: SignInByCode, uow: UnitOfWork) -> AccountView | Refusal:
     if not holders and tried is not None and tried.guest_id is not None:
         repository.use(uow.connection, query.request_id)
         return guests.admit(tried.guest_id, uow) or WrongCode()
+    if holders and query.as_guest:
+        return _sign_in_former_guest(query.request_id, next(iter(holders)), uow)
     return _sign_in_holder(query, holders, uow)
+
+
+def _sign_in_former_guest(request_id: UUID, holder_id: UUID, uow: UnitOfWork) -> AccountView | Refusal:
+    holder = uow.store(PersonStore).get(holder_id)
+    if holder is None or holder.phone is None or not _still_has_phone(holder, request_id, uow):
+        return WrongCode()
+    guest_id = guests.find(holder.phone, uow)
+    if guest_id is None:
+        return NoGuestReports()
+    repository.use(uow.connection, request_id)
+    return guests.admit(guest_id, uow) or WrongCode()
 
 
 def _sign_in_holder(

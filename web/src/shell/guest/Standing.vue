@@ -1,11 +1,13 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import { lookupCodes } from '../erasure'
 import { account } from '../session'
 import { t } from './words'
 
 /** Tells a guest how to come back to their reports, and what the register would add. */
 withDefaults(defineProps<{ hasReported?: boolean }>(), { hasReported: true })
-const code: string | undefined = account.value?.guest === 'lookup_code' ? localStorage.lookupCode : undefined
+const code = lookupCodes()[account.value?.account_id ?? '']?.code
+const hasOthers = Object.values(lookupCodes()).some(each => each.code !== code)
 const link = `${location.origin}/follow#${code}`
 const outcome = ref('')
 
@@ -21,6 +23,7 @@ async function copy() {
 
 <template>
   <div class="stack standing">
+    <a v-if="hasOthers" class="button" href="/follow">{{ t.otherRecords }}</a>
     <section v-if="code && hasReported" class="stack lookup" :aria-label="t.yourCode">
       <h2>{{ t.yourCode }}</h2>
       <p class="code">{{ code }}</p>

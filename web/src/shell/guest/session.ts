@@ -1,16 +1,38 @@
 import { api } from '../../api/client'
+import { now } from '../../api/time'
+import type { Account } from '../../api/types'
 import { deviceName } from '../device'
-import { enter } from '../session'
+import { eraseCopies, lookupCodes } from '../erasure'
+import { account, enter, type SentCode } from '../session'
 
 /** Begin as a guest who leaves no phone number. */
 export async function enterAsGuest(): Promise<void> {
   const opened = await api.post('/sessions/guests', { body: { device: deviceName() } })
-  localStorage.lookupCode = opened.lookup_code
+  remember(opened.account, opened.lookup_code)
   await enter(opened.account)
 }
 
 export async function enterByLookupCode(code: string): Promise<void> {
   const opened = await api.post('/sessions/lookup', { body: { lookup_code: code, device: deviceName() } })
-  localStorage.lookupCode = code.toUpperCase()
-  await enter(opened.account)
+  remember(opened.account, code.toUpperCase())
+  await changeTo(opened.account)
+}
+
+/** Open what a number has reported as a guest, even if it is on the register by now. */
+export async function enterByPhone(sent: SentCode): Promise<void> {
+  const opened = await api.post('/sessions/residents', { body: { ...sent, as_guest: true, device: deviceName() } })
+  await changeTo(opened.account)
+}
+
+function remember({ account_id }: Account, code: string): void {
+  const known = lookupCodes()
+  known[account_id] ??= { code, since: now() }
+  localStorage.lookupCodes = JSON.stringify(known)
+}
+
+/** Copies stay only under a remembered code, with which they are deleted later. */
+async function changeTo(guest: Account): Promise<void> {
+  const former = account.value?.account_id
+  if (former && former !== guest.account_id && !lookupCodes()[former]) await eraseCopies(former)
+  await enter(guest)
 }
