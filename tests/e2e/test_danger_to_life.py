@@ -34,6 +34,7 @@ def test_who_reports_a_danger_is_told_whom_to_call_and_is_read_first(
     dismiss_all(district)
     page.goto(district.base)
     write(page, f"{GAS}，别说是我")
+    expect(page.locator("form .emergency")).to_contain_text("不要开关电器", timeout=WAIT_MS)
     expect(page.get_by_label("请为我保密")).to_be_checked()
     page.get_by_label("请为我保密").uncheck()
     page.get_by_role("button", name="选择楼栋").click()

@@ -25,6 +25,7 @@ const OFFERED = 3
 const VISIBLE_KINDS = ['E', 'C']
 
 const Finder = soon(() => import('../ui/Finder.vue'))
+const Warning = soon(() => import('./warning/Warning.vue'))
 const Recorder = defineAsyncComponent(() => import('./voice/Recorder.vue'))
 const Nearby = defineAsyncComponent(() => import('./Nearby.vue'))
 const Identify = defineAsyncComponent(() => import('../shell/guest/Identify.vue'))
@@ -235,6 +236,7 @@ usePageClass('has-sticky-buttons')
           :aria-invalid="!!fault && !lacksPlace"
         />
         <p v-if="fault && !lacksPlace" id="fault" class="fault" role="alert">{{ fault }}</p>
+        <Warning v-if="!fields.danger" :text="fields.text" />
       </div>
 
       <div v-if="!isSettled" class="field">

@@ -1,0 +1,30 @@
+import { bilingual } from '../../words/words'
+
+const zh = {
+  advice: {
+    fire: '如果着火了：马上离开，不要坐电梯，不要回去拿东西。',
+    trapped: '如果有人被困：不要强行扒门或自行施救。困在电梯里的，按警铃等待救援。',
+    collapse: '如果有人晕倒：先打120，照接线员说的做。',
+  },
+  callFirst: '情况紧急的，请先打电话，到安全的地方再上报：',
+}
+
+const en: typeof zh = {
+  advice: {
+    fire: 'If there is a fire: leave at once, do not take the lift, and do not go back for anything.',
+    trapped: 'If somebody is trapped: do not force a door or attempt a rescue. In a lift, press the alarm and wait.',
+    collapse: 'If somebody has collapsed: ring 120 first, and do as they tell you.',
+  },
+  callFirst: 'In an emergency, call first, and report once you are safe:',
+}
+
+/** What the report form advises while a danger is being typed. */
+export const t = bilingual(zh, en)
+
+/** The plainest signs of each danger, in both languages whichever the page is in. Intake's rules judge the report. */
+export const SIGNS = {
+  gas: /(煤气|燃气|天然气|液化气|瓦斯)[^，。,]{0,5}(味|漏(?!水)|泄)|(闻|漏|一股)[^，。,]{0,6}(煤气|燃气|天然气|液化气|瓦斯)|\bgas\b.{0,15}(leak|smell)|(smel|leak).{0,15}\bgas\b/i,
+  fire: /(着|起|失)火(?!车|锅)|火灾(?!隐患)|大火|烧起来|浓烟|冒黑?烟|爆炸|\b(on|caught|a) fire\b(?! (door|exit|hydrant|lane|ext|hazard))|^fire\W*$|\bfire (in|at|on)\b|flames|thick smoke|explosion/i,
+  trapped: /被困(?!扰)|困在|困住|困人|[困关卡]在?电梯|\btrapped\b|stuck in.{0,8}(lift|elevator)/i,
+  collapse: /晕倒|昏倒|昏迷|叫不醒|没有?呼吸|unconscious|not breathing/i,
+}

@@ -1,0 +1,16 @@
+import { expect, test } from 'vitest'
+import { adviceFor } from '../src/phone/warning/advice'
+import { t } from '../src/phone/warning/words'
+import { words } from '../src/words/words'
+
+test.each([
+  ['楼道里闻到煤气', words.gas],
+  ['I smell gas', words.gas],
+  ['车棚着火了', t.advice.fire],
+  ['老人困在电梯里', t.advice.trapped],
+  ['有人晕倒了', t.advice.collapse],
+  ['燃气泄漏起火', `${words.gas} ${t.advice.fire}`],
+  ['燃气费怎么交', ''],
+  ['楼道堆物有火灾隐患', ''],
+  ['A fire door is broken', ''],
+])('the advice fits “%s”', (text, advice) => expect(adviceFor(text)).toBe(advice))
