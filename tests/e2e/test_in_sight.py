@@ -4,8 +4,9 @@ from pathlib import Path
 
 import pytest
 from PIL import Image
-from playwright.sync_api import Browser, expect
+from playwright.sync_api import Browser, Page, expect
 
+from tests.e2e import sorting
 from tests.e2e.conftest import District, SitDown
 from tests.e2e.district import WORKER, a_photo, a_word, eventually
 from tests.e2e.phone import WAIT_MS, Handset, add_photos, choose, handset, report, write
@@ -39,6 +40,9 @@ def test_a_waiting_question_is_read_aloud(trail: Trail, district: District, brow
 
 def test_the_emergency_numbers_open_where_they_can_be_tapped(phone: Handset) -> None:
     page = phone.sign_in(RESIDENT, "/report")
+    page.fill("#text", "车棚着火了")
+    expect(page.locator(".emergency")).to_contain_text("不要坐电梯", timeout=WAIT_MS)
+    page.wait_for_function(IS_ON_TOP, arg=page.locator("a[href='tel:119']").element_handle(), timeout=10_000)
     tick = page.get_by_label("有人有生命危险")
     tick.evaluate("element => element.scrollIntoView({ block: 'end' })")
     tick.check()
@@ -61,6 +65,37 @@ def test_whoever_sent_a_danger_without_a_place_is_asked_where_it_is(trail: Trail
     expect(page.locator(".added")).to_contain_text("5号楼2单元三层", timeout=WAIT_MS)
     expect(where).to_have_count(0)
     trail.take("dispatcher", case_id, "danger/dismissal")
+    trail.take(RESIDENT, case_id, "withdrawal")
+
+
+def test_an_answer_becomes_the_place_of_the_case(trail: Trail, triage: Page) -> None:
+    case_id = trail.report(category=None, address="5号楼")
+    trail.take("dispatcher", case_id, "question", {"question": "请问在哪个单元门口？"})
+    trail.take(RESIDENT, case_id, "answer", {"text": "2单元门口"})
+    sorting.choose(triage, case_id)
+    triage.get_by_role("button", name="用作地点").click()
+    triage.get_by_role("dialog").locator("button.main").click()
+    expect(triage.get_by_text("5号楼 2单元门口").first).to_be_visible(timeout=WAIT_MS)
+    expect(triage.get_by_role("button", name="用作地点")).to_have_count(0, timeout=WAIT_MS)
+    assert trail.case(case_id)["address"] == "5号楼 2单元门口"
+    trail.take(RESIDENT, case_id, "additions", {"text": "东侧"})
+    triage.locator("article[data-case] header a").click()
+    triage.locator(".added").get_by_role("button", name="用作地点").click()
+    triage.get_by_role("dialog").locator("button.main").click()
+    eventually(lambda: trail.case(case_id)["address"], lambda address: address == "5号楼 2单元门口 东侧")
+    trail.take(RESIDENT, case_id, "withdrawal")
+
+
+@pytest.mark.parametrize("confidential", [False, True])
+def test_a_case_names_the_community_to_ring_unless_it_is_confidential(
+    trail: Trail, phone: Handset, confidential: bool
+) -> None:
+    case_id = trail.report(category=None, confidential=confidential)
+    page = phone.sign_in(RESIDENT, f"/cases/{case_id}")
+    offices = page.locator("section.card", has_text="找人帮忙")
+    offices.locator("a[href^='tel:']").first.wait_for()
+    expect(offices.locator(":scope > p")).to_have_count(0, timeout=WAIT_MS)
+    expect(offices.get_by_text("网格员 ·")).to_have_count(0 if confidential else 1)
     trail.take(RESIDENT, case_id, "withdrawal")
 
 

@@ -5,6 +5,7 @@ import { t } from './words'
 
 /** Answers and additions, under the report that they complete. */
 defineProps<{ added: Addition[] }>()
+defineSlots<{ default?(addition: { text: string }): unknown }>()
 </script>
 
 <template>
@@ -12,6 +13,7 @@ defineProps<{ added: Addition[] }>()
     <li v-for="each in added" :key="each.key">
       <p class="soft">{{ each.who }} · {{ moment(each.at) }} · {{ each.question ? t.answerTo(each.question) : t.deeds.add_text }}</p>
       <p>{{ each.text }}</p>
+      <slot :text="each.text" />
     </li>
   </ul>
 </template>

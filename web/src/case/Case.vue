@@ -45,6 +45,7 @@ const CallInDanger = defineAsyncComponent(() => import('./centre/CallInDanger.vu
 const CallReporter = defineAsyncComponent(() => import('./handling/CallReporter.vue'))
 const Decided = defineAsyncComponent(() => import('./handling/Decided.vue'))
 const Redirected = defineAsyncComponent(() => import('./handling/Redirected.vue'))
+const UseAsPlace = defineAsyncComponent(() => import('./handling/UseAsPlace.vue'))
 const Notice = defineAsyncComponent(() => import('../desk/confidential/Notice.vue'))
 const AddedSince = defineAsyncComponent(() => import('./steps/AddedSince.vue'))
 const Orders = defineAsyncComponent(() => import('./Orders.vue'))
@@ -61,6 +62,7 @@ const Notes = defineAsyncComponent(() => import('./Notes.vue'))
 const Seal = defineAsyncComponent(() => import('./Seal.vue'))
 const CheckForm = defineAsyncComponent(() => import('./steps/CheckForm.vue'))
 const AskPlace = defineAsyncComponent(() => import('./steps/AskPlace.vue'))
+const Offices = defineAsyncComponent(() => import('../phone/home/Offices.vue'))
 const Speak = defineAsyncComponent(() => import('../ui/Speak.vue'))
 const PhoneSteps = defineAsyncComponent(() => import('./steps/PhoneSteps.vue'))
 const ReporterForm = defineAsyncComponent(() => import('./steps/ReporterForm.vue'))
@@ -202,7 +204,7 @@ const print = () => window.print()
       <div class="report" :class="{ card: isPhone }">
         <p v-if="isPhone || isLong" class="text">{{ text }}</p>
         <p v-if="view?.merged_count" class="soft">{{ t.alsoReported(view.merged_count) }}</p>
-        <Added :added="addedOf(lines)" />
+        <Added v-slot="addition" :added="addedOf(lines)"><UseAsPlace v-if="view && allows(view, 'correct_place')" :view="view" :text="addition.text" @done="recorded" /></Added>
         <Decided v-if="view?.decision" :decision="view.decision" />
         <Notice v-if="view?.confidential && (view.text || !view.withheld)" :view="view" />
         <p v-else-if="view?.withheld" class="soft">{{ words.isOfAnother }}</p>
@@ -216,6 +218,7 @@ const print = () => window.print()
         <Steer v-if="steers && view && steered" :view="view" :order="steered" :names="names" @done="recorded" />
         <PhoneSteps v-model="step" :view="withSteps" :order="order" :title="text" @done="recorded" />
       </template>
+      <Offices v-if="isPhone && view && !order && may('resident')" :place="view.confidential ? '' : (view.grid ?? '')" />
       <Inside v-if="order" :order="order" :class="{ card: isPhone }" />
       <slot :lines="lines" />
       <Orders v-if="otherOrders.length" :orders="otherOrders" :at-hand="atHand" :redirects="redirectsIn(entries)" :ledger="ledger" :names="names" :class="{ card: isPhone }" @done="recorded" />

@@ -18,6 +18,8 @@ const zh = {
   whereExactly: '具体在哪里？',
   whereHow: '已经上报。请先保证安全，再写上小区、楼号、单元或附近的标志，方便来人找到。',
   tellPlace: '告知位置',
+  useAsPlace: '用作地点',
+  placeFromAnswer: '根据补充的说明写明具体位置',
   origins: {
     conference: '联席会议决议交办。',
     hearing: '居民听证会交办。',
@@ -45,6 +47,8 @@ const en: typeof zh = {
   whereHow:
     'Your report has arrived. Once you are safe, name the building, the doorway or a landmark, so that help finds it.',
   tellPlace: 'Send the place',
+  useAsPlace: 'Use as the place',
+  placeFromAnswer: 'The exact place was given after the report',
   origins: {
     conference: 'Decided by the joint conference.',
     hearing: 'Decided after a hearing.',

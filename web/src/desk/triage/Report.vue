@@ -1,5 +1,7 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent } from 'vue'
+import { allows } from '../../api/actions'
+import { refreshAll } from '../../api/answers'
 import type { TriageItem, TriagePage } from '../../api/types'
 import { since, moment } from '../../words/time'
 import { named, words } from '../../words/words'
@@ -9,6 +11,7 @@ import { t } from './words'
 /** One report, as large as it has to be read. */
 const props = defineProps<{ item: TriageItem; names: TriagePage['names']; opened: CaseDetails | undefined }>()
 
+const UseAsPlace = defineAsyncComponent(() => import('../../case/handling/UseAsPlace.vue'))
 const Listen = defineAsyncComponent(() => import('../../case/voice/Listen.vue'))
 
 const isSpoken = computed(() => props.opened?.view.evidence.some(({ kind }) => kind === 'sound'))
@@ -41,7 +44,10 @@ const place = computed(() => [props.item.community, props.item.grid].map(code =>
       </template>
     </header>
     <p class="words">{{ text || words.noWords }}</p>
-    <p v-for="([label, said], index) in later" :key="index" class="later"><span class="soft">{{ label }}</span> {{ said }}</p>
+    <template v-for="([label, said], index) in later" :key="`${item.case_id} ${index}`">
+      <p class="later"><span class="soft">{{ label }}</span> {{ said }}</p>
+      <UseAsPlace v-if="opened && allows(opened.view, 'correct_place') && label !== t.question && said !== t.noAnswer" :view="opened.view" :text="said!" @done="refreshAll()" />
+    </template>
     <p class="place"><strong>{{ item.address || named(names, item.grid) }}</strong><span class="soft">{{ place }}</span></p>
     <Listen v-if="isSpoken" :id="item.case_id" :key="item.case_id" />
     <ul v-if="files.length" class="pictures">

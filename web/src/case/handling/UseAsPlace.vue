@@ -1,0 +1,29 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import type { CaseView } from '../../api/types'
+import { ActionForm } from '../../desk/forms/lazyForm'
+import Sheet from '../../ui/Sheet.vue'
+import { addressWith } from './address'
+import { t } from './words'
+
+/**
+ * Opens the correction of the place, filled in with an answer or an addition. Not for a confidential report, whose
+ * words must not reach the department by way of the address.
+ */
+const props = defineProps<{ view: CaseView; text: string }>()
+const emit = defineEmits<{ done: [] }>()
+const isOpen = ref(false)
+const address = computed(() => addressWith(props.view.address ?? '', props.text))
+
+function finish() {
+  isOpen.value = false
+  emit('done')
+}
+</script>
+
+<template>
+  <div v-if="!view.confidential" class="unprinted">
+    <button v-if="address !== view.address" type="button" class="button" aria-haspopup="dialog" @click="isOpen = true">{{ t.useAsPlace }}</button>
+    <Sheet v-model="isOpen" :title="t.useAsPlace"><ActionForm :view="{ ...view, given: { address }, fixed: { reason: t.placeFromAnswer } }" step="correct_place" is-fixed @done="finish" /></Sheet>
+  </div>
+</template>
