@@ -88,7 +88,7 @@ def test_an_answer_becomes_the_place_of_the_case(trail: Trail, triage: Page) -> 
 
 @pytest.mark.parametrize("confidential", [False, True])
 def test_a_case_names_the_community_to_ring_unless_it_is_confidential(
-    trail: Trail, phone: Handset, confidential: bool
+    trail: Trail, phone: Handset, *, confidential: bool
 ) -> None:
     case_id = trail.report(category=None, confidential=confidential)
     page = phone.sign_in(RESIDENT, f"/cases/{case_id}")
