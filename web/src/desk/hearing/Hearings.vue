@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, defineAsyncComponent } from 'vue'
 import { readList } from '../../api/answers'
 import { url } from '../../api/routes'
 import { account } from '../../shell/session'
@@ -7,7 +7,6 @@ import Listing from '../../ui/Listing.vue'
 import { t as ofAssemblies } from '../assembly/words'
 import { useChoice } from '../choice'
 import TakeObjection from '../decisions/TakeObjection.vue'
-import VoteAtWindow from '../decisions/VoteAtWindow.vue'
 import { kindOf, t as ofDecisions } from '../decisions/words'
 import Panes from '../Panes.vue'
 import Rows from '../Rows.vue'
@@ -16,6 +15,7 @@ import { dayAndTime, t } from './words'
 
 /** The community's hearings and its published rolls and results, for those who come to the window about one. */
 const { chosen, choose } = useChoice()
+const VoteAtWindow = defineAsyncComponent(() => import('../decisions/VoteAtWindow.vue'))
 const hearings = readList(url('/hearings', { community: account.value?.community }))
 const assemblies = readList(url('/assemblies', { community: account.value?.community }))
 const published = computed(() => assemblies.answer.value?.items.filter(({ state }) => state === 'published') ?? [])
