@@ -72,8 +72,8 @@ def _duplicates_of(report: Case, nearby: list[OpenCase], now: datetime) -> tuple
     draft = DraftReport(None, report.point, report.grid, pairs_of(report.text))
     if not draft.pairs:
         return ()
-    # An ordinary reporter would be led to a confidential case, and learn that somebody else has complained.
-    offered = (each for each in nearby if report.confidential or not each.confidential)
+    # Merging a confidential report with an open one could give its reporter away.
+    offered = (each for each in nearby if each.confidential == report.confidential)
     ranked = best_matches(offered, draft, now=now, most=len(nearby))
     matches, classified = ranked[:_MOST], next((each for each in ranked if each.case.is_classified), None)
     if classified is not None and classified not in matches:

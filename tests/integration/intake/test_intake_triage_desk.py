@@ -114,7 +114,7 @@ def test_a_confidential_case_is_offered_only_to_another_confidential_report(inta
     offered = {
         item.case_id: {each.case_id: each.confidential for each in item.similar} for item in triage(intake)
     }
-    assert (offered[plain], offered[other]) == ({}, {secret: True, plain: False})
+    assert (offered[plain], offered[other]) == ({}, {secret: True})
 
 
 def test_a_report_without_words_is_offered_no_merge(intake: Intake) -> None:
