@@ -5,6 +5,10 @@ import { words } from '../src/words/words'
 
 test.each([
   ['楼道里闻到煤气', words.gas],
+  ['屋里一股臭鸡蛋味', words.gas],
+  ['有煤汽味', words.gas],
+  ['灶台漏气了', words.gas],
+  ['轮胎漏气了', ''],
   ['I smell gas', words.gas],
   ['车棚着火了', t.advice.fire],
   ['老人困在电梯里', t.advice.trapped],

@@ -50,8 +50,8 @@ const isTicked = computed(() => kept.value.some(({ state, body }) => state !== '
 <template>
   <Frame>
     <h1>{{ words.records }}</h1>
-    <Emergency v-if="hasDanger || isUnsent" :calm="!hasDanger && !isTicked" :reason="hasDanger ? words.dangerHeard : words.dangerUnsent" />
-    <AskPlace v-if="latest && lacksPlace(latest)" :key="latest.case_id" :of="latest.case_id" />
+    <Emergency v-if="hasDanger || isUnsent" :calm="!hasDanger && !isTicked" :reason="isUnsent ? words.dangerUnsent : words.dangerHeard" />
+    <AskPlace v-if="latest && lacksPlace(latest)" v-show="!isUnsent" :key="latest.case_id" :of="latest.case_id" />
     <Kept :entries="kept" />
     <Listing :reading="cases" :empty="!cases.answer.value?.items.length && !kept.length" :nothing="words.nothingYet">
       <CaseRows :page="cases.answer.value" />
