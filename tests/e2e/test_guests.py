@@ -77,7 +77,7 @@ def test_a_stranger_goes_from_the_doorway_to_a_followed_report_in_four_taps(dist
     page.get_by_role("button", name="退出登录", exact=True).last.click()
     page.locator("#phone").wait_for()
     page = phone.sign_in("resident", "/records")
-    page.get_by_role("link", name="登记前反映的事").click()
+    page.get_by_role("link", name="以前用手机号反映的事").click()
     page.fill("#phone", number)
     with page.expect_response("**/sessions/codes") as asked:
         page.get_by_role("button", name="获取验证码").click()

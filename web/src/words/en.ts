@@ -27,7 +27,7 @@ export const en: typeof zh = {
   codeForRegistered: 'Only registered numbers still get a code today. If none comes, you can report without a number.',
   sendCodeAgain: 'Send a new code',
   reportAsGuest: 'Report without signing in',
-  earlierReports: 'Reports from before you registered',
+  earlierReports: 'Earlier reports by phone number',
   byLookupCode: 'I have a lookup code',
   leaveElderMode: 'Normal size',
   lastStep: 'One last step',

@@ -22,7 +22,7 @@ const zh = {
   wipe: '从这部手机上全部清除',
   wipeForGood: '清除后，要重新输入查询码才能看到这些记录，办理不受影响。确定清除吗？',
   byPhone: '上报时留了手机号',
-  keptApart: '登记到居民名册之前反映的事单独保存。验证当时用的手机号，就能接着查看、补充和评价。',
+  keptApart: '验证当时留的手机号，就能接着查看、补充和评价。已登记的居民，在这里看到的是登记前反映的事。',
   open: '查询',
 }
 
@@ -49,7 +49,7 @@ const en: typeof zh = {
   wipe: 'Remove them all from this phone',
   wipeForGood: 'The reports will still be handled, but you will need their lookup codes to see them. Remove them?',
   byPhone: 'I reported with my phone number',
-  keptApart: 'What you reported before you were registered is kept separately. Confirm the number you used to open it.',
+  keptApart: 'Confirm the number that you gave. Registered residents see here what they reported before registering.',
   open: 'Look it up',
 }
 
