@@ -200,6 +200,20 @@ class WorkOrderSupervised(WorkOrderEvent, frozen=True, kw_only=True):
     co_handlers: tuple[str, ...] = ()
 
 
+class WorkOrderSupervisionDue(WorkOrderEvent, frozen=True, kw_only=True):
+    """督办提醒: the work is not done, and `due_on` is near or has `passed`.
+
+    `co_handlers` are still at work. The lead is not, if the order is back `at_centre`.
+    """
+
+    type: ClassVar[str] = "dispatch.work_order.supervision_due.v1"
+    due_on: date
+    passed: bool
+    at_centre: bool = False
+    supervisor: UUID
+    co_handlers: tuple[str, ...] = ()
+
+
 class WorkOrderSupervisionEnded(WorkOrderEvent, frozen=True, kw_only=True):
     """解除督办: the case is no longer under supervision."""
 
@@ -235,6 +249,7 @@ ALL = (
     WorkOrderUrged,
     WorkOrderProgressReported,
     WorkOrderSupervised,
+    WorkOrderSupervisionDue,
     WorkOrderSupervisionEnded,
     WorkOrderAssigned,
 )

@@ -22,6 +22,7 @@ from services.dispatch.responsibility import handlers as responsibility_handlers
 from services.dispatch.responsibility import queries as responsibility_queries
 from services.dispatch.steering import handlers as steering_handlers
 from services.dispatch.steering import queries as steering_queries
+from services.dispatch.steering import reminders
 from services.dispatch.work_order import deadline_queries, desk_counts, queries, routes, timer_handlers
 from services.dispatch.work_order import handlers as order_handlers
 from services.dispatch.work_order.replies import outcomes
@@ -91,3 +92,8 @@ class DispatchService:
     def watch_the_clock(self) -> None:
         """Run due timers: offer unsigned orders again, issue cards and resume suspended orders."""
         timer_handlers.run_all_due(self.database)
+
+    @every(seconds=30.0)
+    def remind_of_supervisions(self) -> None:
+        """Send the reminders of supervisions whose date is near or has passed."""
+        reminders.send_due(self.database)

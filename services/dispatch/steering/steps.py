@@ -26,8 +26,16 @@ class Step(StrEnum):
     URGE = "urge"  # 催办
     REPORT_PROGRESS = "report_progress"  # 反馈进展
     SUPERVISE = "supervise"  # 督办
+    REMIND = "remind"  # 督办提醒
     END_SUPERVISION = "end_supervision"  # 解除督办
     ASSIGN = "assign"  # 指派
+
+
+class Reminder(StrEnum):
+    """What a reminder says about the date of a supervision."""
+
+    NEAR = "near"
+    PASSED = "passed"
 
 
 class Supervision(msgspec.Struct, frozen=True, kw_only=True):
@@ -39,6 +47,7 @@ class Supervision(msgspec.Struct, frozen=True, kw_only=True):
     at: datetime
     supervisor: UUID
     ended_at: datetime | None = None
+    reminded: Reminder | None = None
 
 
 def unit_of(order: WorkOrder, department: str) -> str:
@@ -95,6 +104,25 @@ def supervise(
         detail={"text": text, "due_on": due_on.isoformat()},
     )
     return outcome, Supervision(case_id=order.case_id, text=text, due_on=due_on, at=now, supervisor=by)
+
+
+def remind(order: WorkOrder, supervision: Supervision, *, now: datetime) -> tuple[StepOutcome, Supervision]:
+    """督办提醒: say that the date of a supervision is near, or that it has passed."""
+    changed, passed = _changed(order), supervision.due_on < local_day(now)
+    told = event(
+        events.WorkOrderSupervisionDue,
+        changed,
+        at=now,
+        due_on=supervision.due_on,
+        passed=passed,
+        at_centre=order.ended_at is not None,
+        supervisor=supervision.supervisor,
+        co_handlers=_co_handlers(order),
+    )
+    reminder = Reminder.PASSED if passed else Reminder.NEAR
+    return StepOutcome(changed, told, detail={"reminder": reminder.value}), replace(
+        supervision, reminded=reminder
+    )
 
 
 def end_supervision(order: WorkOrder, *, now: datetime) -> StepOutcome:

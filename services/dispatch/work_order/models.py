@@ -164,6 +164,7 @@ supervision = sa.Table(
     sa.Column("due_on", sa.Date, nullable=False),
     sa.Column("at", _TIME, nullable=False),
     sa.Column("supervisor", UUID, nullable=False),
+    sa.Column("reminded", sa.Text),
     sa.Column("ended_at", _TIME),
 )
 

@@ -9,7 +9,12 @@ import msgspec
 
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, Invalid, NotFound
-from contracts.dispatch.events import WorkOrderAssigned, WorkOrderEvent, WorkOrderProgressReported
+from contracts.dispatch.events import (
+    WorkOrderAssigned,
+    WorkOrderEvent,
+    WorkOrderProgressReported,
+    WorkOrderSupervisionDue,
+)
 from contracts.intake.events import CaseEvent, CaseHandedOver
 from services.notify.message.followers import NOBODY, CaseFollowers
 from services.notify.message.rules import NotifiedEvent, Rule, To, relations, resolve_recipient, rules_of
@@ -97,7 +102,11 @@ def _recipients(rule: Rule, event: NotifiedEvent, people: People, followers: Cas
     if to is To.COLLEAGUE:
         return {event.to} if isinstance(event, CaseHandedOver | WorkOrderAssigned) and event.to else set()
     if to is To.SUPERVISOR:
-        supervisor = event.supervisor if isinstance(event, WorkOrderProgressReported) else None
+        supervisor = (
+            event.supervisor
+            if isinstance(event, WorkOrderProgressReported | WorkOrderSupervisionDue)
+            else None
+        )
         return set() if supervisor is None else {supervisor}
     if to is To.SUPPORTERS:
         return set(followers.supporters)

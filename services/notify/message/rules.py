@@ -20,6 +20,7 @@ WITH_LEAD = (*DANGER_ANSWERS, intake.CaseReporterAnswered, intake.CaseTextAdded,
 WITH_CO_HANDLERS = (
     dispatch.WorkOrderOffered,
     dispatch.WorkOrderSupervised,
+    dispatch.WorkOrderSupervisionDue,
     intake.CaseReporterAnswered,
     intake.CaseUrged,
 )
@@ -154,6 +155,18 @@ def _urges_grid_worker(event: NotifiedEvent) -> bool:
 
 def _is_yellow_card(event: NotifiedEvent) -> bool:
     return isinstance(event, CARDS) and event.card is Card.YELLOW
+
+
+def _is_date_near(event: NotifiedEvent) -> bool:
+    return isinstance(event, dispatch.WorkOrderSupervisionDue) and not event.passed
+
+
+def _has_date_passed(event: NotifiedEvent) -> bool:
+    return isinstance(event, dispatch.WorkOrderSupervisionDue) and event.passed
+
+
+def _has_lead_missed_date(event: NotifiedEvent) -> bool:
+    return isinstance(event, dispatch.WorkOrderSupervisionDue) and event.passed and not event.at_centre
 
 
 def _is_red_card(event: NotifiedEvent) -> bool:
@@ -317,6 +330,13 @@ RULES: dict[type[NotifiedEvent], tuple[Rule, ...]] = {
     dispatch.WorkOrderSupervised: (
         Rule(To.LEAD, Template.ORDER_SUPERVISED),
         Rule(To.CO_HANDLERS, Template.ORDER_SUPERVISED),
+    ),
+    dispatch.WorkOrderSupervisionDue: (
+        Rule(To.LEAD, Template.SUPERVISION_DUE_SOON, _is_date_near),
+        Rule(To.CO_HANDLERS, Template.SUPERVISION_DUE_SOON, _is_date_near),
+        Rule(To.LEAD, Template.SUPERVISION_OVERDUE, _has_lead_missed_date),
+        Rule(To.CO_HANDLERS, Template.SUPERVISION_OVERDUE, _has_date_passed),
+        Rule(To.SUPERVISOR, Template.SUPERVISED_CASE_OVERDUE, _has_date_passed),
     ),
     dispatch.WorkOrderAssigned: (Rule(To.COLLEAGUE, Template.ORDER_ASSIGNED),),
     dispatch.WorkOrderCardShown: (

@@ -85,6 +85,9 @@ class Template(StrEnum):
     ORDER_URGED = "order.urged"
     ORDER_URGED_BY_CENTRE = "order.urged_by_centre"
     ORDER_SUPERVISED = "order.supervised"
+    SUPERVISION_DUE_SOON = "order.supervision_due_soon"
+    SUPERVISION_OVERDUE = "order.supervision_overdue"
+    SUPERVISED_CASE_OVERDUE = "case.supervision_overdue"
     ORDER_ASSIGNED = "order.assigned"
     PROGRESS_REPORTED = "case.progress_reported"
     ORDER_DUE_SOON = "order.due_soon"
@@ -254,6 +257,18 @@ CATALOGUE: dict[Template, Text] = {
     Template.ORDER_SUPERVISED: Text(
         "案件{subject}已列入督办，请查看督办要求和期限。",
         "Case {subject} is under supervision; please read the instruction and its date.",
+    ),
+    Template.SUPERVISION_DUE_SOON: Text(
+        "案件{subject}的督办期限快到了，请按期办结。",
+        "The supervision date of case {subject} is near; please complete the work by then.",
+    ),
+    Template.SUPERVISION_OVERDUE: Text(
+        "案件{subject}已过督办期限，请尽快办结并反馈进展。",
+        "The supervision date of case {subject} has passed; please complete the work and report progress.",
+    ),
+    Template.SUPERVISED_CASE_OVERDUE: Text(
+        "您督办的案件{subject}已过督办期限，仍未办结。",
+        "The date that you set for case {subject} has passed, and the work is not done.",
     ),
     Template.ORDER_ASSIGNED: Text(
         "案件{subject}的工单已指派给您。", "The order of case {subject} is assigned to you."

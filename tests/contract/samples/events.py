@@ -191,6 +191,9 @@ DISPATCH: tuple[Payload, ...] = (
     dispatch.WorkOrderUrged(**_ORDER),
     dispatch.WorkOrderProgressReported(**_ORDER, party="CGJ", urged=True, supervisor=an_id(72)),
     dispatch.WorkOrderSupervised(**_ORDER, due_on=DAY, co_handlers=("GDS",)),
+    dispatch.WorkOrderSupervisionDue(
+        **_ORDER, due_on=DAY, passed=True, supervisor=an_id(72), co_handlers=("GDS",)
+    ),
     dispatch.WorkOrderSupervisionEnded(**_ORDER),
     dispatch.WorkOrderAssigned(**_ORDER, party="CGJ", to=an_id(72)),
     dispatch.WorkOrderCardShown(**_ORDER, party="CGJ", card=Card.RED, due_at=LATER),

@@ -8,13 +8,16 @@ import msgspec
 import pytest
 
 from chassis.data.engine import Database
+from chassis.local_time import local_day
 from chassis.principal import Principal
 from contracts.dispatch import steering
 from contracts.dispatch.commands import RecallOrder, RedirectOrder
+from contracts.dispatch.events import WorkOrderSupervisionDue
 from contracts.dispatch.queries import GetOrder, ListOrders
 from contracts.dispatch.views import OrderView
 from contracts.intake.events import CaseUrged
 from contracts.registry.events import DepartmentDefined
+from services.dispatch.steering import reminders
 from services.dispatch.steering.queries import duty_phones, order_notes
 from services.dispatch.work_order import queries
 from services.dispatch.work_order.errors import UnknownOrder
@@ -29,7 +32,7 @@ from tests.integration.dispatch.district import (
     let_pass,
     sign,
 )
-from tests.support.messages import data_of, sent
+from tests.support.messages import data_of, sent, sent_of
 from tests.unit.dispatch.builders import CO_HANDLER, LEAD, STRANGER, classified, officer, somebody
 
 INSPECTOR = somebody("inspector", "inspector")
@@ -64,7 +67,7 @@ def urge(database: Database, role: str, *, first_today: bool) -> None:
 
 
 def supervise(database: Database, who: Principal = INSPECTOR, order_id: UUID = ORDER, days: int = 5) -> str:
-    due_on = let_pass(database, timedelta()).date() + timedelta(days=days)
+    due_on = local_day(let_pass(database, timedelta())) + timedelta(days=days)
     return do(database, steering.SuperviseOrder, who, order_id, text="周五前办结", due_on=due_on)
 
 
@@ -150,3 +153,39 @@ def test_a_duty_number_is_set_by_its_department_or_a_dispatcher(database: Databa
     assert duty_phones(database, officer(), steering.ListDutyPhones()).phones == {LEAD: "0353-2296000"}
     put(officer(), LEAD, "")
     assert duty_phones(database, DISPATCHER, steering.ListDutyPhones()).phones == {CO_HANDLER: "95598"}
+
+
+def reminded_after(database: Database, days: int) -> list[bool]:
+    """Let days pass; return for each new reminder whether it says that the date has passed."""
+    before = len(sent_of(database, WorkOrderSupervisionDue))
+    let_pass(database, timedelta(days=days))
+    reminders.send_due(database)
+    return [each["passed"] for each in sent_of(database, WorkOrderSupervisionDue)[before:]]
+
+
+def test_each_supervision_date_is_reminded_of_once_before_and_once_after(database: Database) -> None:
+    let_pass(database, timedelta(days=7 - local_day(let_pass(database, timedelta())).weekday()))
+    supervise(database, days=7)
+    from_tuesday = [reminded_after(database, 1) for _ in range(9)]
+    assert from_tuesday == [[], [], [], [False], [], [], [], [True], []]
+    last = sent_of(database, WorkOrderSupervisionDue)[-1]
+    assert (last["supervisor"], last["co_handlers"]) == (str(INSPECTOR.account), [CO_HANDLER])
+    supervise(database, days=1)
+    assert [reminded_after(database, days) for days in (0, 1, 1, 1)] == [[], [False], [True], []]
+
+
+def test_an_ended_supervision_and_completed_work_get_no_reminder(database: Database) -> None:
+    supervise(database)
+    do(database, steering.EndSupervision, INSPECTOR)
+    assert reminded_after(database, 6) == []
+    supervise(database)
+    do_part(database, CO_HANDLER)
+    complete(database)
+    assert reminded_after(database, 6) == []
+
+
+def test_a_date_that_passes_while_the_order_is_back_at_the_centre_is_reminded_of(database: Database) -> None:
+    supervise(database)
+    do(database, RecallOrder, DISPATCHER, reason="另派")
+    assert [reminded_after(database, days) for days in (5, 1)] == [[], [True]]
+    assert sent_of(database, WorkOrderSupervisionDue)[0]["at_centre"]

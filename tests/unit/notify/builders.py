@@ -96,6 +96,12 @@ _MORE: dict[type[Any], dict[str, Any]] = {
     dispatch.WorkOrderPartExcused: {"party": "GDS"},
     dispatch.WorkOrderProgressReported: {"party": "CGJ", "urged": True},
     dispatch.WorkOrderSupervised: {"due_on": date(2012, 7, 1), "co_handlers": ("GDS",)},
+    dispatch.WorkOrderSupervisionDue: {
+        "due_on": date(2012, 7, 1),
+        "passed": False,
+        "supervisor": DISPATCHER,
+        "co_handlers": ("GDS",),
+    },
     dispatch.WorkOrderAssigned: {"party": "CGJ"},
     dispatch.WorkOrderCardShown: {"party": "GDS", "card": Card.YELLOW, "due_at": AT},
 }

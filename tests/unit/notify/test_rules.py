@@ -119,6 +119,10 @@ EXPECTED: list[tuple[type[NotifiedEvent], set[tuple[UUID, str]]]] = [
     (dispatch.WorkOrderPartExcused, {(CO_OFFICER, "order.part_excused")}),
     (dispatch.WorkOrderProgressReported, {(DISPATCHER, "case.progress_reported")}),
     (dispatch.WorkOrderSupervised, {(OFFICER, "order.supervised"), (CO_OFFICER, "order.supervised")}),
+    (
+        dispatch.WorkOrderSupervisionDue,
+        {(OFFICER, "order.supervision_due_soon"), (CO_OFFICER, "order.supervision_due_soon")},
+    ),
     (dispatch.WorkOrderAssigned, set()),
     (dispatch.WorkOrderCardShown, {(CO_OFFICER, "order.due_soon")}),
 ]
@@ -348,3 +352,13 @@ def test_an_assignment_reaches_the_colleague_and_a_progress_report_the_superviso
     assert whom(an_event(dispatch.WorkOrderAssigned, to=OFFICER)) == {(OFFICER, "order.assigned")}
     reported = an_event(dispatch.WorkOrderProgressReported, urged=False, supervisor=CO_OFFICER)
     assert whom(reported) == {(CO_OFFICER, "case.progress_reported")}
+
+
+def test_a_passed_supervision_date_reaches_the_departments_and_the_supervisor() -> None:
+    assert whom(an_event(dispatch.WorkOrderSupervisionDue, passed=True)) == {
+        (OFFICER, "order.supervision_overdue"),
+        (CO_OFFICER, "order.supervision_overdue"),
+        (DISPATCHER, "case.supervision_overdue"),
+    }
+    returned = an_event(dispatch.WorkOrderSupervisionDue, passed=True, at_centre=True, co_handlers=())
+    assert whom(returned) == {(DISPATCHER, "case.supervision_overdue")}
