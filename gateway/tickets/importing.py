@@ -10,7 +10,7 @@ import msgspec
 
 from chassis.rpc_client import RemoteRefusal
 from contracts.dispatch.queries import ListOrdersOfCase
-from contracts.intake.commands.hotline import AddHistory, ImportTicket, RememberColumns
+from contracts.intake.commands.hotline import AddHistory, ChangeTicketDeadline, ImportTicket, RememberColumns
 from contracts.intake.hotline_queries import FindTickets
 from contracts.intake.views.hotline import SheetKind, TicketCase, TicketReceipt, ticket_key
 from contracts.limits import EXCERPT_CHARACTERS
@@ -48,6 +48,7 @@ class SheetReport(msgspec.Struct, frozen=True, kw_only=True):
     `missing`. Of the `rows`, some are `new`, some were `known`, and some are `faulty`; a check does not know
     which historical cases are known. `left` were not reached in time: send the file again, for history with
     this answer's `next_start` as `start`. `dangers` are new cases in which a life may be in danger.
+    `rescheduled` counts the known tickets whose deadline the city has changed.
     """
 
     headings: tuple[str, ...]
@@ -56,6 +57,7 @@ class SheetReport(msgspec.Struct, frozen=True, kw_only=True):
     rows: int
     new: int = 0
     known: int = 0
+    rescheduled: int = 0
     faulty: int = 0
     left: int = 0
     next_start: int = 0
@@ -65,11 +67,15 @@ class SheetReport(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def import_tickets(sheet: Sheet, grids: Mapping[str, str], *, key: UUID, dry_run: bool) -> SheetReport:
-    """Make a case of each new ticket. `grids` has the grids that were chosen by hand, by row number."""
+    """Make a case of each new ticket, and take over the changed deadlines of known ones.
+
+    `grids` has the grids that were chosen by hand, by row number.
+    """
     tickets, faults = rows.parse(sheet.lines, rows.ticket_of)
     known = _cases_of([each.number for each in tickets])
     new = [each for each in tickets if ticket_key(each.number) not in known]
     placed = _placed(new, grids, faults)
+    changes = _deadline_changes(tickets, known, key)
     samples = (
         RowSample(
             number=each.number, excerpt=each.text[:EXCERPT_CHARACTERS], address=each.address, at=each.due_at
@@ -78,17 +84,42 @@ def import_tickets(sheet: Sheet, grids: Mapping[str, str], *, key: UUID, dry_run
     )
     counts = {"known": len(tickets) - len(new), "samples": tuple(samples)}
     if dry_run or sheet.missing:
-        return _report(sheet, faults, **counts, new=len(placed))
+        return _report(sheet, faults, **counts, new=len(placed), rescheduled=len(changes))
     _remember(sheet, SheetKind.TICKETS, key)
     receipts: list[TicketReceipt] = []
     until = time.monotonic() + _WITHIN_S
     while placed and (not receipts or time.monotonic() < until):
         if receipt := _import_ticket(*placed.pop(0), key, faults):
             receipts.append(receipt)
+    rescheduled = 0
+    while changes and (not rescheduled or time.monotonic() < until):
+        send_command(changes.pop())
+        rescheduled += 1
     made = sum(each.new for each in receipts)
-    counts["known"] = len(tickets) - len(new) + len(receipts) - made
+    counts["known"] = len(tickets) - len(new) + len(receipts) - made - len(changes)
     dangers = tuple(each.case_id for each in receipts if each.danger)
-    return _report(sheet, faults, **counts, new=made, left=len(placed), dangers=dangers)
+    return _report(
+        sheet,
+        faults,
+        **counts,
+        new=made,
+        rescheduled=rescheduled,
+        left=len(placed) + len(changes),
+        dangers=dangers,
+    )
+
+
+def _deadline_changes(
+    tickets: Sequence[TicketRow], known: Mapping[str, TicketCase], key: UUID
+) -> list[ChangeTicketDeadline]:
+    """Return a command for each known ticket with another deadline. An empty cell removes none."""
+    return [
+        ChangeTicketDeadline(
+            command_id=derived_id(key, f"deadline {each.number}"), ticket=each.number, due_at=each.due_at
+        )
+        for each in tickets
+        if (case := known.get(ticket_key(each.number))) and each.due_at and each.due_at != case.due_at
+    ]
 
 
 def _placed(

@@ -54,6 +54,15 @@ class ImportTicket(IntakeCommand[TicketReceipt]):
     confidential: bool
 
 
+class ChangeTicketDeadline(IntakeCommand[TicketReceipt]):
+    """Take over the city's new deadline of a ticket; the former one stays on record."""
+
+    method: ClassVar[str] = "change_ticket_deadline"
+    command_id: UUID
+    ticket: str
+    due_at: datetime
+
+
 class RememberColumns(IntakeCommand[ColumnMapping]):
     """Keep the column mapping of a kind of spreadsheet for the next file."""
 

@@ -267,11 +267,19 @@ class CaseDecision(msgspec.Struct, frozen=True, kw_only=True):
     path: str | None
 
 
+class CityDeadlineChange(msgspec.Struct, frozen=True, kw_only=True):
+    """An import has replaced the city's deadline, which was `was_due_at` until then."""
+
+    at: datetime
+    was_due_at: datetime | None
+
+
 class CityTicket(msgspec.Struct, frozen=True, kw_only=True):
     """The number and the deadline that the city's 12345 platform has given a case."""
 
     number: str
     due_at: datetime | None
+    changes: tuple[CityDeadlineChange, ...] = ()
 
 
 class CaseView(CaseBase, frozen=True, kw_only=True):

@@ -5,6 +5,7 @@ from datetime import datetime
 from typing import NamedTuple
 from uuid import UUID
 
+import msgspec
 import sqlalchemy as sa
 from sqlalchemy import Connection
 
@@ -18,7 +19,7 @@ from services.intake.case.views import CaseExtras
 
 _VERSION = sa.text("SELECT version FROM cases WHERE case_id = :case_id")
 _MASTER = sa.text("SELECT master_id FROM cases WHERE case_id = :case_id")
-_CITY_TICKET = sa.text("SELECT number, due_at FROM city_ticket WHERE case_id = :case_id")
+_CITY_TICKET = sa.text("SELECT number, due_at, changes FROM city_ticket WHERE case_id = :case_id")
 _SEAL = sa.text(
     "SELECT case_id, number, sealed_at, commitments, seal FROM case_seal WHERE case_id = :case_id"
 )
@@ -98,8 +99,8 @@ def city_ticket_of(connection: Connection, case: Case) -> CityTicket | None:
     """Return the ticket of the city's 12345 platform from which a case was made."""
     if case.channel is not Channel.HOTLINE:
         return None
-    row = connection.execute(_CITY_TICKET, {"case_id": case.case_id}).first()
-    return None if row is None else CityTicket(number=row.number, due_at=row.due_at)
+    row = connection.execute(_CITY_TICKET, {"case_id": case.case_id}).mappings().first()
+    return None if row is None else msgspec.convert(dict(row), CityTicket)
 
 
 def main_of(connection: Connection, case: Case) -> UUID | None:

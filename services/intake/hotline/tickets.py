@@ -7,7 +7,7 @@ from uuid import UUID
 import msgspec
 import sqlalchemy as sa
 from sqlalchemy import Connection
-from sqlalchemy.dialects.postgresql import TIMESTAMP
+from sqlalchemy.dialects.postgresql import JSONB, TIMESTAMP
 
 from chassis.data.engine import Database
 from chassis.data.table_store import TableStore
@@ -15,11 +15,11 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.principal import Principal
 from chassis.processing.commands import command
 from chassis.processing.queries import answer
-from chassis.refusal import Forbidden
+from chassis.refusal import Forbidden, NotFound
 from contracts.intake.commands.cases import ReportCase
-from contracts.intake.commands.hotline import ImportTicket
+from contracts.intake.commands.hotline import ChangeTicketDeadline, ImportTicket
 from contracts.intake.hotline_queries import FindTickets, ListTickets
-from contracts.intake.views.cases import Channel
+from contracts.intake.views.cases import Channel, CityDeadlineChange
 from contracts.intake.views.hotline import TicketCase, TicketCases, TicketReceipt, ticket_key
 from contracts.limits import EXCERPT_CHARACTERS
 from contracts.vocabulary import Role
@@ -37,6 +37,7 @@ tickets = sa.Table(
     sa.Column("number", sa.Text, nullable=False),
     sa.Column("case_id", sa.UUID, nullable=False, unique=True),
     sa.Column("due_at", TIMESTAMP(timezone=True)),
+    sa.Column("changes", JSONB, nullable=False, server_default="[]"),
 )
 
 _NUMBERED = "WHERE key = ANY(%(keys)s::text[]) ORDER BY due_at, key"
@@ -52,6 +53,12 @@ WHERE case_id IN (
 """
 
 
+class DeadlineChange(CityDeadlineChange, frozen=True, kw_only=True):
+    """A change of the city's deadline, with the account that imported it."""
+
+    by: UUID | None
+
+
 class Ticket(msgspec.Struct, frozen=True, kw_only=True):
     """The city's number and deadline of a case."""
 
@@ -59,9 +66,10 @@ class Ticket(msgspec.Struct, frozen=True, kw_only=True):
     number: str
     case_id: UUID
     due_at: datetime | None
+    changes: tuple[DeadlineChange, ...] = ()
 
 
-class Tickets(TableStore[str, Ticket], table=tickets):
+class Tickets(TableStore[str, Ticket], table=tickets, lock="UPDATE"):
     """Tickets by `ticket_key`. Of two imports at once, one fails on the key and is run again."""
 
 
@@ -88,6 +96,20 @@ def import_ticket(command: ImportTicket, uow: UnitOfWork) -> TicketReceipt:
     receipt = handlers.report(report, uow)
     store.put(key, Ticket(key=key, number=number, case_id=command.case_id, due_at=command.due_at))
     return TicketReceipt(case_id=command.case_id, new=True, danger=receipt.danger is True)
+
+
+def change_deadline(command: ChangeTicketDeadline, uow: UnitOfWork) -> TicketReceipt:
+    """Take over the city's deadline if it differs. Raises: Forbidden, NotFound."""
+    if not uow.principal.has(Role.HOTLINE):
+        raise Forbidden
+    ticket = uow.store(Tickets).get(ticket_key(command.ticket))
+    if ticket is None:
+        raise NotFound
+    if ticket.due_at != command.due_at:
+        change = DeadlineChange(at=uow.now, was_due_at=ticket.due_at, by=uow.principal.account)
+        changed = msgspec.structs.replace(ticket, due_at=command.due_at, changes=(*ticket.changes, change))
+        uow.store(Tickets).put(ticket.key, changed)
+    return TicketReceipt(case_id=ticket.case_id, new=False)
 
 
 def open_tickets(database: Database, principal: Principal, _query: ListTickets) -> TicketCases:
@@ -139,5 +161,5 @@ def _view(ticket: Ticket, case: Case, main: Case, principal: Principal) -> Ticke
     )
 
 
-COMMANDS = (command(ImportTicket, import_ticket),)
+COMMANDS = (command(ImportTicket, import_ticket), command(ChangeTicketDeadline, change_deadline))
 QUERIES = (answer(ListTickets, open_tickets), answer(FindTickets, find_tickets))

@@ -4,6 +4,8 @@ import csv
 import io
 from collections.abc import Callable, Sequence
 from datetime import date, datetime
+from types import SimpleNamespace
+from uuid import uuid4
 
 import pytest
 from openpyxl import load_workbook
@@ -11,9 +13,11 @@ from openpyxl import load_workbook
 from bench.generated.tickets import tickets, workbook
 from chassis.local_time import SHANGHAI
 from chassis.tables.errors import UnfitFile
+from contracts.intake.commands.hotline import ChangeTicketDeadline
+from contracts.intake.hotline_queries import FindTickets
 from contracts.intake.views.hotline import SheetKind
 from contracts.vocabulary import RefusalReason
-from gateway.tickets import results, rows, sheet
+from gateway.tickets import importing, results, rows, sheet
 from gateway.tickets.places import Gazetteer
 from gateway.tickets.rows import SheetCause, SheetFault, TicketRow
 
@@ -172,3 +176,22 @@ def test_results_stand_in_the_rows_of_their_tickets_as_text_and_replace_earlier_
 
 def test_every_reason_for_a_refusal_has_words_for_the_city() -> None:
     assert set(results.REFUSALS) == set(RefusalReason)
+
+
+@pytest.mark.parametrize("dry_run", [True, False])
+def test_a_second_import_takes_over_and_counts_only_changed_deadlines(
+    monkeypatch: pytest.MonkeyPatch, *, dry_run: bool
+) -> None:
+    due_at = datetime(2026, 3, 7, 17, tzinfo=SHANGHAI)
+    cells = {"A1": "2026-03-07 17:00", "A2": "2026-03-09 17:00", "A3": ""}
+    known = SimpleNamespace(items=[SimpleNamespace(ticket=each, due_at=due_at) for each in cells])
+    sent: list[object] = []
+    monkeypatch.setattr(
+        importing, "send_query", lambda query: known if isinstance(query, FindTickets) else ()
+    )
+    monkeypatch.setattr(importing, "send_command", sent.append)
+    file = text_file([["工单编号", "办理期限", "诉求内容"], *([*each, "路灯不亮"] for each in cells.items())])
+    report = importing.import_tickets(read(file), {}, key=uuid4(), dry_run=dry_run)
+    assert (report.new, report.known, report.rescheduled, report.left) == (0, 3, 1, 0)
+    changes = [(each.ticket, each.due_at) for each in sent if isinstance(each, ChangeTicketDeadline)]
+    assert changes == ([] if dry_run else [("A2", due_at.replace(day=9))])

@@ -24,6 +24,7 @@ COMMANDS = (
         command_id=COMMAND, question_id=MASTER, text=_QUESTION, answer=_ANSWER, caller=WORKER, shared=True
     ),
     commands.WithdrawQuestion(command_id=COMMAND, question_id=MASTER),
+    commands.ChangeTicketDeadline(command_id=COMMAND, ticket=_TICKET, due_at=LATER),
     commands.ImportTicket(
         command_id=COMMAND,
         case_id=CASE,

@@ -13,6 +13,7 @@ from chassis.refusal import Forbidden
 from contracts.intake import hotline_queries as asks
 from contracts.intake.commands.hotline import (
     AddHistory,
+    ChangeTicketDeadline,
     ImportTicket,
     RecordQuestion,
     RemoveHistory,
@@ -130,6 +131,18 @@ def test_a_ticket_makes_one_case_which_has_the_citys_number_and_deadline(intake:
     assert (case.city_ticket, case.state) == (CityTicket(number="0017", due_at=DUE), "reported")
     assert (case.anonymous, case.confidential, rows_by_table(intake)["cases"]) == (True, False, 1)
     assert code_of(intake.ask((a_ticket("18"), CLERK))[0]) == "forbidden"
+
+
+def test_a_changed_deadline_is_taken_over_once_and_the_former_stays_on_record(intake: Intake) -> None:
+    (first,) = imported(intake, a_ticket("0017"))
+    later, earlier = DUE + timedelta(days=3), DUE - timedelta(days=1)
+    for due_at in (DUE, later, later, earlier):
+        intake.ask((ChangeTicketDeadline(command_id=uuid4(), ticket="17", due_at=due_at), HOTLINE))
+    ticket = get_case(intake.database, DISPATCHER, GetCase(case_id=first.case_id)).city_ticket
+    assert isinstance(ticket, CityTicket)
+    assert (ticket.due_at, [each.was_due_at for each in ticket.changes]) == (earlier, [DUE, later])
+    unknown = ChangeTicketDeadline(command_id=uuid4(), ticket="18", due_at=DUE)
+    assert [code_of(intake.ask((unknown, by))[0]) for by in (CLERK, HOTLINE)] == ["forbidden", "not_found"]
 
 
 def test_a_merged_ticket_stays_open_with_its_main_case_and_a_confidential_one_shows_no_text(

@@ -18,6 +18,9 @@ const facts = computed(() => {
   const at = 'reported_at' in about ? about.reported_at : about.offered_at
   const waited = view?.channel === 'app' && Date.parse(at) - Date.parse(view.occurred_at) > NOTABLE_WAIT_MS
   const ticket = view?.city_ticket
+  const changes = (ticket?.changes ?? []).map(each =>
+    t.cityDeadlineChanged(moment(each.at), each.was_due_at && moment(each.was_due_at)),
+  )
   const made = waited && t.madeAt(moment(view.occurred_at))
   const how = view && [moment(at), t.channels[view.channel], made, view.anonymous && t.anonymous]
   return [
@@ -28,7 +31,8 @@ const facts = computed(() => {
     [words.number, about.number],
     [
       t.cityTicket,
-      ticket && [ticket.number, ticket.due_at && words.dueBy(moment(ticket.due_at))].filter(Boolean).join(' · '),
+      ticket &&
+        [ticket.number, ticket.due_at && words.dueBy(moment(ticket.due_at)), ...changes].filter(Boolean).join(' · '),
     ],
   ].filter(([, value]) => value)
 })

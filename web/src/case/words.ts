@@ -197,6 +197,8 @@ const zh = {
   // Where
   reported: '上报',
   cityTicket: '12345工单',
+  cityDeadlineChanged: (at: string, was: string | null): string =>
+    was ? `${at}更新期限，原为${was}` : `${at}补上期限`,
   madeAt: (when: string): string => `填写于${when}`,
   channels: {
     app: '手机',
@@ -470,6 +472,7 @@ const en: typeof zh = {
 
   reported: 'Reported',
   cityTicket: '12345 ticket',
+  cityDeadlineChanged: (at, was) => (was ? `deadline changed ${at} (was ${was})` : `deadline added ${at}`),
   madeAt: when => `written ${when}`,
   channels: {
     app: 'App',

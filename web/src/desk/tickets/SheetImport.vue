@@ -22,7 +22,10 @@ const unplaced = computed(() => report.value?.faults?.filter(({ cause }) => caus
 const faults = computed(() => report.value?.faults?.filter(({ cause }) => cause !== 'place') ?? [])
 const withoutGrid = computed(() => unplaced.value.filter(({ row }) => !chosen.grids[row]))
 const ready = computed(
-  () => (isImported.value ? 0 : (report.value?.new ?? 0)) + unplaced.value.length - withoutGrid.value.length,
+  () =>
+    (isImported.value ? 0 : (report.value?.new ?? 0) + (report.value?.rescheduled ?? 0)) +
+    unplaced.value.length -
+    withoutGrid.value.length,
 )
 
 function setGrid(rows: { row: number }[], [code]: string[]) {
@@ -68,6 +71,7 @@ const results = () => working.run(() => downloadResults(file.value!, report.valu
       </details>
       <template v-if="!report.missing.length">
         <p class="counts" role="status">{{ (isImported || report.left ? t.imported : t.checked)(report.rows, report.new ?? 0, report.known ?? 0, report.faulty ?? 0) }} {{ report.left ? t.left(report.left) : '' }}</p>
+        <p v-if="report.rescheduled" class="counts" role="status">{{ (isImported || report.left ? t.rescheduled : t.toReschedule)(report.rescheduled) }}</p>
         <p v-for="each in report.dangers" :key="each" class="fault" role="alert">{{ t.danger }} <a :href="`/cases/${each}`">{{ t.open }}</a></p>
         <section v-if="unplaced.length">
           <h3>{{ t.unplaced }}</h3>

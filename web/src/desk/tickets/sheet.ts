@@ -73,6 +73,7 @@ export function useSheet(kind: Kind) {
       before = {
         ...part,
         new: made,
+        rescheduled: (part.rescheduled ?? 0) + (before?.rescheduled ?? 0),
         known: part.rows - made - part.faulty! - part.left!,
         faults: [...uncalled, ...part.faults!],
         dangers: [...(before?.dangers ?? []), ...part.dangers!],

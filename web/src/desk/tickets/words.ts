@@ -29,6 +29,9 @@ const zh = {
     `共${rows}行：${fresh}行可以导入${known ? `，${known}行以前导入过` : ''}${faulty ? `，${faulty}行需要处理` : ''}。`,
   imported: (rows: number, fresh: number, known: number, faulty: number): string =>
     `共${rows}行：已导入${fresh}行${known ? `，${known}行以前导入过` : ''}${faulty ? `，${faulty}行没有导入` : ''}。`,
+  toReschedule: (n: number): string =>
+    `以前导入的工单中，${n}件的期限与这张表不同，导入后以这张表为准。如果这是旧表，请不要导入。`,
+  rescheduled: (n: number): string => `已更新${n}件工单的市里期限。`,
   left: (n: number): string => `还剩${n}行，请不要关闭页面。`,
   working: '正在处理…',
   take: (n: number): string => `导入${n}行`,
@@ -117,6 +120,9 @@ const en: typeof zh = {
       [known, 'Imported before'],
       [faulty, 'Left out'],
     ]),
+  toReschedule: n =>
+    `Known tickets with a different deadline: ${n}. Importing applies this file’s deadlines, so do not import an outdated file.`,
+  rescheduled: n => `City’s deadlines updated: ${n}.`,
   left: n => `${n} to go; keep this page open.`,
   working: 'Working…',
   take: n => (n === 1 ? 'Import one row' : `Import ${n} rows`),
