@@ -11,6 +11,7 @@ import type { Names } from './names'
 /** 并案: the reports that were merged into a case, or into one of those. A department reads them here alone. */
 const props = defineProps<{ view: CaseView; names: Names }>()
 const Unmerge = defineAsyncComponent(() => import('./centre/Unmerge.vue'))
+const UnmergeSeveral = defineAsyncComponent(() => import('./centre/UnmergeSeveral.vue'))
 
 const listed = computed(() => props.view.merged ?? [])
 const unlisted = computed(() => (props.view.merged_count ?? 0) - listed.value.length)
@@ -25,6 +26,11 @@ const shown = computed(() => {
   if (!isLong.value) return listed.value
   return isOpen.value ? findMerged(props.view, wanted.value, noteOf) : []
 })
+
+const canSelect = computed(() => may('dispatcher') && listed.value.length > 1)
+const ticked = ref<string[]>([])
+const selected = computed(() => listed.value.filter(each => ticked.value.includes(each.case_id)))
+const untick = (ids: string[]) => (ticked.value = ticked.value.filter(id => !ids.includes(id)))
 
 function noteOf({ number, grid, address, reported_at: at, master_id: master }: MergedReport): string {
   const through = listed.value.find(each => each.case_id === master)
@@ -41,9 +47,14 @@ function noteOf({ number, grid, address, reported_at: at, master_id: master }: M
       <input v-if="isOpen" v-model="wanted" class="input unprinted" type="search" :aria-label="t.find" :placeholder="t.find">
       <p v-if="isOpen && !shown.length" class="soft" role="status">{{ t.notFound }}</p>
     </template>
+    <p v-if="canSelect && shown.length" class="unprinted">
+      <button type="button" class="button plain" @click="ticked = shown.map(each => each.case_id)">{{ t.selectAll }}</button>
+      <button v-if="selected.length" type="button" class="button plain" @click="ticked = []">{{ t.selectNone }}</button>
+    </p>
     <ul v-if="shown.length">
       <li v-for="each in shown" :key="each.case_id">
-        <div>
+        <input v-if="canSelect" v-model="ticked" class="unprinted" type="checkbox" :value="each.case_id" :aria-label="t.select(each.number)">
+        <div class="report">
           <p v-if="may('department')">{{ caseTitle(each.excerpt, each.category) }}</p>
           <a v-else :href="`/cases/${each.case_id}`">{{ caseTitle(each.excerpt, each.category) }}</a>
           <p class="soft">{{ noteOf(each) }} <b v-if="isUnlike(view, each)">{{ t.unlike }}</b></p>
@@ -52,16 +63,17 @@ function noteOf({ number, grid, address, reported_at: at, master_id: master }: M
         <button v-else-if="may('dispatcher')" type="button" class="button plain unprinted" @click="undoing = each.case_id">{{ t.takeOut }}</button>
       </li>
     </ul>
+    <UnmergeSeveral v-if="selected.length" :reports="selected" class="several unprinted" @done="untick" />
     <p v-if="unlisted" class="soft">{{ t.unlisted(unlisted) }}</p>
   </section>
 </template>
 
 <style scoped>
 li {
-  display: grid;
+  display: flex;
+  flex-wrap: wrap;
   align-items: center;
   gap: var(--gap-2);
-  grid-template-columns: minmax(0, 1fr) auto;
   padding: var(--gap-2) 0;
   border-bottom: 1px solid var(--line);
   overflow-wrap: anywhere;
@@ -70,6 +82,15 @@ b {
   color: var(--lantern);
 }
 .undo {
-  grid-column: 1 / -1;
+  flex-basis: 100%;
+}
+.report {
+  flex: 1;
+}
+.several {
+  position: sticky;
+  bottom: 0;
+  padding: var(--gap-3);
+  background: var(--paper);
 }
 </style>

@@ -1,0 +1,48 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { refreshAll } from '../../api/answers'
+import { attempt, explain } from '../../api/attempt'
+import { api } from '../../api/client'
+import { UnmergeCaseLimits } from '../../api/lengths'
+import { url } from '../../api/routes'
+import type { MergedReport } from '../../api/types'
+import { uuid } from '../../outbox/ids'
+import { t } from './words'
+
+/** 撤销并案 of several reports with one reason. One that is refused does not hold up the others. */
+const props = defineProps<{ reports: MergedReport[] }>()
+const emit = defineEmits<{ done: [caseIds: string[]] }>()
+
+const reason = ref('')
+const sending = attempt()
+
+const send = () =>
+  sending.run(async () => {
+    const [reports, body] = [props.reports, { reason: reason.value }]
+    const done: string[] = []
+    // A report that came with another selected one leaves with it, and stays merged into it.
+    const direct = reports.filter(each => !reports.some(other => other.case_id === each.master_id))
+    for (const each of direct) {
+      try {
+        await api.post(url('/cases/{case_id}/separation', { case_id: each.case_id }), { key: uuid(), body })
+        done.push(each.case_id)
+      } catch (error) {
+        sending.fault = `${each.number} ${explain(error)}`
+      }
+    }
+    emit('done', done)
+    refreshAll()
+  })
+</script>
+
+<template>
+  <form class="stack" @submit.prevent="send">
+    <div class="field">
+      <label for="unmerge-reason">{{ t.oneReason }}</label>
+      <textarea id="unmerge-reason" v-model.trim="reason" class="input" v-bind="UnmergeCaseLimits.reason" required />
+      <p class="soft">{{ t.severalHow }}</p>
+    </div>
+    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <button class="button main" :disabled="sending.busy">{{ t.takeOutSeveral(reports.length) }}</button>
+  </form>
+</template>
