@@ -7,6 +7,7 @@ import { url } from '../../api/routes'
 import { now } from '../../api/time'
 import type { OpenDanger } from '../../api/types'
 import { uuid } from '../../outbox/ids'
+import Sheet from '../../ui/Sheet.vue'
 import { since } from '../../words/time'
 import { named } from '../../words/words'
 import Cap from '../Cap.vue'
@@ -21,6 +22,7 @@ const props = defineProps<{ only?: string; chosen?: string[] }>()
 const emit = defineEmits<{ answered: [caseId: string]; asks: [isAsking: boolean] }>()
 
 const Flood = defineAsyncComponent(() => import('./Flood.vue'))
+const Group = defineAsyncComponent(() => import('./Group.vue'))
 const CallInDanger = defineAsyncComponent(() => import('../../case/centre/CallInDanger.vue'))
 
 /** A key that was meant for the danger before must not answer the next one. */
@@ -39,6 +41,13 @@ const unanswered = computed(() =>
 const flood = computed(() => unanswered.value.filter(each => each.beyond_limit && !props.only))
 const open = computed(() => unanswered.value.filter(each => !flood.value.includes(each)))
 const first = computed(() => open.value.find(each => props.chosen?.includes(each.case_id)) ?? open.value[0])
+const alike = computed(() =>
+  open.value.filter(
+    each => each.words && each.words === first.value?.words && each.community === first.value.community,
+  ),
+)
+/** Those that were alike when the dialog opened: one that arrives later must not be answered unread. */
+const group = shallowRef<OpenDanger[]>()
 const isOfAnother = computed(() => !!props.chosen?.length && !props.chosen.includes(first.value?.case_id ?? ''))
 /** A dismissal may have been meant for the chosen case, and waits to be repeated. A confirmation never waits. */
 const isDoubted = ref(false)
@@ -88,6 +97,11 @@ watch(lastDecision, (_now, _before, onCleanup) => {
   onCleanup(() => clearTimeout(timer))
 })
 
+function markAnswered(danger: OpenDanger) {
+  answered.set(danger.case_id, danger.version)
+  emit('answered', danger.case_id)
+}
+
 function answer(danger: OpenDanger, isConfirmed: boolean, isChange = false) {
   void sending.run(async () => {
     try {
@@ -95,8 +109,7 @@ function answer(danger: OpenDanger, isConfirmed: boolean, isChange = false) {
         key: uuid(),
         body: {},
       })
-      answered.set(danger.case_id, danger.version)
-      emit('answered', danger.case_id)
+      markAnswered(danger)
       lastDecision.value = { danger, isConfirmed, isChange }
     } finally {
       refreshAll()
@@ -136,6 +149,7 @@ if (!props.only) {
       <div class="answers">
         <button type="button" class="button main" :disabled="sending.busy" @click="confirm">{{ t.confirm }} <Cap v-if="!only" of="y" /></button>
         <button type="button" class="button" :disabled="sending.busy || isDoubted" @click="dismiss">{{ t.dismiss }} <Cap v-if="!only" of="f" /></button>
+        <button v-if="alike.length > 1" type="button" class="button" @click="group = alike">{{ t.together(alike.length) }}</button>
       </div>
       <p v-if="isDoubted" class="which" role="alert">
         {{ t.whichOne(quote(first)) }}
@@ -144,6 +158,9 @@ if (!props.only) {
       </p>
       <p v-else-if="chosen?.length" class="which">{{ isOfAnother ? t.ofAnother : t.ofChosen }}</p>
     </section>
+    <Sheet v-if="!only && (first || group)" :model-value="!!group" :title="t.together(group?.length ?? 0)" @update:model-value="group = undefined">
+      <Group v-if="group" :dangers="group" :open="open" :name-of="nameOf" @answered="markAnswered" />
+    </Sheet>
     <div v-if="flood.length"><Flood :dangers="flood" :name-of="nameOf" /></div>
     <p v-if="sending.fault" class="fault line" role="alert">{{ sending.fault }}</p>
     <p v-else-if="lastDecision" class="line" role="status">
