@@ -30,6 +30,7 @@ def test_a_crowd_is_merged_twice_and_taken_out_again(trail: Trail, sit_down: Sit
         choose(desk, case_id)
         desk.keyboard.press("x")
     desk.keyboard.press("m")
+    desk.get_by_role("button", name="是同一件事，并案").click()
     expect(desk.get_by_text(f"2件已并入{trail.case(middle)['number']}")).to_be_visible()
     expect(desk.locator(f"article[data-case='{middle}']")).to_be_visible()
     desk.get_by_role("link", name="打开主案").click()

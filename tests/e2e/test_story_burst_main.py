@@ -41,16 +41,16 @@ def test_a_burst_main_of_forty_reports_takes_under_fifteen_keystrokes(
     def report(house: int) -> str:
         return trail.report(category=None, text=f"{road}路{house}号门前自来水管漏水，家里停水了")
 
-    main = report(1)
     with ThreadPoolExecutor(4) as pool:
-        list(pool.map(report, range(2, REPORTS + 1)))
+        crowd = list(pool.map(report, range(1, REPORTS + 1)))
 
     desk = sit_down(DISPATCHER, "/desk/triage")
     desk.locator("[data-waiting]").first.wait_for()
     requested: list[str] = []
     desk.on("request", lambda request: requested.append(request.url))
     keys = Keyboard(desk)
-    merge_and_classify(keys, road, main)
+    main = merge_and_classify(keys, road)
+    assert main in crowd
     eventually(lambda: trail.case(main), lambda case: case["merged_count"] == REPORTS - 1 and case["lead"])
     assert trail.case(other)["state"] == "reported"
 
@@ -74,16 +74,22 @@ def test_a_burst_main_of_forty_reports_takes_under_fifteen_keystrokes(
     assert not [url for url in requested if f"={road}" in url]
 
 
-def merge_and_classify(keys: Keyboard, road: str, main: str) -> None:
-    """Narrow the triage list to the road, merge all into the earliest, and take the suggested category."""
+def merge_and_classify(keys: Keyboard, road: str) -> str:
+    """Narrow the triage list to the road, merge all of it, classify the main case and return its id."""
     desk = keys.page
     keys.press("q", *road, "Enter")
     expect(desk.get_by_text(f"{REPORTS}件待分类")).to_be_visible(timeout=WAIT_MS)
     keys.press("*")
     check(desk)
     keys.press("m")
+    preview = desk.get_by_role("dialog").locator("[data-main]")
+    expect(preview).to_contain_text("自来水管漏水")
+    main = str(preview.get_attribute("data-main"))
+    check(desk)
+    keys.press("Enter")
     expect(desk.locator(f"article[data-case='{main}']")).to_be_visible()
     keys.press("1")
+    return main
 
 
 def supervise(leader: Page, road: str, trail: Trail) -> None:

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { SimilarCase } from '../src/api/types'
-import { classifiedFirst, dangersLeftOut, differences, similarToAll } from '../src/desk/forms/merging'
+import { classifiedFirst, dangersLeftOut, differences, likeliestMain, similarToAll } from '../src/desk/forms/merging'
 
 const MAIN = { community: 'c01', category: '0204' }
 
@@ -44,4 +44,20 @@ test('a merge warns if only one side is confidential', () => {
   expect(differences(secret, [MAIN])).toEqual(['confidential'])
   expect(differences(MAIN, [secret])).toEqual(['confidential'])
   expect(differences(secret, [secret])).toEqual([])
+})
+
+test('the main case is the oldest that the crowd resembles, not an older report of something else', () => {
+  const mainOf = (similar: number[][]) =>
+    likeliestMain(
+      similar.map((ids, at) => ({
+        case_id: `${at}`,
+        reported_at: `2026-03-02T0${at}:00:00Z`,
+        similar: ids.map(id => ({ case_id: `${id}` }) as SimilarCase),
+      })),
+    )?.case_id
+  expect(mainOf([[], [2], [1], [2]])).toBe('1')
+  expect(mainOf([[1], [2], [1]])).toBe('1')
+  expect(mainOf([[1], [0], [3], [2], [2]])).toBe('2')
+  expect(mainOf([[], [9], [9]])).toBe('1')
+  expect(mainOf([[], []])).toBe('0')
 })

@@ -99,6 +99,7 @@ useKeys([
       <template v-if="step === 'merge' && main">
         <p>{{ t.mergeInto(others.length, main.number) }}</p>
         <blockquote>{{ caseTitle(main.excerpt, main.category) }}</blockquote>
+        <p v-if="main.address">{{ main.address }}</p>
         <p v-for="why in differences(main, others)" :key="why" class="fault">{{ ofForms.differs[why] }}</p>
       </template>
       <p v-else>{{ t.selected(rows.length) }}</p>

@@ -46,3 +46,21 @@ export function similarToAll(reports: readonly Pick<TriageItem, 'case_id' | 'sim
     .sort((a, b) => countOf(b.case_id) - countOf(a.case_id))
     .slice(0, MOST_SIMILAR)
 }
+
+/** Return the oldest report that another resembles, in the largest group of similar ones; failing that, the oldest. */
+export function likeliestMain<Report extends Pick<TriageItem, 'case_id' | 'similar' | 'reported_at'>>(
+  reports: readonly Report[],
+): Report | undefined {
+  const similarIds = (report: Report): string[] => report.similar?.map(each => each.case_id) ?? []
+  const groups = new Map<string, Set<string>>()
+  for (const report of reports) {
+    const group = new Set([report.case_id, ...similarIds(report)].flatMap(id => [...(groups.get(id) ?? [id])]))
+    for (const id of group) groups.set(id, group)
+  }
+  const oldestFirst = [...reports].sort((a, b) => a.reported_at.localeCompare(b.reported_at))
+  const [largest = []] = oldestFirst
+    .map(report => oldestFirst.filter(each => groups.get(report.case_id)!.has(each.case_id)))
+    .sort((a, b) => b.length - a.length)
+  const resembled = new Set(largest.flatMap(similarIds))
+  return largest.find(each => resembled.has(each.case_id)) ?? largest[0]
+}

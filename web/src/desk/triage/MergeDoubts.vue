@@ -19,7 +19,7 @@ const emit = defineEmits<{ merge: [] }>()
       </ul>
     </template>
     <p v-for="each in why" :key="each" class="doubt" role="alert">{{ ofForms.differs[each] }}</p>
-    <button v-if="merged" type="button" class="button main" @click="emit('merge')">{{ leftOut.length ? t.mergeOthers(merged) : t.mergeAnyway }}</button>
+    <button v-if="merged" type="button" class="button main" :autofocus="!why.length && !leftOut.length" @click="emit('merge')">{{ leftOut.length ? t.mergeOthers(merged) : t.mergeAnyway }}</button>
   </div>
 </template>
 

@@ -10,7 +10,7 @@ import { categories, isOffered } from '../../shell/session'
 import { go } from '../../shell/router'
 import Finder from '../../ui/Finder.vue'
 import Sheet from '../../ui/Sheet.vue'
-import { nameOf, words } from '../../words/words'
+import { named, nameOf, words } from '../../words/words'
 import Cap from '../Cap.vue'
 import { tableAddress } from '../cases/address'
 import Filters from '../cases/Filters.vue'
@@ -35,6 +35,7 @@ import List from './List.vue'
 import { fetchAhead, opened } from './details'
 import { useQueue } from './queue'
 import MergeDoubts from './MergeDoubts.vue'
+import MergeSelection from './MergeSelection.vue'
 import Refuse from './Refuse.vue'
 import Report from './Report.vue'
 import Similar from './Similar.vue'
@@ -195,10 +196,23 @@ function classify(category: string) {
 /** A merge across communities or categories, or one that leaves dangers out, waits for the dispatcher's confirmation. */
 const doubted = shallowRef<{ why: Difference[]; leftOut: TriageItem[]; merged: number; merge: () => void }>()
 
+/** The selected reports, while their merge waits for confirmation. */
+const previewed = shallowRef<TriageItem[]>()
+
 /** The last merge: its notice leads to the main case. */
 const merged = shallowRef<{ into: string; notice: string }>()
 
 type Main = Compared & Pick<CaseSummary, 'case_id' | 'number'>
+
+function sendMerge(main: Main, reports: readonly TriageItem[]) {
+  doubted.value = undefined
+  previewed.value = undefined
+  const wasSelection = selected.size > 1
+  take('merge', { master: main.case_id }, t.done.merge(main.number), reports)
+  if (waiting.size) merged.value = { into: main.case_id, notice: notice.value }
+  // A main case that still waits is the next to classify.
+  if (wasSelection && items.value.some(each => each.case_id === main.case_id)) choose(main.case_id)
+}
 
 /** `known` says whether the main case is a danger itself. */
 function mergeInto(main: Main, known: Pick<CaseSummary, 'danger' | 'step'> | undefined, chosen: readonly TriageItem[]) {
@@ -206,14 +220,7 @@ function mergeInto(main: Main, known: Pick<CaseSummary, 'danger' | 'step'> | und
   const leftOut = dangersLeftOut(known, others)
   const reports = others.filter(each => !leftOut.includes(each))
   dialog.value = null
-  const send = () => {
-    doubted.value = undefined
-    const wasSelection = selected.size > 1
-    take('merge', { master: main.case_id }, t.done.merge(main.number), reports)
-    if (waiting.size) merged.value = { into: main.case_id, notice: notice.value }
-    // A main case that still waits is the next to classify.
-    if (wasSelection && items.value.some(each => each.case_id === main.case_id)) choose(main.case_id)
-  }
+  const send = () => sendMerge(main, reports)
   const why = differences(main, reports)
   if (why.length || leftOut.length) doubted.value = { why, leftOut, merged: reports.length, merge: send }
   else send()
@@ -230,9 +237,8 @@ async function mergeIntoSimilar() {
 }
 
 function merge() {
-  if (selected.size < 2) return void mergeIntoSimilar()
-  const [main, ...others] = [...targets.value].sort((a, b) => a.reported_at.localeCompare(b.reported_at))
-  mergeInto(main!, main, others)
+  if (targets.value.length < 2) return void mergeIntoSimilar()
+  previewed.value = targets.value
 }
 
 function finishSplit() {
@@ -354,6 +360,9 @@ useKeys([
     <Sheet v-model="finding" :title="t.findMain"><FindMain v-if="targets[0]" :except="targets[0].case_id" @merge="mergeInto($event, $event, targets)" /></Sheet>
     <Sheet :model-value="!!doubted" :title="t.merge" @update:model-value="doubted = undefined">
       <MergeDoubts v-if="doubted" :why="doubted.why" :left-out="doubted.leftOut" :merged="doubted.merged" @merge="doubted.merge()" />
+    </Sheet>
+    <Sheet :model-value="!!previewed" :title="t.mergeSelected" @update:model-value="previewed = undefined">
+      <MergeSelection v-if="previewed" :reports="previewed" :name-of="code => named(names, code)" @merge="sendMerge" />
     </Sheet>
     <Sheet v-model="splitting" :title="t.split">
       <blockquote>{{ current?.text }}</blockquote>

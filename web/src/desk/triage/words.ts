@@ -113,7 +113,9 @@ const zh = {
   selected: (n: number): string => `已选${n}件，下一步对它们一起生效`,
   selectAll: '全部选中',
   clear: '取消选择',
-  mergeSelected: '并入其中最早的一件',
+  mergeSelected: '并为一件',
+  intoMain: (n: number, number: string): string => `将${n}件并入主案${number}`,
+  makeMain: '设为主案',
 
   chooseLead: '指定主办部门',
   usualLead: '按类别确定',
@@ -237,7 +239,9 @@ const en: typeof zh = {
   selected: n => `${n} selected. The next step applies to all of them`,
   selectAll: 'Select all',
   clear: 'Clear the selection',
-  mergeSelected: 'Merge into the earliest of them',
+  mergeSelected: 'Merge them into one',
+  intoMain: (n, number) => `Merge ${n} into the main case ${number}`,
+  makeMain: 'Make it the main case',
 
   chooseLead: 'Choose the lead department',
   usualLead: 'That of the category',

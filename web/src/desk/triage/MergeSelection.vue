@@ -1,0 +1,64 @@
+<script setup lang="ts">
+import { computed, ref, shallowRef } from 'vue'
+import type { TriageItem } from '../../api/types'
+import { moment } from '../../words/time'
+import { caseTitle } from '../../words/title'
+import { dangersLeftOut, differences, likeliestMain } from '../forms/merging'
+import MergeDoubts from './MergeDoubts.vue'
+import { t } from './words'
+
+/** The preview of merging selected reports into one of them, where another main case can be chosen and reports left out. */
+const props = defineProps<{ reports: TriageItem[]; nameOf: (code: string) => string }>()
+const emit = defineEmits<{ merge: [main: TriageItem, reports: TriageItem[]] }>()
+
+const main = shallowRef(likeliestMain(props.reports)!)
+const ticked = ref(props.reports.map(each => each.case_id))
+const others = computed(() => props.reports.filter(each => each.case_id !== main.value.case_id))
+const chosen = computed(() => others.value.filter(each => ticked.value.includes(each.case_id)))
+const leftOut = computed(() => dangersLeftOut(main.value, chosen.value))
+const merged = computed(() => chosen.value.filter(each => !leftOut.value.includes(each)))
+const noteOf = ({ grid, address, reported_at: at }: TriageItem): string =>
+  [props.nameOf(grid), address, moment(at)].filter(Boolean).join(' · ')
+</script>
+
+<template>
+  <div class="stack">
+    <div :data-main="main.case_id" aria-live="polite">
+      <h3>{{ t.intoMain(merged.length, main.number) }}</h3>
+      <blockquote tabindex="0">{{ main.text || caseTitle(main.excerpt, main.category) }}</blockquote>
+      <p>{{ noteOf(main) }}</p>
+    </div>
+    <MergeDoubts :why="differences(main, merged)" :left-out="leftOut" :merged="merged.length" @merge="emit('merge', main, merged)" />
+    <ul>
+      <li v-for="each in others" :key="each.case_id">
+        <label><input v-model="ticked" type="checkbox" :value="each.case_id"><span>{{ caseTitle(each.excerpt, each.category) }}<small class="soft">{{ noteOf(each) }}</small></span></label>
+        <button type="button" class="button plain" @click="main = each">{{ t.makeMain }}</button>
+      </li>
+    </ul>
+  </div>
+</template>
+
+<style scoped>
+blockquote {
+  max-height: 6em;
+  margin: var(--gap-2) 0;
+  overflow: auto;
+  font-size: var(--size-l);
+}
+ul {
+  max-height: 40vh;
+  overflow: auto;
+}
+li,
+label {
+  display: flex;
+  flex: 1;
+  align-items: center;
+  gap: var(--gap-2);
+  padding-block: var(--gap-1);
+  overflow-wrap: anywhere;
+}
+small {
+  display: block;
+}
+</style>

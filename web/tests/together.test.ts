@@ -1,0 +1,59 @@
+import { expect, test, vi } from 'vitest'
+import { createApp, nextTick, type Component } from 'vue'
+import UnmergeSeveral from '../src/case/centre/UnmergeSeveral.vue'
+import Group from '../src/desk/danger/Group.vue'
+import MergeSelection from '../src/desk/triage/MergeSelection.vue'
+import { fakeServer, json, refusal } from './server'
+
+const WAIT = { timeout: 4000 }
+const reports = ['路面有坑', '水管爆裂', '路口冒水', '家里停水'].map((text, at) => ({
+  case_id: `${at}`,
+  number: `N${at}`,
+  text,
+  excerpt: text,
+  address: `${at}号楼`,
+  status: 'suspected',
+  master_id: at === 3 ? '2' : 'main',
+  reported_at: `2026-03-02T0${at}:00:00Z`,
+  similar: at > 1 ? [{ case_id: '1' }] : [],
+}))
+
+function show(component: Component, props: Record<string, unknown>) {
+  const page = document.body.appendChild(document.createElement('div'))
+  createApp(component, props).mount(page)
+  return page
+}
+
+test('a merge shows the words and place of its main case, and leaves out what is unticked', async () => {
+  const onMerge = vi.fn()
+  const page = show(MergeSelection, { reports, nameOf: String, onMerge })
+  expect(page.querySelector('[data-main]')!.textContent).toMatch(/水管爆裂.*1号楼/)
+  page.querySelector('input')!.click()
+  await nextTick()
+  page.querySelector<HTMLElement>('[autofocus]')!.click()
+  expect(onMerge).toHaveBeenCalledWith(reports[1], reports.slice(2))
+})
+
+test('several merges are undone with one reason, although one is refused', async () => {
+  const server = fakeServer(({ path }) => (path.includes('/0/') ? refusal(409, 'conflict') : json({})))
+  const onDone = vi.fn()
+  const page = show(UnmergeSeveral, { reports, onDone })
+  const field = page.querySelector('textarea')!
+  field.value = '并错了'
+  field.dispatchEvent(new Event('input'))
+  page.querySelector('form')!.dispatchEvent(new Event('submit'))
+  await vi.waitFor(() => expect(onDone).toHaveBeenCalledWith(['1', '2']), WAIT)
+  expect(server.received.map(each => each.body)).toEqual(Array(3).fill({ reason: '并错了' }))
+  expect(page.querySelector('[role=alert]')!.textContent).toContain('N0')
+})
+
+test('a group of dangers shows every text, and dismisses only those that are ticked and still wait', async () => {
+  const server = fakeServer(() => json({}))
+  const page = show(Group, { dangers: reports, open: reports.slice(1), nameOf: String })
+  for (const { text } of reports) expect(page.textContent).toContain(text)
+  page.querySelector('input')!.click()
+  await nextTick()
+  page.querySelectorAll('button')[1]!.click()
+  await vi.waitFor(() => expect(page.textContent).toContain('N3已排除'), WAIT)
+  expect(server.received.map(each => each.path)).toEqual(['/cases/2/danger/dismissal', '/cases/3/danger/dismissal'])
+})
