@@ -7,6 +7,7 @@ from contracts.intake.queries import IntakeQuery
 from contracts.intake.views.hotline import (
     AnsweredQuestions,
     ColumnMapping,
+    FoundProgress,
     HistoricalCases,
     HistoryImports,
     KnownAnswers,
@@ -68,3 +69,10 @@ class ListHistoryImports(IntakeQuery[HistoryImports]):
     """The files of historical cases that were imported."""
 
     method: ClassVar[str] = "history_imports"
+
+
+class FindProgress(IntakeQuery[FoundProgress]):
+    """How the case with this whole number stands."""
+
+    method: ClassVar[str] = "find_progress"
+    number: Annotated[str, limited(minLength=1, maxLength=100)]

@@ -41,6 +41,14 @@ class RowSample(msgspec.Struct, frozen=True, kw_only=True):
     at: datetime | None = None
 
 
+class TicketDanger(msgspec.Struct, frozen=True, kw_only=True):
+    """A ticket in which a life may be in danger, and its case."""
+
+    row: int
+    ticket: str
+    case_id: UUID
+
+
 class SheetReport(msgspec.Struct, frozen=True, kw_only=True):
     """How a spreadsheet was read, and what became or would become of its rows.
 
@@ -63,7 +71,7 @@ class SheetReport(msgspec.Struct, frozen=True, kw_only=True):
     next_start: int = 0
     faults: tuple[SheetFault, ...] = ()
     samples: tuple[RowSample, ...] = ()
-    dangers: tuple[UUID, ...] = ()
+    dangers: tuple[TicketDanger, ...] = ()
 
 
 def import_tickets(sheet: Sheet, grids: Mapping[str, str], *, key: UUID, dry_run: bool) -> SheetReport:
@@ -87,17 +95,20 @@ def import_tickets(sheet: Sheet, grids: Mapping[str, str], *, key: UUID, dry_run
         return _report(sheet, faults, **counts, new=len(placed), rescheduled=len(changes))
     _remember(sheet, SheetKind.TICKETS, key)
     receipts: list[TicketReceipt] = []
+    dangers: list[TicketDanger] = []
     until = time.monotonic() + _WITHIN_S
     while placed and (not receipts or time.monotonic() < until):
-        if receipt := _import_ticket(*placed.pop(0), key, faults):
+        ticket, grid = placed.pop(0)
+        if receipt := _import_ticket(ticket, grid, key, faults):
             receipts.append(receipt)
+            if receipt.danger:
+                dangers.append(TicketDanger(row=ticket.row, ticket=ticket.number, case_id=receipt.case_id))
     rescheduled = 0
     while changes and (not rescheduled or time.monotonic() < until):
         send_command(changes.pop())
         rescheduled += 1
     made = sum(each.new for each in receipts)
     counts["known"] = len(tickets) - len(new) + len(receipts) - made - len(changes)
-    dangers = tuple(each.case_id for each in receipts if each.danger)
     return _report(
         sheet,
         faults,
@@ -105,7 +116,7 @@ def import_tickets(sheet: Sheet, grids: Mapping[str, str], *, key: UUID, dry_run
         new=made,
         rescheduled=rescheduled,
         left=len(placed) + len(changes),
-        dangers=dangers,
+        dangers=tuple(dangers),
     )
 
 
@@ -139,9 +150,15 @@ def _placed(
         if grid is not None and grid in codes:
             placed.append((each, grid))
         else:
+            address = each.address and f"{each.place} {each.address}".strip()
             said = f"{each.place} {each.address} {each.text}".strip()
             faults.append(
-                SheetFault(row=each.row, cause=SheetCause.PLACE, value=said[: 2 * EXCERPT_CHARACTERS])
+                SheetFault(
+                    row=each.row,
+                    cause=SheetCause.PLACE,
+                    value=said[: 2 * EXCERPT_CHARACTERS],
+                    address=address,
+                )
             )
     return placed
 

@@ -61,6 +61,7 @@ class SheetFault(msgspec.Struct, frozen=True, kw_only=True):
     row: int
     cause: SheetCause
     value: str = ""
+    address: str = ""  # of a row whose grid is not known
 
 
 class TicketRow(NamedTuple):

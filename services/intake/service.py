@@ -30,7 +30,7 @@ from services.intake.figures import queries as figure_queries
 from services.intake.figures import review, rows
 from services.intake.figures.held import OldestTransaction
 from services.intake.figures.projection import project_all
-from services.intake.hotline import columns, history, questions, tickets
+from services.intake.hotline import columns, history, progress, questions, tickets
 from services.intake.nearby import handlers as nearby_handlers
 from services.intake.nearby import queries as nearby_queries
 from services.intake.note import handlers as note_handlers
@@ -88,6 +88,7 @@ QUERIES = QueryProcessor(
         *replies.QUERIES,
         *questions.QUERIES,
         *tickets.QUERIES,
+        *progress.QUERIES,
         *columns.QUERIES,
         *history.QUERIES,
         *parked.QUERIES,

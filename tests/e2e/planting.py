@@ -151,6 +151,7 @@ class Scene:
         reason = {"reason": "本人到窗口申请, 已核对身份证"}
         return {
             f"{API}/calls/search": {"q": self.words[REPORT].name},
+            f"{API}/calls/progress": {"number": self.ids["number"][0]},
             f"{API}/questions/search": {"q": self.words[REPORT].name},
             f"{API}/answers/search": {"text": self.words[REPORT].name},
             f"{API}/history/search": {"q": self.words[REPORT].name},

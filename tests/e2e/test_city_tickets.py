@@ -39,6 +39,7 @@ def test_sixty_tickets_go_in_twice_make_sixty_cases_and_come_back_with_results(
         desk.locator("#grid-4").click()
         desk.get_by_role("dialog").get_by_role("combobox").fill("桥头第一网格")
         desk.keyboard.press("Enter")
+        desk.get_by_text("共60行：60行可以导入。").wait_for()
         check(desk)
         picture(desk, "tickets")
         desk.get_by_role("button", name="导入60行").click()
@@ -64,6 +65,15 @@ def test_sixty_tickets_go_in_twice_make_sixty_cases_and_come_back_with_results(
         download.value.save_as(tmp_path / "back.xlsx")
         desk.locator(f'a[href="/cases/{first["case_id"]}"]').click()
         desk.get_by_text(f"{prefix}0001 · ").wait_for()
+
+        at_window = (
+            district.person(CLERK)
+            .post("/cases", {"grid": "c01-g01", "text": a_word(), "channel": "counter"})
+            .json()
+        )
+        desk.goto(f"{district.base}/desk/search")
+        desk.get_by_role("searchbox").fill(at_window["number"])
+        desk.get_by_text("这里只显示进展").wait_for()
     back = list(load_workbook(io.BytesIO((tmp_path / "back.xlsx").read_bytes())).worksheets[0].values)[2:]
     assert [(row[1], row[8]) for row in back] == [(row[1], made[row[1]]["number"]) for row in rows[1:]]
     assert (back[0][9], back[0][11], back[1][9]) == ("待回访", order["result_text"], "已上报")
@@ -71,7 +81,7 @@ def test_sixty_tickets_go_in_twice_make_sixty_cases_and_come_back_with_results(
     # Other tests work through the same triage desk.
     refusals = [
         {"case_id": each["case_id"], "reason": "other_district", "channel": "hotline_12345"}
-        for each in made.values()
+        for each in (*made.values(), at_window)
     ]
     assert district.person("dispatcher").post("/cases/bulk", {"step": "refuse", "items": refusals}).ok
 

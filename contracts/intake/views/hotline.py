@@ -141,3 +141,20 @@ class HistoryImports(msgspec.Struct, frozen=True, kw_only=True):
     """The imported files of historical cases, newest first."""
 
     items: tuple[HistoryImport, ...]
+
+
+class ProgressOfCase(msgspec.Struct, frozen=True, kw_only=True):
+    """A case's state, department and next due time; those of its main case if it was merged."""
+
+    number: str
+    state: str
+    lead: str | None
+    due_at: datetime | None
+    waits_for: str | None = None
+
+
+class FoundProgress(msgspec.Struct, frozen=True, kw_only=True):
+    """A case, unless it is unknown or confidential. The gateway adds its department to `names`."""
+
+    case: ProgressOfCase | None
+    names: dict[str, Name] = {}

@@ -4,16 +4,17 @@ import re
 from typing import Any
 from uuid import UUID
 
+import msgspec
 from flask import Response
 
 from contracts.intake.commands.hotline import RecordQuestion, WithdrawQuestion
-from contracts.intake.hotline_queries import FindAnswers, FindQuestions, FindTickets
+from contracts.intake.hotline_queries import FindAnswers, FindProgress, FindQuestions, FindTickets
 from contracts.intake.queries import FindCalls
 from contracts.intake.views.cases import CasePage
-from contracts.intake.views.hotline import AnsweredQuestions, KnownAnswers
+from contracts.intake.views.hotline import AnsweredQuestions, FoundProgress, KnownAnswers
 from contracts.registry.queries.people import ListCallers
 from contracts.vocabulary import Role
-from gateway.app_services import principal, send_query
+from gateway.app_services import app_services, principal, send_query
 from gateway.auth.access import only
 from gateway.http.responses import answer
 from gateway.routes import lists
@@ -46,6 +47,22 @@ def find_calls(body: dict[str, Any]) -> Response:
     tickets = send_query(FindTickets(tickets=(typed.strip(),))).items if principal().has(Role.HOTLINE) else ()
     found = send_query(FindCalls(q=tickets[0].number if tickets else typed, callers=_callers_with(typed)))
     return answer(lists.cases(found))
+
+
+@routes.view(
+    "POST",
+    "/calls/progress",
+    only(Role.HOTLINE),
+    body=body_of(FindProgress),
+    answer=FoundProgress,
+    keyed=False,
+    example={"number": "140303-20260302-000001"},
+)
+def find_progress(body: dict[str, Any]) -> Response:
+    """Find the state, department and due time of any case that is not confidential, by its whole number."""
+    found, known = send_query(FindProgress(**body)), app_services().names.get() or {}
+    lead = found.case.lead if found.case else None
+    return answer(msgspec.structs.replace(found, names={lead: known[lead]} if lead and lead in known else {}))
 
 
 routes.command(

@@ -46,6 +46,7 @@ QUERIES = (
     queries.ListOwnQuestions(),
     queries.FindAnswers(text=_QUESTION),
     queries.ListTickets(),
+    queries.FindProgress(number="140303-20260302-000001"),
     queries.FindTickets(tickets=(_TICKET,)),
     queries.GetColumns(kind=views.SheetKind.HISTORY),
     queries.FindHistory(q="路灯"),
@@ -81,6 +82,11 @@ ANSWERS = (
     ),
     views.ColumnMapping(columns=_COLUMNS),
     views.HistoricalCases(items=(_PAST,)),
+    views.FoundProgress(
+        case=views.ProgressOfCase(
+            number="140303-20260302-000001", state="classified", lead="CGJ", due_at=LATER
+        )
+    ),
     views.HistoryReceipt(cases=1),
     views.HistoryImports(items=(views.HistoryImport(import_id=MASTER, at=AT, cases=1, removed_at=None),)),
 )

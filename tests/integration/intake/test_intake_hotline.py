@@ -22,9 +22,9 @@ from contracts.intake.commands.hotline import (
 from contracts.intake.commands.notes import WriteReply
 from contracts.intake.queries import GetCase, ListNearbyCases
 from contracts.intake.views.cases import CityTicket
-from contracts.intake.views.hotline import HistoricalCase, TicketReceipt
+from contracts.intake.views.hotline import HistoricalCase, ProgressOfCase, TicketReceipt
 from services.intake.case.queries import get_case
-from services.intake.hotline import history, questions, tickets
+from services.intake.hotline import history, progress, questions, tickets
 from services.intake.triage.nearby import nearby_cases
 from tests.integration.intake.district import (
     CLERK,
@@ -212,3 +212,22 @@ def test_history_is_searched_with_the_rights_that_hold_for_cases(intake: Intake)
     for stranger in (RESIDENT, OFFICER):
         with pytest.raises(Forbidden):
             found_in_history(intake, stranger)
+
+
+def test_the_hotline_tells_the_progress_of_any_case_by_its_whole_number_unless_confidential(
+    intake: Intake,
+) -> None:
+    def told(number: str, by: Principal = HOTLINE) -> ProgressOfCase | None:
+        return progress.find_progress(intake.database, by, asks.FindProgress(number=number)).case
+
+    main, merged = reported(intake), reported(intake, NEIGHBOUR, category=None)
+    secret = reported(intake, confidential=True)
+    receipt(intake.ask((a_merging(merged, main), DISPATCHER))[0])
+    view = get_case(intake.database, DISPATCHER, GetCase(case_id=main.case_id))
+    for number in (main.number, merged.number):
+        assert told(number) == ProgressOfCase(
+            number=number, state=view.state, lead=view.lead, due_at=view.due_at, waits_for=view.waits_for
+        )
+    assert [told(secret.number), told(main.number[-6:])] == [None, None]
+    with pytest.raises(Forbidden):
+        told(main.number, NEIGHBOUR)

@@ -2,8 +2,10 @@
 import { computed } from 'vue'
 import type { CaseView, OrderView } from '../api/types'
 import OnMap from '../map/OnMap.vue'
+import { may } from '../shell/session'
 import { moment } from '../words/time'
 import { words } from '../words/words'
+import { earlierCityDeadline } from './cityDeadline'
 import type { Names } from './names'
 import { t } from './words'
 
@@ -13,6 +15,7 @@ const props = defineProps<{ view: CaseView | null; about: CaseView | OrderView; 
 /** A report that has waited on a phone for longer also says when it was made. */
 const NOTABLE_WAIT_MS = 300_000
 
+const cityDue = computed(() => props.view && !may('resident') && earlierCityDeadline(props.view))
 const facts = computed(() => {
   const { view, about, names } = props
   const at = 'reported_at' in about ? about.reported_at : about.offered_at
@@ -40,6 +43,7 @@ const facts = computed(() => {
 
 <template>
   <section>
+    <p v-if="cityDue" class="fault">{{ t.cityDueFirst(moment(cityDue)) }}</p>
     <dl>
       <div v-for="[name, value] in facts" :key="name!"><dt>{{ name }}</dt><dd>{{ value }}</dd></div>
     </dl>

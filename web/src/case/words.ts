@@ -197,6 +197,7 @@ const zh = {
   // Where
   reported: '上报',
   cityTicket: '12345工单',
+  cityDueFirst: (at: string): string => `市12345的期限是${at}，早于部门期限，请按市里的期限办理。`,
   cityDeadlineChanged: (at: string, was: string | null): string =>
     was ? `${at}更新期限，原为${was}` : `${at}补上期限`,
   madeAt: (when: string): string => `填写于${when}`,
@@ -472,6 +473,7 @@ const en: typeof zh = {
 
   reported: 'Reported',
   cityTicket: '12345 ticket',
+  cityDueFirst: at => `The city’s deadline, ${at}, comes before the department’s. Work to the city’s.`,
   cityDeadlineChanged: (at, was) => (was ? `deadline changed ${at} (was ${was})` : `deadline added ${at}`),
   madeAt: when => `written ${when}`,
   channels: {

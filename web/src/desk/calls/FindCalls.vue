@@ -1,14 +1,24 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { computed, ref } from 'vue'
+import { may } from '../../shell/session'
 import SearchField from '../../ui/SearchField.vue'
 import Frame from '../Frame.vue'
 import Historical from '../tickets/Historical.vue'
 import Found from './Found.vue'
+import { wholeNumber } from './number'
+import Progress from './Progress.vue'
 import Questions from './Questions.vue'
 import { t } from './words'
 
 /** Somebody rings again and asks what became of their report. */
 const search = ref('')
+const questions = ref<InstanceType<typeof Questions>>()
+const historical = ref<InstanceType<typeof Historical>>()
+const number = computed(() => (may('hotline') ? wholeNumber(search.value) : ''))
+const nothing = computed(() => {
+  if (number.value || questions.value?.hasFound || historical.value?.hasFound) return ''
+  return search.value ? t.notFound : t.noCalls
+})
 </script>
 
 <template>
@@ -19,9 +29,14 @@ const search = ref('')
         <p class="soft">{{ t.findHow }}</p>
         <SearchField v-model="search" :label="t.findBy" autofocus />
       </header>
-      <section><Found :search="search" :nothing="search ? t.notFound : t.noCalls" /></section>
-      <Questions :search="search" />
-      <div><Historical :search="search" /></div>
+      <section>
+        <p v-if="/^\d{6}$/.test(search)" role="status">{{ t.digitsRepeat }}</p>
+        <Found :search="search" :nothing="nothing">
+          <template #otherwise><Progress v-if="number" :key="number" :number="number" /></template>
+        </Found>
+      </section>
+      <Questions ref="questions" :search="search" />
+      <div><Historical ref="historical" :search="search" /></div>
     </article>
   </Frame>
 </template>

@@ -2,13 +2,13 @@
 import { read } from '../../api/answers'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
-import { awaitsRedirect, stateInList } from '../../case/state'
 import Row from '../../phone/Row.vue'
 import Listing from '../../ui/Listing.vue'
 import { moment } from '../../words/time'
 import { caseTitle } from '../../words/title'
-import { named, words } from '../../words/words'
+import { named } from '../../words/words'
 import type { CaseSummary } from '../../api/types'
+import { standingOf } from './standing'
 
 /** The hotline's calls by number, words or phone, or else the latest. What is typed is in no address, and is not stored. */
 const props = defineProps<{ search: string; nothing: string }>()
@@ -20,14 +20,10 @@ const calls = read(() => url('/cases', { q: props.search || null, limit: LATEST 
 
 const noteOf = ({ number, reported_at: at, address, grid }: CaseSummary) =>
   [number, moment(at), address || named(calls.answer.value?.names, grid)].join(' · ')
-const stateOf = (each: CaseSummary) => {
-  const lead = each.lead && !awaitsRedirect(each) && named(calls.answer.value?.names, each.lead)
-  return [stateInList(each), lead, each.due_at && words.dueBy(moment(each.due_at))].filter(Boolean).join(' · ')
-}
 </script>
 
 <template>
-  <Listing :reading="calls" :empty="!calls.answer.value?.items.length" :nothing="nothing">
+  <Listing :reading="calls" :empty="!!nothing && !calls.answer.value?.items.length" :nothing="nothing">
     <ul class="stack">
       <Row
         v-for="each in calls.answer.value?.items"
@@ -35,8 +31,9 @@ const stateOf = (each: CaseSummary) => {
         :href="`/cases/${each.case_id}`"
         :title="caseTitle(each.excerpt, each.category)"
         :note="noteOf(each)"
-        :state="stateOf(each)"
+        :state="standingOf(each, calls.answer.value?.names)"
       />
     </ul>
+    <slot v-if="calls.answer.value?.items.length === 0" name="otherwise" />
   </Listing>
 </template>

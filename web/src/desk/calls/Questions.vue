@@ -22,6 +22,7 @@ const withdraw = (id: string) =>
     await api.post(url('/questions/{question_id}/withdrawal', { question_id: id }), { key: uuid(), body: {} })
     await found.refresh()
   })
+defineExpose({ hasFound: computed(() => items.value.length > 0) })
 </script>
 
 <template>

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { computed } from 'vue'
 import { api } from '../../api/client'
 import type { HistoricalCase } from '../../api/types'
 import { may } from '../../shell/session'
@@ -26,6 +27,7 @@ const noteOf = (each: HistoricalCase): string =>
   ]
     .filter(Boolean)
     .join(' · ')
+defineExpose({ hasFound: computed(() => !!found.value?.items.length) })
 </script>
 
 <template>

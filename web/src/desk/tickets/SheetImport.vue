@@ -5,6 +5,7 @@ import { offeredPlaces, placeOf } from '../../place/place'
 import { nameOf } from '../../words/words'
 import PickField from '../forms/PickField.vue'
 import { dateAndClock } from '../times'
+import { placedWith } from './placing'
 import { downloadResults, useSheet, type Kind } from './sheet'
 import { t } from './words'
 
@@ -21,12 +22,15 @@ const places = computed(() =>
 const unplaced = computed(() => report.value?.faults?.filter(({ cause }) => cause === 'place') ?? [])
 const faults = computed(() => report.value?.faults?.filter(({ cause }) => cause !== 'place') ?? [])
 const withoutGrid = computed(() => unplaced.value.filter(({ row }) => !chosen.grids[row]))
+const placed = computed(() => unplaced.value.length - withoutGrid.value.length)
 const ready = computed(
-  () =>
-    (isImported.value ? 0 : (report.value?.new ?? 0) + (report.value?.rescheduled ?? 0)) +
-    unplaced.value.length -
-    withoutGrid.value.length,
+  () => (isImported.value ? 0 : (report.value?.new ?? 0) + (report.value?.rescheduled ?? 0)) + placed.value,
 )
+const counts = computed(() => {
+  const { rows, new: fresh = 0, known = 0, faulty = 0, left } = report.value!
+  if (isImported.value || left) return t.imported(rows, fresh, known, faulty)
+  return t.checked(rows, fresh + placed.value, known, faulty - placed.value)
+})
 
 function setGrid(rows: { row: number }[], [code]: string[]) {
   const place = placeOf(code)
@@ -70,15 +74,15 @@ const results = () => working.run(() => downloadResults(file.value!, report.valu
         </ul>
       </details>
       <template v-if="!report.missing.length">
-        <p class="counts" role="status">{{ (isImported || report.left ? t.imported : t.checked)(report.rows, report.new ?? 0, report.known ?? 0, report.faulty ?? 0) }} {{ report.left ? t.left(report.left) : '' }}</p>
+        <p class="counts" role="status">{{ counts }} {{ report.left ? t.left(report.left) : '' }}</p>
         <p v-if="report.rescheduled" class="counts" role="status">{{ (isImported || report.left ? t.rescheduled : t.toReschedule)(report.rescheduled) }}</p>
-        <p v-for="each in report.dangers" :key="each" class="fault" role="alert">{{ t.danger }} <a :href="`/cases/${each}`">{{ t.open }}</a></p>
+        <p v-for="each in report.dangers" :key="each.case_id" class="fault" role="alert">{{ t.row(each.row) }} {{ t.danger(each.ticket) }} <a :href="`/cases/${each.case_id}`">{{ t.open }}</a></p>
         <section v-if="unplaced.length">
           <h3>{{ t.unplaced }}</h3>
           <ul>
             <li v-for="each in unplaced.slice(0, MOST_SHOWN)" :key="each.row" class="placing">
               <label :for="`grid-${each.row}`">{{ t.row(each.row) }} {{ each.value }}</label>
-              <PickField :id="`grid-${each.row}`" :model-value="chosen.grids[each.row] ? [chosen.grids[each.row]!] : []" :label="t.grid" :items="places" @update:model-value="setGrid([each], $event)" />
+              <PickField :id="`grid-${each.row}`" :model-value="chosen.grids[each.row] ? [chosen.grids[each.row]!] : []" :label="t.grid" :items="places" @update:model-value="setGrid(placedWith(each, unplaced, chosen.grids), $event)" />
             </li>
             <li v-if="withoutGrid.length > 1" class="placing">
               <label for="grid-rest">{{ t.rest(withoutGrid.length) }}</label>

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { district } from '../../district/district'
 import { Letterhead } from '../../district/lazyLetterhead'
 import PrintOut from '../print/PrintOut.vue'
 import { dateAndClock } from '../times'
@@ -24,7 +25,8 @@ defineProps<{ taken: Taken }>()
       </table>
       <p>{{ taken.isSecret ? t.secretOnPaper : t.said(taken.text) }}</p>
       <p v-if="taken.answer">{{ t.answered(taken.answer) }}</p>
-      <p v-if="taken.case">{{ t.howToAsk }}</p>
+      <p v-if="taken.case">{{ taken.isSecret ? t.howToAskSecret : t.howToAsk }}</p>
+      <p v-if="taken.case && district?.phones.length">{{ t.ring(district.phones.map(each => `${each.label} ${each.number}`)) }}</p>
     </section>
   </PrintOut>
 </template>

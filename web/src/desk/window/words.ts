@@ -12,7 +12,7 @@ const zh = {
   >,
   next: {
     question: '能答的当场答复；答不了的转给部门。',
-    report: '生成案件，本人可以查询进展。',
+    report: '生成案件。请把完整编号告诉对方，询问进展时要用。',
     complaint: '生成案件，交给主管部门。',
     errand: '下一步打印授权书、登记材料。',
     help: '记为求助，再请服务队招募。',
@@ -35,7 +35,9 @@ const zh = {
   said: (text: string): string => `情况：${text}`,
   answered: (text: string): string => `答复：${text}`,
   secretOnPaper: '保密件，回执上不打印内容和地点。',
-  howToAsk: '请保存好回执。想了解进展，可以向受理的窗口或热线询问，报编号的后六位即可。',
+  howToAsk: '请保存好回执。想了解进展，可以向受理的窗口或热线询问，并报上完整编号。',
+  howToAskSecret: '请保存好回执。保密件的进展只能向原受理的窗口或热线询问，请报完整编号。',
+  ring: (phones: string[]): string => `电话：${phones.join('；')}`,
   save: '受理',
   needsWho: '请先选择住户和来办事的人。',
   taken: '已登记。',
@@ -65,7 +67,7 @@ const en: typeof zh = {
   },
   next: {
     question: 'Answer it now if you can; otherwise it goes to a department.',
-    report: 'It becomes a case, which the person can follow.',
+    report: 'It becomes a case. Give them its whole number, which they need to ask for news.',
     complaint: 'It becomes a case for the responsible department.',
     errand: 'Next, print the authorisation and list the papers.',
     help: 'It is noted as a request, to be offered to a team.',
@@ -88,8 +90,10 @@ const en: typeof zh = {
   said: text => `In your words: ${text}`,
   answered: text => `Our answer: ${text}`,
   secretOnPaper: 'This matter is confidential, so its text and place are not printed.',
-  howToAsk:
-    'Keep this receipt. For news, give the last six digits of the number to the window or hotline that took it.',
+  howToAsk: 'Keep this receipt. For news, give the whole number to the hotline or to the window that took it.',
+  howToAskSecret:
+    'Keep this receipt. Only the window or hotline that took a confidential matter has news of it. Give the whole number.',
+  ring: phones => `Ring: ${phones.join('; ')}`,
   save: 'Take it',
   needsWho: 'Please choose the household and the person first.',
   taken: 'Recorded.',

@@ -1,0 +1,37 @@
+"""The hotline tells whoever has a case's whole number how it stands, wherever it was reported."""
+
+from chassis.data.engine import Database
+from chassis.principal import Principal
+from chassis.processing.queries import answer
+from chassis.refusal import Forbidden
+from contracts.intake.hotline_queries import FindProgress
+from contracts.intake.views.hotline import FoundProgress, ProgressOfCase
+from contracts.vocabulary import Role
+from services.intake.case import reads
+from services.intake.case.repository import CaseStore, WaitStore
+from services.intake.case.time_limits import current_deadline
+
+_NUMBERED = "WHERE number = %(number)s"
+
+
+def find_progress(database: Database, principal: Principal, query: FindProgress) -> FoundProgress:
+    """Return how a case stands; a confidential one is answered like an unknown number. Raises: Forbidden."""
+    if not principal.has(Role.HOTLINE):
+        raise Forbidden
+    with database.reading() as connection:
+        found = CaseStore.read(connection, _NUMBERED, {"number": query.number.replace("\0", "")})
+        if not found or found[0].confidential:
+            return FoundProgress(case=None)
+        case = found[0]
+        main = reads.case_of(connection, reads.main_of(connection, case) or case.case_id)
+        shown = case if main is None or main.confidential else main
+        wait = WaitStore.find(connection, [shown.case_id]).get(shown.case_id)
+    due = current_deadline(shown.state, wait, due_at=shown.due_at, provisional=shown.due_provisional)
+    return FoundProgress(
+        case=ProgressOfCase(
+            number=case.number, state=shown.state, lead=shown.lead, due_at=due.due_at, waits_for=due.waits_for
+        )
+    )
+
+
+QUERIES = (answer(FindProgress, find_progress),)

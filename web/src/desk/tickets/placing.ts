@@ -1,0 +1,5 @@
+type Unplaced = { row: number; address?: string }
+
+/** Return a row, and those with its address that have no grid yet: a later choice corrects one row alone. */
+export const placedWith = (one: Unplaced, all: Unplaced[], grids: Record<string, string>): Unplaced[] =>
+  all.filter(({ row, address }) => row === one.row || (address && address === one.address && !grids[row]))

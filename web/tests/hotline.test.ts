@@ -1,0 +1,26 @@
+import { expect, test } from 'vitest'
+import { earlierCityDeadline } from '../src/case/cityDeadline'
+import { wholeNumber } from '../src/desk/calls/number'
+import { placedWith } from '../src/desk/tickets/placing'
+
+test('a whole number is read however it is spaced, and six digits or a phone are none', () => {
+  for (const typed of ['14030320260302000001', '140303 20260302 000001', '１40303－20260302—000001'])
+    expect(wholeNumber(typed)).toBe('140303-20260302-000001')
+  expect(['000001', '13900000001'].map(wholeNumber)).toEqual(['', ''])
+})
+
+test('placing a row places the unplaced rows with its address, but not those without any', () => {
+  const rows = ['河边', '河边', '河边', '桥下', '', ''].map((address, row) => ({ row, address }))
+  const placed = (at: number) => placedWith(rows[at]!, rows, { 2: 'c01-g01' }).map(({ row }) => row)
+  expect([placed(0), placed(4)]).toEqual([[0, 1], [4]])
+})
+
+test('the city’s deadline is a warning only where the department’s is later', () => {
+  const ticket = { number: 'DH1', due_at: '2026-03-05T17:00:00+08:00' }
+  const dues = ['2026-03-05T09:01:00Z', '2026-03-05T09:00:00Z', null]
+  expect(dues.map(due => earlierCityDeadline({ city_ticket: ticket, due_at: due }))).toEqual([
+    ticket.due_at,
+    null,
+    null,
+  ])
+})
