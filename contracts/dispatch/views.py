@@ -163,7 +163,8 @@ class OrderEntry(msgspec.Struct, frozen=True, kw_only=True):
 
     `department` asked, was answered, completed or was excused. `detail` can have `text`, `days`, `cause` (of
     a suspension), `review_on`, `due_on` (of a supervision), `contact_channel`, `contact_at` and
-    `contact_note`.
+    `contact_note`. A supervision and its end have the supervisor's `role`; district staff also get the
+    `account`, and among the orders of a case its `name`.
 
     A `redirect` of this order has the new lead in `to`, and the new order in `next` if the lead is the same.
     The `redirect` that created this order is listed if the dispatcher gave a reason, and has only `text`.

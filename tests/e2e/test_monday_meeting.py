@@ -12,7 +12,7 @@ from playwright.sync_api import Browser, expect
 from tests.e2e import http_client
 from tests.e2e.committee import printed
 from tests.e2e.conftest import District, SitDown
-from tests.e2e.desk import check
+from tests.e2e.desk import check, exported_rows
 from tests.e2e.district import WORKER, eventually
 from tests.e2e.walking import RESIDENT, Trail
 from tests.e2e.walks_cases import SATISFIED
@@ -47,6 +47,9 @@ def test_the_head_compares_a_month_and_prints_the_meeting_and_the_departments_sh
     page.get_by_label("比较哪项指标").select_option("satisfaction")
     expect(page.locator(".tables a[href*='figure=satisfaction']").first).to_be_visible()
     check(page)
+    with page.expect_download() as download:
+        page.get_by_role("button", name="导出 Excel").click()
+    assert {"结案", "有效上报"} <= {row["指标"] for row in exported_rows(download.value)}
     page.get_by_label("部门", exact=True).select_option(archived["lead"])
     sheet = printed(page, "打印部门月报", tmp_path / "sheet.pdf")
     assert re.search(r"满意率\s+[\d.]+%（\d+/\d+）", sheet)
@@ -71,7 +74,7 @@ def test_an_auditor_reads_a_dossier_without_a_network_and_computes_its_seal(
         dossier.goto(file.as_uri())
         text = dossier.locator("body").inner_text()
         worker = district.person(WORKER).get("/me").json()["account"]["display_name"]
-        assert all(each in text for each in (TEXT, archived["number"], f"网格员 {worker}", "4分"))
+        assert all(each in text for each in (TEXT, archived["number"], worker, "4分"))
         assert not re.search(r"(?<![年\d])\d+月\d+日", text)
         assert dossier.locator("figure figcaption").count() >= 2
         assert dossier.evaluate("() => [...document.images].every(each => each.naturalWidth)")

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import type { PeriodReview, ReviewedGroup } from '../src/api/types'
 import { changesOf } from '../src/desk/report/changes'
+import { comparedRows } from '../src/desk/report/exporting'
 import { around, beside, compared, periodOf } from '../src/desk/report/period'
 
 const share = (numerator: number, denominator: number) => ({ numerator, denominator })
@@ -55,5 +56,14 @@ test('the largest change comes first, and chance is no news', () => {
   expect(changesOf(now, before).map(each => [each.now.group, each.measure, each.rose])).toEqual([
     ['CGJ', 'on_time', false],
     ['0202', 'reported', false],
+  ])
+})
+
+test('the export names unclassified cases, and leaves a rate of no cases empty', () => {
+  const of = { scope: 'category', group: '-' }
+  const rows = comparedRows([review({ ...of, reported: 49, on_time: share(1, 3) }), review({ ...of, reported: 2 })])
+  expect(rows.slice(0, 2)).toEqual([
+    ['类别', '未分类', '有效上报', 49, 2],
+    ['类别', '未分类', '按期办结率（%）', 33.3, undefined],
   ])
 })

@@ -228,3 +228,12 @@ test('a reporter is told that her complaint has arrived until there is a new res
   ])
   expect([next('classified', 'fail_check'), next('classified', 'reopen', false)]).toEqual(['', ''])
 })
+
+test.each([
+  [{}, '督查员'],
+  [{ name: '王敏' }, '督查员 王敏'],
+  [{ name: '督查员' }, '督查员'],
+])('a supervision names who gave it, and says no role twice', (named, who) => {
+  const history = [{ at: at(1), step: 'supervise', department: 'CGJ', detail: { role: 'inspector', ...named } }]
+  expect(storyOf([], [order({ history })], NAMES)[0]!.who).toBe(who)
+})

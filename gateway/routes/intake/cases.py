@@ -27,6 +27,7 @@ from gateway.http.responses import answer
 from gateway.media.serving import SHOWN_TYPES
 from gateway.routes import decided, evidence, lists
 from gateway.routes.common import CASE, PHOTO, WORDS
+from gateway.routes.intake.supervisors import with_supervisors
 from gateway.routes.intake.timeline import with_resolutions
 from gateway.routes.locating import place_of_report
 from gateway.routing.guests import allowance_of_report
@@ -155,7 +156,7 @@ def orders(case_id: UUID) -> Response:
     """Return the work orders of a case with the departments' results, newest first."""
     # Intake checks whether the caller may see the case.
     send_query(GetCase(case_id=case_id))
-    return answer(lists.orders(send_query(ListOrdersOfCase(case_id=case_id))))
+    return answer(lists.orders(with_supervisors(send_query(ListOrdersOfCase(case_id=case_id)))))
 
 
 @routes.view("GET", f"{CASE}/deadlines", SIGNED_IN, answer=Ledger, problems=("not_found",))

@@ -33,8 +33,10 @@ _UNIT = re.compile("[!-~]+")
 
 
 def case_urged(event: CaseUrged, uow: UnitOfWork) -> None:
-    """催办: pass a dispatcher's urging, or the day's first of residents, on to the departments."""
-    is_passed_on = event.lead is not None and (event.first_today or event.role == Role.DISPATCHER)
+    """催办: pass the staff's urging, or the day's first of residents, on to the departments."""
+    is_passed_on = event.lead is not None and (
+        event.first_today or event.role in (Role.DISPATCHER, Role.INSPECTOR)
+    )
     record = uow.store(Cases).get(event.case_id) if is_passed_on else None
     order = None if record is None else uow.store(Orders).get(record.order_id)
     outcome = None if order is None else steps.urge(order, role=event.role, now=event.at)

@@ -76,6 +76,8 @@ def history_for(
     concerned, the lead and district staff.
     """
     own = department_in(principal, order)
+    if not principal.has(Role.DISPATCHER, Role.ARCHIVIST, Role.INSPECTOR):
+        entries = [_without(each, ("account",)) for each in entries]
     if own == order.lead or principal.has(*SEES_DISTRICT):
         return tuple(entries)
     is_staff = principal.has(*_SEES_COMMUNITY, Role.GRID_WORKER)

@@ -349,7 +349,7 @@ def _case_view(connection: Connection, found: VisibleCase, principal: Principal)
     seen = ((each, merged_disclosure(principal, each, found.case)) for each in merged)
     may_urge = urging.may_urge(found.case, extras.wait, principal.account, follows=follows, now=now)
     may_urge = may_urge and principal.has(*publicity.FOLLOWERS)
-    may_urge = may_urge or urging.dispatcher_may_urge(found.case, extras.wait, principal, now)
+    may_urge = may_urge or urging.staff_may_urge(found.case, extras.wait, principal, now)
     # Most readers cannot release a photo, and are spared reading the list.
     is_releaser = bool(found.case.documents) and principal.has(*publicity.RELEASERS)
     return msgspec.structs.replace(

@@ -12,6 +12,8 @@ from services.intake.figures.tally import COUNTERS, MISSED, WHOLE_DISTRICT, Scop
 from services.intake.reference.changes import community_on
 from services.intake.reference.repository import grid_changes
 
+# The group of the cases that have no category. It has no stored sums, and is not published.
+UNCLASSIFIED = "-"
 _NAMES = ", ".join(COUNTERS)
 _LESS = ", ".join(f"-{name}" for name in COUNTERS)
 # Whole months, the days beside them, and less the days that a month has too many.
@@ -152,6 +154,8 @@ def contribution_sql(scope: Scope, formula: Formula) -> tuple[str, str, str]:
     """Return SQL for whether a row `f` belongs to `:group`, and for its numerator and denominator `:now`."""
     above, below = sum_expression(formula.numerator), sum_expression(formula.denominator)
     member = "true" if scope is Scope.DISTRICT else f"f.{_COLUMN[scope]} = :group"
+    if scope is Scope.CATEGORY:
+        member = f"({member} OR (f.category IS NULL AND :group = '{UNCLASSIFIED}'))"
     if OVERDUE in formula.denominator:
         missed = "f.missed_by ? :group" if scope is Scope.DEPARTMENT else "f.missed_by <> '[]'"
         above = f"CASE WHEN {missed} THEN {MISSED['on_time']} ELSE {above} END"

@@ -1,5 +1,6 @@
 """The review of a period for the Monday meeting. It has no grids, since a grid is one person."""
 
+from collections import Counter
 from collections.abc import Iterator
 from datetime import datetime
 
@@ -18,7 +19,7 @@ from services.intake.case.lifecycle import Step
 from services.intake.figures import reads
 from services.intake.figures.formulas import OVERDUE, REPORTED, Figure, formula_of, ratio
 from services.intake.figures.reads import Period
-from services.intake.figures.tally import Scope
+from services.intake.figures.tally import WHOLE_DISTRICT, Scope
 
 LONGEST_DAYS = 366
 _SCOPES = (Scope.DISTRICT, Scope.CATEGORY, Scope.COMMUNITY, Scope.DEPARTMENT)
@@ -50,9 +51,13 @@ def review_period(database: Database, principal: Principal, query: ReviewPeriod)
 def _groups(
     connection: Connection, scope: Scope, period: Period, *, now: datetime
 ) -> Iterator[ReviewedGroup]:
-    counted = reads.sums(connection, scope, period)
-    for group, number in reads.overdue(connection, scope, period, now).items():
-        counted.setdefault(group, {})[OVERDUE] = number
+    counted = _counters(connection, scope, period, now=now)
+    if scope is Scope.CATEGORY:
+        rest = Counter(_counters(connection, Scope.DISTRICT, period, now=now).get(WHOLE_DISTRICT, {}))
+        for classified in counted.values():
+            rest.subtract(classified)
+        if any(rest[name] > 0 for name in formula_of(REPORTED).numerator):
+            counted[reads.UNCLASSIFIED] = +rest
     returns = _returns(connection, period) if scope is Scope.DEPARTMENT else {}
     for group in sorted(counted.keys() | returns.keys()):
         counts = counted.get(group, {})
@@ -65,6 +70,15 @@ def _groups(
             satisfaction=Share(**ratio(Figure.SATISFACTION, counts)._asdict()),
             returns=returns.get(group, _NONE) if scope is Scope.DEPARTMENT else None,
         )
+
+
+def _counters(
+    connection: Connection, scope: Scope, period: Period, *, now: datetime
+) -> dict[str, dict[str, int]]:
+    counted = reads.sums(connection, scope, period)
+    for group, number in reads.overdue(connection, scope, period, now).items():
+        counted.setdefault(group, {})[OVERDUE] = number
+    return counted
 
 
 def _returns(connection: Connection, period: Period) -> dict[str, Share]:

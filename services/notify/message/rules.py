@@ -138,11 +138,23 @@ def _added_during(*states: str) -> Callable[[NotifiedEvent], bool]:
 
 def _is_first_urging(event: NotifiedEvent) -> bool:
     """Return whether it is the day's first urging: forty neighbours must not make forty messages."""
-    return isinstance(event, intake.CaseUrged) and event.first_today and event.role != Role.DISPATCHER
+    return (
+        isinstance(event, intake.CaseUrged)
+        and event.first_today
+        and event.role not in (Role.DISPATCHER, Role.INSPECTOR)
+    )
 
 
 def _is_urging_of_centre(event: NotifiedEvent) -> bool:
     return isinstance(event, intake.CaseUrged) and event.role == Role.DISPATCHER
+
+
+def _inspector_urges(event: NotifiedEvent) -> bool:
+    return isinstance(event, intake.CaseUrged) and event.role == Role.INSPECTOR
+
+
+def _inspector_urges_grid_worker(event: NotifiedEvent) -> bool:
+    return _inspector_urges(event) and getattr(event, "waits_for", "") == To.GRID_WORKER
 
 
 def _answers_urging(event: NotifiedEvent) -> bool:
@@ -150,7 +162,9 @@ def _answers_urging(event: NotifiedEvent) -> bool:
 
 
 def _urges_grid_worker(event: NotifiedEvent) -> bool:
-    return isinstance(event, intake.CaseUrged) and event.first_today and event.waits_for == To.GRID_WORKER
+    return (
+        isinstance(event, intake.CaseUrged) and _is_first_urging(event) and event.waits_for == To.GRID_WORKER
+    )
 
 
 def _is_yellow_card(event: NotifiedEvent) -> bool:
@@ -258,6 +272,10 @@ RULES: dict[type[NotifiedEvent], tuple[Rule, ...]] = {
         Rule(To.CO_HANDLERS, Template.ORDER_URGED, _is_first_urging),
         Rule(To.GRID_WORKER, Template.URGED, _urges_grid_worker),
         Rule(To.DISPATCHER, Template.URGED, _is_first_urging),
+        Rule(To.LEAD, Template.ORDER_URGED_BY_INSPECTOR, _inspector_urges),
+        Rule(To.CO_HANDLERS, Template.ORDER_URGED_BY_INSPECTOR, _inspector_urges),
+        Rule(To.GRID_WORKER, Template.URGED_BY_INSPECTOR, _inspector_urges_grid_worker),
+        Rule(To.DISPATCHER, Template.URGED_BY_INSPECTOR, _inspector_urges),
     ),
     intake.CaseConfidentialityChanged: (Rule(To.DISPATCHER, Template.TO_REDACT, _needs_redaction),),
     intake.CaseRedacted: (),

@@ -82,6 +82,8 @@ class Template(StrEnum):
     TEXT_ADDED = "case.text_added"
     ORDER_TEXT_ADDED = "order.text_added"
     URGED = "case.urged"
+    URGED_BY_INSPECTOR = "case.urged_by_inspector"
+    ORDER_URGED_BY_INSPECTOR = "order.urged_by_inspector"
     ORDER_URGED = "order.urged"
     ORDER_URGED_BY_CENTRE = "order.urged_by_centre"
     ORDER_SUPERVISED = "order.supervised"
@@ -241,6 +243,14 @@ CATALOGUE: dict[Template, Text] = {
     Template.ORDER_TEXT_ADDED: Text(
         "贵单位主办的案件{subject}有新的补充说明，请查看。",
         "Details were added to your department's case {subject}; please read them.",
+    ),
+    Template.URGED_BY_INSPECTOR: Text(
+        "案件{subject}已超期，督查员催办，请尽快处理。",
+        "An inspector urges the overdue case {subject}; please act on it soon.",
+    ),
+    Template.ORDER_URGED_BY_INSPECTOR: Text(
+        "督查员催办案件{subject}，请尽快办理并反馈进展。",
+        "An inspector urges case {subject}; please act on it and report your progress.",
     ),
     Template.URGED: Text(
         "案件{subject}已超期，居民催办，请跟进。",

@@ -104,6 +104,9 @@ def test_a_supervision_follows_its_case_to_another_department_until_it_is_ended(
     assert supervise(database) == "ok"
     assert seen(database, officer(CO_HANDLER)).supervision is not None
     assert "周五前" not in str(seen(database, WORKER))
+    inside, outside = (seen(database, who).history[-1].detail for who in (DISPATCHER, officer()))
+    assert (inside["role"], inside["account"]) == ("inspector", str(INSPECTOR.account))
+    assert (outside["role"], outside.get("account")) == ("inspector", None)
     do(database, RecallOrder, DISPATCHER, reason="另派")
     redirect = RedirectOrder(command_id=uuid4(), order_id=ORDER, department=STRANGER)
     new = UUID(ask(database, redirect)["order_id"])

@@ -12,6 +12,7 @@ from contracts.dispatch.events import WorkOrderOffered, WorkOrderReturned
 from contracts.intake.queries import (
     CountReportedCases,
     GetFigures,
+    ListFigureCases,
     ListFigureRows,
     ListStepActors,
     ReviewPeriod,
@@ -19,7 +20,7 @@ from contracts.intake.queries import (
 from contracts.intake.views.review import CaseTotals, Share
 from services.intake.archive.actors import step_actors
 from services.intake.figures.projection import project_all
-from services.intake.figures.queries import figures
+from services.intake.figures.queries import figure_cases, figures
 from services.intake.figures.review import review_period
 from services.intake.figures.rows import case_totals, figure_rows
 from tests.integration.intake.district import (
@@ -122,3 +123,16 @@ def test_an_audit_names_the_staff_but_no_resident_and_no_confidential_reporter(i
     assert not actors(ListStepActors(case_id=reported(intake, WORKER, confidential=True).case_id))
     with pytest.raises(Forbidden):
         step_actors(intake.database, DISPATCHER, done)
+
+
+def test_unclassified_cases_are_a_category_of_the_review_and_can_be_listed(intake: Intake) -> None:
+    waiting = reported(intake, category=None)
+    week = a_mixed_week(intake)
+    groups = review_period(intake.database, DISPATCHER, ReviewPeriod(**week)).groups
+    counts = {each.group: each.reported for each in groups if each.scope == "category"}
+    assert (counts["-"], sum(counts.values())) == (2, groups[0].reported)
+    asked = ListFigureCases(
+        figure="reported", scope="category", group="-", since=week["since"], until=week["until"]
+    )
+    listed = [each.case_id for each in figure_cases(intake.database, DISPATCHER, asked).items]
+    assert (len(listed), waiting.case_id in listed) == (2, True)

@@ -30,6 +30,7 @@ from services.intake.reference.values import Category
 from tests.integration.intake.district import (
     CLERK,
     DISPATCHER,
+    INSPECTOR,
     NEIGHBOUR,
     OFFICER,
     PHOTO,
@@ -212,3 +213,12 @@ def test_a_late_check_is_urged_with_the_grid_worker_and_not_the_department(intak
     move_clock(intake, timedelta(days=20))
     assert do(intake, commands.UrgeCase, case, RESIDENT) == "ok"
     assert [(each.waits_for, each.lead) for each in urgings(intake, case)] == [("grid_worker", None)]
+
+
+def test_an_inspector_urges_an_overdue_case_that_has_no_order_yet(intake: Intake) -> None:
+    case, urge = reported(intake, category=None), commands.UrgeCase
+    assert do(intake, urge, case, INSPECTOR) == "not_overdue"
+    move_clock(intake, timedelta(days=20))
+    assert "urge" in steps(intake, case, INSPECTOR)
+    assert [do(intake, urge, case, INSPECTOR) for _ in range(2)] == ["ok", "urged_today"]
+    assert [(each.role, each.waits_for) for each in urgings(intake, case)] == [("inspector", "dispatcher")]

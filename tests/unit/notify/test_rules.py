@@ -348,6 +348,17 @@ def test_a_dispatchers_urging_always_reaches_the_departments_and_nobody_else(*, 
     assert whom(urged) == {(OFFICER, "order.urged_by_centre"), (CO_OFFICER, "order.urged_by_centre")}
 
 
+@pytest.mark.parametrize("first_today", [True, False])
+def test_an_inspectors_urging_always_reaches_whoever_is_overdue(*, first_today: bool) -> None:
+    def told(**waiting: str | None) -> object:
+        return whom(an_event(intake.CaseUrged, role="inspector", first_today=first_today, **waiting))
+
+    centre = (DISPATCHER, "case.urged_by_inspector")
+    assert told(lead=None, waits_for="dispatcher") == {centre}
+    assert told(lead=None, waits_for="grid_worker") == {centre, (WORKER, "case.urged_by_inspector")}
+    assert told() == {centre, (OFFICER, "order.urged_by_inspector")}
+
+
 def test_an_assignment_reaches_the_colleague_and_a_progress_report_the_supervisor() -> None:
     assert whom(an_event(dispatch.WorkOrderAssigned, to=OFFICER)) == {(OFFICER, "order.assigned")}
     reported = an_event(dispatch.WorkOrderProgressReported, urged=False, supervisor=CO_OFFICER)

@@ -174,7 +174,7 @@ const print = () => window.print()
           <Parts v-if="atHand" :order="atHand" :names="names" />
           <CallReporter v-if="order" :order="order" />
           <AddedSince v-if="view && allows(view, 'pass_check')" :added="addedSinceResult(lines)" />
-          <Steer v-if="steers && view && steered" :view="view" :order="steered" :names="names" @done="recorded" />
+          <Steer v-if="steers && view && (steered || may('inspector'))" :view="view" :order="steered" :names="names" @done="recorded" />
           <slot name="now"><DeskSteps v-model="step" :view="withSteps" :order="atHand" @done="recorded" /></slot>
         </div>
         <Earlier v-if="layout === 'desk' && !order" :of="caseId" />
@@ -215,7 +215,7 @@ const print = () => window.print()
       <template v-if="isPhone">
         <CheckForm v-if="view && allows(view, 'pass_check')" :case="view" :lines="lines" />
         <CallReporter v-if="order" :order="order" />
-        <Steer v-if="steers && view && steered" :view="view" :order="steered" :names="names" @done="recorded" />
+        <Steer v-if="steers && view && (steered || may('inspector'))" :view="view" :order="steered" :names="names" @done="recorded" />
         <PhoneSteps v-model="step" :view="withSteps" :order="order" :title="text" @done="recorded" />
       </template>
       <Offices v-if="isPhone && view && !order && may('resident')" :place="view.confidential ? '' : (view.grid ?? '')" />

@@ -70,6 +70,9 @@ function ofOrder(step: string, department: string, at: string, names: Names): { 
     : { who: names.department(department, at), detail: {} }
 }
 
+/** Return a role with a person's name, or only the name if that has the role in it. */
+export const withName = (role: string, name = ''): string => (name.includes(role) ? name : `${role} ${name}`.trim())
+
 /** Return who took a step: the department by its name, anybody else by their role. */
 export function whoOf({ detail, role, at, step }: TimelineEntry, names: Names): string {
   if (!detail.department) return t.roles[role] ?? role
@@ -124,7 +127,8 @@ function fromOrder(order: OrderView, names: Names): Source[] {
   return said.map(({ at, step, ...entry }, index) => {
     const by = ofOrder(step, entry.department, at, names)
     const detail = { ...entry.detail, ...by.detail, order_id: order.order_id }
-    return { key: `${order.order_id} ${index}`, at, step, isUnused: false, who: by.who, detail }
+    const who = withName(t.roles[entry.detail.role ?? ''] ?? by.who, entry.detail.name)
+    return { key: `${order.order_id} ${index}`, at, step, isUnused: false, who, detail }
   })
 }
 

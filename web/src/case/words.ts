@@ -138,7 +138,7 @@ const zh = {
     days: (n: string): string => `${n}天`,
     review: (day: string): string => `${day}复查`,
   },
-  quotes: { legal_basis: '职责依据：', afar_reason: '核查地点的说明：', contact_note: '上报人的意见：' } as Record<
+  quotes: { legal_basis: '职责依据：', afar_reason: '核查地点的说明：', contact_note: '联系情况：' } as Record<
     string,
     string
   >,
@@ -422,7 +422,7 @@ const en: typeof zh = {
   quotes: {
     legal_basis: 'Legal basis: ',
     afar_reason: 'Position not confirmed: ',
-    contact_note: 'The reporter said: ',
+    contact_note: 'Note on the contact: ',
   },
   master: number => `Main case ${number}`,
   splitWith: number => `Case ${number}, from the same report`,

@@ -49,21 +49,24 @@ def may_urge(case: Case, wait: Wait | None, account: UUID | None, *, follows: bo
     return follows and is_overdue(case, wait, now) and account not in urged_today_by(case, now)
 
 
-def dispatcher_may_urge(case: Case, wait: Wait | None, principal: Principal, now: datetime) -> bool:
-    """Return whether the caller may urge the order as dispatcher, who need not wait until it is late."""
+def staff_may_urge(case: Case, wait: Wait | None, principal: Principal, now: datetime) -> bool:
+    """Return whether the caller may urge: any order as dispatcher, any overdue case as inspector."""
     is_open = principal.has(By.DISPATCHER) and is_with_department(case, wait)
+    is_open = is_open or (principal.has(By.INSPECTOR) and is_overdue(case, wait, now))
     return is_open and principal.account not in urged_today_by(case, now)
 
 
 def urge(
     joined: SupportedCase, wait: Wait | None, command: UrgeCase, principal: Principal, *, now: datetime
 ) -> Outcome:
-    """催办: urge as reporter, follower or dispatcher.
+    """催办: urge as reporter, follower, dispatcher or inspector.
 
     Raises: NotFound, NotOverdue, NotWithDepartment, UrgedToday, StaleVersion.
     """
-    case, account, dispatches = joined.case, own_account(principal), principal.has(By.DISPATCHER)
-    if not dispatches and not case.is_reported_by(account) and not joined.entry_of(account):
+    case, account, inspects = joined.case, own_account(principal), principal.has(By.INSPECTOR)
+    dispatches = principal.has(By.DISPATCHER) and not (inspects and is_overdue(case, wait, now))
+    staff = By.DISPATCHER if dispatches else By.INSPECTOR if inspects else None
+    if not staff and not case.is_reported_by(account) and not joined.entry_of(account):
         raise NotFound
     check_version(case, command.expected_version)
     if dispatches and not is_with_department(case, wait):
@@ -74,7 +77,7 @@ def urge(
     if account in earlier:
         raise UrgedToday
     follower = By.GRID_WORKER if principal.has(By.GRID_WORKER) else By.RESIDENT
-    by = By.DISPATCHER if dispatches else By.REPORTER if case.is_reported_by(account) else follower
+    by = staff or (By.REPORTER if case.is_reported_by(account) else follower)
     urging = Urging(times=case.times_urged + 1, at=now, by=(*earlier, account))
     waits_for = deadline_of(case, wait).waits_for
     departments = {} if waits_for else {"lead": case.lead, "co_handlers": case.co_handlers}

@@ -10,7 +10,7 @@ import { words } from '../../words/words'
 import { namesWith, type Names } from '../names'
 import { groupsOf } from '../pictures'
 import { entriesOf } from '../record'
-import { storyOf, type Line } from '../story'
+import { storyOf, withName, type Line } from '../story'
 import { t } from '../words'
 
 /** All that is on record about a case, as far as its reader may see it. A lost file has no `content`. */
@@ -68,7 +68,7 @@ export async function gather(caseId: string): Promise<Dossier> {
     names,
     lines: storyOf(entriesOf(timeline), orders.items, names).map(line => ({
       ...line,
-      who: [line.who, people.get(line.key)].filter(Boolean).join(' '),
+      who: withName(line.who, people.get(line.key)),
     })),
     files: await withContents(evidence.items),
     seal: view.seal ? await api.get(url('/cases/{case_id}/seal', of)) : null,

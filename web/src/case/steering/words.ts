@@ -3,6 +3,8 @@ import { bilingual } from '../../words/words'
 const zh = {
   title: '催办和督办',
   urge: '催办',
+  urgedCentre: '已催办，区指导中心会收到消息。',
+  noOrderYet: '案件派到部门后才能督办；在此之前，超期的可以催办。',
   urgedNow: '已催办，承办部门会收到消息。',
   urged: (who: string, when: string): string => `${when}催办，等待${who}反馈`,
   progress: (who: string, when: string): string => `${who}反馈（${when}）：`,
@@ -60,6 +62,8 @@ const zh = {
 const en: typeof zh = {
   title: 'Urging and supervision',
   urge: 'Urge',
+  urgedCentre: 'Urged. The guidance centre gets a message.',
+  noOrderYet: 'Supervision begins once a department has the case. Until then, you can urge it if it is overdue.',
   urgedNow: 'Urged. The department gets a message.',
   urged: (who, when) => `Urged ${when}; waiting for an answer from ${who}`,
   progress: (who, when) => `${who} reports (${when}): `,

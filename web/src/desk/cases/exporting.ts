@@ -4,6 +4,7 @@ import { now } from '../../api/time'
 import type { ExportedCase } from '../../api/types'
 import { stateInList } from '../../case/state'
 import { t as ofArchive } from '../archive/words'
+import { dueOf } from '../queue/due'
 import { nameOfCode, readNames } from '../queue/names'
 import type { TableFilters } from './address'
 import { bodyOf } from './view'
@@ -32,6 +33,7 @@ const COLUMNS: [name: keyof typeof t.columns, width: number, cell: (row: Exporte
   ['step', 14, stateInList],
   ['reported', 17, row => timeOf(row.reported_at)],
   ['due', 17, row => timeOf(row.due_at)],
+  ['overdue', 12, row => (dueOf(row.due_at)?.isLate ? t.due.late : null)],
   ['result', 50, row => row.result],
   ['closed', 17, row => timeOf(row.closed_at)],
   ['closure', 20, closureOf],

@@ -4,6 +4,10 @@ import { url } from '../../api/routes'
 import type { DepartmentView, PlaceView } from '../../api/types'
 import { categories, isOffered, places } from '../../shell/session'
 import { nameOf } from '../../words/words'
+import { t } from './words'
+
+/** The figures' group of the cases that have no category. */
+export const UNCLASSIFIED = '-'
 
 export const communities = shallowRef<PlaceView[]>([])
 export const departments = shallowRef<DepartmentView[]>([])
@@ -35,7 +39,7 @@ const named = computed(
 
 /** Return the name of a category, a place or a department; its code while nothing else is known. */
 export const nameOfCode = (code: string | null | undefined): string =>
-  code ? nameOf(named.value.get(code)) || code : ''
+  code === UNCLASSIFIED ? t.noCategory : code ? nameOf(named.value.get(code)) || code : ''
 
 /** The street offices that communities belong to, by name. */
 export const streets = computed(() => [

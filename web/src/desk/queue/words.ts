@@ -1,6 +1,7 @@
 import { bilingual } from '../../words/words'
 
 const zh = {
+  noCategory: '未分类',
   dueIn: (left: string): string => `剩${left}`,
   lateBy: (late: string): string => `超期${late}`,
   stopped: '时限暂停',
@@ -42,6 +43,7 @@ const zh = {
 }
 
 const en: typeof zh = {
+  noCategory: 'Not classified',
   dueIn: left => `${left} left`,
   lateBy: late => `${late} overdue`,
   stopped: 'clock stopped',

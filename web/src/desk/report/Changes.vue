@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { PeriodReview } from '../../api/types'
-import { nameOfCode } from '../queue/names'
+import { nameOfCode, UNCLASSIFIED } from '../queue/names'
 import { changesOf, groupOf, type Change } from './changes'
 import { casesBehind, countsOf, rateOf } from './review'
 import { t } from './words'
@@ -18,7 +18,7 @@ const whole = computed(() => {
 const changes = computed(() => (props.before.groups.length ? changesOf(props.shown, props.before) : []))
 
 function sentenceOf({ measure, now, before, rose }: Change): string {
-  const name = t.named[now.scope]!(nameOfCode(now.group))
+  const name = now.group === UNCLASSIFIED ? nameOfCode(now.group) : t.named[now.scope]!(nameOfCode(now.group))
   if (measure === 'reported') return t.countChanged(name, before.reported, now.reported)
   const [was, is] = [before, now].map(each => t.withCounts(rateOf(each[measure]), countsOf(each[measure])))
   return t.rateChanged(name, t.figures[measure]!, rose, was!, is!)

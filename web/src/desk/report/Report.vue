@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, nextTick, ref, watch } from 'vue'
 import { read } from '../../api/answers'
+import { attempt } from '../../api/attempt'
 import { url } from '../../api/routes'
 import { now } from '../../api/time'
 import type { GroupWork, LateCase, OrderView, Workload } from '../../api/types'
@@ -90,6 +91,16 @@ const matterOf = (each: { excerpt?: string | null; category: string | null }) =>
   each.excerpt || nameOfCode(each.category)
 const lateBy = (due: string) => howLong((work.value?.late_cases ? Date.parse(work.value.at) : now()) - Date.parse(due))
 
+const lateElsewhere = computed(() =>
+  (work.value?.departments ?? []).reduce((rest, each) => rest - each.late, district.value.late),
+)
+
+const exporting = attempt()
+function exportAll() {
+  const shown = [reviews.value!, [work.value!, workBefore.value!], isPast.value] as const
+  return exporting.run(async () => (await import('./exporting')).exportReview(...shown))
+}
+
 async function print() {
   // The departments' sheets stay on the page after they were printed.
   mounted.value = null
@@ -113,9 +124,11 @@ usePageClass('has-report')
         <div class="ways">
           <PeriodPicker v-model="chosen" :today="today" />
           <DepartmentSheets v-if="reviews?.before && reviews.lastYear" :reviews="reviews" :is-month="chosen.unit === 'month'" />
+          <button type="button" class="button" :disabled="exporting.busy || !(work && workBefore && reviews?.before && reviews.lastYear)" @click="exportAll">{{ t.export }}</button>
           <button type="button" class="button main" @click="print">{{ t.print }}</button>
         </div>
       </header>
+      <p v-if="exporting.fault" class="fault" role="alert">{{ exporting.fault }}</p>
       <Listing v-if="failed[0]" :reading="failed[0].reading" :empty="false" nothing="" />
       <Changes v-if="reviews?.before" :shown="reviews.shown" :before="reviews.before" :last-year="reviews.lastYear" />
       <Listing :reading="found" :empty="false" nothing="">
@@ -145,6 +158,7 @@ usePageClass('has-report')
                 </tr>
               </tbody>
             </table>
+            <p v-if="lateElsewhere > 0"><a :href="casesOf('late')">{{ t.lateElsewhere(lateElsewhere) }}</a></p>
           </section>
           <Review v-if="reviews" :reviews="reviews" />
           <section v-if="figures">

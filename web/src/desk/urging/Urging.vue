@@ -42,6 +42,11 @@ function dueAt(order: OrderView): string | null | undefined {
   return order.state === 'completed' ? null : endOf(order.supervision.due_on)
 }
 
+function labelledDue(order: OrderView) {
+  const due = dueOf(dueAt(order))
+  return due && view.value === 'supervised' && order.supervision ? { ...due, text: t.ofSupervision(due.text) } : due
+}
+
 const lines = computed<Line[]>(() => {
   const pages = readings.value.map(({ answer }) => answer.value)
   const [orders, names] = [joined(pages), Object.assign({}, ...pages.map(page => page?.names))]
@@ -50,7 +55,7 @@ const lines = computed<Line[]>(() => {
     key: order.case_id,
     title: inOneLanguage(order.excerpt ?? '') || named(names, order.category),
     note: whomToRing(order, names, phones.value?.phones),
-    due: dueOf(dueAt(order)),
+    due: labelledDue(order),
     isDanger: order.danger,
     waits: standingOf(order),
   }))
