@@ -95,6 +95,15 @@ def offer(
     return _offer_outcome(order, parties, due=due, reason=terms.reason, clock=clock)
 
 
+def keep_assignments(offered: StepOutcome, previous: WorkOrder) -> StepOutcome:
+    """Give each part of a new cycle's order to the colleague and crew who had it in the `previous` one."""
+    had = {each.department: {"assignee": each.assignee, "crew": each.crew} for each in previous.parties}
+    parties = tuple(
+        msgspec.structs.replace(each, **had.get(each.department, {})) for each in offered.order.parties
+    )
+    return msgspec.structs.replace(offered, order=msgspec.structs.replace(offered.order, parties=parties))
+
+
 def case_record(
     order: WorkOrder, terms: Terms, last: CaseRecord | None, case: AcceptedCaseEvent
 ) -> CaseRecord:

@@ -33,7 +33,7 @@ from tests.integration.dispatch.district import (
     sign,
 )
 from tests.support.messages import data_of, sent, sent_of
-from tests.unit.dispatch.builders import CO_HANDLER, LEAD, STRANGER, classified, officer, somebody
+from tests.unit.dispatch.builders import CO_HANDLER, LEAD, STRANGER, classified, officer, reworked, somebody
 
 INSPECTOR = somebody("inspector", "inspector")
 CLASSIFIED = classified(co_handlers=(CO_HANDLER,))
@@ -125,6 +125,18 @@ def test_a_completed_order_takes_no_assignment_and_a_report_only_for_a_superviso
     assert do(database, steering.ReportProgress, officer(), text="已排查") == "part_not_open"
     supervise(database)
     assert do(database, steering.ReportProgress, officer(), text="已排查") == "ok"
+
+
+def test_rework_stays_with_the_colleague_and_the_crew(database: Database) -> None:
+    colleague = msgspec.structs.replace(officer(), subject=str(uuid4()))
+    do(database, steering.AssignOrder, officer(), assignee=colleague.account, crew="抢修一班")
+    do_part(database, CO_HANDLER)
+    complete(database)
+    hear(database, reworked())
+    (again,) = set(listed(database, colleague, mine=True)) - {ORDER}
+    query = GetOrder(order_id=again)
+    crews = [queries.get_order(database, who, query).crew for who in (officer(), officer(CO_HANDLER))]
+    assert crews == ["抢修一班", None]
 
 
 def test_an_assignment_and_notes_stay_inside_the_department(database: Database) -> None:
