@@ -13,7 +13,7 @@ from tests.e2e.walking import Trail
 
 pytestmark = pytest.mark.slow
 
-SAYS_SO = "正在办理这一件"
+SAYS_SO = "也打开了这一件"
 # Longer than a page waits before it says that its reader is at work.
 HOLD_MS = 1500
 

@@ -13,7 +13,7 @@ const FORM: Form = {
     { name: 'evidence', kind: 'files' },
   ],
 }
-const TEXTS = { needed: 'needed', atLeast: (least: number) => `at least ${least}` }
+const TEXTS = { needed: 'needed', needsFile: 'add a file', atLeast: (least: number) => `at least ${least}` }
 
 test('an address takes its ids from the view and from the form', () => {
   const order = { order_id: 'o1', department: 'lead' }
@@ -53,4 +53,8 @@ test('a refusal is shown at the field that it is about', () => {
 
 test("a minute is shown by the district's clock", () => {
   expect(minuteOf(Date.parse('2026-03-01T16:05:00Z'))).toBe('2026-03-02T00:05')
+})
+
+test('a missing photo is asked for as a file', () => {
+  expect(faultsOf(FORM, ['photo'], { department: 'd1' }, [], TEXTS)).toEqual({ evidence: 'add a file' })
 })

@@ -209,7 +209,7 @@ const print = () => window.print()
         <Notice v-if="view?.confidential && (view.text || !view.withheld)" :view="view" />
         <p v-else-if="view?.withheld" class="soft">{{ words.isOfAnother }}</p>
         <Pictures :files="files" :view="view" @done="recorded" />
-        <Facts :view="view" :about="view ?? about" :names="names" />
+        <Facts :view="view" :about="view ?? about" :names="names" :is-to-do="['offered', 'signed'].includes(order?.state ?? '')" />
         <Speak v-if="isPhone && !order" :text="spoken" />
       </div>
       <template v-if="isPhone">

@@ -10,7 +10,7 @@ import type { Names } from './names'
 import { t } from './words'
 
 /** Where it is, what kind of matter, and who has it. Without `view`, another department has the case now. */
-const props = defineProps<{ view: CaseView | null; about: CaseView | OrderView; names: Names }>()
+const props = defineProps<{ view: CaseView | null; about: CaseView | OrderView; names: Names; isToDo?: boolean }>()
 
 /** A report that has waited on a phone for longer also says when it was made. */
 const NOTABLE_WAIT_MS = 300_000
@@ -47,6 +47,7 @@ const facts = computed(() => {
     <dl>
       <div v-for="[name, value] in facts" :key="name!"><dt>{{ name }}</dt><dd>{{ value }}</dd></div>
     </dl>
+    <p v-if="isToDo && view && !view.address && !view.decision">{{ view.anonymous || view.confidential ? t.noAddressNorReporter : t.noAddress }}</p>
     <p v-if="view?.supporters" class="soft">{{ t.supporters(view.supporters) }}</p>
     <OnMap v-if="view" :point="view.point" :grid="view.grid" />
   </section>

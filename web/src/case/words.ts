@@ -237,6 +237,8 @@ const zh = {
   sandbox: '演练工单',
   openOrder: '打开工单',
   completePart: '协办办结',
+  noAddress: '没有具体地址。找不到地点时，签收后可以给上报人打电话，或点“询问上报人”。',
+  noAddressNorReporter: '没有具体地址。找不到地点时，请联系区指导中心。',
   needsResultPhoto: '请拍一张处理后的照片，或拍下书面材料。',
   needsContact: '请选择怎样联系了上报人。',
   repeatedPhoto: (place: number, cycle: number): string =>
@@ -511,6 +513,9 @@ const en: typeof zh = {
   sandbox: 'Sandbox order',
   openOrder: 'Open the order',
   completePart: 'Complete our part',
+  noAddress:
+    'There is no address. If you cannot find the place, ring the reporter or send them a question once you have signed.',
+  noAddressNorReporter: 'There is no address. If you cannot find the place, ask the guidance centre.',
   needsResultPhoto: 'Take a photo of the finished work, or of the written answer.',
   needsContact: 'Choose how you contacted the reporter.',
   repeatedPhoto: (place, cycle) =>

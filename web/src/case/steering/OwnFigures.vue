@@ -29,7 +29,7 @@ const percent = (value: string | null) => (value === null ? '—' : `${(Number(v
     <table>
       <tbody>
         <tr v-for="each in rates" :key="each.figure">
-          <th scope="row">{{ t.rates[each.figure] }}</th>
+          <th scope="row">{{ t.rates[each.figure] }}<small class="soft">{{ t.counted[each.figure] }}</small></th>
           <td><strong>{{ percent(each.value) }}</strong></td>
           <td class="soft">{{ t.outOf(each.numerator, each.denominator) }}</td>
         </tr>
@@ -50,7 +50,12 @@ th {
   font-weight: 400;
   text-align: left;
 }
+small {
+  display: block;
+}
 td {
+  padding-left: var(--gap-2);
+  white-space: nowrap;
   text-align: right;
 }
 </style>

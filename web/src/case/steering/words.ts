@@ -56,6 +56,13 @@ const zh = {
     resolution: '解决率',
     satisfaction: '满意率',
   } as Record<string, string>,
+  counted: {
+    on_time: '已结案或已到期的案件中，按期办结的。',
+    rework: '办结过的案件中，核查不通过或重新办理的。',
+    response: '派来的案件中，按期联系上上报人的；办结时才计入，签收不算。',
+    resolution: '有效回访中，上报人说已解决的。',
+    satisfaction: '有效回访中，打4分或5分的。',
+  } as Record<string, string>,
   outOf: (part: number, whole: number): string => `${whole}件中${part}件`,
 }
 
@@ -114,6 +121,14 @@ const en: typeof zh = {
     response: 'Reporter contacted',
     resolution: 'Resolved',
     satisfaction: 'Satisfied',
+  },
+  counted: {
+    on_time: 'Of the cases closed or overdue, those completed in time.',
+    rework: 'Of the cases ever completed, those that failed a check or were reopened.',
+    response:
+      'Of the cases sent to you, those whose reporter was reached in time. Counted on completion, not on signing.',
+    resolution: 'Of the valid follow-ups, those where the reporter says it is resolved.',
+    satisfaction: 'Of the valid follow-ups, those with a score of 4 or 5.',
   },
   outOf: (part, whole) => `${part} of ${whole}`,
 }

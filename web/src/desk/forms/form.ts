@@ -171,12 +171,12 @@ export function faultsOf(
   needs: string[],
   given: Answers,
   files: string[],
-  texts: { needed: string; atLeast: (n: number) => string },
+  texts: { needed: string; needsFile: string; atLeast: (n: number) => string },
 ): Faults {
   const has = (name: string) => files.includes(name) || !isEmpty(given[name])
   const missing = neededIn(form, needs)
     .filter(names => !names.some(has))
-    .map(names => [names[0]!, texts.needed])
+    .map(names => [names[0]!, names[0] === 'evidence' ? texts.needsFile : texts.needed])
   const short = form.fields.flatMap(({ name, kind, least }) => {
     const answer = given[name]
     return kind === 'text' && least && typeof answer === 'string' && answer.trim() && answer.trim().length < least

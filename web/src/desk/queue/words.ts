@@ -25,7 +25,7 @@ const zh = {
   category: '类别',
   openCase: '打开案件',
   now: '现在可以做',
-  heldBy: (name: string): string => `${name}正在办理这一件`,
+  heldBy: (name: string): string => `${name}也打开了这一件`,
 
   // Filters
   filters: '筛选',
@@ -70,7 +70,7 @@ const en: typeof zh = {
   category: 'Category',
   openCase: 'Open the case',
   now: 'What you can do now',
-  heldBy: name => `${name} is at work on this`,
+  heldBy: name => `${name} also has this open`,
 
   filters: 'Filter',
   street: 'Street office',
