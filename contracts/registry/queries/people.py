@@ -209,6 +209,12 @@ class FindHomes(RegistryQuery[Homes]):
     address: Annotated[str, limited(minLength=1, maxLength=64)]
 
 
+class GetOwnHome(RegistryQuery[Homes]):
+    """Your building and household on the register. Empty on a shared phone, until you prove who you are."""
+
+    method: ClassVar[str] = "get_own_home"
+
+
 class ListHomes(RegistryQuery[Homes]):
     """A home, and up to a thousand doorways and households in it."""
 

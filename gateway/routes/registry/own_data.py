@@ -6,6 +6,7 @@ from uuid import UUID
 from flask import Response
 
 from contracts.registry.commands.privacy import AnswerDataRequest, AskAboutOwnData, NoteDataRequest
+from contracts.registry.queries.people import GetOwnHome
 from contracts.registry.queries.privacy import ListDataRequests
 from contracts.registry.views.privacy import DataRequestReceipt, DataRequestState, DataWish
 from contracts.vocabulary import Role
@@ -42,6 +43,7 @@ routes.command(
     problems=(*_ASKING, "not_found"),
     example={"kind": "deletion", "text": "本人到窗口申请，已搬离本区"},
 )
+routes.query("/me/home", GetOwnHome, RESIDENT)
 routes.query("/data-requests", ListDataRequests, _KEEPERS)
 
 

@@ -263,6 +263,7 @@ QUERIES = (
         name="王小花", phone="12000000000", id_number="990303197001010011", address="11号楼"
     ),
     homes.FindHomes(address="1号楼101"),
+    homes.GetOwnHome(),
     homes.ListHomes(place="c02-g01-s01"),
     registry.ListReveals(person_id=WORKER),
     registry.ListRollChanges(roll_id=ORDER),

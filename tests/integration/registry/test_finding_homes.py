@@ -3,9 +3,9 @@
 import pytest
 
 from chassis.data.engine import Database
-from chassis.principal import Principal
-from contracts.registry.queries.people import FindHomes, ListHomes
-from services.registry.residents.people.homes import find_homes, list_homes
+from chassis.principal import SHARED_PHONE, Principal
+from contracts.registry.queries.people import FindHomes, GetOwnHome, ListHomes
+from services.registry.residents.people.homes import find_homes, list_homes, own_home
 from tests.integration.registry.test_people import CLERK, DISPATCHER, FOREIGNER, HOME, do, refused
 from tests.unit.registry.neighbours import registering
 
@@ -62,3 +62,11 @@ def test_a_building_shows_who_is_at_home_where(estate: Database) -> None:
 @pytest.mark.parametrize("place", ["c02-g01-s99", "140303", BUILDING])
 def test_the_homes_of_elsewhere_are_not_shown(estate: Database, place: str) -> None:
     assert refused(lambda: list_homes(estate, FOREIGNER, ListHomes(place=place))) == "not_found"
+
+
+def test_a_resident_is_told_their_home_but_not_on_a_shared_phone(estate: Database) -> None:
+    person = registering(HOME)
+    do(estate, person, registering(HOME))
+    for scope, codes in (({}, [BUILDING, HOME]), (dict(SHARED_PHONE), [])):
+        resident = Principal(subject=str(person.person_id), roles=frozenset({"resident"}), scope=scope)
+        assert [each.code for each in own_home(estate, resident, GetOwnHome()).items] == codes

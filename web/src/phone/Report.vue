@@ -4,6 +4,7 @@ import { CodeRequestLimits, ReportCaseLimits } from '../api/lengths'
 import { draft } from '../outbox/draft'
 import { entries, keep } from '../outbox/outbox'
 import { unready } from '../outbox/photo'
+import type { HomeDraft } from '../place/ownHome'
 import { fieldsOf, gridIn, nowhere, ownGrids, pointOf, type Place } from '../place/place'
 import PlaceField from '../place/PlaceField.vue'
 import Position from '../place/Position.vue'
@@ -28,10 +29,10 @@ const Finder = soon(() => import('../ui/Finder.vue'))
 const Warning = soon(() => import('./warning/Warning.vue'))
 const Recorder = defineAsyncComponent(() => import('./voice/Recorder.vue'))
 const Nearby = defineAsyncComponent(() => import('./Nearby.vue'))
+const OwnHome = defineAsyncComponent(() => import('../place/OwnHome.vue'))
 const Identify = defineAsyncComponent(() => import('../shell/guest/Identify.vue'))
 
-interface Fields extends Place {
-  text: string
+interface Fields extends HomeDraft {
   category: string | null
   joined: boolean
   danger: boolean
@@ -48,6 +49,7 @@ const form = draft<Fields>(
   {
     ...nowhere(),
     text: '',
+    filledHome: null,
     category: null,
     joined: false,
     danger: false,
@@ -92,6 +94,15 @@ watch(
   () => fields.value.forOther,
   isOn => isOn && fields.value.locatedAt && Object.assign(fields.value, { point: null, locatedAt: null }),
 )
+const mayFillHome = computed(
+  () => hasHome.value && may('resident') && !id.value && !fields.value.confidential && !fields.value.anonymous,
+)
+// A flat that was filled in would give away a reporter who then asks for secrecy.
+watch(mayFillHome, isAllowed => {
+  const { home, filledHome } = fields.value
+  if (!isAllowed && home && home.code === filledHome)
+    Object.assign(fields.value, { grid: null, home: null, filledHome: null })
+})
 const maySettle = computed(() => may('grid_worker') && chosen.value?.small)
 /** The tick stays for another category that can be settled, and counts for no other. */
 const isSettled = computed(() => fields.value.settled && !!maySettle.value)
@@ -248,6 +259,7 @@ usePageClass('has-sticky-buttons')
 
       <PlaceField v-model="place" :simple="simple" :hint="hasHome && !pointOf(place) ? words.nearHome : ''">
         <p v-if="lacksPlace" class="fault" role="alert">{{ fault }}</p>
+        <OwnHome v-if="mayFillHome && (fields.text || fields.filledHome)" :draft="fields" @changed="Object.assign(fields, $event)" />
         <Position v-if="!fields.forOther" v-model="place" :begun="isBegun" :corrected="!!id" />
       </PlaceField>
 

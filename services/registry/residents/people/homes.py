@@ -9,7 +9,7 @@ from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Invalid, NotFound
-from contracts.registry.queries.people import FindHomes, ListHomes
+from contracts.registry.queries.people import FindHomes, GetOwnHome, ListHomes
 from contracts.registry.views.people import Homes, HomeView
 from services.registry.residents.people.authority import managed_community, may_view
 from services.registry.residents.people.reads import community_of_place
@@ -35,6 +35,11 @@ WHERE p.tier IN ('building', 'doorway', 'household')
   AND (p.name_zh ~* :like OR p.name_en ~* :like)
 ORDER BY array_position(ARRAY['building', 'doorway', 'household'], p.tier), p.code LIMIT :limit
 """)
+_OWN_HOME = sa.text("""
+SELECT p.code, p.tier, p.name_zh, p.name_en, NULL AS residents
+FROM residence r JOIN place p ON p.code IN (r.household, place_above(r.household, 'building'))
+WHERE r.person_id = :person AND r.valid_to IS NULL ORDER BY p.tier = 'household'
+""")
 
 
 def find_homes(database: Database, principal: Principal, query: FindHomes) -> Homes:
@@ -49,6 +54,15 @@ def list_homes(database: Database, principal: Principal, query: ListHomes) -> Ho
     if not may_view(principal, community) or community is None:
         raise NotFound
     return _load_homes(database, query.place, "", limit=MOST_WITHIN)
+
+
+def own_home(database: Database, principal: Principal, _query: GetOwnHome) -> Homes:
+    """Return the caller's building and household; nothing to somebody who only shares their phone."""
+    if not principal.is_proven:
+        return Homes(items=(), more=False)
+    with database.reading() as connection:
+        rows = connection.execute(_OWN_HOME, {"person": principal.account}).mappings().all()
+    return Homes(items=tuple(HomeView(**row) for row in rows), more=False)
 
 
 def households_at(database: Database, community: str, address: str) -> set[str]:
@@ -85,4 +99,4 @@ def _load_homes(database: Database, place: str, like: str, *, limit: int) -> Hom
     return Homes(items=tuple(HomeView(**row) for row in rows[:limit]), more=len(rows) > limit)
 
 
-QUERIES = (answer(FindHomes, find_homes), answer(ListHomes, list_homes))
+QUERIES = (answer(FindHomes, find_homes), answer(ListHomes, list_homes), answer(GetOwnHome, own_home))

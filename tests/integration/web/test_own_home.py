@@ -1,0 +1,34 @@
+"""The report form fills in the home of a resident who writes of it."""
+
+import pytest
+from playwright.sync_api import Browser, expect
+
+from tests.e2e.phone import SIZE
+from tests.support.tampering import AN_ID
+
+pytestmark = pytest.mark.slow
+ACCOUNT = {"account_id": AN_ID, "display_name": "李明", "roles": ["resident"], "community": "c"}
+BUILDING = {"code": "b5", "tier": "building", "parent": "g1", "name_zh": "5号楼"}
+FLAT = {"code": "h101", "tier": "household", "name_zh": "5号楼1单元101"}
+
+
+def test_the_home_is_filled_in_until_it_is_cleared_or_must_stay_unknown(
+    browser: Browser, client: str
+) -> None:
+    with browser.new_context(viewport=SIZE, locale="zh-CN", service_workers="block") as context:
+        page = context.new_page()
+        page.route("**/api/v1/me", lambda route: route.fulfill(json={"account": ACCOUNT}))
+        page.route("**/api/v1/me/home", lambda route: route.fulfill(json={"items": [BUILDING, FLAT]}))
+        page.route("**/api/v1/reference/**", lambda route: route.fulfill(json={"items": []}))
+        page.route("**/api/v1/reference/places*", lambda route: route.fulfill(json={"items": [BUILDING]}))
+        page.goto(f"{client}/report")
+        page.locator("#text").fill("我家门口积水")
+        flat = page.get_by_role("button", name=FLAT["name_zh"])
+        for label in ("保密", "匿名", "替"):
+            expect(flat).to_be_visible()
+            page.get_by_role("checkbox", name=label).check()
+            expect(flat).to_have_count(0)
+            page.get_by_role("checkbox", name=label).uncheck()
+        page.get_by_role("button", name="清除").click()
+        page.locator("#text").fill("我家门口积水很深")
+        expect(flat).to_have_count(0)

@@ -1,0 +1,24 @@
+/** A resident who writes of their own home, and names no place, gets it filled in. */
+import type { Home, Place } from './place'
+
+export interface HomeDraft extends Place {
+  text: string
+  /** The household that was filled in. It stays after the reporter removes it, so that it is not filled in again. */
+  filledHome: string | null
+}
+
+const OWN = /我们?家|家里|屋里|\b(my|our) (home|flat|apartment)\b/i
+const NOT_OWN = /不[是在]我们?家|家里?人|家乡|([他她]们?|[人居妈爸])的?[家屋]里/g
+
+export const speaksOfHome = (text: string): boolean => OWN.test(text.replace(NOT_OWN, ' '))
+
+export const isFilled = ({ home, filledHome }: HomeDraft): boolean => !!home && home.code === filledHome
+
+/** Return what changes in a draft, given the reporter's building and household. */
+export function homeChanges(draft: HomeDraft, [building, home]: Home[]): Partial<HomeDraft> | null {
+  if (!speaksOfHome(draft.text)) return isFilled(draft) ? { grid: null, home: null, filledHome: null } : null
+  const isChosen = draft.grid || draft.address.trim() || (draft.point && !draft.locatedAt)
+  return building && home && !isChosen && !draft.filledHome
+    ? { grid: building.code, home, filledHome: home.code }
+    : null
+}
