@@ -26,7 +26,7 @@ defineProps<{ taken: Taken }>()
       <p>{{ taken.isSecret ? t.secretOnPaper : t.said(taken.text) }}</p>
       <p v-if="taken.answer">{{ t.answered(taken.answer) }}</p>
       <p v-if="taken.case">{{ taken.isSecret ? t.howToAskSecret : t.howToAsk }}</p>
-      <p v-if="taken.case && district?.phones.length">{{ t.ring(district.phones.map(each => `${each.label} ${each.number}`)) }}</p>
+      <p v-if="taken.case && district?.phones.length">{{ t.ring(district.phones.map(each => [each.label, each.number].join(' '))) }}</p>
     </section>
   </PrintOut>
 </template>
