@@ -66,11 +66,7 @@ def test_sixty_tickets_go_in_twice_make_sixty_cases_and_come_back_with_results(
         desk.locator(f'a[href="/cases/{first["case_id"]}"]').click()
         desk.get_by_text(f"{prefix}0001 · ").wait_for()
 
-        at_window = (
-            district.person(CLERK)
-            .post("/cases", {"grid": "c01-g01", "text": a_word(), "channel": "counter"})
-            .json()
-        )
+        at_window = trail.case(trail.report(CLERK, **trail.caller(CLERK), category=None))
         desk.goto(f"{district.base}/desk/search")
         desk.get_by_role("searchbox").fill(at_window["number"])
         desk.get_by_text("这里只显示进展").wait_for()

@@ -97,7 +97,7 @@ def supervise(leader: Page, road: str, trail: Trail) -> None:
     steering.supervise(leader, "请排查整条管线", trail.day(7))
     listed = leader.locator(".queue li", has_text=road)
     expect(listed).to_be_visible(timeout=WAIT_MS)
-    expect(listed).to_contain_text("督办期限：剩")
+    expect(listed).to_contain_text("已办结")
     check(leader)
     leader.get_by_role("button", name="解除督办").click()
     expect(listed).to_have_count(0, timeout=WAIT_MS)
