@@ -333,3 +333,16 @@ test('what is typed in the moment of leaving a page is in its draft', async () =
   await idle()
   expect(again.fields.value.text).toBe('last words')
 })
+
+test('a draft whose key was refused has its new key after a reload', async () => {
+  const page = await openPage()
+  const stored = () => page.store.fact<{ key: string }>('draft anna step')
+  const { draft } = await import('../src/outbox/draft')
+  const form = effectScope().run(() => draft('step', { text: '' }, []))!
+  form.fields.value.text = '已修好'
+  const refused = form.key()
+  await vi.waitFor(async () => expect((await stored())?.key).toBe(refused))
+  form.renewKey()
+  expect(form.key()).not.toBe(refused)
+  await vi.waitFor(async () => expect((await stored())?.key).toBe(form.key()))
+})

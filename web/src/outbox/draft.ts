@@ -13,6 +13,8 @@ export interface Draft<Fields> {
   shots: Ref<Shots>
   /** The Idempotency-Key of what is made of it: sent from two tabs, or by a double tap, it is still one thing. */
   key: () => string
+  /** Take a new key, also for after a reload: the system remembers what it has refused under the old one. */
+  renewKey: () => void
   /** Return it as it stands. */
   form: () => Form
   /** Begin anew: it has been kept, or is not needed. */
@@ -109,6 +111,10 @@ export function draft<Fields extends object>(
     fields,
     shots,
     key: () => key,
+    renewKey() {
+      ;[key, last] = [uuid(), '']
+      write()
+    },
     form,
     clear() {
       ;[key, last] = [uuid(), '']

@@ -67,7 +67,6 @@ const sending = attempt()
 /** Set once the system asks whether something unusual is meant; null before. */
 const confirmed = ref<boolean | null>(null)
 let pending: PendingRequest | null = null
-let nextKey = ''
 
 const needs = computed(() => props.view.actions?.find(({ step }) => step === props.step)?.needs ?? [])
 const needed = computed(() => new Set(neededIn(form, needs.value).map(([first]) => first)))
@@ -131,7 +130,7 @@ async function prepare(): Promise<PendingRequest> {
   // If the first one has arrived after all, its version is refused now.
   return {
     answers: same,
-    key: pending ? uuid() : nextKey || formDraft.key(),
+    key: pending ? uuid() : formDraft.key(),
     version: pending?.version ?? props.view.version,
     body: { ...bodyOf(form, answers.value, sent), ...(confirmed.value && { confirmed: true }) },
   }
@@ -142,7 +141,8 @@ function refused(error: unknown) {
     sending.fault = signedOut.value ? '' : isOffline.value ? t.needsNetwork : pending ? t.notSure : sending.fault
     return
   }
-  ;[pending, nextKey] = [null, uuid()]
+  pending = null
+  formDraft.renewKey()
   if (error.code === 'please_confirm') confirmed.value = false
   const about = fieldOf(form, error)
   if (about) {
