@@ -31,6 +31,7 @@ test('a selection is offered the cases outside it, the one that most of it resem
   })
   const found = similarToAll([like('a', 'b', 'other', 'main'), like('b', 'a', 'main')])
   expect(found.map(each => each.case_id)).toEqual(['main', 'other'])
+  expect(similarToAll([like('a', 'other'), like('b'), like('c')])).toEqual([])
 })
 
 test('a danger is left out of a merge unless the main case is a danger that nobody has answered', () => {

@@ -43,6 +43,7 @@ export function similarToAll(reports: readonly Pick<TriageItem, 'case_id' | 'sim
   const all = reports.flatMap(each => each.similar ?? []).filter(each => !selected.has(each.case_id))
   const countOf = (id: string): number => all.filter(each => each.case_id === id).length
   return [...new Map(all.map(each => [each.case_id, each])).values()]
+    .filter(each => 2 * countOf(each.case_id) >= reports.length)
     .sort((a, b) => countOf(b.case_id) - countOf(a.case_id))
     .slice(0, MOST_SIMILAR)
 }

@@ -351,7 +351,7 @@ useKeys([
       </section>
     </div>
 
-    <p class="told" role="status"><template v-if="stuck.size">{{ t.sendingLater(stuck.size) }}</template><template v-else-if="notice">{{ notice }} <a v-if="merged?.notice === notice" :href="`/cases/${merged.into}`">{{ t.openMain }}</a> <button v-if="waiting.size" type="button" @click="takeBack">{{ t.undo }} <Cap of="z" /></button></template><button v-else-if="refusals.size" type="button" @click="choose(items[0]?.case_id)">{{ t.cameBack(refusals.size) }}</button></p>
+    <p class="told" role="status"><template v-if="stuck.size">{{ t.sendingLater(stuck.size) }}</template><template v-else-if="notice">{{ notice }} {{ waiting.size > 1 ? t.stillSending(waiting.size) : '' }} <a v-if="merged?.notice === notice" :href="`/cases/${merged.into}`">{{ t.openMain }}</a> <button v-if="waiting.size" type="button" @click="takeBack">{{ t.undo }} <Cap of="z" /></button></template><button v-else-if="refusals.size" type="button" @click="choose(items[0]?.case_id)">{{ t.cameBack(refusals.size) }}</button></p>
 
     <Sheet v-model="choosing" :title="t.choose"><Finder :items="offered" :label="t.category" @chosen="classify($event.key)" /></Sheet>
     <Sheet v-model="choosingLead" :title="t.chooseLead"><Finder :items="leads" :label="ofTable.columns.department" @chosen="chooseLead" /></Sheet>
