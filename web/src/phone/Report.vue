@@ -259,7 +259,7 @@ usePageClass('has-sticky-buttons')
 
       <PlaceField v-model="place" :simple="simple" :hint="hasHome && !pointOf(place) ? words.nearHome : ''">
         <p v-if="lacksPlace" class="fault" role="alert">{{ fault }}</p>
-        <OwnHome v-if="mayFillHome && (fields.text || fields.filledHome)" :draft="fields" @changed="Object.assign(fields, $event)" />
+        <OwnHome v-if="mayFillHome" :draft="fields" @changed="Object.assign(fields, $event)" />
         <Position v-if="!fields.forOther" v-model="place" :begun="isBegun" :corrected="!!id" />
       </PlaceField>
 

@@ -1,8 +1,8 @@
 <script setup lang="ts">
-import { shallowRef, watch, watchEffect } from 'vue'
+import { shallowRef, watchEffect } from 'vue'
 import { api } from '../api/client'
 import { words } from '../words/words'
-import { homeChanges, isFilled, speaksOfHome, type HomeDraft } from './ownHome'
+import { homeChanges, isFilled, type HomeDraft } from './ownHome'
 import type { Home } from './place'
 
 /** Fills in the reporter's own flat, and says so. Without a network the place stays empty. */
@@ -10,12 +10,10 @@ const { draft } = defineProps<{ draft: HomeDraft }>()
 const emit = defineEmits<{ changed: [changes: Partial<HomeDraft>] }>()
 
 const own = shallowRef<Home[]>([])
-watch(
-  () => speaksOfHome(draft.text),
-  async speaks => {
-    if (speaks) own.value = [...((await api.get('/me/home').catch(() => null))?.items ?? [])]
-  },
-  { immediate: true },
+// Fetched before anything is typed, so that a quick report on a slow line has it too.
+void api.get('/me/home').then(
+  ({ items }) => (own.value = [...items]),
+  () => undefined,
 )
 watchEffect(
   () => {
@@ -26,4 +24,7 @@ watchEffect(
 )
 </script>
 
-<template><p v-if="isFilled(draft)" role="status">{{ words.homeFilled }}</p></template>
+<template>
+  <p v-if="isFilled(draft)" role="status">{{ words.homeFilled }}</p>
+  <button v-else-if="own[1] && !draft.grid" type="button" class="button" @click="emit('changed', { grid: own[0]!.code, home: own[1], filledHome: null })">{{ words.atHome }}</button>
+</template>

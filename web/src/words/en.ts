@@ -149,6 +149,7 @@ export const en: typeof zh = {
   noMap: 'This district has no map yet. Please describe the place.',
   noMapNow: 'The map cannot be opened now. Please describe the place.',
   whereIsIt: 'Where is it?',
+  atHome: 'At my home',
   homeFilled: 'Your home is filled in. If it is elsewhere, tap Clear.',
   nearHome: 'If you choose nothing, it goes to the grid where you live.',
   needsPlace: 'Choose a building or a grid.',

@@ -120,6 +120,7 @@ export const zh = {
   noMap: '本区还没有地图。请写明具体位置。',
   noMapNow: '现在打不开地图。请写明具体位置。',
   whereIsIt: '在哪里',
+  atHome: '就在我家',
   homeFilled: '已填上您家的地址。不是这里，请点“清除”。',
   nearHome: '不选时，按您家所在的网格。',
   needsPlace: '请选择楼栋或网格。',

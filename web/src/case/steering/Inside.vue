@@ -79,6 +79,7 @@ async function add() {
           <option v-if="assignee && !nameOf(assignee)" :value="assignee" disabled>{{ t.left }}</option>
           <option v-for="each in people" :key="each.account_id" :value="each.account_id">{{ each.account_id === callerId() ? t.me(each.name) : each.name }}</option>
         </select>
+        <p v-if="people.length === 1" class="soft">{{ t.noColleague }}</p>
       </div>
       <div class="field">
         <label for="crew">{{ t.crew }}</label>
