@@ -37,7 +37,7 @@ from services.dispatch.deadline.repository import Ledger
 from services.dispatch.work_order.repository import Cases, EventCounts, Orders, Results
 from services.governance.meeting.repository import Items
 from services.intake.case.repository import CaseStore, Seals, Timeline, WaitStore
-from services.intake.triage.learning import learn_all
+from services.intake.triage.training_program import learn_all
 from services.notify.message.repository import Outgoing
 from services.registry.demo import PASSWORD
 from services.registry.places import reference_data

@@ -1,7 +1,7 @@
 """Imports a sheet's rows through the services, and fetches the results of tickets."""
 
 import time
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from datetime import datetime
 from functools import partial
 from uuid import UUID
@@ -12,11 +12,11 @@ from chassis.rpc_client import RemoteRefusal
 from contracts.dispatch.queries import ListOrdersOfCase
 from contracts.intake.commands.hotline import AddHistory, ChangeTicketDeadline, ImportTicket, RememberColumns
 from contracts.intake.hotline_queries import FindTickets
-from contracts.intake.views.hotline import SheetKind, TicketCase, TicketReceipt, ticket_key
+from contracts.intake.views.hotline import HistoricalCase, SheetKind, TicketCase, TicketReceipt, ticket_key
 from contracts.limits import EXCERPT_CHARACTERS
 from contracts.registry.commands.people import NoteCaller
 from contracts.registry.events import Tier
-from contracts.registry.queries.reference import ListPlaces
+from contracts.registry.queries.reference import ListCategories, ListDepartments, ListPlaces
 from gateway.app_services import app_services, send_command, send_query
 from gateway.http.headers import derived_id
 from gateway.tickets import results, rows
@@ -216,14 +216,24 @@ def import_history(sheet: Sheet, *, key: UUID, import_id: UUID, start: int, dry_
     if dry_run or sheet.missing:
         return _report(sheet, faults, new=len(cases), samples=samples)
     _remember(sheet, SheetKind.HISTORY, key)
+    with_codes = _coder()
     at, new, until = start, 0, time.monotonic() + _WITHIN_S
     while at < len(cases) and time.monotonic() < until:
-        part = tuple(cases[at : at + _PART])
+        part = tuple(map(with_codes, cases[at : at + _PART]))
         adding = AddHistory(command_id=derived_id(key, f"part {at}"), import_id=import_id, cases=part)
         new += send_command(adding, timeout_s=_PART_TIMEOUT_S).cases
         at += len(part)
     left = max(0, len(cases) - at)
     return _report(sheet, faults, new=new, known=at - start - new, left=left, next_start=at, samples=samples)
+
+
+def _coder() -> Callable[[HistoricalCase], HistoricalCase]:
+    """Return a function that adds the codes of the category and the department that a case names."""
+    categories = Gazetteer((each.name_zh, each.code) for each in send_query(ListCategories()) if each.parent)
+    departments = Gazetteer((each.name_zh, each.code) for each in send_query(ListDepartments()))
+    return lambda case: msgspec.structs.replace(
+        case, category_code=categories.find([case.category]), lead=departments.find([case.department])
+    )
 
 
 def results_of(sheet: Sheet) -> bytes:

@@ -43,7 +43,7 @@ from services.intake.reference import queries as reference_queries
 from services.intake.reply import replies
 from services.intake.table import queries as table_queries
 from services.intake.triage import desk
-from services.intake.triage.learning import learn_all
+from services.intake.triage.learning import Trainer
 
 COMMANDS = CommandProcessor(
     "intake",
@@ -95,6 +95,7 @@ QUERIES = QueryProcessor(
         *traces.QUERIES,
     ),
 )
+TRAINER = Trainer()
 OPEN_CASES = metrics.OpenCases()
 OLDEST_TRANSACTION = OldestTransaction()
 
@@ -161,10 +162,10 @@ class IntakeService:
         """Bring the overview's table of cases up to date."""
         refresh_current_cases(self.database)
 
-    @after_changes(seconds=5.0)
+    @every(seconds=20.0, first_only=True)
     def learn_categories(self) -> None:
-        """Train the category suggestions on cases that people have classified."""
-        learn_all(self.database)
+        """Keep the suggestions trained on the district's cases."""
+        TRAINER.tick(self.database)
 
     @after_changes(seconds=1.0)
     def write_exports(self) -> None:

@@ -183,11 +183,13 @@ class TriageItem(CaseSummary, frozen=True, kw_only=True):
     """A report that waits to be classified, with its whole text.
 
     `suggestions` are at most three categories, and `similar` at most three open cases, the likeliest first.
+    `departments` are at most three that have completed reports like it, once enough cases are learned.
     `held_by` is the name of a colleague who is at work on it now, which the gateway adds.
     """
 
     text: str = ""
     suggestions: tuple[Suggestion, ...] = ()
+    departments: tuple[str, ...] = ()
     similar: tuple[SimilarCase, ...] = ()
     held_by: str | None = None
 

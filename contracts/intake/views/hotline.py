@@ -101,13 +101,16 @@ class ColumnMapping(msgspec.Struct, frozen=True, kw_only=True):
 class HistoricalCase(msgspec.Struct, frozen=True, kw_only=True):
     """历史案件: a closed case of a previous system, with its category and department in that system's words.
 
-    `address` is empty if the caller may not know the exact place.
+    `address` is empty if the caller may not know the exact place. `category_code` and `lead` are the
+    district's own category and department, if those words name one.
     """
 
     number: str
     text: str
     address: str = ""
     community: str | None = None
+    category_code: str | None = None
+    lead: str | None = None
     category: str = ""
     department: str = ""
     result: str = ""

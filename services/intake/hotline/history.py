@@ -43,6 +43,8 @@ history = sa.Table(
     sa.Column("community", sa.Text),
     sa.Column("category", sa.Text, nullable=False),
     sa.Column("department", sa.Text, nullable=False),
+    sa.Column("category_code", sa.Text),
+    sa.Column("lead", sa.Text),
     sa.Column("result", sa.Text, nullable=False),
     sa.Column("reported_on", sa.Date),
     sa.Column("closed_on", sa.Date),
@@ -65,7 +67,7 @@ _REMOVE = sa.text("DELETE FROM historical_case WHERE import_id = :import_id")
 _IMPORTS = sa.text("SELECT import_id, at, cases, removed_at FROM history_import ORDER BY at DESC LIMIT 200")
 _FOUND = sa.text("""
 SELECT number, text, CASE WHEN :exactly THEN address ELSE '' END AS address, community, category, department,
-    result, reported_on, closed_on, confidential
+    result, reported_on, closed_on, confidential, category_code, lead
 FROM historical_case
 WHERE keys @> CAST(:keys AS text[])
 AND words || CASE WHEN :exactly THEN ' ' || address_words ELSE '' END LIKE ALL(CAST(:patterns AS text[]))

@@ -1,84 +1,82 @@
-"""Suggests categories for reports, from sample words and the district's classified cases."""
+"""Suggests categories and departments for reports, from sample words and the district's own cases."""
 
 import time
 import tomllib
-from collections.abc import Iterable, Iterator
-from datetime import date
+from collections.abc import Iterable
+from datetime import date, datetime
 from functools import cache
+from itertools import islice
 from pathlib import Path
 from weakref import WeakKeyDictionary
 
-import sqlalchemy as sa
 from sqlalchemy import Connection
 
 from chassis.data.engine import Database
-from chassis.data.table_store import TableStore
 from contracts.intake.views.cases import Suggestion
-from services.intake.reference.repository import CategoryStore
+from services.intake.reference.repository import CategoryStore, DepartmentStore
 from services.intake.reference.values import Category
-from services.intake.suggestion.bayes import BayesModel, CategoryCounts, ngrams_of
-from services.intake.suggestion.models import learned
+from services.intake.suggestion import repository
+from services.intake.suggestion.linear import LinearModel, from_samples
+from services.intake.suggestion.repository import Models
 
 MOST = 3
-READ_AGAIN_S = 60.0
-# The words of a category count as much as so many of its cases.
-_AS_CASES = 20
-_COUNTS = sa.text("SELECT category, cases FROM learned_category")
-
-
-class CategoryCountsStore(TableStore[str, CategoryCounts], table=learned, upsert=True):
-    """The training counts, by category code."""
+READ_AGAIN_S = 15.0
 
 
 class Suggester:
-    """A process's cached classifier, which checks for new training data once a minute."""
+    """A process's copy of the trained `models`."""
 
     def __init__(self) -> None:
+        self.models = Models()
         self._categories: dict[str, Category] = {}
-        self._learned: dict[str, int] = {}
-        self._model = self._samples = BayesModel(())
+        self._departments: set[str] = set()
+        self._samples = LinearModel()
+        self._trained_at: datetime | None = None
         self._next = 0.0
 
     def refresh(self, connection: Connection, today: date) -> None:
-        """Reload the categories in force and their counts, at most once a minute."""
+        """Reload the categories and departments in force and the models, at most every `READ_AGAIN_S`."""
         if time.monotonic() < self._next:
             return
-        self._next = time.monotonic() + READ_AGAIN_S
-        known = CategoryStore.read(connection, "", {})
-        in_force = {each.code: each for each in known if each.in_force(today)}
-        cases = {row[0]: row[1] for row in connection.execute(_COUNTS)}
+        in_force = categories_in_force(connection, today)
         if in_force != self._categories:
-            self._samples = BayesModel(initial_counts(each.code, each.name) for each in in_force.values())
-        if cases != self._learned or in_force != self._categories:
-            self._model = BayesModel(_load_counts(connection, in_force.values()))
-            self._categories, self._learned = in_force, cases
+            self._categories, self._samples = in_force, from_samples(samples_of(in_force.values()))
+        self._departments = {each.code for each in DepartmentStore.read(connection, "WHERE NOT removed", {})}
+        if (trained_at := repository.trained_at(connection)) != self._trained_at:
+            self.models, self._trained_at = repository.load(connection), trained_at
+        self._next = time.monotonic() + READ_AGAIN_S
 
     def by_sample_words(self, text: str) -> list[tuple[str, float]]:
         """Return the likeliest categories with their probabilities, using the sample words only."""
-        return list(self._samples.guesses(text, most=MOST))
+        return [(each.label, each.share) for each in self._samples.guesses(text)[:MOST] if each.score]
 
     def suggestions(self, text: str, *, named: str | None = None) -> tuple[Suggestion, ...]:
         """Return the likeliest categories for a report's text, best first.
 
         If the report already names a category (`named`), that category comes first.
         """
-        chosen = [(named, 1.0)] if named is not None and named in self._categories else []
-        guessed = [(code, share) for code, share in self._model.guesses(text, most=MOST) if code != named]
-        return tuple(
+        model = self.models.categories if self.models.categories.labels else self._samples
+        guessed = ((each.label, each.share) for each in model.guesses(text) if each.label != named)
+        found = (
             Suggestion(category=code, lead=self._categories[code].department, share=round(share, 3))
-            for code, share in (*chosen, *guessed)[:MOST]
+            for code, share in ((named or "", 1.0), *guessed)
+            if code in self._categories
         )
+        return tuple(islice(found, MOST))
 
+    def departments(self, text: str) -> tuple[str, ...]:
+        """Return the departments that have completed reports like this one, the likeliest first."""
+        guesses = self.models.departments.guesses(text)
+        return tuple(each.label for each in guesses if each.label in self._departments)[:MOST]
 
-def _load_counts(connection: Connection, categories: Iterable[Category]) -> Iterator[CategoryCounts]:
-    """Yield the counts of each category, letting other requests run in between."""
-    for category in categories:
-        initial, learned = (
-            initial_counts(category.code, category.name),
-            CategoryCountsStore.find(connection, [category.code]),
-        )
-        yield initial.plus(learned[category.code]) if learned else initial
-        time.sleep(0)
+    def sure_department(self, text: str, *, precision_percent: int) -> str | None:
+        """Return the likeliest department, if guesses as clear as this one have reached the precision."""
+        threshold = self.models.thresholds.get(precision_percent)
+        if threshold is None:
+            return None
+        first, second, *_ = self.models.departments.guesses(text)
+        is_sure = first.score - second.score >= threshold.margin and first.label in self._departments
+        return first.label if is_sure else None
 
 
 _SUGGESTERS: WeakKeyDictionary[Database, Suggester] = WeakKeyDictionary()
@@ -89,10 +87,18 @@ def suggester_of(database: Database) -> Suggester:
     return _SUGGESTERS.setdefault(database, Suggester())
 
 
-def initial_counts(code: str, name: str) -> CategoryCounts:
-    """Return a category's counts before it has any cases, from its name and sample words."""
-    parts = ngrams_of(f"{name} {sample_words().get(code, '')}")
-    return CategoryCounts(category=code, cases=_AS_CASES, parts=dict.fromkeys(parts, _AS_CASES))
+def categories_in_force(connection: Connection, today: date) -> dict[str, Category]:
+    """Return the categories that a new case may get, by code."""
+    known = CategoryStore.read(connection, "ORDER BY code", {})
+    return {each.code: each for each in known if each.in_force(today)}
+
+
+def samples_of(categories: Iterable[Category]) -> dict[str, str]:
+    """Return the name and the sample words of each category, by code."""
+    return {
+        each.code: " ".join(dict.fromkeys([each.name, *sample_words().get(each.code, "").split()]))
+        for each in categories
+    }
 
 
 @cache

@@ -83,6 +83,7 @@ def list_triage(database: Database, principal: Principal, query: ListTriage) -> 
         _item_fields(case, principal, waits.get(case.case_id))
         | {
             "suggestions": suggester.suggestions(case.text, named=case.category),
+            "departments": suggester.departments(case.text),
             "similar": similar[case.case_id],
         }
         for case in page

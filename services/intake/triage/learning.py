@@ -1,55 +1,75 @@
-"""The background job that trains category suggestions on cases classified by people."""
+"""Starts a training when there is something new to learn, and rests between two of them."""
 
-from collections import defaultdict
+import os
+import subprocess
+import sys
+import time
+from pathlib import Path
 
-import sqlalchemy as sa
-from sqlalchemy import Connection
+import structlog
 
 from chassis.data.engine import Database
-from chassis.data.unit_of_work import UnitOfWork
-from chassis.yielding import YieldingList
-from services.intake.case.lifecycle import By, Step
-from services.intake.case.timeline_feed import WITHIN, TimelineReader, Window
-from services.intake.suggestion.bayes import CategoryCounts
-from services.intake.suggestion.models import cursor
-from services.intake.suggestion.suggesting import CategoryCountsStore
+from services.intake.suggestion import repository
+from services.intake.triage import examples
 
-# Each category is written once a window, however many of its cases there are.
-_BATCH = 20_000
-FOLLOWER = TimelineReader(cursor)
-# The rule follows the category that a reporter names. Staff know the categories; residents may err.
-_STAFF = (By.GRID_WORKER, By.CLERK, By.HOTLINE)
-_CLASSIFIED = sa.text(f"""
-SELECT entry.detail ->> 'category', cases.text
-FROM case_timeline AS entry JOIN cases ON cases.case_id = entry.case_id
-WHERE {WITHIN} AND entry.step = ANY(:steps) AND (entry.role <> :rule OR cases.reported_by = ANY(:staff))
-""")  # noqa: S608 - our own words
+log = structlog.get_logger()
+
+_COMMAND = (sys.executable, "-W", "ignore", "-m", "services.intake.triage.training_program")
+_PACKAGES = Path(__file__).parents[3]
+_ONE_THREAD = {"OPENBLAS_NUM_THREADS": "1", "OMP_NUM_THREADS": "1"}
+_NICENESS = 10
+# Training takes at most a fortieth of one core.
+_REST_PER_CPU_S = 40
+_REST_AFTER_FAILURE_S = 300.0
 
 
-def learn_all(database: Database) -> None:
-    """Train on all classifications committed since the last run."""
-    FOLLOWER.read_on(database, _train_on_window, most=_BATCH)
+class Trainer:
+    """Runs at most one training at a time. It never waits for it, so it holds up no shutdown."""
+
+    def __init__(self) -> None:
+        self._process: subprocess.Popen[bytes] | None = None
+        self._rests_until = 0.0
+
+    @property
+    def is_training(self) -> bool:
+        """Whether a training was running at the last tick."""
+        return self._process is not None
+
+    def tick(self, database: Database) -> None:
+        """Note the end of a training, or start one if it is due."""
+        if self._process is not None:
+            self._collect(self._process)
+        elif time.monotonic() >= self._rests_until and _is_outdated(database):
+            self._start(database)
+
+    def _start(self, database: Database) -> None:
+        self._process = subprocess.Popen(  # noqa: S603 - a fixed command
+            _COMMAND,
+            stdin=subprocess.PIPE,
+            stdout=subprocess.PIPE,
+            stderr=subprocess.DEVNULL,
+            cwd=_PACKAGES,
+            env=os.environ | _ONE_THREAD,
+        )
+        os.setpriority(os.PRIO_PROCESS, self._process.pid, _NICENESS + os.nice(0))
+        assert self._process.stdin is not None, "it is a pipe"
+        self._process.stdin.write(f"{database.engine.url.render_as_string(hide_password=False)}\n".encode())
+        self._process.stdin.flush()
+
+    def _collect(self, process: "subprocess.Popen[bytes]") -> None:
+        if process.poll() is None:
+            return
+        self._process = None
+        with process:
+            assert process.stdout is not None, "it is a pipe"
+            said = process.stdout.read().decode()
+        if process.returncode:
+            log.warning("training.failed", exit_code=process.returncode, error=said)
+            self._rests_until = time.monotonic() + _REST_AFTER_FAILURE_S
+        else:
+            self._rests_until = time.monotonic() + _REST_PER_CPU_S * float(said)
 
 
-def _train_on_window(uow: UnitOfWork, window: Window) -> bool:
-    """Add a window's classified texts to the training counts; return whether there were any."""
-    texts = _classified_texts(uow.connection, window)
-    store = uow.store(CategoryCountsStore)
-    for category, new_texts in texts.items():
-        counts = store.get(category) or CategoryCounts(category=category)
-        store.put(category, counts.with_texts(YieldingList(new_texts)))
-    return bool(texts)
-
-
-def _classified_texts(connection: Connection, window: Window) -> dict[str, list[str]]:
-    """Return the texts of the cases that people classified within a window, by category."""
-    params = {
-        **window._asdict(),
-        "steps": [Step.CLASSIFY, Step.CORRECT_CATEGORY, Step.SETTLE_ON_SPOT],
-        "rule": By.RULE,
-        "staff": list(_STAFF),
-    }
-    found: dict[str, list[str]] = defaultdict(list)
-    for category, text in connection.execute(_CLASSIFIED, params):
-        found[category].append(text)
-    return found
+def _is_outdated(database: Database) -> bool:
+    with database.reading() as connection:
+        return examples.marker(connection) not in (None, repository.stored_marker(connection))

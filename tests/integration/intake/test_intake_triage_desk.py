@@ -13,14 +13,12 @@ from contracts.intake.views.cases import TriageItem
 from contracts.vocabulary import Evidence, MediaKind, Point
 from services.intake.suggestion import suggesting
 from services.intake.triage.desk import list_triage
-from services.intake.triage.learning import learn_all
 from tests.integration.intake.district import (
     CLERK,
     DISPATCHER,
     LAMP_POST,
     NEIGHBOUR,
     RESIDENT,
-    WORKER,
     a_report,
     move_clock,
     receipt,
@@ -69,31 +67,6 @@ def test_a_report_is_shown_whole_with_a_suggested_category_and_its_department(in
     assert item.due_at is not None
     assert (item.suggestions[0].category, item.suggestions[0].lead) == ("0202", "CGJ")
     assert item.suggestions[0].share > item.suggestions[1].share
-
-
-def test_the_district_learns_from_what_its_dispatchers_decide(intake: Intake) -> None:
-    for _ in range(10):
-        classify(intake, report(intake, text=UNUSUAL), "0301")
-    report(intake, text=UNUSUAL)
-    before = triage(intake)[-1].suggestions
-    learn_all(intake.database)
-    after = triage(intake)[-1].suggestions
-    assert after[0].category == "0301"
-    assert after[0].share > 0.9 > max(each.share for each in before)
-
-
-def test_each_case_is_learned_once(intake: Intake) -> None:
-    classify(intake, report(intake), "0202")
-    for _ in range(2):
-        learn_all(intake.database)
-    assert intake.rows("SELECT category, cases FROM learned_category") == [("0202", 1)]
-
-
-def test_a_category_named_by_staff_is_learned_and_one_named_by_a_resident_is_not(intake: Intake) -> None:
-    report(intake, category="0101")
-    report(intake, WORKER, category="0202")
-    learn_all(intake.database)
-    assert intake.rows("SELECT category, cases FROM learned_category") == [("0202", 1)]
 
 
 def test_an_open_case_near_by_in_similar_words_may_be_the_same(intake: Intake) -> None:

@@ -1,63 +1,72 @@
+from random import Random
+
 import pytest
+from sklearn.feature_extraction.text import TfidfVectorizer
+from sklearn.svm import LinearSVC
 
-from services.intake.suggestion.bayes import BayesModel, CategoryCounts, ngrams_of
-from services.intake.suggestion.suggesting import initial_counts, sample_words
-
-LAMPS = CategoryCounts(category="0202").with_texts(["路灯不亮了", "街口的路灯坏了", "路灯一直闪"])
-RUBBISH = CategoryCounts(category="0101").with_texts(["垃圾没人清运", "楼下的垃圾堆成山"])
-
-
-def best(knowledge: BayesModel, text: str) -> str:
-    return knowledge.guesses(text, most=3)[0].category
+from services.intake.suggestion.linear import LinearModel, features_of, from_samples
+from services.intake.suggestion.suggesting import sample_words
+from services.intake.suggestion.training import train
+from tests.support.learning import calls
 
 
-def test_the_words_of_earlier_cases_speak_for_their_category() -> None:
-    begun = [initial_counts(code, "") for code in sample_words()]
-    parrots = CategoryCounts(category="0503").with_texts(["一只小鹦鹉飞走了", "树上有一只鹦鹉"])
-    said = "阳台上来了一只鹦鹉"
-    assert best(BayesModel(begun), said) != "0503"
-    assert best(BayesModel([*begun, parrots]), said) == "0503"
+def best(model, text):
+    return model.guesses(text)[0].label
 
 
-def test_the_shares_of_all_categories_are_one() -> None:
-    guesses = BayesModel([LAMPS, RUBBISH]).guesses("路灯下面有垃圾", most=3)
+def test_the_words_of_earlier_cases_speak_for_their_category():
+    parrots, said = [("一只小鹦鹉飞走了", "0503"), ("树上有一只鹦鹉", "0503")], "来了一只鹦鹉"
+    assert best(from_samples(sample_words()), said) != "0503"
+    model = train(parrots, [], sample_words()).categories
+    assert (best(model, said), best(model, "路灯不亮")) == ("0503", "0202")
+
+
+def test_a_stored_model_scores_as_the_library_does():
+    texts, labels = zip(*calls(300), strict=True)
+    words, said = TfidfVectorizer(analyzer=features_of, sublinear_tf=True), "路灯路灯下面漏雨，没见过的词"
+    machine = LinearSVC(C=0.7).fit(words.fit_transform(texts), labels)
+    expected = dict(zip(machine.classes_, machine.decision_function(words.transform([said]))[0], strict=True))
+    guesses = train([], calls(300), {}).departments.guesses(said)
+    assert {each.label: each.score for each in guesses} == pytest.approx(expected, abs=0.005)
     assert sum(each.share for each in guesses) == pytest.approx(1)
-    assert [each.share for each in guesses] == sorted((each.share for each in guesses), reverse=True)
 
 
-def test_a_text_that_says_nothing_gets_the_most_frequent_category() -> None:
-    assert best(BayesModel([LAMPS, RUBBISH]), "1234 ……") == "0202"
+def test_two_categories_are_told_apart_and_one_is_no_model():
+    lamp, rubbish = ("路灯不亮", "0202"), ("垃圾没人清", "0101")
+    model = train([lamp, rubbish], [], {}).categories
+    assert (best(model, "路灯"), best(model, "垃圾")) == ("0202", "0101")
+    assert train([lamp], [], {}).categories == LinearModel()
+    assert LinearModel().guesses("路灯不亮") == []
 
 
-def test_without_any_category_nothing_is_suggested() -> None:
-    assert BayesModel([]).guesses("路灯不亮", most=3) == ()
+def test_sample_words_give_way_to_enough_cases():
+    lamps = [(text, "0202") for text, lead in calls(300) if lead == "CGJ"]
+    samples = {"0202": "鹦鹉", "0101": "垃圾"}
+    few, many = (train(each, [], samples).categories for each in (lamps[:10], lamps))
+    assert few.guesses("鹦鹉") != few.guesses("")
+    assert many.guesses("鹦鹉") == many.guesses("")
 
 
-def test_parts_are_one_to_three_characters_without_digits_and_marks() -> None:
-    assert ngrams_of("3号楼, Wi-Fi") == {"号", "楼", "号楼", "w", "i", "wi", "f", "fi"}
+def test_a_threshold_is_earned_only_by_enough_distinct_cases_that_can_be_told_apart():
+    random = Random(1)
+    by_chance = [(text, random.choice(("CGJ", "ZJJ"))) for text, _ in calls(300)]
+    assert train([], calls(300), {}).thresholds[97].share > 0.9
+    for examples in (calls(150), calls(30) * 10, by_chance):
+        assert train([], examples, {}).thresholds == {}
 
 
-def test_what_is_kept_of_a_category_does_not_grow_with_its_cases() -> None:
-    learned = CategoryCounts(category="0202")
-    for number in range(300):
-        others = "".join(chr(0x4E00 + (number * 60 + each) % 20_000) for each in range(60))
-        learned = learned.with_texts([f"路灯不亮，{others}"])
-        assert len(learned.parts) <= 6_000
-    assert learned.cases == 300
-    assert learned.parts["路灯"] == 300
+def test_digits_marks_and_the_end_of_a_long_letter_are_not_read():
+    assert features_of("3号楼, 13800000000 Wi") == features_of("号楼 wi")
+    assert features_of("灯" * 5_000) == features_of("灯" * 300)
 
 
-def test_a_district_without_cases_begins_with_names_and_sample_words() -> None:
-    knowledge = BayesModel(initial_counts(code, "") for code in sample_words())
+def test_a_district_without_cases_begins_with_names_and_sample_words():
+    model = from_samples(sample_words() | {"9999": "无人机低飞"})
     said = {
         "我家暖气片冰凉，屋里只有十二度": "0303",
         "下水道堵了，污水流得满院子都是": "0205",
         "老板拖欠我们农民工三个月工钱": "1003",
         "楼上半夜放音乐，吵得睡不着": "0502",
+        "窗外总有无人机": "9999",
     }
-    assert {text: best(knowledge, text) for text in said} == said
-
-
-def test_a_new_category_is_known_by_its_name() -> None:
-    knowledge = BayesModel([initial_counts("0202", "路灯故障"), initial_counts("0107", "共享单车乱停")])
-    assert best(knowledge, "门口停了一堆共享单车") == "0107"
+    assert {text: best(model, text) for text in said} == said

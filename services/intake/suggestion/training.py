@@ -1,0 +1,103 @@
+"""Trains linear support vector machines with scikit-learn. No service imports this (ADR 0054)."""
+
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+import numpy as np
+from sklearn.feature_extraction.text import TfidfVectorizer
+from sklearn.svm import LinearSVC
+
+from services.intake.suggestion.linear import WEIGHT_STEPS, LinearModel, features_of
+from services.intake.suggestion.repository import Models, Threshold
+
+# A text and its label.
+Examples = Sequence[tuple[str, str]]
+
+PRECISIONS = range(90, 100)
+_MOST_FEATURES = 30_000
+# A category with so many cases no longer needs its sample words.
+_ENOUGH_CASES = 50
+_FEWEST_FOR_DEPARTMENTS = 200
+# A threshold is chosen on the newest cases, and must let enough of them pass to mean something.
+_RECENT, _FEWEST_PASSING, _FOLDS = 5_000, 50, 5
+# With this factor on scores, the first guess's share is about how often it is right.
+_SHARPNESS = 7.0
+
+
+def train(categories: Examples, departments: Examples, samples: Mapping[str, str]) -> Models:
+    """Train both models on examples, newest first; `samples` has the sample words of each category."""
+    by_category, by_department = _distinct(categories), _distinct(departments)
+    cases = Counter(label for _, label in by_category)
+    words = [
+        (word, code) for code in samples if cases[code] < _ENOUGH_CASES for word in samples[code].split()
+    ]
+    is_enough = len(by_department) >= _FEWEST_FOR_DEPARTMENTS
+    return Models(
+        categories=_model([*by_category, *words] if by_category else ()),
+        departments=_model(by_department if is_enough else ()),
+        category_cases=len(categories),
+        department_cases=len(departments),
+        thresholds=_thresholds(by_department) if is_enough else {},
+    )
+
+
+def _distinct(examples: Examples) -> Examples:
+    """Leave out repeats: they would outweigh other cases, and be tested against their own copies."""
+    found: dict[tuple[int, str], tuple[str, str]] = {}
+    for text, label in examples:
+        if features := features_of(text):
+            found.setdefault((hash(tuple(features)), label), (text, label))
+    return list(found.values())
+
+
+def _vectoriser() -> Any:
+    return TfidfVectorizer(analyzer=features_of, sublinear_tf=True, max_features=_MOST_FEATURES)
+
+
+def _fit(vectors: Any, labels: Any) -> tuple[Any, Any, Any]:
+    """Return the distinct labels, the weights by feature and label, and the intercepts."""
+    machine = LinearSVC(C=0.7, dual=True, random_state=0).fit(vectors, labels)
+    # Of two labels, scikit-learn scores only the second.
+    signs = np.array([-1, 1]) if len(machine.coef_) == 1 else 1
+    return machine.classes_, machine.coef_.T * signs, machine.intercept_ * signs
+
+
+def _model(examples: Examples) -> LinearModel:
+    if len({label for _, label in examples}) <= 1:
+        return LinearModel()
+    vectoriser, limit = _vectoriser(), np.iinfo(np.int16).max
+    vectors = vectoriser.fit_transform(text for text, _ in examples)
+    labels, weights, intercepts = _fit(vectors, [label for _, label in examples])
+    return LinearModel(
+        labels=tuple(labels.tolist()),
+        intercepts=tuple(intercepts.tolist()),
+        features=vectoriser.get_feature_names_out().astype(np.uint32).tobytes(),
+        rarities=vectoriser.idf_.astype(np.float32).tobytes(),
+        weights=np.rint(weights * WEIGHT_STEPS).clip(-limit, limit).astype(np.int16).tobytes(),
+        sharpness=_SHARPNESS,
+    )
+
+
+def _thresholds(examples: Examples) -> dict[int, Threshold]:
+    """Return the lowest margin for each precision, judged by models that have not seen the judged case."""
+    vectors = _vectoriser().fit_transform(text for text, _ in examples)
+    truth, position = np.array([label for _, label in examples]), np.arange(len(examples))
+    judged: list[tuple[float, bool]] = []
+    for fold in range(_FOLDS):
+        held = (position % _FOLDS == fold) & (position < _RECENT)
+        if len(set(truth[~held])) <= 1:
+            return {}
+        labels, weights, intercepts = _fit(vectors[~held], truth[~held])
+        scores = vectors[held] @ weights + intercepts
+        ranked = np.sort(scores)
+        judged += zip(
+            ranked[:, -1] - ranked[:, -2], labels[scores.argmax(axis=1)] == truth[held], strict=True
+        )
+    found, right = {}, 0
+    for passing, (margin, is_right) in enumerate(sorted(judged, reverse=True), start=1):
+        right += is_right
+        for percent in PRECISIONS:
+            if passing >= _FEWEST_PASSING and 100 * right >= percent * passing:
+                found[percent] = Threshold(margin=float(margin), share=passing / len(judged))
+    return found

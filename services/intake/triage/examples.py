@@ -1,0 +1,72 @@
+"""The cases that suggestions learn from: the district's own and its imported history, newest first."""
+
+from collections.abc import Collection
+from hashlib import sha256
+
+import sqlalchemy as sa
+from sqlalchemy import Connection
+
+from chassis.data.clock import cell_now
+from chassis.local_time import local_day
+from services.intake.case.lifecycle import By, State, Step
+from services.intake.suggestion.linear import READ_CHARACTERS
+from services.intake.suggestion.suggesting import categories_in_force, samples_of
+
+_PARAMETERS = {
+    "most": 20_000,
+    "characters": READ_CHARACTERS,
+    "completed": [State.ANSWERED, State.CHECKED, State.CLOSED, State.ARCHIVED],
+    "choices": [Step.CLASSIFY, Step.CORRECT_CATEGORY, Step.SETTLE_ON_SPOT],
+    "completion": Step.ORDER_COMPLETED,
+    "report": Step.REPORT,
+    "staff": [By.DISPATCHER, By.GRID_WORKER, By.CLERK, By.HOTLINE],
+}
+# Staff know the categories. A resident's choice counts once the work is done, and a program's never does.
+_CATEGORIES = sa.text("""
+(SELECT left(text, :characters), category FROM cases AS c
+WHERE category = ANY(:codes) AND aside_at IS NULL AND EXISTS (
+    SELECT FROM case_timeline AS entry
+    WHERE entry.case_id = c.case_id AND entry.detail ->> 'category' = c.category AND (
+        entry.step = ANY(:choices) AND entry.role = ANY(:staff)
+        OR entry.step = :report AND (entry.role = ANY(:staff) OR c.state = ANY(:completed))
+    )
+) ORDER BY reported_at DESC LIMIT :most)
+UNION ALL
+(SELECT left(text, :characters), category_code FROM historical_case WHERE category_code = ANY(:codes)
+ORDER BY reported_on DESC NULLS LAST, key LIMIT :most)
+LIMIT :most
+""")
+_DEPARTMENTS = sa.text("""
+(SELECT left(text, :characters), lead FROM cases WHERE lead IS NOT NULL AND state = ANY(:completed)
+ORDER BY reported_at DESC LIMIT :most)
+UNION ALL
+(SELECT left(text, :characters), lead FROM historical_case WHERE lead IS NOT NULL
+ORDER BY reported_on DESC NULLS LAST, key LIMIT :most)
+LIMIT :most
+""")
+_LATEST = sa.text("""
+SELECT (
+    SELECT txid FROM case_timeline WHERE step = ANY(:choices) OR step = :completion ORDER BY txid DESC LIMIT 1
+), sum(cases), max(removed_at) FROM history_import
+""")
+
+
+def of_categories(connection: Connection, codes: Collection[str]) -> list[tuple[str, str]]:
+    """Return texts with their final category, if that is among `codes`."""
+    return [(row[0], row[1]) for row in connection.execute(_CATEGORIES, _PARAMETERS | {"codes": [*codes]})]
+
+
+def of_departments(connection: Connection) -> list[tuple[str, str]]:
+    """Return texts with the department that has completed the work."""
+    return [(row[0], row[1]) for row in connection.execute(_DEPARTMENTS, _PARAMETERS)]
+
+
+def samples(connection: Connection) -> dict[str, str]:
+    """Return the sample words of the categories in force."""
+    return samples_of(categories_in_force(connection, local_day(cell_now(connection))).values())
+
+
+def marker(connection: Connection) -> str | None:
+    """Return a value that changes with the examples and the sample words; None while there is no example."""
+    latest = tuple(connection.execute(_LATEST, _PARAMETERS).one())
+    return sha256(repr((latest, samples(connection))).encode()).hexdigest() if any(latest) else None
