@@ -38,6 +38,17 @@ def add_category(desk: Page, name: str) -> None:
     desk.get_by_label("中文名称").fill(name)
 
 
+def test_a_recommended_category_exists_only_once_it_is_adopted(district: District, desk: Page) -> None:
+    assert category(district, "1181") == {}
+    desk.get_by_role("button", name="推荐类别").click()
+    offer = desk.get_by_role("form", name="营业执照与许可")
+    offer.get_by_label("责任部门").select_option("SCJ")
+    check(desk)
+    offer.get_by_role("button", name="采用").click()
+    expect(offer).to_have_count(0)
+    assert category(district, "1181")["department"] == "SCJ"
+
+
 def test_a_category_is_added_and_planned_to_change(district: District, desk: Page) -> None:
     add_category(desk, "低空经济")
     desk.get_by_role("button", name="保存").click()

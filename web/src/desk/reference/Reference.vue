@@ -27,7 +27,9 @@ const REPLIES = 'replies'
 const PUBLIC = 'public'
 const DISTRICT = 'district'
 const DEPARTMENTS = 'departments'
+const OFFERS = 'offers'
 const NEW = 'new'
+const Offers = defineAsyncComponent(() => import('./Offers.vue'))
 const Departments = defineAsyncComponent(() => import('../departments/Departments.vue'))
 
 const { chosen, choose } = useChoice()
@@ -42,7 +44,7 @@ const item = computed(() => itemOf(kind.value, code.value))
 const year = computed(() => years.value.find(each => `time/${each.year}` === chosen.value))
 const isKnown = computed(
   () =>
-    [HOURS, FILE, OUTLINES, REPLIES, PUBLIC, DISTRICT, DEPARTMENTS].includes(chosen.value) ||
+    [HOURS, FILE, OUTLINES, REPLIES, PUBLIC, DISTRICT, DEPARTMENTS, OFFERS].includes(chosen.value) ||
     code.value === NEW ||
     !!item.value ||
     !!year.value,
@@ -114,6 +116,7 @@ watch(chosen, key => (kind.value = kindOf(key) ?? kind.value))
         <input v-model="search" class="input" type="search" :aria-label="t.find" :placeholder="t.find">
         <div class="actions">
           <button v-if="kind === 'category' || kind === 'place'" type="button" class="button" @click="choose(keyOf(kind, NEW))">{{ t.add }}</button>
+          <button v-if="kind === 'category'" type="button" class="button" @click="choose(OFFERS)">{{ t.offers }}</button>
           <button type="button" class="button" @click="choose(FILE)">{{ t.fromFile }}</button>
           <button type="button" class="button" @click="choose(OUTLINES)">{{ outlines.title }}</button>
           <button type="button" class="button" @click="choose(REPLIES)">{{ t.replies }}</button>
@@ -140,6 +143,7 @@ watch(chosen, key => (kind.value = kindOf(key) ?? kind.value))
       <header><h2>{{ outlines.title }}</h2></header>
       <OutlineFile />
     </article>
+    <Offers v-else-if="chosen === OFFERS" />
     <ReadyTexts v-else-if="chosen === REPLIES" />
     <PublicCategories v-else-if="chosen === PUBLIC" />
     <article v-else-if="chosen === DISTRICT" class="page">
