@@ -17,6 +17,8 @@ from services.intake.case.case import Case
 from services.intake.case.lists.conditions import IS_CONFIDENTIAL
 from services.intake.case.search.similarity import LATELY, NEAR_M, DraftReport, Match, best_matches
 from services.intake.case.search.terms import pairs_of
+from services.intake.case.search.wording import TextComparer
+from services.intake.triage.rarity import district_rarity
 
 _MOST = 3
 # Of the same community: its open cases have an index. A crowd of new reports must not displace the cases that
@@ -28,7 +30,7 @@ FROM unnest(
     %(ids)s::uuid[], %(communities)s::text[], %(grids)s::text[],
     %(wests)s::float8[], %(easts)s::float8[], %(souths)s::float8[], %(norths)s::float8[]
 ) AS report (id, community, grid, west, east, south, north)
-CROSS JOIN (VALUES (false, 15), (true, 30)) AS kind (is_classified, most)
+CROSS JOIN (VALUES (false, 40), (true, 30)) AS kind (is_classified, most)
 CROSS JOIN LATERAL (
     SELECT * FROM cases
     WHERE closed_at IS NULL AND aside_at IS NULL AND community = report.community AND reported_at > %(since)s
@@ -65,16 +67,21 @@ def find_duplicates(
     """
     reports = list(reports)
     nearby = _open_cases_near(connection, reports, since=now - LATELY)
-    return {each.case_id: _duplicates_of(each, nearby[each.case_id], now) for each in reports}
+    if not nearby:
+        return {each.case_id: () for each in reports}
+    comparer = TextComparer(district_rarity(connection))
+    return {each.case_id: _duplicates_of(each, nearby[each.case_id], comparer, now) for each in reports}
 
 
-def _duplicates_of(report: Case, nearby: list[OpenCase], now: datetime) -> tuple[SimilarCase, ...]:
-    draft = DraftReport(None, report.point, report.grid, pairs_of(report.text))
-    if not draft.pairs:
+def _duplicates_of(
+    report: Case, nearby: list[OpenCase], comparer: TextComparer, now: datetime
+) -> tuple[SimilarCase, ...]:
+    draft = DraftReport(None, report.point, report.grid, report.text)
+    if not pairs_of(report.text):
         return ()
     # Merging a confidential report with an open one could give its reporter away.
     offered = (each for each in nearby if each.confidential == report.confidential)
-    ranked = best_matches(offered, draft, now=now, most=len(nearby))
+    ranked = best_matches(offered, draft, comparer=comparer, now=now, most=len(nearby))
     matches, classified = ranked[:_MOST], next((each for each in ranked if each.case.is_classified), None)
     if classified is not None and classified not in matches:
         matches[-1] = classified

@@ -24,7 +24,7 @@ from services.intake.case.guards import VISIBLE_KINDS
 from services.intake.case.lifecycle import Step, roles_of
 from services.intake.case.reads import Support
 from services.intake.case.search.similarity import LATELY, DraftReport, Match, best_matches
-from services.intake.case.search.terms import pairs_of
+from services.intake.case.search.wording import Rarity, TextComparer
 from services.intake.case.views import excerpt_of
 from services.intake.suggestion.suggesting import suggester_of
 
@@ -42,7 +42,7 @@ def nearby_cases(database: Database, principal: Principal, query: ListNearbyCase
     """
     if not principal.has(*roles_of(Step.REPORT, None)):
         raise Forbidden
-    draft = DraftReport(query.category, _query_point(query), query.grid, pairs_of(query.text or ""))
+    draft = DraftReport(query.category, _query_point(query), query.grid, query.text or "", unfinished=True)
     takes_calls = principal.has(Role.HOTLINE, Role.CLERK)
     suggester = suggester_of(database)
     with database.reading() as connection:
@@ -61,7 +61,8 @@ def nearby_cases(database: Database, principal: Principal, query: ListNearbyCase
             if not each.confidential or each.is_reported_by(principal.account)
             if not is_kept_from_window(principal, each)
         )
-        found = best_matches(cases, draft, now=now, most=MOST)
+        # The district's rarity of a word would show whether hidden reports use it.
+        found = best_matches(cases, draft, comparer=TextComparer(Rarity()), now=now, most=MOST)
         support = reads.support_of_each(connection, [each.case.case_id for each in found], principal.account)
     return NearbyCases(
         items=tuple(_nearby_case_view(each, support[each.case.case_id], principal) for each in found)

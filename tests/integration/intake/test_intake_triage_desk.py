@@ -104,6 +104,14 @@ def test_a_crowd_of_new_reports_does_not_hide_the_case_that_a_department_has(int
     assert (len(similar), dispatched in similar) == (3, True)
 
 
+def test_the_same_matter_is_found_behind_thirty_other_reports_of_its_address(intake: Intake) -> None:
+    twin = report(intake, text="四矿小区3号楼自来水管爆裂")
+    intake.ask(*((a_report(category=None, text="四矿小区3号楼健身器材松动"), NEIGHBOUR) for _ in range(30)))
+    again = report(intake, text="四矿小区3号楼水管爆了")
+    (item,) = [each for each in triage(intake, limit=50) if each.case_id == again]
+    assert [each.case_id for each in item.similar] == [twin]
+
+
 def test_the_pages_of_the_triage_desk_follow_each_other_oldest_first(intake: Intake) -> None:
     reported = [report(intake) for _ in range(5)]
     found, cursor = [], None

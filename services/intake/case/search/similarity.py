@@ -7,11 +7,12 @@ from typing import Generic, NamedTuple, Protocol, TypeVar
 from contracts.vocabulary import Point
 from services.distance import distance_m
 from services.intake.case.search.terms import pairs_of
+from services.intake.case.search.wording import TextComparer
 
 NEAR_M = 300.0
 LATELY = timedelta(days=30)
-# Two texts about the same matter share so many of the pairs of characters of the shorter one.
-_ALIKE = 0.25
+# The likeness of a case that has only a suggested category in common with a report.
+_SUGGESTED = 0.25
 
 
 class Comparable(Protocol):
@@ -42,7 +43,7 @@ C = TypeVar("C", bound=Comparable)
 
 
 class DraftReport(NamedTuple):
-    """The fields of a report that is still being written.
+    """The fields of a report for which duplicates are sought; `unfinished` while it is being written.
 
     `suggested` holds the codes of the categories that the report is likely to belong to.
     """
@@ -50,8 +51,9 @@ class DraftReport(NamedTuple):
     category: str | None = None
     point: Point | None = None
     grid: str | None = None
-    pairs: frozenset[str] = frozenset()
+    text: str = ""
     suggested: frozenset[str] = frozenset()
+    unfinished: bool = False
 
 
 class Match(NamedTuple, Generic[C]):
@@ -62,22 +64,29 @@ class Match(NamedTuple, Generic[C]):
     distance_m: float | None
 
 
-def best_matches(cases: Iterable[C], draft: DraftReport, *, now: datetime, most: int) -> list[Match[C]]:
+def best_matches(
+    cases: Iterable[C], draft: DraftReport, *, comparer: TextComparer, now: datetime, most: int
+) -> list[Match[C]]:
     """Return the possible duplicates of a draft report, best match first."""
-    found = [each for case in cases if (each := _score_match(case, draft, now)) is not None]
+    if not pairs_of(draft.text):
+        draft = draft._replace(text="")
+    found = [each for case in cases if (each := _score_match(case, draft, comparer, now)) is not None]
     return sorted(found, key=lambda each: each.likeness, reverse=True)[:most]
 
 
-def _score_match(case: C, draft: DraftReport, now: datetime) -> Match[C] | None:
+def _score_match(case: C, draft: DraftReport, comparer: TextComparer, now: datetime) -> Match[C] | None:
     """Score a case by place, category, text and age; None if it is too far away or unrelated."""
     away = None if case.point is None or draft.point is None else distance_m(case.point, draft.point)
     is_near = case.grid == draft.grid if away is None else away <= NEAR_M
     if not is_near:
         return None
-    words, same_category = _overlap_ratio(draft.pairs, pairs_of(case.text)), _same_category(case, draft)
+    words = comparer.likeness(draft.text, case.text, same_place=away is not None) if draft.text else 0.0
+    if draft.unfinished and draft.text:
+        words = max(words, comparer.containment(draft.text, case.text))
+    same_category = _same_category(case, draft)
     if case.category in draft.suggested:
-        words = max(words, _ALIKE)
-    if (draft.category is not None or draft.pairs) and not same_category and words < _ALIKE:
+        words = max(words, _SUGGESTED)
+    if (draft.category is not None or draft.text) and not same_category and not words:
         return None
     closeness = 0.5 if away is None else 1 - away / NEAR_M
     # Of two that are much alike, the newer one.
@@ -87,8 +96,3 @@ def _score_match(case: C, draft: DraftReport, now: datetime) -> Match[C] | None:
 
 def _same_category(case: Comparable, draft: DraftReport) -> bool:
     return draft.category is not None and case.category == draft.category
-
-
-def _overlap_ratio(one: frozenset[str], other: frozenset[str]) -> float:
-    """Return the share of the smaller set that is also in the larger set."""
-    return len(one & other) / min(len(one), len(other)) if one and other else 0.0
