@@ -140,7 +140,7 @@ def test_what_was_decided_before_the_page_was_closed_is_carried_out(
     other = triage.context.new_page()
     triage.close()
     triage.context.set_offline(offline=False)
-    other.goto(f"{district.base}/desk/triage")
+    other.goto(f"{district.base}/desk/cases")
     assert district.person("dispatcher").case_when(case_id, "classified")["category"] == "0101"
 
 

@@ -266,7 +266,7 @@ const zh = {
   handOver: '交接',
   handedTo: (name: string): string => `交接给${name}`,
   left: '已离任人员',
-  earlierHere: '同一地点以前的案件',
+  earlierHere: '附近以前的案件',
   earlierOfReporter: '同一上报人以前的案件',
 
   // The whole story
@@ -542,7 +542,7 @@ const en: typeof zh = {
   handOver: 'Hand over',
   handedTo: name => `handed over to ${name}`,
   left: 'somebody who has left',
-  earlierHere: 'Earlier at this place',
+  earlierHere: 'Earlier near by',
   earlierOfReporter: 'Earlier from this reporter',
 
   seal: 'Seal',

@@ -49,6 +49,9 @@ onUnmounted(() => {
   wide.removeEventListener('change', furnish)
   delete document.documentElement.dataset.room
 })
+
+// What was decided just before a page was left must not wait until the triage desk is opened again.
+if (may('dispatcher')) void import('./triage/decisions').then(({ resume }) => resume())
 </script>
 
 <template>

@@ -88,7 +88,10 @@ const canSplit = computed(() => !selected.size && !!view.value && allows(view.va
 const names = computed(() => reading.answer.value?.names ?? {})
 /** What is hardly likely is no help. */
 const LEAST_SHARE = 0.02
-const suggestions = computed(() => current.value?.suggestions?.filter(({ share }) => share >= LEAST_SHARE) ?? [])
+const suggestions = computed(() => {
+  const shown = targets.value.find(each => each === current.value) ?? targets.value[0]
+  return shown?.suggestions?.filter(({ share }) => share >= LEAST_SHARE) ?? []
+})
 const refusal = computed(() => refusals.get(current.value?.case_id ?? ''))
 /** What the next step is about: the selected cases, or the one that is open. */
 const targets = computed(() =>
