@@ -7,6 +7,7 @@ from uuid import UUID
 import msgspec
 
 from contracts.desks import DeskCounts
+from contracts.intake.views.automatic import AutomaticCases, AutomaticDispatch
 from contracts.intake.views.cases import (
     CaseExcerpts,
     CasePage,
@@ -143,6 +144,18 @@ class ListDangers(IntakeQuery[OpenDangers]):
     """The dangers to life that no dispatcher has confirmed or dismissed, including dispatched ones."""
 
     method: ClassVar[str] = "list_dangers"
+
+
+class GetAutomaticDispatch(IntakeQuery[AutomaticDispatch]):
+    """Whether reports are dispatched automatically, and what share each precision would take."""
+
+    method: ClassVar[str] = "automatic_dispatch"
+
+
+class ListAutomaticCases(IntakeQuery[AutomaticCases]):
+    """The cases that were last dispatched automatically, and which of them were corrected."""
+
+    method: ClassVar[str] = "automatic_cases"
 
 
 class GetDangerRules(IntakeQuery[DangerRulesView]):

@@ -10,6 +10,7 @@ from chassis.rpc_client import NoAnswer, RemoteRefusal, ServiceUnavailable
 from contracts.dispatch.views import OrderPage, OrderView
 from contracts.governance.views.conference import Agenda, AgendaItem
 from contracts.intake.queries import ListExcerpts
+from contracts.intake.views.automatic import AutomaticCases
 from contracts.intake.views.cases import (
     CaseExcerpt,
     CasePage,
@@ -51,6 +52,12 @@ def triage(page: TriagePage) -> TriagePage:
     )
     items = _with_colleagues(_with_previews(page.items))
     return msgspec.structs.replace(page, items=items, names=_names_by_code(codes))
+
+
+def automatic(found: AutomaticCases) -> AutomaticCases:
+    """Return automatic dispatches with the names of their departments and categories."""
+    codes = (code for each in found.items for code in (each.lead, each.category))
+    return msgspec.structs.replace(found, names=_names_by_code(codes))
 
 
 def dangers(found: OpenDangers) -> OpenDangers:

@@ -43,6 +43,8 @@ from services.intake.reference import queries as reference_queries
 from services.intake.reply import replies
 from services.intake.table import queries as table_queries
 from services.intake.triage import desk
+from services.intake.triage.automatic import handlers as automatic
+from services.intake.triage.automatic.dispatching import dispatch_all
 from services.intake.triage.learning import Trainer
 
 COMMANDS = CommandProcessor(
@@ -51,6 +53,7 @@ COMMANDS = CommandProcessor(
         *handlers.COMMANDS,
         *danger_handlers.COMMANDS,
         *danger_rules.COMMANDS,
+        *automatic.COMMANDS,
         *export_handlers.COMMANDS,
         *nearby_handlers.COMMANDS,
         *note_handlers.COMMANDS,
@@ -70,6 +73,7 @@ QUERIES = QueryProcessor(
         *workload.QUERIES,
         *table_queries.QUERIES,
         *desk.QUERIES,
+        *automatic.QUERIES,
         *danger_handlers.QUERIES,
         *danger_rules.QUERIES,
         *desk_counts.QUERIES,
@@ -141,6 +145,11 @@ class IntakeService:
     def confirm_dangers(self) -> None:
         """Confirm the dangers that no dispatcher has answered within five minutes."""
         danger_handlers.confirm_all_overdue(self.database)
+
+    @after_changes(seconds=3.0)
+    def dispatch_clear_reports(self) -> None:
+        """Dispatch new reports whose department is clear, if the district has switched that on."""
+        dispatch_all(self.database)
 
     @when_due
     def move_cases(self) -> None:

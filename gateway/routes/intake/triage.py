@@ -1,7 +1,10 @@
 """The steps of the guidance centre with a report: question, classification, merge and refusal."""
 
 from contracts.intake.commands import cases as commands
+from contracts.intake.commands.automatic import SetAutomaticDispatch
+from contracts.intake.queries import GetAutomaticDispatch, ListAutomaticCases
 from gateway.auth.access import DISPATCHER
+from gateway.routes import lists
 from gateway.routes.common import CASE, STEP, WORDS
 from gateway.routing.routes import Routes
 
@@ -45,3 +48,12 @@ routes.command(
     problems=STEP,
     example={"reason": "in_court", "channel": "court"},
 )
+routes.query("/automatic-dispatch", GetAutomaticDispatch, DISPATCHER)
+routes.command(
+    "/automatic-dispatch",
+    SetAutomaticDispatch,
+    DISPATCHER,
+    problems=("key_reused",),
+    example={"enabled": True, "precision_percent": 97},
+)
+routes.query("/automatic-dispatch/cases", ListAutomaticCases, DISPATCHER, finish=lists.automatic)

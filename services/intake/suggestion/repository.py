@@ -8,6 +8,9 @@ from sqlalchemy import Connection
 
 from services.intake.suggestion.linear import LinearModel
 
+PRECISIONS = range(90, 100)
+FEWEST_FOR_DEPARTMENTS = 200
+
 _TRAINED_AT = sa.text("SELECT trained_at FROM suggestion_model")
 _MARKER = sa.text("SELECT marker FROM suggestion_model")
 _LOAD = sa.text("SELECT models FROM suggestion_model")

@@ -13,6 +13,7 @@ from sqlalchemy import Connection
 
 from chassis.data.engine import Database
 from contracts.intake.views.cases import Suggestion
+from contracts.vocabulary import WRONGDOING
 from services.intake.reference.repository import CategoryStore, DepartmentStore
 from services.intake.reference.values import Category
 from services.intake.suggestion import repository
@@ -21,6 +22,9 @@ from services.intake.suggestion.repository import Models
 
 MOST = 3
 READ_AGAIN_S = 15.0
+# Once the department is known, its own categories count as so many times likelier.
+_OWN_CATEGORY = 5
+_SUSPICIOUS_SHARE = 0.1
 
 
 class Suggester:
@@ -33,6 +37,10 @@ class Suggester:
         self._samples = LinearModel()
         self._trained_at: datetime | None = None
         self._next = 0.0
+
+    @property
+    def _model(self) -> LinearModel:
+        return self.models.categories if self.models.categories.labels else self._samples
 
     def refresh(self, connection: Connection, today: date) -> None:
         """Reload the categories and departments in force and the models, at most every `READ_AGAIN_S`."""
@@ -55,14 +63,27 @@ class Suggester:
 
         If the report already names a category (`named`), that category comes first.
         """
-        model = self.models.categories if self.models.categories.labels else self._samples
-        guessed = ((each.label, each.share) for each in model.guesses(text) if each.label != named)
+        guessed = ((each.label, each.share) for each in self._model.guesses(text) if each.label != named)
         found = (
             Suggestion(category=code, lead=self._categories[code].department, share=round(share, 3))
             for code, share in ((named or "", 1.0), *guessed)
             if code in self._categories
         )
         return tuple(islice(found, MOST))
+
+    def fitting_category(self, text: str, *, lead: str) -> str | None:
+        """Return the likeliest category for a report that goes to a department; never that of wrongdoing."""
+        weights = {
+            each.label: each.share * (_OWN_CATEGORY if category.department == lead else 1)
+            for each in self._model.guesses(text)
+            if each.label != WRONGDOING and (category := self._categories.get(each.label))
+        }
+        return max(weights, key=weights.__getitem__, default=None)
+
+    def suspects_wrongdoing(self, text: str) -> bool:
+        """Return whether a text may report wrongdoing, by what was learned or by the sample words."""
+        learned = (each.category for each in self.suggestions(text) if each.share >= _SUSPICIOUS_SHARE)
+        return WRONGDOING in learned or WRONGDOING in dict(self.by_sample_words(text)[:1])
 
     def departments(self, text: str) -> tuple[str, ...]:
         """Return the departments that have completed reports like this one, the likeliest first."""

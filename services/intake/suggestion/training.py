@@ -9,16 +9,14 @@ from sklearn.feature_extraction.text import TfidfVectorizer
 from sklearn.svm import LinearSVC
 
 from services.intake.suggestion.linear import WEIGHT_STEPS, LinearModel, features_of
-from services.intake.suggestion.repository import Models, Threshold
+from services.intake.suggestion.repository import FEWEST_FOR_DEPARTMENTS, PRECISIONS, Models, Threshold
 
 # A text and its label.
 Examples = Sequence[tuple[str, str]]
 
-PRECISIONS = range(90, 100)
 _MOST_FEATURES = 30_000
 # A category with so many cases no longer needs its sample words.
 _ENOUGH_CASES = 50
-_FEWEST_FOR_DEPARTMENTS = 200
 # A threshold is chosen on the newest cases, and must let enough of them pass to mean something.
 _RECENT, _FEWEST_PASSING, _FOLDS = 5_000, 50, 5
 # With this factor on scores, the first guess's share is about how often it is right.
@@ -32,7 +30,7 @@ def train(categories: Examples, departments: Examples, samples: Mapping[str, str
     words = [
         (word, code) for code in samples if cases[code] < _ENOUGH_CASES for word in samples[code].split()
     ]
-    is_enough = len(by_department) >= _FEWEST_FOR_DEPARTMENTS
+    is_enough = len(by_department) >= FEWEST_FOR_DEPARTMENTS
     return Models(
         categories=_model([*by_category, *words] if by_category else ()),
         departments=_model(by_department if is_enough else ()),

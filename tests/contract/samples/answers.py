@@ -22,6 +22,7 @@ from contracts.vocabulary import DeliveryChannel, Name, Role
 from tests.contract.samples import (
     announcements,
     assembled,
+    automatic,
     bundles,
     civic,
     community,
@@ -369,6 +370,7 @@ ANSWERS = {
     ),
     "intake": (
         *danger.ANSWERS,
+        *automatic.ANSWERS,
         *hotline.ANSWERS,
         *nearby.ANSWERS,
         *review.ANSWERS,

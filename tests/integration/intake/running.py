@@ -21,6 +21,7 @@ from services.intake.nearby import handlers as nearby_handlers
 from services.intake.note import handlers as note_handlers
 from services.intake.reference import handlers as reference_handlers
 from services.intake.reply import replies
+from services.intake.triage.automatic import handlers as automatic
 
 
 class Intake:
@@ -34,6 +35,7 @@ class Intake:
                 *handlers.COMMANDS,
                 *danger_handlers.COMMANDS,
                 *danger_rules.COMMANDS,
+                *automatic.COMMANDS,
                 *export_handlers.COMMANDS,
                 *nearby_handlers.COMMANDS,
                 *note_handlers.COMMANDS,

@@ -32,6 +32,7 @@ const choice = (field: string, value: string): string => forms.values[field]?.[v
 
 /** How the other details are told, in this order. One that is not listed is for programs. */
 const FACTS: Record<string, (value: string, source: Source, names: Names) => string> = {
+  automatic: () => t.facts.automatic,
   from_category: (code, { at }, names) => t.facts.fromCategory(names.category(code, at)),
   category: (code, { at }, names) => names.category(code, at),
   lead: (code, { at }, names) => t.facts.lead(names.department(code, at)),

@@ -126,6 +126,7 @@ const zh = {
   unused: '到达时已不影响办理',
   facts: {
     guest: '未登记用户',
+    automatic: '参照以往案件自动派单',
     guestWithoutPhone: '未登记用户，没有留手机号',
     fromCategory: (name: string): string => `原为${name}`,
     lead: (name: string): string => `主办：${name}`,
@@ -409,6 +410,7 @@ const en: typeof zh = {
   unused: 'Arrived too late to count',
   facts: {
     guest: 'not on the register',
+    automatic: 'dispatched automatically, based on earlier cases',
     guestWithoutPhone: 'not on the register, no phone number left',
     fromCategory: name => `was ${name}`,
     lead: name => `lead: ${name}`,

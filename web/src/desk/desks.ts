@@ -103,6 +103,8 @@ const DESKS: readonly Desk[] = [
   { name: 'urging', to: '/desk/urging', roles: ['dispatcher', 'inspector'], page: () => import('./urging/Urging.vue') },
   // Reached from the triage desk and from the reference data.
   { name: 'reference', to: '/desk/danger-rules', roles: [], page: () => import('./danger/Rules.vue') },
+  // Reached from the triage desk.
+  { name: 'triage', to: '/desk/automatic', roles: [], page: () => import('./automatic/Automatic.vue') },
   // Reached from the decisions.
   { name: 'decisions', to: '/desk/courtyard', roles: [], page: () => import('./consultation/Courtyards.vue') },
   // Reached from the imports.

@@ -32,6 +32,19 @@ def classify_by_rule(
     return apply_classification(case, facts, Actor(By.RULE, now), lead=None, co_handlers=(), due_on=due_on)
 
 
+def classify_automatically(case: Case, category: Category, *, lead: str, now: datetime) -> Outcome:
+    """自动派单: classify by what was learned. The lead is not designated, so it can return the order."""
+    facts = GuardInput(by=By.RULE, now=now, category=category)
+    return advance(
+        case,
+        transition(case.state, Step.CLASSIFY, facts),
+        Actor(By.RULE, now),
+        changes=_category_changes(case, category) | {"lead": lead},
+        detail={"category": category.code, "lead": lead, "co_handlers": "", "automatic": "true"},
+        event_fields={"lead": lead, "co_handlers": (), "designated": False, "by": Classifier.RULE},
+    )
+
+
 def apply_classification(
     case: Case,
     facts: GuardInput,

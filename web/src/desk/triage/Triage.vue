@@ -31,6 +31,7 @@ import { readNames } from '../queue/names'
 import Ask from './Ask.vue'
 import Asked from './Asked.vue'
 import { decide, refusals, resume, stuck, undo, waiting, type Step, type StepBody } from './decisions'
+import { leadsOf } from './leads'
 import List from './List.vue'
 import { fetchAhead, opened } from './details'
 import { useQueue } from './queue'
@@ -40,11 +41,12 @@ import Refuse from './Refuse.vue'
 import Report from './Report.vue'
 import Similar from './Similar.vue'
 import Steps from './Steps.vue'
-import Unheard from './Unheard.vue'
 import { t } from './words'
 
+const Automatic = defineAsyncComponent(() => import('../automatic/AtTriage.vue'))
 const Behind = defineAsyncComponent(() => import('../urging/Behind.vue'))
 const FindMain = defineAsyncComponent(() => import('./FindMain.vue'))
+const Unheard = defineAsyncComponent(() => import('./Unheard.vue'))
 
 const filters = useFilters()
 const filterCount = computed(() => Object.keys(filters.value).length)
@@ -111,12 +113,7 @@ const offered = computed(() => {
 
 /** The lead department for the next classification; without one, the category's own leads. */
 const lead = shallowRef<{ key: string; name: string }>()
-const leads = computed(() => [
-  { key: '', name: t.usualLead, hint: '' },
-  ...(departments.answer.value?.items ?? [])
-    .filter(each => !each.removed)
-    .map(each => ({ key: each.code, name: nameOf(each), hint: each.code })),
-])
+const leads = computed(() => leadsOf(departments.answer.value?.items ?? [], targets.value[0]?.departments ?? []))
 function chooseLead(chosen: { key: string; name: string }) {
   lead.value = chosen.key ? chosen : undefined
   dialog.value = null
@@ -303,6 +300,7 @@ useKeys([
           <button type="button" class="button plain" :aria-label="t.next" @click="move(1)">↓ <Cap of="j" /></button>
         </header>
         <Behind />
+        <Automatic />
         <div class="narrowing">
           <Words ref="field" v-model="filters" />
           <button type="button" class="button plain" :aria-expanded="areFiltersShown" @click="areFiltersShown = !areFiltersShown">{{ filterCount ? t.filtered(filterCount) : t.filter }} <Cap of="q" /></button>
@@ -319,6 +317,7 @@ useKeys([
         <Waiting />
         <List :items="items" :names="names" :current="current?.case_id ?? ''" :selected="selected" @choose="choose" @select="select" />
         <Asked />
+        <a class="button plain rules" href="/desk/automatic">{{ t.automatic }}</a>
         <a class="button plain rules" href="/desk/danger-rules">{{ t.dangerRules }}</a>
       </section>
 

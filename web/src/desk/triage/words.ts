@@ -119,6 +119,8 @@ const zh = {
   makeMain: '设为主案',
 
   chooseLead: '指定主办部门',
+  automatic: '自动派单',
+  likelyLead: '办过类似案件',
   usualLead: '按类别确定',
   ledBy: (department: string): string => `主办：${department}`,
 
@@ -246,6 +248,8 @@ const en: typeof zh = {
   makeMain: 'Make it the main case',
 
   chooseLead: 'Choose the lead department',
+  automatic: 'Automatic dispatch',
+  likelyLead: 'Has handled similar cases',
   usualLead: 'That of the category',
   ledBy: department => `Lead: ${department}`,
 

@@ -1,0 +1,96 @@
+"""The timer that dispatches clear reports, and switches itself off after too many mistakes."""
+
+from datetime import datetime, timedelta
+from uuid import UUID
+
+import msgspec
+import structlog
+from sqlalchemy import Connection
+
+from chassis.context import Context
+from chassis.data.clock import cell_now
+from chassis.data.engine import Database
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.local_time import local_day
+from chassis.principal import the_system
+from contracts.envelope import uuid7
+from contracts.intake.views.automatic import AutomaticSetting
+from services.intake.case.case import Case, Outcome
+from services.intake.case.persistence import save
+from services.intake.case.repository import CaseStore, StoredTimelines, Timeline
+from services.intake.case.steps.classification import classify_automatically
+from services.intake.reference.repository import DepartmentStore, category_of
+from services.intake.suggestion.suggesting import Suggester, suggester_of
+from services.intake.triage.automatic import repository, rules
+from services.intake.triage.automatic.repository import Settings
+from services.intake.triage.duplicates import find_duplicates
+
+log = structlog.get_logger()
+_BATCH = 20
+# Older reports stay at the desk, so that a run never reads all open cases.
+_NEW = timedelta(hours=1)
+
+
+def dispatch_all(database: Database) -> None:
+    """Judge each new report once, in batches. While the switch is off, this reads one row."""
+    with database.reading() as connection:
+        latest = repository.latest_settings(connection, limit=1)
+        if not (latest and latest[0].enabled and _new_reports(connection, latest[0], cell_now(connection))):
+            return
+    while _judge_batch(database) == _BATCH:
+        pass
+
+
+def _new_reports(connection: Connection, setting: AutomaticSetting, now: datetime) -> list[UUID]:
+    return repository.undecided(connection, since=max(setting.saved_at, now - _NEW), limit=_BATCH)
+
+
+def _judge_batch(database: Database) -> int:
+    with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
+        setting = uow.store(Settings).lock_latest()
+        if setting is None or not setting.enabled:
+            return 0
+        if _has_dropped(uow.connection, setting):
+            _fall_back(uow, setting)
+            return 0
+        suggester = suggester_of(database)
+        suggester.refresh(uow.connection, local_day(uow.now))
+        cases = uow.store(CaseStore).lock_unlocked(_new_reports(uow.connection, setting, uow.now))
+        uow.store(StoredTimelines).prefetch(case.case_id for case in cases)
+        for case in cases:
+            if outcome := _decide(case, uow, suggester=suggester, percent=setting.precision_percent):
+                save(outcome, uow)
+                repository.record(uow.connection, outcome.case, lead=outcome.case.lead, at=uow.now)
+            else:
+                repository.record(uow.connection, case, lead=None, at=uow.now)
+        return len(cases)
+
+
+def _decide(case: Case, uow: UnitOfWork, *, suggester: Suggester, percent: int) -> Outcome | None:
+    if rules.needs_dispatcher(case, uow.store(Timeline).timeline_of(case)):
+        return None
+    lead = suggester.sure_department(case.text, precision_percent=percent)
+    if lead is None or suggester.suspects_wrongdoing(case.text):
+        return None
+    # The suggester's reference data can be some seconds old.
+    department = uow.store(DepartmentStore).get(lead)
+    category = category_of(uow, suggester.fitting_category(case.text, lead=lead))
+    if category is None or department is None or department.removed:
+        return None
+    if find_duplicates(uow.connection, [case], now=uow.now)[case.case_id]:
+        return None
+    return classify_automatically(case, category, lead=lead, now=uow.now)
+
+
+def _has_dropped(connection: Connection, setting: AutomaticSetting) -> bool:
+    recent = repository.dispatched(connection, limit=rules.LONG_WINDOW)
+    mistakes = [each.misdirected for each in recent if each.at >= setting.saved_at]
+    return rules.has_dropped(mistakes, precision_percent=setting.precision_percent)
+
+
+def _fall_back(uow: UnitOfWork, setting: AutomaticSetting) -> None:
+    off = msgspec.structs.replace(
+        setting, version=setting.version + 1, enabled=False, saved_at=uow.now, saved_by=None
+    )
+    uow.store(Settings).put(off.version, off)
+    log.warning("automatic_dispatch.fell_back", precision_percent=setting.precision_percent)

@@ -1,0 +1,34 @@
+"""Which reports may be dispatched automatically, and when that must stop. Pure."""
+
+from collections.abc import Sequence
+from math import comb
+
+from services.intake.case.case import Case, Entry
+from services.intake.case.lifecycle import Step
+
+# The short window notices a sudden drop; the long one a slight drop, and corrections that come late.
+SHORT_WINDOW, LONG_WINDOW = 50, 500
+_CHANCE = 0.01
+
+
+def needs_dispatcher(case: Case, timeline: Sequence[Entry]) -> bool:
+    """Return whether a person must read a report, however clear its department is."""
+    is_touched = any(each.step not in {Step.REPORT, Step.ADD_EVIDENCE} for each in timeline)
+    is_by_guest = any("guest" in each.detail for each in timeline)
+    is_delicate = case.danger or case.confidential or case.unheard
+    return is_delicate or is_by_guest or is_touched or bool(case.split_with) or not case.text
+
+
+def has_dropped(mistakes: Sequence[bool], *, precision_percent: int) -> bool:
+    """Return whether dispatches, newest first, have more mistakes than chance explains at a precision."""
+    windows = (mistakes[:SHORT_WINDOW], mistakes[:LONG_WINDOW])
+    return any(_chance_of(each, precision_percent / 100) < _CHANCE for each in windows)
+
+
+def _chance_of(mistakes: Sequence[bool], precision: float) -> float:
+    """Return the binomial probability of at least so many mistakes."""
+    total = len(mistakes)
+    return 1 - sum(
+        comb(total, wrong) * (1 - precision) ** wrong * precision ** (total - wrong)
+        for wrong in range(sum(mistakes))
+    )

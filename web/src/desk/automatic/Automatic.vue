@@ -1,0 +1,58 @@
+<script setup lang="ts">
+import { computed, defineAsyncComponent } from 'vue'
+import { read } from '../../api/answers'
+import { explain } from '../../api/attempt'
+import { moment } from '../../words/time'
+import { named, words } from '../../words/words'
+import { useChoice } from '../choice'
+import { useKeys } from '../keys'
+import Panes from '../Panes.vue'
+import Rows from '../Rows.vue'
+import Setting from './Setting.vue'
+import { t } from './words'
+
+/** 自动派单: what went to departments without a dispatcher, and the switch. */
+const Dispatched = defineAsyncComponent(() => import('./Dispatched.vue'))
+const SETTINGS = 'settings'
+const { answer: page, problem } = read(() => '/automatic-dispatch/cases', { isPrivate: true })
+const { chosen, choose } = useChoice()
+const items = computed(() => page.value?.items ?? [])
+const rows = computed(() =>
+  items.value.map(each => ({
+    key: each.case_id,
+    name: each.excerpt,
+    hint: [named(page.value?.names, each.lead), named(page.value?.names, each.category), moment(each.at)].join(' · '),
+    state: each.misdirected ? t.misdirected : each.recategorised ? t.recategorised : '',
+  })),
+)
+const tally = computed(() => {
+  if (!page.value) return problem.value ? explain(problem.value) : words.loading
+  const all = items.value.length
+  const kept = items.value.filter(each => !each.misdirected)
+  return all ? t.tally(all, all - kept.length, kept.filter(each => each.recategorised).length) : t.none
+})
+
+function move(by: number) {
+  const row = rows.value[rows.value.findIndex(({ key }) => key === chosen.value) + by]
+  if (row) choose(row.key)
+}
+useKeys([
+  { keys: ['j'], name: () => t.next, does: () => move(1) },
+  { keys: ['k'], name: () => t.previous, does: () => move(-1) },
+])
+</script>
+
+<template>
+  <Panes :title="t.title" :chosen="!!chosen" @back="choose('')">
+    <template #list>
+      <div class="tools">
+        <h2>{{ t.title }}</h2>
+        <p class="soft" role="status">{{ tally }}</p>
+        <button type="button" class="button" @click="choose(SETTINGS)">{{ t.settings }}</button>
+      </div>
+      <Rows :rows="rows" :chosen="chosen" @choose="choose" />
+    </template>
+    <Dispatched v-if="chosen && chosen !== SETTINGS" :id="chosen" :key="chosen" />
+    <Setting v-else />
+  </Panes>
+</template>

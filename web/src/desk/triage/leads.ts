@@ -1,0 +1,26 @@
+import { nameOf } from '../../words/words'
+import { t } from './words'
+
+interface Department {
+  code: string
+  name_zh: string
+  name_en: string
+  removed?: boolean
+}
+
+/** Return the choices of lead: the `likely` departments in their order, the category's own, then the others. */
+export function leadsOf(
+  departments: readonly Department[],
+  likely: readonly string[],
+): { key: string; name: string; hint: string }[] {
+  const all = departments
+    .filter(each => !each.removed)
+    .map(each => ({ key: each.code, name: nameOf(each), hint: each.code }))
+  return [
+    ...likely
+      .flatMap(code => all.filter(({ key }) => key === code))
+      .map(each => ({ ...each, hint: `${t.likelyLead} · ${each.hint}` })),
+    { key: '', name: t.usualLead, hint: '' },
+    ...all.filter(({ key }) => !likely.includes(key)),
+  ]
+}
