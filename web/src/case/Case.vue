@@ -22,7 +22,6 @@ import Heading from './Heading.vue'
 import { useNames } from './names'
 import { nextStepOf } from './nextStep'
 import { stateOnDevice } from './order'
-import Parts from './Parts.vue'
 import Pictures from './Pictures.vue'
 import { useRecord } from './record'
 import { markSeen } from './seen'
@@ -50,6 +49,7 @@ const Notice = defineAsyncComponent(() => import('../desk/confidential/Notice.vu
 const AddedSince = defineAsyncComponent(() => import('./steps/AddedSince.vue'))
 const Orders = defineAsyncComponent(() => import('./Orders.vue'))
 const Merged = defineAsyncComponent(() => import('./Merged.vue'))
+const Parts = defineAsyncComponent(() => import('./Parts.vue'))
 const Demands = defineAsyncComponent(() => import('./steering/Demands.vue'))
 const Inside = defineAsyncComponent(() => import('./steering/Inside.vue'))
 const Steer = defineAsyncComponent(() => import('./steering/Steer.vue'))
