@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping
 from datetime import datetime, timedelta
-from functools import partial
+from functools import lru_cache, partial
 from pathlib import Path
 from typing import Any, TypeVar
 
@@ -22,6 +22,7 @@ from contracts.registry.queries.organisation import GetReorganised
 from contracts.registry.queries.reference import GetTime, ListCategories, ListDepartments, ListPlaces
 from contracts.registry.queries.sessions import GetAccountRevision, GetSessionStatus
 from contracts.registry.views.accounts import AccountView
+from contracts.registry.views.reference import PlaceView
 from contracts.registry.views.sessions import SessionStatus
 from contracts.rpc import Query
 from contracts.vocabulary import Name
@@ -57,6 +58,7 @@ from gateway.media.storage import Storage
 from gateway.media.transfer import TransferRepository, Transfers
 from gateway.media.upload import UploadRepository, Uploads
 from gateway.media.video import Videos
+from gateway.place_names import PlaceNames
 from gateway.policy import compile_policy
 from gateway.routes import ALL
 from gateway.routing import document, hooks
@@ -136,7 +138,10 @@ def install_services(
     # Without a configured key, what it signs is valid until the gateway restarts.
     key = settings.file_key or random_key()
     places, names = Places(lambda: _fetch_grid_communities(rpc)), names or Cached(lambda: _fetch_names(rpc))
-    reorganisations = Reorganisations(partial(_fetch_account, rpc), on_change=(places.expire, names.expire))
+    place_names = Cached(partial(_fetch_place_names, rpc))
+    reorganisations = Reorganisations(
+        partial(_fetch_account, rpc), on_change=(places.expire, names.expire, place_names.expire)
+    )
     clock = clock or SystemClock(partial(_fetch_cell_time, rpc, reorganisations))
     install(
         app,
@@ -163,6 +168,7 @@ def install_services(
             else IdentityProvider(provider, slots=max(1, settings.threads // 4)),
             tickets=Tickets(key),
             places=places,
+            place_names=place_names,
             names=names,
             district=Cached(partial(_query_registry, rpc, GetDistrict()), refresh_s=_DISTRICT_S),
             clock=clock,
@@ -201,6 +207,20 @@ def _fetch_grid_communities(rpc: Rpc) -> Mapping[str, str] | None:
     """Return the community of each grid, or None while registry is unavailable."""
     grids = _query_registry(rpc, ListPlaces(tier=Tier.GRID))
     return None if grids is None else {each.code: each.parent for each in grids if each.parent is not None}
+
+
+def _fetch_place_names(rpc: Rpc) -> PlaceNames | None:
+    """Return the grids and buildings by their names, or None while registry is unavailable."""
+    if (grids := _query_registry(rpc, ListPlaces(tier=Tier.GRID))) is None:
+        return None
+    buildings = _query_registry(rpc, ListPlaces(tier=Tier.BUILDING))
+    return None if buildings is None else _place_names((*grids, *buildings))
+
+
+@lru_cache(maxsize=1)
+def _place_names(places: tuple[PlaceView, ...]) -> PlaceNames:
+    """Index the places again only when they have changed."""
+    return PlaceNames(places)
 
 
 def _fetch_names(rpc: Rpc) -> Mapping[str, Name] | None:

@@ -32,6 +32,7 @@ from gateway.media.links import Links
 from gateway.media.storage import Storage
 from gateway.media.transfer import Transfers
 from gateway.media.upload import Uploads
+from gateway.place_names import PlaceNames
 from gateway.settings import GatewaySettings
 from gateway.thread_pool import ThreadPool
 
@@ -75,6 +76,7 @@ class AppServices(msgspec.Struct, frozen=True, kw_only=True):
     provider: IdentityProvider | None
     tickets: Tickets
     places: Places
+    place_names: Cached[PlaceNames]
     # Of communities, grids, categories and departments, by code.
     names: Cached[Mapping[str, Name]]
     district: Cached[DistrictView]

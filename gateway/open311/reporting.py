@@ -22,6 +22,7 @@ from gateway.app_services import app_services, principal, send_command, send_que
 from gateway.auth.sessions import PROGRAM, Caller
 from gateway.http.headers import derived_id
 from gateway.http.parsing import is_code
+from gateway.place_names import PlaceNames
 
 # A repeat of the same report within this time makes no second case.
 _SAME_WITHIN = timedelta(hours=1)
@@ -143,19 +144,6 @@ def _find_grid(form: Form, point: Point | None) -> str:
 
 
 def _grid_from_address(address: str) -> str | None:
-    """Return the grid of the longest building or grid name that occurs in an address."""
-    places = (*send_query(ListPlaces(tier=Tier.BUILDING)), *send_query(ListPlaces(tier=Tier.GRID)))
-    written = _normalise(address)
-    found = [
-        (len(_normalise(name)), each.code if each.tier == Tier.GRID else each.parent)
-        for each in places
-        for name in (each.name_zh, each.name_en)
-        # Building 1 is not building 12.
-        if name and re.search(rf"{_normalise(name)}(?!\d)", written)
-    ]
-    return max(found, key=lambda each: each[0])[1] if found else None
-
-
-def _normalise(text: str) -> str:
-    """Return text in lower case with only its letters and digits, for matching names."""
-    return "".join(character for character in text.casefold() if character.isalnum())
+    """Return the grid of the buildings that an address names, or else the grid that it names."""
+    tiers = (PlaceNames(send_query(ListPlaces(tier=tier))) for tier in (Tier.BUILDING, Tier.GRID))
+    return next(filter(None, (names.grid([address]) for names in tiers)), None)

@@ -4,10 +4,12 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 from chassis.rpc_client import NoAnswer, ServiceUnavailable
+from contracts.limits import LONGEST_PLACE, LONGEST_TEXT
 from contracts.registry.queries.reference import FindGrid
-from contracts.registry.views.reference import GridFound
+from contracts.registry.views.reference import GridFound, PlaceView
 from contracts.vocabulary import Evidence, Point, Role
 from gateway.app_services import app_services, principal, send_query
+from gateway.place_names import grid_of
 
 
 def place_of_report(report: Mapping[str, Any]) -> dict[str, Any]:
@@ -30,6 +32,13 @@ def place_of_correction(correction: Mapping[str, Any]) -> dict[str, Any]:
     return {"found_place": send_query(FindGrid(building=code)).place} if code else {}
 
 
+def places_named(report: Mapping[str, Any], near: str | None) -> list[PlaceView]:
+    """Return the places that the address and the text of a report may mean."""
+    names = app_services().place_names.get()
+    texts = (report.get("address", "")[:LONGEST_PLACE], report.get("text", "")[:LONGEST_TEXT])
+    return [] if names is None else names.find(texts, near=near)
+
+
 def _find(report: Mapping[str, Any], *, is_grid_known: bool) -> GridFound:
     """Ask registry about the place of a report, unless there is nothing to find."""
     if chosen := report.get("household") or report.get("building"):
@@ -43,7 +52,20 @@ def _find(report: Mapping[str, Any], *, is_grid_known: bool) -> GridFound:
         return GridFound(grid=None)
     points = [report["point"]] if report.get("point") else []
     files = (each for name in ("evidence", "before", "after") for each in report.get(name, ()))
-    return send_query(FindGrid(points=(*points, *_positions(files))))
+    return GridFound(grid=_likeliest_grid(report, (*points, *_positions(files))))
+
+
+def _likeliest_grid(report: Mapping[str, Any], points: tuple[Point, ...]) -> str | None:
+    """Return the grid of a position away from home, or else of the words, or else of the home."""
+    found = send_query(FindGrid(points=points)).grid
+    named = [grid_of(each) for each in places_named(report, near=found)]
+    if found is None:
+        return named[0] if len(set(named)) == 1 else None
+    if not named or found in named:
+        return found
+    # People report from home what they saw elsewhere. To ask which of several grids could refuse a danger.
+    is_home = not points or found == send_query(FindGrid()).grid
+    return named[0] if is_home else found
 
 
 def _positions(evidence: Iterable[Evidence]) -> Iterable[Point]:

@@ -5,7 +5,7 @@ from marshmallow import ValidationError, fields, validate
 from contracts.governance.commands.assemblies import ConveneAssembly, CorrectEntitled, Point
 from contracts.governance.views.rules import Counts
 from contracts.intake.commands.exports import Language
-from contracts.limits import EMAIL_ADDRESS, LONGEST_ADDRESS, length
+from contracts.limits import EMAIL_ADDRESS, LONGEST_ADDRESS, LONGEST_PLACE, LONGEST_TEXT, length
 from contracts.registry.commands.accounts import InviteAccount
 from contracts.registry.queries.people import RevealNames, RevealRoll
 from contracts.registry.views.outlines import Coordinates
@@ -153,6 +153,14 @@ class PersonSearch(Strict):
     phone = Text(load_only=True, validate=_length_validator(1, 32))
     id_number = Text(load_only=True, validate=_length_validator(1, 32))
     address = Text(load_only=True, validate=_length_validator(1, 64))
+
+
+class PlaceSearch(Strict):
+    """The words of a report, and the grid `near` in whose estates a number alone is looked for."""
+
+    text = Text(required=True, load_only=True, validate=_length_validator(0, LONGEST_TEXT))
+    address = Text(load_only=True, validate=_length_validator(0, LONGEST_PLACE))
+    near = Text(load_only=True, allow_none=True, validate=_length_validator(1, 64))
 
 
 class HomeSearch(Strict):

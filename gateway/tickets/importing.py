@@ -18,9 +18,10 @@ from contracts.registry.commands.people import NoteCaller
 from contracts.registry.events import Tier
 from contracts.registry.queries.reference import ListCategories, ListDepartments, ListPlaces
 from gateway.app_services import app_services, send_command, send_query
+from gateway.gazetteer import Gazetteer
 from gateway.http.headers import derived_id
+from gateway.place_names import PlaceNames
 from gateway.tickets import results, rows
-from gateway.tickets.places import Gazetteer
 from gateway.tickets.rows import SheetCause, SheetFault, TicketRow
 from gateway.tickets.sheet import Sheet
 
@@ -139,14 +140,10 @@ def _placed(
     """Return the tickets whose grid is known, each with it, and add a fault for every other."""
     grids, buildings = (send_query(ListPlaces(tier=tier)) for tier in (Tier.GRID, Tier.BUILDING))
     codes = {each.code for each in grids}
-    gazetteer = Gazetteer(
-        (name, each.code if each.code in codes else each.parent or "")
-        for each in (*grids, *buildings)
-        for name in (each.name_zh, each.name_en)
-    )
+    names = PlaceNames((*grids, *buildings))
     placed = []
     for each in tickets:
-        grid = chosen.get(str(each.row)) or gazetteer.find((each.place, each.address, each.text))
+        grid = chosen.get(str(each.row)) or names.grid((each.place, each.address, each.text))
         if grid is not None and grid in codes:
             placed.append((each, grid))
         else:

@@ -163,6 +163,7 @@ class Scene:
             f"{API}/cases/<uuid:case_id>/danger/contact": {},
             f"{API}/decision-rules/<code>/outcome": {"counts": {}},
             f"{API}/department/orders/<uuid:order_id>/contact": {},
+            f"{API}/reference/places/search": {"text": ADDRESS},
             f"{API}/homes/search": {"address": ADDRESS},
             f"{API}/rolls/<uuid:roll_id>/names": {},
             f"{API}/people/names": {"person_ids": [self.id_of("reporter")]},

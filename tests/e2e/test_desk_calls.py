@@ -7,6 +7,7 @@ from uuid import uuid4
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
+from tests.e2e import sorting
 from tests.e2e.committee import printed
 from tests.e2e.conftest import District
 from tests.e2e.desk import DESK, check, open_desk, picture
@@ -149,3 +150,17 @@ def test_the_old_address_leads_to_the_page_which_fits_a_phone_and_both_languages
         for size in (SIZE, DESK):
             resize(desk, size)
             check(desk)
+
+
+def test_a_typed_address_places_a_call_and_the_dispatcher_confirms_its_building(
+    district: District, desk: Page, triage: Page
+) -> None:
+    desk.get_by_label("反映什么问题").fill("门口的长椅断了一条腿。")
+    desk.locator("#address").fill("桥头一区二栋")
+    case_id, dispatcher = report(desk), district.person("dispatcher")
+    assert dispatcher.get(f"/cases/{case_id}").json()["grid"] == "c01-g01"
+    sorting.choose(triage, case_id)
+    offer = triage.get_by_role("button", name="就在桥头一区2号楼")
+    offer.click()
+    offer.wait_for(state="detached")
+    assert dispatcher.get(f"/cases/{case_id}").json()["building"]["code"] == "c01-g01-b02"

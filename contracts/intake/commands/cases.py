@@ -56,6 +56,7 @@ class ReportCase(CaseCommand):
     Without a `grid`, the grid is taken from the first of these that is available: the `household` or
     `building` (`GET /reference/places`), the `point`, the position in a photo, your home. A household or
     building is stored and named in the address, and replaces a `point` that is more than 300 m away.
+    A place that `address` or `text` names counts before your home, and before a position in its grid.
     """
 
     method: ClassVar[str] = "report_case"

@@ -19,9 +19,11 @@ from gateway.answers import Categories, Departments, Places
 from gateway.app_services import app_services, send_query
 from gateway.auth.access import PUBLIC, SIGNED_IN
 from gateway.http.parsing import code_in_path
-from gateway.http.responses import cacheable_response
+from gateway.http.responses import answer, cacheable_response
 from gateway.map_tiles import MapView, map_of
+from gateway.routes.locating import places_named
 from gateway.routing.routes import Routes
+from gateway.schemas.bodies import PlaceSearch
 from gateway.schemas.derived import query_of
 
 routes = Routes("reference", "Places, categories, departments, terms and working days.")
@@ -77,3 +79,17 @@ def departments() -> Response:
 def terms() -> Response:
     """Return the names of roles, and of the states and steps of every life cycle, in both languages."""
     return cacheable_response(TERMS)
+
+
+@routes.view(
+    "POST",
+    "/reference/places/search",
+    PUBLIC,
+    body=PlaceSearch,
+    answer=Places,
+    keyed=False,
+    example={"text": "四矿小区五栋门口的路灯不亮"},
+)
+def search_places(body: dict[str, Any]) -> Response:
+    """Return the buildings and grids that a report's words may mean; for an estate, all its buildings."""
+    return answer(Places(items=tuple(places_named(body, body.get("near")))))

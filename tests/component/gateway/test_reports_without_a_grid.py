@@ -7,6 +7,7 @@ from contracts.registry.views.reference import GridFound
 from contracts.vocabulary import Building, ChosenPlace, Name
 from tests.component.gateway.cell import Cell, a_receipt, a_report, code_of
 from tests.component.gateway.pictures import a_photo, a_photo_that_knows_where
+from tests.support.named_places import PLACES
 
 POINT = {"longitude_deg": 113.57, "latitude_deg": 37.87}
 FLAT = ChosenPlace(
@@ -21,6 +22,9 @@ FLAT = ChosenPlace(
 def district(cell: Cell) -> Cell:
     cell.rpc.tell("intake", "report_case", a_receipt())
     cell.rpc.tell("registry", "find_grid", GridFound(grid="c01-g03"))
+    cell.rpc.tell(
+        "registry", "places", lambda asked: [each for each in PLACES if each.tier == asked.query.tier]
+    )
     return cell
 
 
@@ -30,7 +34,7 @@ def report(cell: Cell, token: str, **said: Any) -> None:
 
 
 def asked_of_registry(cell: Cell) -> dict[str, Any]:
-    (asked,) = (each for each in cell.rpc.asked if each.service == "registry")
+    (asked,) = (each for each in cell.rpc.asked if each.method == "find_grid")
     return asked.said
 
 
@@ -112,3 +116,32 @@ def test_what_is_settled_on_the_spot_finds_its_grid_as_a_report_does(district: C
         == 201
     )
     assert district.rpc.last().command.grid_code == "c01-g03"
+
+
+@pytest.mark.parametrize(
+    ("text", "home", "position", "grid"),
+    [
+        ("桥头一区二栋路灯不亮", "g1", None, "g3"),
+        ("桥头一区二栋路灯不亮", "g1", "g1", "g3"),
+        ("桥头一区二栋路灯不亮", "g1", "g2", "g2"),
+        ("桥头一区二栋路灯不亮", None, None, "g3"),
+        ("十五号楼路灯不亮", "g1", None, "g2"),
+        ("四矿小区路灯不亮", "g2", None, "g2"),
+        ("四矿小区着火了", "g3", None, "g1"),
+        ("四矿小区路灯不亮", None, None, None),
+    ],
+)
+def test_a_named_place_beats_the_home_but_not_a_position_elsewhere(
+    district: Cell, text: str, home: str | None, position: str | None, grid: str | None
+) -> None:
+    district.rpc.tell(
+        "registry", "find_grid", lambda asked: GridFound(grid=position if asked.query.points else home)
+    )
+    report(district, district.token("resident"), grid=None, text=text, point=position and POINT)
+    command = district.rpc.last().command
+    assert (command.grid_code, bool(command.found_place)) == (grid, False)
+
+
+def test_anybody_may_ask_which_places_a_text_names(district: Cell) -> None:
+    found = district.post("/reference/places/search", {"text": "", "address": "四矿五栋", "near": None})
+    assert [each["code"] for each in found.get_json()["items"]] == ["s5"]

@@ -17,8 +17,8 @@ from contracts.intake.commands.hotline import ChangeTicketDeadline
 from contracts.intake.hotline_queries import FindTickets
 from contracts.intake.views.hotline import SheetKind
 from contracts.vocabulary import RefusalReason
+from gateway.gazetteer import Gazetteer
 from gateway.tickets import importing, results, rows, sheet
-from gateway.tickets.places import Gazetteer
 from gateway.tickets.rows import SheetCause, SheetFault, TicketRow
 
 Rows = Sequence[Sequence[object]]

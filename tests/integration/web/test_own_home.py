@@ -32,3 +32,24 @@ def test_the_home_is_filled_in_until_it_is_cleared_or_must_stay_unknown(
         page.get_by_role("button", name="清除").click()
         page.locator("#text").fill("我家门口积水很深")
         expect(flat).to_have_count(0)
+
+
+def test_a_named_building_is_offered_in_place_of_the_home(browser: Browser, client: str) -> None:
+    other = {"code": "b9", "tier": "building", "parent": "g1", "name_zh": "红楼"}
+    places = [BUILDING, other, {"code": "g1", "tier": "grid", "name_zh": "第一网格"}]
+    with browser.new_context(viewport=SIZE, locale="zh-CN", service_workers="block") as context:
+        page = context.new_page()
+        page.route("**/api/v1/me", lambda route: route.fulfill(json={"account": ACCOUNT}))
+        page.route("**/api/v1/me/home", lambda route: route.fulfill(json={"items": [BUILDING, FLAT]}))
+        page.route("**/api/v1/reference/**", lambda route: route.fulfill(json={"items": []}))
+        page.route("**/places?tier=building*", lambda route: route.fulfill(json={"items": places}))
+        page.goto(f"{client}/report")
+        flat = page.get_by_role("button", name=FLAT["name_zh"])
+        for text, count in (("我家漏水", 1), ("我家对面六栋漏水", 0), ("我家五栋漏水", 1)):
+            page.locator("#text").fill(text)
+            expect(flat).to_have_count(count)
+        page.route("**/places/search", lambda route: route.fulfill(json={"items": [other]}))
+        page.locator("#text").fill("我家对面的红楼漏水")
+        expect(flat).to_have_count(0)
+        page.get_by_role("button", name="就在红楼").click()
+        expect(page.locator("#place")).to_have_text("红楼")

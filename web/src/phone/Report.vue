@@ -5,7 +5,7 @@ import { draft } from '../outbox/draft'
 import { entries, keep } from '../outbox/outbox'
 import { unready } from '../outbox/photo'
 import type { HomeDraft } from '../place/ownHome'
-import { fieldsOf, gridIn, nowhere, ownGrids, pointOf, type Place } from '../place/place'
+import { fieldsOf, gridIn, nowhere, ownGrids, pointOf, type Home, type Place } from '../place/place'
 import PlaceField from '../place/PlaceField.vue'
 import Position from '../place/Position.vue'
 import { prefilled } from '../shell/prefill'
@@ -30,6 +30,7 @@ const Warning = soon(() => import('./warning/Warning.vue'))
 const Recorder = defineAsyncComponent(() => import('./voice/Recorder.vue'))
 const Nearby = defineAsyncComponent(() => import('./Nearby.vue'))
 const OwnHome = defineAsyncComponent(() => import('../place/OwnHome.vue'))
+const PlaceFromWords = defineAsyncComponent(() => import('../place/PlaceFromWords.vue'))
 const Identify = defineAsyncComponent(() => import('../shell/guest/Identify.vue'))
 
 interface Fields extends HomeDraft {
@@ -71,6 +72,7 @@ if (!account.value) Promise.all([refreshFacts(), import('../shell/guest/Identify
 const simple = 'elder' in document.documentElement.dataset
 const isChoosing = ref(false)
 const isIdentifying = ref(false)
+const named = ref<readonly Home[]>([])
 const fault = ref('')
 
 const kinds = computed(() => categories.value.filter(kind => kind.parent && isOffered(kind)))
@@ -257,9 +259,10 @@ usePageClass('has-sticky-buttons')
 
       <Nearby v-if="account && !id && !isSettled" :category="fields.category" :point="pointOf(place)" :grid="gridIn(place)" :text="fields.text" @joined="joined" />
 
-      <PlaceField v-model="place" :simple="simple" :hint="hasHome && !pointOf(place) ? words.nearHome : ''">
+      <PlaceField v-model="place" :simple="simple" :hint="hasHome && !pointOf(place) && !named.length ? words.nearHome : ''">
         <p v-if="lacksPlace" class="fault" role="alert">{{ fault }}</p>
-        <OwnHome v-if="mayFillHome" :draft="fields" @changed="Object.assign(fields, $event)" />
+        <PlaceFromWords v-model="place" :text="fields.text" :near="account?.grid ?? null" @named="named = $event" />
+        <OwnHome v-if="mayFillHome" :named="named" :draft="fields" @changed="Object.assign(fields, $event)" />
         <Position v-if="!fields.forOther" v-model="place" :begun="isBegun" :corrected="!!id" />
       </PlaceField>
 

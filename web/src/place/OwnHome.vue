@@ -6,7 +6,7 @@ import { homeChanges, isFilled, type HomeDraft } from './ownHome'
 import type { Home } from './place'
 
 /** Fills in the reporter's own flat, and says so. Without a network the place stays empty. */
-const { draft } = defineProps<{ draft: HomeDraft }>()
+const { draft, named } = defineProps<{ draft: HomeDraft; named: readonly Home[] }>()
 const emit = defineEmits<{ changed: [changes: Partial<HomeDraft>] }>()
 
 const own = shallowRef<Home[]>([])
@@ -17,7 +17,7 @@ void api.get('/me/home').then(
 )
 watchEffect(
   () => {
-    const changes = homeChanges(draft, own.value)
+    const changes = homeChanges(draft, own.value, named)
     if (changes) emit('changed', changes)
   },
   { flush: 'post' },

@@ -45,3 +45,7 @@ export const byAddress = { finds: isAddress }
 /** Return whether a building or a grid is what was typed, also as part of a longer address: `1-1-102` finds 1号楼. */
 export const isBuilding = (name: string, typed: string): boolean =>
   isAddress(name, typed) || isAddress(name, plain(typed).replace(/(\d)(#|[-—\s]+(?=\d)).*/, '$1#'))
+
+/** Return the numbers of the buildings in a text. */
+export const buildingNumbers = (text: string): string[] =>
+  (text.normalize('NFKC').match(/(\d+|[一二三四五六七八九十]+)(号楼|[栋幢#])/g) ?? []).map(plain)

@@ -1,4 +1,5 @@
 /** A resident who writes of their own home, and names no place, gets it filled in. */
+import { buildingNumbers } from './address'
 import type { Home, Place } from './place'
 
 export interface HomeDraft extends Place {
@@ -14,9 +15,21 @@ export const speaksOfHome = (text: string): boolean => OWN.test(text.replace(NOT
 
 export const isFilled = ({ home, filledHome }: HomeDraft): boolean => !!home && home.code === filledHome
 
-/** Return what changes in a draft, given the reporter's building and household. */
-export function homeChanges(draft: HomeDraft, [building, home]: Home[]): Partial<HomeDraft> | null {
-  if (!speaksOfHome(draft.text)) return isFilled(draft) ? { grid: null, home: null, filledHome: null } : null
+/** Another number tells it at once, and without a network. */
+function namesAnother({ text, address }: HomeDraft, own: Home, named: readonly Home[]): boolean {
+  if (named.length) return !named.some(({ code }) => code === own.code)
+  const numbers = buildingNumbers(`${address} ${text}`)
+  return numbers.length > 0 && !buildingNumbers(own.name_zh).some(each => numbers.includes(each))
+}
+
+/** Return what changes in a draft, given the reporter's building and household, and the places that it names. */
+export function homeChanges(
+  draft: HomeDraft,
+  [building, home]: Home[],
+  named: readonly Home[] = [],
+): Partial<HomeDraft> | null {
+  if (!speaksOfHome(draft.text) || (building && namesAnother(draft, building, named)))
+    return isFilled(draft) ? { grid: null, home: null, filledHome: null } : null
   const isChosen = draft.grid || draft.address.trim() || (draft.point && !draft.locatedAt)
   return building && home && !isChosen && !draft.filledHome
     ? { grid: building.code, home, filledHome: home.code }

@@ -30,7 +30,7 @@ const OUTSIDE_M = 2000
 export const placeOf = (code: string | null | undefined): PlaceView | undefined =>
   places.value.find(each => each.code === code)
 
-const gridOf = (place: PlaceView | undefined): string | null =>
+export const gridOf = (place: PlaceView | undefined): string | null =>
   (place?.tier === 'building' ? place.parent : place?.code) ?? null
 
 function positionOf(place: PlaceView | undefined): Point | null {

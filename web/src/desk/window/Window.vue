@@ -1,14 +1,15 @@
 <script setup lang="ts">
-import { computed, nextTick, ref, shallowRef } from 'vue'
+import { computed, defineAsyncComponent, nextTick, ref, shallowRef } from 'vue'
 import { read } from '../../api/answers'
 import { attempt, explain } from '../../api/attempt'
 import { NoteCallerLimits, PhoneNumberLimits, RecordQuestionLimits, ReportCaseLimits } from '../../api/lengths'
+import type { PlaceView } from '../../api/types'
 import { isFinal } from '../../outbox/delivery'
 import { draft } from '../../outbox/draft'
 import Person from '../../phone/care/Person.vue'
 import Nearby from '../../phone/Nearby.vue'
 import { storedHomes } from '../../phone/round/stored'
-import { gridIn, nowhere, placeOf, pointOf } from '../../place/place'
+import { gridIn, gridOf, nowhere, placeOf, pointOf } from '../../place/place'
 import PlaceField from '../../place/PlaceField.vue'
 import { categories, isOffered, may } from '../../shell/session'
 import { nameOf, words } from '../../words/words'
@@ -47,12 +48,20 @@ const onRecord = computed(() =>
   codes.answer.value?.by_phone === false ? ofCalls.onRecordWithoutCodes : ofCalls.onRecord,
 )
 const isResident = computed(() => asksPhone.value && !!resident.value && !caller.value.isOther)
-/** The grid of the caller's home, while it stands in for a place that is not chosen. */
+const PlaceFromWords = defineAsyncComponent(() => import('../../place/PlaceFromWords.vue'))
+const named = shallowRef<readonly PlaceView[]>([])
+const namedGrids = computed(() => [...new Set(named.value.map(gridOf))])
+const callersGrid = computed(() =>
+  isAnonymous.value ? null : (home.value?.grid ?? (isResident.value ? resident.value!.grid : null) ?? null),
+)
+/** The grid of the caller's home, while it stands in for a place that is neither chosen nor named. */
 const homeGrid = computed(() => {
-  if (gridIn(fields.value.place) || isAnonymous.value) return null
-  return home.value?.grid ?? (isResident.value ? resident.value!.grid : null)
+  const isElsewhere = named.value.length > 0 && !namedGrids.value.includes(callersGrid.value)
+  return gridIn(fields.value.place) || isElsewhere ? null : callersGrid.value
 })
-const grid = computed(() => gridIn(fields.value.place) ?? homeGrid.value ?? null)
+const grid = computed(
+  () => gridIn(fields.value.place) ?? homeGrid.value ?? (namedGrids.value.length === 1 ? namedGrids.value[0]! : null),
+)
 const offered = computed(() =>
   categories.value
     .filter(each => each.parent && isOffered(each))
@@ -105,6 +114,13 @@ async function idOf(key: string): Promise<string | null> {
   return phone.trim() ? callerOf(isOther ? null : holder.value, phone, name.trim(), key) : null
 }
 
+/** A quick clerk submits before the form has looked the words up. */
+async function findNamed() {
+  const { placesNamed } = await import('../../place/named')
+  const { text, place } = fields.value
+  named.value = await placesNamed({ text, address: place.address, near: callersGrid.value })
+}
+
 function lacking(): string {
   const { household, person, kind } = fields.value
   if (household ? !person : FOR_HOUSEHOLDS.includes(kind)) return t.needsWho
@@ -117,6 +133,7 @@ const submit = () =>
     async () => {
       taken.value = null
       await lookingUp
+      if (isCase.value && !fields.value.place.grid) await findNamed()
       sending.fault = lacking()
       if (sending.fault) return
       const { channel } = fields.value
@@ -199,6 +216,7 @@ const submit = () =>
           <div class="pair">
             <PlaceField v-model="fields.place">
               <p v-if="homeGrid" class="home" aria-live="polite"><strong>{{ ofCalls.homeUsed(nameOf(placeOf(homeGrid))) }}</strong> {{ ofCalls.homeUsedHow }}</p>
+              <PlaceFromWords v-model="fields.place" :text="fields.text" :near="callersGrid" @named="named = $event" />
             </PlaceField>
             <div v-if="isReport" class="field">
               <label for="category">{{ ofCalls.category }} <small class="soft">{{ ofForms.optional }}</small></label>

@@ -3,15 +3,13 @@
 import re
 from typing import NamedTuple
 
+from chassis.numerals import NUMERAL, in_digits
 from chassis.tables.cells import half_width
 from chassis.tables.errors import Unreadable
 from services.wording import is_words
 
 LONGEST = 80
-_DIGITS = {char: str(value) for value, char in enumerate("零一二三四五六七八九")} | {"〇": "0"}
-_NUMERAL = "[零〇一二三四五六七八九十百]+"
-_NUMERALS = re.compile(f"{_NUMERAL}|[0-9]+")
-_COUNTED = re.compile("(?:(.)百零?)?(?:(.)?(十))?(.)?")
+_NUMERAL = f"{NUMERAL}+"
 _LABEL = f"(?:(?<![A-Z])[A-Z][0-9]*|[0-9]+[A-Z]?|{_NUMERAL})"
 _SIDE = "[东西南北中左右前后甲乙丙丁]{1,2}"
 _WAY = f"(?P<way>{_LABEL}|{_SIDE})号?(?P<kind>单元|门洞|门|梯|排)"
@@ -62,24 +60,6 @@ class Address(NamedTuple):
 def plain(text: str) -> str:
     """Return a text in half width and capitals, with one hyphen for whatever separates its parts."""
     return _GAPS.sub("-", half_width(text).upper().removesuffix(".0")).strip("-'。")
-
-
-def in_digits(text: str) -> str:
-    """Write every number in digits, without leading zeros: `二十一` is 21, and `一零一` is 101."""
-    return _NUMERALS.sub(lambda found: _digits_of(found[0]), text)
-
-
-def _digits_of(numeral: str) -> str:
-    if "十" not in numeral and "百" not in numeral:
-        return "".join(_DIGITS.get(char, char) for char in numeral).lstrip("0") or "0"
-    found = _COUNTED.fullmatch(numeral)
-    if found is None:
-        return numeral
-    hundreds, tens, ten, ones = found.groups()
-    parts = (hundreds or "零", tens or ("一" if ten else "零"), ones or "零")
-    if not all(each in _DIGITS for each in parts):
-        return numeral
-    return "".join(_DIGITS[each] for each in parts).lstrip("0")
 
 
 def joined(start: str, building: str = "", doorway: str = "", flat: str = "") -> str:

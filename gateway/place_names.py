@@ -1,0 +1,98 @@
+"""Finds the district's buildings and grids in the words of a report. Pure."""
+
+import re
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+
+from contracts.registry.events import Tier
+from contracts.registry.views.reference import PlaceView
+from gateway.gazetteer import BUILDING, Gazetteer, plain
+
+_ESTATE = "小区"
+_NUMBER = f"(?<![0-9])(?:[a-z]?[0-9]+|[a-z]){BUILDING}"
+_NUMBERED = re.compile(f"(.+?) ?({_NUMBER})")
+# A number that follows the name of an estate or a street belongs to that one, known or not.
+_LONE_NUMBER = re.compile(f"(?:(?<=[们咱本该]{_ESTATE})|(?<![区园苑院里村城期路街巷舍a-z])){_NUMBER}")
+_BRACKETS = re.compile("[(（]([^()（）]*)[)）]$")
+_ALIASES = re.compile("(?:又名|俗称|原名)[:：]?(.+)")
+# Without a number, 幸福 is a word rather than 幸福小区.
+_SHORTEST_ESTATE = 3
+
+
+class PlaceNames:
+    """The buildings and grids of the district, by all that people call them."""
+
+    def __init__(self, places: Iterable[PlaceView]) -> None:
+        self._places = {each.code: each for each in places}
+        self._by_number: dict[str, set[str]] = defaultdict(set)
+        self._by_estate: dict[str, set[str]] = defaultdict(set)
+        self._estates_of_grid: dict[str, set[str]] = defaultdict(set)
+        names: list[tuple[str, str]] = []
+        for code, place in self._places.items():
+            for name in map(plain, _names_of(place)):
+                names.append((name, code))
+                if place.tier == Tier.BUILDING and (found := _NUMBERED.fullmatch(name)):
+                    estate, number = found[1].removesuffix(_ESTATE) or _ESTATE, found[2]
+                    self._by_number[number].add(code)
+                    self._by_estate[estate].add(code)
+                    self._estates_of_grid[grid_of(place)].add(estate)
+                    names += ((each, code) for each in _spellings(estate, number))
+        self._gazetteer = Gazetteer(names)
+
+    def find(self, texts: Sequence[str], *, near: str | None = None) -> list[PlaceView]:
+        """Return the places that may be meant, the first named first.
+
+        An estate stands for all its buildings. An earlier text counts more: later ones only narrow it down.
+        A number alone is looked for in the estates that are named, or else in those of the grid `near`.
+        """
+        numbers = {number for text in texts for number in _LONE_NUMBER.findall(plain(text))}
+        numbered = {code for number in numbers for code in self._by_number.get(number, ())}
+        named: list[str] = []
+        for text in texts:
+            found = self._named_in(text, numbered)
+            named = _narrowed(named, set(found)) or found
+        estates = self._estates_of_grid.get(near or "", ())
+        nearby = {code for estate in estates for code in self._by_estate[estate] & numbered}
+        return [self._places[code] for code in named or sorted(nearby)]
+
+    def grid(self, texts: Sequence[str]) -> str | None:
+        """Return the grid in which all places lie that may be meant, or None."""
+        grids = {grid_of(each) for each in self.find(texts)}
+        return grids.pop() if len(grids) == 1 else None
+
+    def _named_in(self, text: str, numbered: set[str]) -> list[str]:
+        """Return the codes of what a text names, without an estate or a grid of which it names a part too."""
+        mentions = dict(self._gazetteer.mentions(text)).values()
+        narrowest = (each for each in mentions if not any(other < each for other in mentions))
+        places = {
+            code: self._places[code] for each in narrowest for code in _narrowed(sorted(each), numbered)
+        }
+        inside = [code for code, place in places.items() if place.parent in places]
+        return inside or list(places)
+
+
+def grid_of(place: PlaceView) -> str:
+    """Return the code of a grid, or of a building's grid."""
+    return place.parent if place.tier == Tier.BUILDING and place.parent else place.code
+
+
+def _narrowed(codes: list[str], to: set[str]) -> list[str]:
+    return [each for each in codes if each in to] or codes
+
+
+def _names_of(place: PlaceView) -> Iterator[str]:
+    """Yield the present and earlier names, and the aliases in one such as `1号楼（又名红楼、专家楼）`."""
+    yield place.name_en
+    for name in (place.name_zh, *(each.name_zh for each in place.earlier_names)):
+        yield name
+        if remark := _BRACKETS.search(name):
+            yield name[: remark.start()]
+            if aliases := _ALIASES.fullmatch(remark[1]):
+                yield from re.split("[、，,]", aliases[1])
+
+
+def _spellings(estate: str, number: str) -> Iterator[str]:
+    for name in (estate, estate + _ESTATE):
+        yield f"{name} {number}"
+        if len(name) >= _SHORTEST_ESTATE:
+            yield name

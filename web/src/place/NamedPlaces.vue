@@ -1,0 +1,43 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import type { PlaceView } from '../api/types'
+import Sheet from '../ui/Sheet.vue'
+import { soon } from '../ui/soon'
+import { nameOf } from '../words/words'
+import { t } from './words'
+
+/** Offers the places that a report names: a few as buttons, a whole estate as a list. */
+const props = defineProps<{ among: PlaceView[] }>()
+const emit = defineEmits<{ chosen: [place: PlaceView] }>()
+
+const MOST_BUTTONS = 3
+const PlaceFinder = soon(() => import('./PlaceFinder.vue'))
+const isOpen = ref(false)
+
+function choose({ key }: { key: string }) {
+  isOpen.value = false
+  emit('chosen', props.among.find(({ code }) => code === key)!)
+}
+</script>
+
+<template>
+  <div class="named">
+    <p aria-live="polite">{{ t.named }}</p>
+    <template v-if="among.length > MOST_BUTTONS">
+      <button type="button" class="button" aria-haspopup="dialog" @click="isOpen = true">{{ t.which }}</button>
+      <Sheet v-model="isOpen" :title="t.which"><PlaceFinder :among="among" @chosen="choose" /></Sheet>
+    </template>
+    <template v-else>
+      <button v-for="each in among" :key="each.code" type="button" class="button" @click="emit('chosen', each)">{{ t.use(nameOf(each)) }}</button>
+    </template>
+  </div>
+</template>
+
+<style scoped>
+.named {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: var(--gap-2);
+}
+</style>
