@@ -65,7 +65,11 @@ def test_a_report_whose_category_was_closed_meanwhile_is_corrected_and_arrives_o
     sent: list[str] = []
     refused.context.on(
         "request",
-        lambda request: sent.append(request.headers["idempotency-key"]) if request.method == "POST" else None,
+        lambda request: (
+            sent.append(request.headers["idempotency-key"])
+            if request.method == "POST" and request.url.endswith("/cases")
+            else None
+        ),
     )
     page = refused.open("/records")
     page.get_by_role("button", name="修改后再发").click()

@@ -13,7 +13,6 @@ import Sheet from '../../ui/Sheet.vue'
 import { named, nameOf, words } from '../../words/words'
 import Cap from '../Cap.vue'
 import { tableAddress } from '../cases/address'
-import Filters from '../cases/Filters.vue'
 import { useSelection } from '../cases/selection'
 import { useFilters } from '../cases/view'
 import { t as ofTable } from '../cases/words'
@@ -50,6 +49,7 @@ const Unheard = defineAsyncComponent(() => import('./Unheard.vue'))
 
 const filters = useFilters()
 const filterCount = computed(() => Object.keys(filters.value).length)
+const Filters = defineAsyncComponent(() => import('../cases/Filters.vue'))
 const areFiltersShown = ref(false)
 const field = ref<InstanceType<typeof Words>>()
 watch(areFiltersShown, () => void readNames())
