@@ -21,6 +21,7 @@ from services.intake import metrics
 from services.intake.archive import actors
 from services.intake.archive import queries as archive_queries
 from services.intake.archive.keeping import append_all_seals
+from services.intake.background import BackgroundJob
 from services.intake.case import danger_handlers, handlers, queries, reorganisation_handlers, timers
 from services.intake.case.lists import desk_counts, own_reports, workload
 from services.intake.danger import handlers as danger_rules
@@ -38,6 +39,9 @@ from services.intake.note import queries as note_queries
 from services.intake.overview import queries as overview_queries
 from services.intake.overview.following import refresh_current_cases
 from services.intake.publication import queries as publication_queries
+from services.intake.recurring import handlers as recurring_handlers
+from services.intake.recurring import queries as recurring_queries
+from services.intake.recurring.repository import is_outdated
 from services.intake.reference import handlers as reference_handlers
 from services.intake.reference import queries as reference_queries
 from services.intake.reply import replies
@@ -45,7 +49,7 @@ from services.intake.table import queries as table_queries
 from services.intake.triage import desk
 from services.intake.triage.automatic import handlers as automatic
 from services.intake.triage.automatic.dispatching import dispatch_all
-from services.intake.triage.learning import Trainer
+from services.intake.triage.learning import training_job
 
 COMMANDS = CommandProcessor(
     "intake",
@@ -57,6 +61,7 @@ COMMANDS = CommandProcessor(
         *export_handlers.COMMANDS,
         *nearby_handlers.COMMANDS,
         *note_handlers.COMMANDS,
+        *recurring_handlers.COMMANDS,
         *replies.COMMANDS,
         *questions.COMMANDS,
         *tickets.COMMANDS,
@@ -89,6 +94,7 @@ QUERIES = QueryProcessor(
         *reference_queries.QUERIES,
         *nearby_queries.QUERIES,
         *note_queries.QUERIES,
+        *recurring_queries.QUERIES,
         *replies.QUERIES,
         *questions.QUERIES,
         *tickets.QUERIES,
@@ -99,7 +105,8 @@ QUERIES = QueryProcessor(
         *traces.QUERIES,
     ),
 )
-TRAINER = Trainer()
+TRAINER = training_job()
+GROUPING = BackgroundJob("services.intake.recurring.grouping_program", is_outdated)
 OPEN_CASES = metrics.OpenCases()
 OLDEST_TRANSACTION = OldestTransaction()
 
@@ -175,6 +182,11 @@ class IntakeService:
     def learn_categories(self) -> None:
         """Keep the suggestions trained on the district's cases."""
         TRAINER.tick(self.database)
+
+    @every(seconds=60.0, first_only=True)
+    def group_cases(self) -> None:
+        """Keep the recurring problems up to date."""
+        GROUPING.tick(self.database)
 
     @after_changes(seconds=1.0)
     def write_exports(self) -> None:

@@ -27,6 +27,7 @@ ALLOWED = {
         for each in ("CaseView", "CorrectPlace", "MediaPosition", "OwnReport", "ReportCase", "SettleOnSpot")
     },
     "where the case of an order is": {"OrderView.point", "DepartmentOrder.point"},
+    "where the cases of a recurring problem are": {"ProblemCase.point"},
     "where somebody is about to report": {"ListNearbyCases.latitude_deg"},
     "where a check was made": {"PassCheck.point", "FailCheck.point"},
     "where a place is": {

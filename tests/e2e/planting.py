@@ -35,7 +35,7 @@ HELP_ADDRESS = "address of the request for help"
 NOT_PLANTED = {
     *("assembly_id", "hearing_id", "topic_id", "vote_id", "roll_id", "reorganisation_id"),
     *("consultation_id", "small_hearing_id"),
-    *("export_id", "import_id", "job_id", "upload_id", "message_id"),
+    *("export_id", "import_id", "job_id", "upload_id", "message_id", "problem_id"),
 }
 
 

@@ -35,6 +35,7 @@ from tests.contract.samples import (
     own_data,
     paper,
     people,
+    recurring,
     reference,
     review,
     rounds,
@@ -373,6 +374,7 @@ ANSWERS = {
         *automatic.ANSWERS,
         *hotline.ANSWERS,
         *nearby.ANSWERS,
+        *recurring.ANSWERS,
         *review.ANSWERS,
         PublishedCases(items=(_PUBLISHED,)),
         ParkedMessages(

@@ -30,6 +30,7 @@ from tests.contract.samples import (
     own_data,
     paper,
     people,
+    recurring,
     reference,
     rounds,
     setup,
@@ -153,6 +154,7 @@ COMMANDS = {
         *automatic.COMMANDS,
         *hotline.COMMANDS,
         *nearby.COMMANDS,
+        *recurring.COMMANDS,
         intake.SplitCase(**_CASE, second_id=MASTER, text="另外小区南门的井盖也坏了"),
         intake.RefuseCase(**_CASE, reason=RefusalReason.IN_COURT, channel=LawfulChannel.COURT),
         intake.ClassifyCase(

@@ -19,6 +19,7 @@ from services.intake.export import handlers as export_handlers
 from services.intake.hotline import columns, history, questions, tickets
 from services.intake.nearby import handlers as nearby_handlers
 from services.intake.note import handlers as note_handlers
+from services.intake.recurring import handlers as recurring_handlers
 from services.intake.reference import handlers as reference_handlers
 from services.intake.reply import replies
 from services.intake.triage.automatic import handlers as automatic
@@ -39,6 +40,7 @@ class Intake:
                 *export_handlers.COMMANDS,
                 *nearby_handlers.COMMANDS,
                 *note_handlers.COMMANDS,
+                *recurring_handlers.COMMANDS,
                 *replies.COMMANDS,
                 *questions.COMMANDS,
                 *tickets.COMMANDS,

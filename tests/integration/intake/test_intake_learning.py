@@ -12,7 +12,7 @@ from contracts.intake.commands.hotline import AddHistory, RemoveHistory
 from contracts.intake.views.hotline import HistoricalCase
 from services.intake.suggestion import suggesting
 from services.intake.triage import examples
-from services.intake.triage.learning import Trainer
+from services.intake.triage.learning import training_job
 from services.intake.triage.training_program import learn_all
 from tests.integration.intake.district import DISPATCHER, WORKER
 from tests.integration.intake.test_intake_hotline import OPERATOR
@@ -38,10 +38,10 @@ def learned(intake):
 
 def run_trainer(intake):
     """Return whether there was anything to learn."""
-    trainer, until = Trainer(), time.monotonic() + 300
+    trainer, until = training_job(), time.monotonic() + 300
     trainer.tick(intake.database)
-    has_started = trainer.is_training
-    while trainer.is_training and time.monotonic() < until:
+    has_started = trainer.is_running
+    while trainer.is_running and time.monotonic() < until:
         time.sleep(0.1)
         trainer.tick(intake.database)
     return has_started

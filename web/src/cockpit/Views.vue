@@ -2,8 +2,8 @@
 import { path } from '../shell/router'
 import { t } from './words'
 
-/** The two views of the cockpit. */
-const VIEWS = { now: '/cockpit', review: '/cockpit/review' }
+/** The views of the cockpit. */
+const VIEWS = { now: '/cockpit', review: '/cockpit/review', recurring: '/cockpit/recurring' }
 </script>
 
 <template>
@@ -15,7 +15,8 @@ const VIEWS = { now: '/cockpit', review: '/cockpit/review' }
 <style scoped>
 nav {
   display: flex;
-  gap: var(--gap-4);
+  flex-wrap: wrap;
+  gap: 0 var(--gap-4);
 }
 a {
   padding: var(--gap-1) 0;

@@ -2,7 +2,7 @@ import { bilingual } from '../words/words'
 
 const zh = {
   title: '驾驶舱',
-  views: { now: '现状', review: '周报和月报' },
+  views: { now: '现状', review: '周报和月报', recurring: '反复问题' },
   wallTitle: '全区办事',
   wall: '大屏',
   night: '夜间',
@@ -67,7 +67,7 @@ const zh = {
 
 const en: typeof zh = {
   title: 'Cockpit',
-  views: { now: 'Now', review: 'Weeks and months' },
+  views: { now: 'Now', review: 'Weeks and months', recurring: 'Recurring' },
   wallTitle: 'The district today',
   wall: 'Wall display',
   night: 'Night',

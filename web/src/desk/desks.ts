@@ -99,6 +99,7 @@ const DESKS: readonly Desk[] = [
   },
   { name: 'cockpit', to: '/cockpit', roles: DISTRICT, page: () => import('../cockpit/Page.vue') },
   { name: 'cockpit', to: '/cockpit/review', roles: [], page: () => import('./report/Report.vue') },
+  { name: 'cockpit', to: '/cockpit/recurring', roles: [], page: () => import('../cockpit/recurring/Problems.vue') },
   { name: 'cockpit', to: '/desk/report', roles: [], page: () => import('./report/Moved.vue') },
   { name: 'urging', to: '/desk/urging', roles: ['dispatcher', 'inspector'], page: () => import('./urging/Urging.vue') },
   // Reached from the triage desk and from the reference data.
@@ -121,6 +122,12 @@ const DESKS: readonly Desk[] = [
     to: '/desk/cases',
     roles: STAFF.filter(role => role !== 'hotline'),
     page: () => import('./cases/Table.vue'),
+  },
+  {
+    name: 'recurring',
+    to: '/desk/recurring',
+    roles: ['committee'],
+    page: () => import('../cockpit/recurring/Problems.vue'),
   },
   {
     name: 'search',

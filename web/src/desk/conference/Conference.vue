@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { read } from '../../api/answers'
+import { url } from '../../api/routes'
 import type { MeetingView } from '../../api/types'
 import Listing from '../../ui/Listing.vue'
 import { useChoice } from '../choice'
@@ -18,10 +19,18 @@ const WAITING = 'waiting'
 const { chosen, choose } = useChoice()
 const found = read(() => '/conference/agenda')
 const agenda = found.answer
+const referred = read(() => url('/recurring-problems', { view: 'referred', limit: 200 }), { isPrivate: true })
+const problems = computed(() => referred.answer.value?.items ?? [])
+const refresh = () => Promise.all([found.refresh(), referred.refresh()])
 void readNames()
 
 const rows = computed<Row[]>(() => [
-  { key: WAITING, name: t.waiting, hint: t.items(agenda.value?.waiting.length ?? 0), waits: true },
+  {
+    key: WAITING,
+    name: t.waiting,
+    hint: t.items((agenda.value?.waiting.length ?? 0) + problems.value.length),
+    waits: true,
+  },
   ...(agenda.value?.meetings ?? []).map(each => ({
     key: each.meeting_id,
     name: each.title,
@@ -43,8 +52,8 @@ const decidedIn = ({ items }: MeetingView): number => items.filter(({ outcome })
       <Listing :reading="found" :empty="false" nothing=""><Rows v-if="agenda" :rows="rows" :chosen="shown" @choose="choose" /></Listing>
     </template>
     <template v-if="agenda">
-      <Meeting v-if="meeting" :key="meeting.meeting_id" :meeting="meeting" @changed="found.refresh" />
-      <Waiting v-else :items="agenda.waiting" @convened="id => found.refresh().then(() => choose(id))" />
+      <Meeting v-if="meeting" :key="meeting.meeting_id" :meeting="meeting" :problems="problems" @changed="refresh" />
+      <Waiting v-else :items="agenda.waiting" :problems="problems" @convened="id => found.refresh().then(() => choose(id))" />
     </template>
   </Panes>
 </template>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import type { MeetingView } from '../../api/types'
+import type { MeetingView, ProblemSummary } from '../../api/types'
+import Referred from '../../cockpit/recurring/Referred.vue'
 import { account, may, places } from '../../shell/session'
 import { moment } from '../../words/time'
 import ActionForm from '../forms/ActionForm.vue'
@@ -13,7 +14,7 @@ import { hasReplied, stateOf, wasHeld } from './state'
 import { t } from './words'
 
 /** One meeting: who is there, what is decided on each item, and what else was resolved. */
-const props = defineProps<{ meeting: MeetingView }>()
+const props = defineProps<{ meeting: MeetingView; problems: ProblemSummary[] }>()
 const emit = defineEmits<{ changed: [] }>()
 
 /** The open form: a step of the meeting, or of one of its items. */
@@ -91,6 +92,7 @@ function finish() {
         </div>
       </template>
     </Agenda>
+    <Referred v-if="!meeting.closed_at" :problems="problems" :meeting-id="chairs && meeting.quorum ? meeting.meeting_id : ''" @changed="finish" />
     <section v-if="meeting.certified?.length">
       <h3>{{ t.others }}</h3>
       <ul>

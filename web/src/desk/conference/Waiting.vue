@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import type { AgendaItem, MeetingReceipt } from '../../api/types'
+import type { AgendaItem, MeetingReceipt, ProblemSummary } from '../../api/types'
+import Referred from '../../cockpit/recurring/Referred.vue'
 import { may } from '../../shell/session'
 import ActionForm from '../forms/ActionForm.vue'
 import Work from '../queue/Work.vue'
@@ -8,14 +9,14 @@ import Agenda from './Agenda.vue'
 import { t } from './words'
 
 /** The cases that wait for a meeting, and the invitation to one. */
-defineProps<{ items: AgendaItem[] }>()
+defineProps<{ items: AgendaItem[]; problems: ProblemSummary[] }>()
 const emit = defineEmits<{ convened: [id: string] }>()
 const convening = ref(false)
 const finish = (receipt: unknown) => emit('convened', (receipt as MeetingReceipt).meeting_id)
 </script>
 
 <template>
-  <Work :number="t.items(items.length)" :title="t.waiting">
+  <Work :number="t.items(items.length + problems.length)" :title="t.waiting">
     <template #now>
       <ActionForm v-if="convening" :view="{}" step="convene_meeting" @done="finish" @cancel="convening = false" />
       <template v-else-if="may('dispatcher')">
@@ -23,7 +24,8 @@ const finish = (receipt: unknown) => emit('convened', (receipt as MeetingReceipt
         <p class="soft">{{ t.conveneHow }}</p>
       </template>
     </template>
-    <p v-if="!items.length" class="soft">{{ t.none }}</p>
+    <p v-if="!items.length && !problems.length" class="soft">{{ t.none }}</p>
     <Agenda v-else :items="items" />
+    <Referred :problems="problems" />
   </Work>
 </template>

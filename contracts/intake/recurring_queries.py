@@ -1,0 +1,24 @@
+"""Queries about recurring problems."""
+
+from typing import Annotated, ClassVar
+from uuid import UUID
+
+from contracts.intake.queries import IntakeQuery
+from contracts.intake.views.recurring import RecurringProblem, RecurringProblems
+from contracts.limits import described, limited, one_of
+
+
+class ListRecurringProblems(IntakeQuery[RecurringProblems]):
+    """Groups of cases about one matter at one place. `referred` ones wait for the joint conference."""
+
+    method: ClassVar[str] = "recurring_problems"
+    view: Annotated[str, one_of("largest", "growing", "referred", "taken_up", "dismissed")] = "largest"
+    limit: Annotated[int, limited(minimum=1, maximum=200)] = 20
+    offset: Annotated[int, limited(minimum=0, maximum=1_000_000), described("How many to skip.")] = 0
+
+
+class GetRecurringProblem(IntakeQuery[RecurringProblem]):
+    """A recurring problem with its cases and decisions, and whether the reports have stopped."""
+
+    method: ClassVar[str] = "recurring_problem"
+    problem_id: UUID

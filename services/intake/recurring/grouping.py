@@ -1,0 +1,144 @@
+"""Groups reports by place, and those of one place by matter. Pure; no service's process imports it."""
+
+import re
+from collections import Counter, defaultdict
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+from uuid import UUID, uuid5
+
+import numpy as np
+from msgspec.structs import replace
+from sklearn.cluster import AgglomerativeClustering
+from sklearn.feature_extraction.text import TfidfVectorizer
+
+from services.intake.recurring.place_names import full_name, keys_of
+from services.intake.recurring.problem import FEWEST_CASES, Problem
+
+# The mean similarity within a group. A grid is large, so its reports must say nearly the same.
+_AT_ONE_PLACE, _IN_ONE_GRID = 0.07, 0.45
+# Added for the same category, and subtracted for different ones.
+_CATEGORY_WEIGHT = 0.08
+# A name in more reports than both of these is the town's, or a common noun.
+_RARE_COUNT, _RARE_SHARE = 200, 0.05
+# Time and memory grow with the square of this.
+_COMPARED_AT_ONCE = 2_000
+_PAIRS = re.compile(r"(?=([^\W\d_]{2}))")
+
+
+class Report(NamedTuple):
+    """A case to group; `grid` and `building` are None if they must not make its place."""
+
+    case_id: UUID
+    text: str
+    category: str | None = None
+    grid: str | None = None
+    building: str | None = None
+
+
+class _Group(NamedTuple):
+    place: str
+    rows: list[int]
+
+
+class _Matters:
+    """Compares reports by category, and by pairs of characters weighted by rarity."""
+
+    def __init__(self, reports: Sequence[Report]) -> None:
+        words = TfidfVectorizer(
+            analyzer=lambda text: _PAIRS.findall(text) or [text], sublinear_tf=True, dtype=np.float32
+        )
+        self._vectors = words.fit_transform(each.text for each in reports)
+        self._columns = words.vocabulary_
+        codes = ["", *(each.category or "" for each in reports)]
+        self._categories = np.unique(codes, return_inverse=True)[1][1:]
+
+    def groups(self, rows: list[int], threshold: float, *, place: str = "") -> Iterator[_Group]:
+        """Yield the groups among the reports of one place, whose name does not count as their matter."""
+        rows = sorted(rows, key=lambda row: int(self._categories[row]))
+        for start in range(0, len(rows) - FEWEST_CASES + 1, _COMPARED_AT_ONCE):
+            some = rows[start : start + _COMPARED_AT_ONCE]
+            found = defaultdict(list)
+            for row, label in zip(some, self._labels(some, threshold, place), strict=True):
+                found[label].append(row)
+            yield from (_Group(place, each) for each in found.values() if len(each) >= FEWEST_CASES)
+
+    def nearest(self, row: int, among: list[int]) -> int:
+        """Return the report that is most like another."""
+        return among[int((self._vectors[among] @ self._vectors[row].T).toarray().argmax())]
+
+    def _labels(self, rows: list[int], threshold: float, place: str) -> list[int]:
+        vectors, codes = self._vectors[rows], self._categories[rows]
+        vectors.data[np.isin(vectors.indices, [self._columns[each] for each in _PAIRS.findall(place)])] = 0
+        agreement = np.where(codes[:, None] == codes, 1, -1) * np.outer(codes > 0, codes > 0)
+        distances = (1 - (vectors @ vectors.T).toarray() - _CATEGORY_WEIGHT * agreement).clip(min=0)
+        clustering = AgglomerativeClustering(
+            None, metric="precomputed", linkage="average", distance_threshold=1 - threshold
+        )
+        return list(clustering.fit_predict(distances))
+
+
+def regroup(reports: Sequence[Report], earlier: Sequence[Problem] = ()) -> list[Problem]:
+    """Return all problems. Earlier ones keep their ids, and those with a decision their pinned cases."""
+    decided = {each.problem_id: list(each.pinned) for each in earlier if each.decisions}
+    pinned = {case: each.problem_id for each in earlier for case in each.pinned}
+    former = {case: each.problem_id for each in earlier if not each.decisions for case in each.case_ids}
+    found: dict[UUID, Problem] = {}
+    if not reports:
+        return [each for each in earlier if each.decisions]
+    matters, ids = _Matters(reports), [each.case_id for each in reports]
+    for place, rows in _groups(reports, matters):
+        if anchors := [row for row in rows if ids[row] in pinned]:
+            for row in set(rows).difference(anchors):
+                decided[pinned[ids[matters.nearest(row, anchors)]]].append(ids[row])
+            continue
+        cases = tuple(sorted(ids[row] for row in rows))
+        votes = Counter(former[each] for each in cases if each in former)
+        problem_id = votes.most_common(1)[0][0] if votes else uuid5(cases[0], "problem")
+        while problem_id in found or problem_id in decided:
+            problem_id = uuid5(problem_id, "problem")
+        found[problem_id] = Problem(problem_id=problem_id, place=place, case_ids=cases)
+    kept = (
+        replace(each, case_ids=tuple(sorted(decided[each.problem_id]))) for each in earlier if each.decisions
+    )
+    return [*kept, *found.values()]
+
+
+def _groups(reports: Sequence[Report], matters: _Matters) -> list[_Group]:
+    groups = _without_overlap(list(_at_places(reports, matters)))
+    taken = {row for group in groups for row in group.rows}
+    grids = defaultdict(list)
+    for row, report in enumerate(reports):
+        if report.grid and row not in taken:
+            grids[report.grid, report.category].append(row)
+    return groups + [group for rows in grids.values() for group in matters.groups(rows, _IN_ONE_GRID)]
+
+
+def _at_places(reports: Sequence[Report], matters: _Matters) -> Iterator[_Group]:
+    names, buildings = defaultdict(list), defaultdict(list)
+    for row, report in enumerate(reports):
+        for key in keys_of(report.text):
+            names[key].append(row)
+        if report.building:
+            buildings[report.building].append(row)
+    for key, rows in sorted(names.items()):
+        if FEWEST_CASES <= len(rows) <= max(_RARE_COUNT, _RARE_SHARE * len(reports)):
+            place = full_name(key, [reports[row].text for row in rows])
+            yield from matters.groups(rows, _AT_ONE_PLACE, place=place)
+    for rows in buildings.values():
+        yield from matters.groups(rows, _AT_ONE_PLACE)
+
+
+def _without_overlap(candidates: list[_Group]) -> list[_Group]:
+    """Give each report to its largest group; a group that lies mostly in a larger one joins it."""
+    groups: list[_Group] = []
+    owners: dict[int, int] = {}
+    for place, rows in sorted(candidates, key=lambda each: (-len(each.rows), -len(each.place))):
+        free = [row for row in rows if row not in owners]
+        shared = Counter(owners[row] for row in rows if row in owners).most_common(1)
+        if shared and 2 * shared[0][1] > len(rows):
+            groups[shared[0][0]].rows.extend(free)
+            owners.update(dict.fromkeys(free, shared[0][0]))
+        elif len(free) >= FEWEST_CASES:
+            owners.update(dict.fromkeys(free, len(groups)))
+            groups.append(_Group(place, free))
+    return groups

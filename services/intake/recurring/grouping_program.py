@@ -1,0 +1,21 @@
+"""The short-lived process that groups cases into recurring problems."""
+
+from chassis.data.engine import Database
+from services.intake.background import run_program
+from services.intake.recurring import repository
+from services.intake.recurring.grouping import Report, regroup
+
+
+def group_all(database: Database) -> None:
+    """Group the present cases, and store the problems."""
+    with database.snapshot() as connection:
+        marker = repository.marker(connection)
+        reports = [Report(*row) for row in repository.reports(connection)]
+        earlier = repository.Problems.read(connection, "", {})
+    found = regroup(reports, earlier)
+    with database.engine.begin() as connection:
+        repository.save(connection, found, earlier=earlier, of=marker)
+
+
+if __name__ == "__main__":
+    run_program(group_all)

@@ -1,0 +1,62 @@
+"""Query handlers for recurring problems."""
+
+from chassis.data.clock import cell_now
+from chassis.data.engine import Database
+from chassis.principal import Principal
+from chassis.processing.queries import answer
+from contracts.intake.recurring_queries import GetRecurringProblem, ListRecurringProblems
+from contracts.intake.views.recurring import ProblemCase, RecurringProblem, RecurringProblems
+from contracts.limits import EXCERPT_CHARACTERS
+from services.intake.case.authority import may_see_location
+from services.intake.case.case import Case
+from services.intake.case.repository import CaseStore
+from services.intake.recurring import course, reads
+from services.intake.recurring.repository import Problems, stored_marker
+
+
+def list_problems(
+    database: Database, principal: Principal, query: ListRecurringProblems
+) -> RecurringProblems:
+    """Return a page of the problems that the caller may see. Raises: Invalid."""
+    with database.snapshot() as connection:
+        found, marker = reads.summaries(connection, principal, query), stored_marker(connection)
+    return RecurringProblems(
+        items=tuple(found[: query.limit]), more=len(found) > query.limit, grouped_cases=marker.cases
+    )
+
+
+def get_problem(database: Database, principal: Principal, query: GetRecurringProblem) -> RecurringProblem:
+    """Return a problem with the cases that the caller may see. Raises: NotFound."""
+    with database.snapshot() as connection:
+        summary, now = reads.summary(connection, principal, query.problem_id), cell_now(connection)
+        problem = Problems.find(connection, [query.problem_id])[query.problem_id]
+        cases = CaseStore.find(connection, summary.case_ids)
+    reported = [each.reported_at for each in cases.values()]
+    closed = [each.closed_at for each in cases.values() if each.closed_at]
+    return RecurringProblem(
+        summary=summary,
+        cases=tuple(_case_view(cases[each], principal) for each in summary.case_ids),
+        closed=len(closed),
+        came_back=course.came_back(reported, closed),
+        effect=course.effect(problem, reported, now=now),
+        split_from=problem.split_from,
+        decisions=problem.decisions,
+        at=now,
+    )
+
+
+def _case_view(case: Case, principal: Principal) -> ProblemCase:
+    exactly = may_see_location(principal, case.access_scope)
+    return ProblemCase(
+        case_id=case.case_id,
+        number=case.number,
+        excerpt=case.text[:EXCERPT_CHARACTERS],
+        state=case.state,
+        reported_at=case.reported_at,
+        closed_at=case.closed_at,
+        building=case.building if exactly else None,
+        point=case.point if exactly else None,
+    )
+
+
+QUERIES = (answer(ListRecurringProblems, list_problems), answer(GetRecurringProblem, get_problem))

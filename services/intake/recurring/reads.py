@@ -1,0 +1,75 @@
+"""Counts recurring problems when they are read, so a case that turns confidential leaves them at once."""
+
+from uuid import UUID
+
+import msgspec
+import sqlalchemy as sa
+from sqlalchemy import Connection
+
+from chassis.data.clock import cell_now
+from chassis.principal import Principal
+from chassis.refusal import Invalid, NotFound
+from contracts.intake.recurring_queries import ListRecurringProblems
+from contracts.intake.views.recurring import ProblemSummary
+from contracts.limits import EXCERPT_CHARACTERS
+from services.intake.case.authority import visibility_of
+from services.intake.recurring.problem import FEWEST_CASES, PERIOD
+from services.intake.recurring.repository import ELIGIBLE, eligibility
+
+# The place is shown only if it stands in a text that the caller may read.
+_SUMMARIES = f"""
+SELECT page.*, (SELECT left(text, :excerpt) FROM cases WHERE case_id = page.case_ids[1]) AS excerpt FROM (
+SELECT * FROM (
+    SELECT problem_id, status, CASE WHEN bool_or(strpos(text, place) > 0) THEN place ELSE '' END AS place,
+        mode() WITHIN GROUP (ORDER BY grid) AS grid, mode() WITHIN GROUP (ORDER BY category) AS category,
+        array_agg(case_id ORDER BY reported_at DESC, case_id) AS case_ids, count(*) AS size,
+        count(*) FILTER (WHERE closed_at IS NULL AND aside_at IS NULL) AS open,
+        count(*) FILTER (WHERE reported_at > :recent) AS recent,
+        count(*) FILTER (WHERE reported_at > :previous AND reported_at <= :recent) AS previous
+    FROM (SELECT problem_id, status, place, decisions <> '[]' AS is_decided,
+        CAST(jsonb_array_elements_text(case_ids) AS uuid) AS case_id FROM recurring_problem) AS members
+    JOIN {ELIGIBLE} USING (case_id) WHERE :district OR community = ANY(:communities)
+    GROUP BY problem_id, status, members.place HAVING count(*) >= :fewest OR bool_or(is_decided)
+) AS counted WHERE {{where}} ORDER BY {{order}} DESC, problem_id LIMIT :limit OFFSET :offset
+) AS page ORDER BY {{order}} DESC, problem_id
+"""  # noqa: S608 - constants
+_SHOWN = "status IS DISTINCT FROM 'dismissed'"
+_VIEWS = {
+    "largest": _SUMMARIES.format(where=_SHOWN, order="size"),
+    "growing": _SUMMARIES.format(where=f"{_SHOWN} AND recent > previous", order="recent - previous"),
+    "referred": _SUMMARIES.format(where="status = 'referred'", order="size"),
+    "taken_up": _SUMMARIES.format(where="status <> 'dismissed'", order="recent"),
+    "dismissed": _SUMMARIES.format(where="status = 'dismissed'", order="recent"),
+}
+_ONE = _SUMMARIES.format(where="problem_id = :problem_id", order="size")
+
+
+def summaries(
+    connection: Connection, principal: Principal, query: ListRecurringProblems
+) -> list[ProblemSummary]:
+    """Return a page of problems, and the first of the next page. Raises: Invalid."""
+    if query.view not in _VIEWS:
+        raise Invalid(field="view")
+    return _read(connection, principal, _VIEWS[query.view], limit=query.limit + 1, offset=query.offset)
+
+
+def summary(connection: Connection, principal: Principal, problem_id: UUID) -> ProblemSummary:
+    """Return a problem that the caller may see. Raises: NotFound."""
+    found = _read(connection, principal, _ONE, problem_id=problem_id, limit=1, offset=0)
+    if not found:
+        raise NotFound
+    return found[0]
+
+
+def _read(connection: Connection, principal: Principal, sql: str, **given: object) -> list[ProblemSummary]:
+    visible, now = visibility_of(principal), cell_now(connection)
+    parameters = {
+        "district": visible.district,
+        "communities": [visible.community or "", *visible.inherited],
+        "recent": now - PERIOD,
+        "previous": now - 2 * PERIOD,
+        "fewest": FEWEST_CASES,
+        "excerpt": EXCERPT_CHARACTERS,
+    }
+    rows = connection.execute(sa.text(sql), {**eligibility(connection), **parameters, **given})
+    return [msgspec.convert(dict(row), ProblemSummary) for row in rows.mappings()]

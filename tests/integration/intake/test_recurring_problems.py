@@ -1,0 +1,153 @@
+"""Recurring problems: what is grouped, who sees it, and which decisions survive the next grouping."""
+
+import time
+from datetime import timedelta
+from uuid import uuid4
+
+import pytest
+from msgspec.structs import replace
+
+from contracts.intake.commands.cases import MarkConfidential
+from contracts.intake.commands.recurring import DecideProblem, LinkProblemTopic, RejoinProblem, SplitProblem
+from contracts.intake.recurring_queries import GetRecurringProblem, ListRecurringProblems
+from contracts.vocabulary import Kind
+from services.intake.recurring import grouping_program, repository
+from services.intake.recurring.grouping import regroup
+from services.intake.recurring.grouping_program import group_all
+from services.intake.recurring.queries import get_problem, list_problems
+from services.intake.service import GROUPING
+from tests.integration.intake.district import (
+    DISPATCHER,
+    WORKER,
+    categories,
+    closed,
+    code_of,
+    move_clock,
+    reported,
+    somebody,
+)
+
+SMOKE, SOOT = "翠柳新城的烧烤摊油烟呛人", "翠柳新城的烧烤摊油烟把外墙熏黑了"
+COMMITTEE, STRANGERS = somebody("committee", community="c01"), somebody("committee", community="c02")
+
+
+def report(intake, text=SMOKE, times=1, category=None):
+    return {reported(intake, WORKER, text=text, category=category).case_id for _ in range(times)}
+
+
+def listed(intake, by=DISPATCHER, **query):
+    found = list_problems(intake.database, by, ListRecurringProblems(**query))
+    return {each.problem_id: set(each.case_ids) for each in found.items}
+
+
+def grouped(intake, **query):
+    group_all(intake.database)
+    return listed(intake, **query)
+
+
+def shown(intake, problem_id, by=DISPATCHER):
+    return get_problem(intake.database, by, GetRecurringProblem(problem_id=problem_id))
+
+
+def do(intake, kind, problem_id, by=DISPATCHER, **fields):
+    return intake.ask((kind(command_id=uuid4(), problem_id=problem_id, **fields), by))[0]
+
+
+@pytest.fixture
+def problem(intake):
+    report(intake, times=3)
+    (problem_id,) = grouped(intake)
+    return problem_id
+
+
+def test_a_process_starts_only_when_there_is_enough_that_is_new(intake):
+    cases, until = report(intake, times=19), time.monotonic() + 300
+    GROUPING.tick(intake.database)
+    assert not GROUPING.is_running
+    cases |= report(intake)
+    GROUPING.tick(intake.database)
+    while GROUPING.is_running and time.monotonic() < until:
+        time.sleep(0.1)
+        GROUPING.tick(intake.database)
+    assert list(listed(intake).values()) == [cases]
+    assert not repository.is_outdated(intake.database)
+
+
+def test_a_problem_keeps_its_id_and_takes_only_its_matter_at_its_place(intake, problem):
+    cases = listed(intake)[problem] | report(intake, SOOT)
+    report(intake, "翠柳新城电梯停运三天")
+    report(intake, "白鹭花园的烧烤摊油烟呛人")
+    assert grouped(intake) == {problem: cases}
+    assert shown(intake, problem).summary.place == "翠柳新城"
+
+
+def test_disputes_care_and_a_neighbours_noise_make_no_problem(intake):
+    _, sample = next(categories())
+    for code, kind in {"0602": Kind.DISPUTE, "0803": Kind.SERVICE, "0502": Kind.EVENT}.items():
+        intake.tell("registry", (f"category:{code}", replace(sample, code=code, kind=kind)))
+    for category in ("0602", "0803"):
+        report(intake, times=3, category=category)
+    report(intake, "楼上那家半夜还在弹琴", times=3, category="0502")
+    assert grouped(intake) == {}
+
+
+def test_a_case_that_turns_confidential_leaves_at_once(intake, problem):
+    before, (secret,) = listed(intake)[problem], report(intake)
+    assert secret in grouped(intake)[problem]
+    intake.ask((MarkConfidential(command_id=uuid4(), case_id=secret), DISPATCHER))
+    assert listed(intake) == {problem: before}
+
+
+def test_a_committee_raises_only_its_own_problems_and_sees_no_positions(intake, problem):
+    assert listed(intake, STRANGERS) == {}
+    assert code_of(do(intake, LinkProblemTopic, problem, STRANGERS, topic_id=uuid4())) == "not_found"
+    assert code_of(do(intake, DecideProblem, problem, COMMITTEE, step="dismissed")) == "forbidden"
+    do(intake, LinkProblemTopic, problem, COMMITTEE, topic_id=uuid4())
+    assert problem in listed(intake, COMMITTEE, view="taken_up")
+    assert [bool(shown(intake, problem, by).cases[0].point) for by in (DISPATCHER, COMMITTEE)] == [
+        True,
+        False,
+    ]
+
+
+def test_a_split_survives_grouping_and_can_be_undone(intake, problem):
+    smoke, soot, part = listed(intake)[problem], report(intake, SOOT), uuid4()
+    grouped(intake)
+    do(intake, SplitProblem, problem, part_id=part, case_ids=tuple(soot))
+    smoke, soot = smoke | report(intake), soot | report(intake, SOOT)
+    assert grouped(intake) == {problem: smoke, part: soot}
+    do(intake, RejoinProblem, part)
+    assert grouped(intake) == {problem: smoke | soot}
+
+
+def test_a_dismissal_survives_even_a_grouping_under_way_and_can_be_undone(intake, problem, monkeypatch):
+    def dismissing(*given):
+        do(intake, DecideProblem, problem, step="dismissed")
+        return regroup(*given)
+
+    report(intake)
+    with monkeypatch.context() as patch:
+        patch.setattr(grouping_program, "regroup", dismissing)
+        assert grouped(intake) == {}
+    assert len(grouped(intake, view="dismissed")[problem]) == 4
+    do(intake, DecideProblem, problem, step="withdrawn")
+    assert problem in listed(intake)
+
+
+def test_after_a_referral_it_shows_whether_reports_have_stopped(intake, problem):
+    do(intake, DecideProblem, problem, step="referred")
+    report(intake)
+    assert problem in grouped(intake, view="referred")
+    assert problem in listed(intake, view="growing")
+    effect = shown(intake, problem).effect
+    assert (effect.before, effect.after, effect.stopped) == (3, 1, False)
+    move_clock(intake, timedelta(days=31))
+    assert shown(intake, problem).effect.stopped
+    assert listed(intake, view="growing") == {}
+
+
+def test_a_lamp_of_one_grid_that_was_closed_three_times_came_back_twice(intake):
+    for _ in range(3):
+        closed(intake)
+    (found,) = (shown(intake, each) for each in grouped(intake))
+    assert (found.closed, found.came_back) == (3, 2)

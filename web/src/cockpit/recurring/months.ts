@@ -1,0 +1,19 @@
+const MOST = 24
+const CHINA_MS = 8 * 3_600_000
+
+function indexOf(at: string): number {
+  const local = new Date(Date.parse(at) + CHINA_MS)
+  return local.getUTCFullYear() * 12 + local.getUTCMonth()
+}
+
+/** Count times by month up to now, empty months included: they show that reports have stopped. */
+export function byMonth(times: string[], now: string): { month: string; count: number }[] {
+  const months = times.map(indexOf)
+  const last = indexOf(now)
+  const length = Math.min(MOST, last - Math.min(last, ...months) + 1)
+  return Array.from({ length }, (_, position) => {
+    const index = last - length + 1 + position
+    const month = `${Math.floor(index / 12)}-${String((index % 12) + 1).padStart(2, '0')}`
+    return { month, count: months.filter(each => each === index).length }
+  })
+}
