@@ -68,6 +68,7 @@ LISTS = {
     "clerk-c01": ("/desks", "/desks/visits"),
     "archivist": ("/desks", "/desks/archive"),
 }
+_SEARCHES = ("路灯", "乱停车", "工地噪音", "桥头街的井盖坏了")
 # Views of the table of cases; words are searched in the browser too.
 VIEWS: dict[str, tuple[dict[str, Any], ...]] = {
     "dispatcher": (
@@ -75,11 +76,11 @@ VIEWS: dict[str, tuple[dict[str, Any], ...]] = {
         *({"sort": column} for column in ("due", "department", "place", "category", "step")),
         {"due": "late", "sort": "due"},
         {"community": "c01", "sort": "category"},
-        {"q": "路灯"},
+        *({"q": words, "related": True} for words in _SEARCHES),
         {"offset": 5_000},
     ),
-    "officer-cgj": ({},),
-    "clerk-c01": ({},),
+    "officer-cgj": ({}, {"q": "路灯不亮", "related": True}),
+    "clerk-c01": ({}, {"q": "路灯不亮", "related": True}),
 }
 _EXPORTING = ("gateway", "intake", "dispatch")
 

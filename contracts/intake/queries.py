@@ -60,6 +60,7 @@ _EverIn = Annotated[
     Code, described("A community or a grid where the case is, or was before a reorganisation.")
 ]
 _CutOn = Annotated[date, described("Count each grid for the community that it belonged to on this day.")]
+Related = Annotated[bool, described("After the exact matches of `q`, list related cases, the closest first.")]
 
 
 class IntakeQuery(Query[A]):
@@ -101,6 +102,7 @@ class ListCases(IntakeQuery[CasePage]):
         bool, described("For dispatchers: open, with a recording that nobody has written down.")
     ] = False
     street: Street | None = None
+    related: Related = False
 
 
 class FindCalls(IntakeQuery[CasePage]):
@@ -112,6 +114,7 @@ class FindCalls(IntakeQuery[CasePage]):
     method: ClassVar[str] = "find_calls"
     q: Search
     callers: tuple[UUID, ...] = ()
+    related: Related = False
 
 
 class ListOwnReports(IntakeQuery[OwnReports]):

@@ -3,7 +3,7 @@
 from typing import Annotated, ClassVar
 from uuid import UUID
 
-from contracts.intake.queries import IntakeQuery
+from contracts.intake.queries import IntakeQuery, Related
 from contracts.intake.views.exports import ReportedSince, ReportedUntil
 from contracts.intake.views.table import EXPORTED_AT_ONCE, ExportedCases, TableIds, TablePage
 from contracts.limits import Code, PageSize, Search, Street, described, limited, one_of
@@ -52,6 +52,7 @@ class GetTablePage(TableQuery[TablePage]):
     method: ClassVar[str] = "table_page"
     offset: Annotated[int, limited(minimum=0, maximum=10_000_000)] = 0
     limit: PageSize = 50
+    related: Related = False
 
 
 class ListTableIds(TableQuery[TableIds]):

@@ -27,7 +27,10 @@ from gateway.schemas.derived import body_of, query_of
 routes = Routes("desks", "Work lists.")
 
 _PROBLEMS = ("malformed_cursor",)
-_FIXED = ("confidential", "to_redact", "unheard", "state", "category", "lead", "mine", "archivable", "q")
+_FIXED = (
+    *("confidential", "to_redact", "unheard", "state", "category", "lead", "mine", "archivable"),
+    *("q", "related"),
+)
 # More than this would hold up whoever opens a desk.
 _COUNTS_TIMEOUT_S = 1.0
 

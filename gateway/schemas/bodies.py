@@ -144,6 +144,9 @@ class CallSearch(Strict):
     """A case's number or its last digits, words of its text or address, or the phone of whoever called."""
 
     q = Text(required=True, load_only=True, validate=_length_validator(2, 40))
+    related = Flag(
+        load_default=False, metadata={"description": "List related cases after the exact matches."}
+    )
 
 
 class PersonSearch(Strict):

@@ -93,6 +93,9 @@ class CaseSummary(CaseBase, frozen=True, kw_only=True):
     and `mine` says whether the caller reported it. `picture` is the id of its first photo or video, and
     `preview` that picture as a `data:` URL of at most 1,200 bytes, which the gateway adds. `asks_you` is
     true while a question waits for the caller's answer.
+
+    In a search with `related`, that field marks a case without the exact words, `matches` are the words to
+    highlight, and `excerpt` begins near the first of them.
     """
 
     excerpt: str = ""
@@ -101,6 +104,8 @@ class CaseSummary(CaseBase, frozen=True, kw_only=True):
     asks_you: bool = False
     picture: UUID | None = None
     preview: str | None = None
+    related: bool = False
+    matches: tuple[str, ...] = ()
 
 
 class CaseExcerpt(msgspec.Struct, frozen=True, kw_only=True):

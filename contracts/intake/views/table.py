@@ -19,12 +19,16 @@ class TableRow(CaseSummary, frozen=True, kw_only=True):
 
 
 class TablePage(msgspec.Struct, frozen=True, kw_only=True):
-    """A page of the table. `total`, `open` and `late` count all cases that match the filters."""
+    """A page of the table. `total`, `open` and `late` count all cases that match the filters.
+
+    `related` counts the related cases that follow them; it is 0 before the last page of exact matches.
+    """
 
     items: tuple[TableRow, ...]
     total: int
     open: int
     late: int
+    related: int = 0
 
 
 class TableIds(msgspec.Struct, frozen=True, kw_only=True):

@@ -45,7 +45,8 @@ def find_calls(body: dict[str, Any]) -> Response:
     """
     typed = body["q"]
     tickets = send_query(FindTickets(tickets=(typed.strip(),))).items if principal().has(Role.HOTLINE) else ()
-    found = send_query(FindCalls(q=tickets[0].number if tickets else typed, callers=_callers_with(typed)))
+    words = tickets[0].number if tickets else typed
+    found = send_query(FindCalls(q=words, callers=_callers_with(typed), related=body["related"]))
     return answer(lists.cases(found))
 
 

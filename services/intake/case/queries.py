@@ -53,6 +53,7 @@ from services.intake.case.disclosure import (
     disclosure_for,
     is_kept_from_window,
     merged_disclosure,
+    visible_copy,
 )
 from services.intake.case.errors import ReporterUnknown
 from services.intake.case.lifecycle import CASE, UNRESOLVED, Step
@@ -60,6 +61,7 @@ from services.intake.case.lists import reads as list_reads
 from services.intake.case.lists.conditions import Listing
 from services.intake.case.lists.department_search import handled_cases
 from services.intake.case.lists.filters import CURSORS, Cursor, Filters, parse_filters
+from services.intake.case.lists.related import read_meaning, related_cases, scope_of, with_matches
 from services.intake.case.steps import publicity, urging
 from services.intake.case.steps.reaching import reporter_in_danger, reporter_to_ring, stated_phone
 from services.intake.case.views import (
@@ -225,7 +227,7 @@ def find_calls(database: Database, principal: Principal, query: FindCalls) -> Ca
     """
     if not principal.has(Role.HOTLINE, Role.CLERK):
         raise Forbidden
-    searches = [parse_filters(principal, ListCases(q=query.q))]
+    searches = [parse_filters(principal, ListCases(q=query.q, related=query.related))]
     if query.callers:
         # Who has made a confidential report is part of what it keeps secret.
         searches.append(Filters(callers=query.callers, confidential=False))
@@ -233,8 +235,10 @@ def find_calls(database: Database, principal: Principal, query: FindCalls) -> Ca
         _page(database, principal, each, PageOrder.NEWEST, cursor=None, limit=MOST_CALLS) for each in searches
     )
     found = {each.case_id: each for page in pages for each in page.items}
-    newest = sorted(found.values(), key=lambda each: each.reported_at, reverse=True)
-    return CasePage(items=tuple(newest[:MOST_CALLS]), next_cursor=None)
+    exact = (each for each in found.values() if not each.related)
+    newest = sorted(exact, key=lambda each: each.reported_at, reverse=True)
+    related = (each for each in found.values() if each.related)
+    return CasePage(items=(*newest, *related)[:MOST_CALLS], next_cursor=None)
 
 
 def _page(
@@ -252,11 +256,41 @@ def _page(
         filters=filters,
         order=order,
     )
+    if filters.related:
+        with database.snapshot() as connection:
+            return _wider_page(connection, principal, listing, cursor=cursor, limit=limit)
     with database.reading() as connection:
         found = list_reads.read_page(connection, listing, behind=cursor, limit=limit + 1)
         cases = reads.cases_of(connection, (line.summary.case_id for line in found))
     summaries = [_with_excerpt(line.summary, cases[line.summary.case_id], principal) for line in found]
     items, next_cursor = CURSORS.page(summaries, limit, lambda last: Cursor.of(last, listing.order))
+    return CasePage(items=items, next_cursor=next_cursor)
+
+
+def _wider_page(
+    connection: Connection, principal: Principal, listing: Listing, *, cursor: Cursor | None, limit: int
+) -> CasePage:
+    """Return a page of a search in which related cases follow the exact matches."""
+    meaning = read_meaning(connection, listing)
+    listed = 0 if cursor is None else cursor.related or 0
+    found = [] if listed else list_reads.read_page(connection, listing, behind=cursor, limit=limit + 1)
+    ranks: dict[UUID, int] = {}
+    if room := limit + 1 - len(found):
+        related = related_cases(connection, listing, meaning, scope_of(listing))
+        ranks = {case_id: rank for rank, case_id in enumerate(related, 1)}
+        found += list_reads.read_cases(connection, listing, related[listed : listed + room])
+    cases = reads.cases_of(connection, (line.summary.case_id for line in found))
+    summaries = []
+    for line in found:
+        case = cases[line.summary.case_id]
+        readable = visible_copy(case, _disclosure_by_role(principal, case) or OF_OTHER_RESIDENTS).text
+        summary = _with_excerpt(line.summary, case, principal)
+        summaries.append(with_matches(summary, meaning, readable, related=case.case_id in ranks))
+    items, next_cursor = CURSORS.page(
+        summaries,
+        limit,
+        lambda last: Cursor.of(last, listing.order)._replace(related=ranks.get(last.case_id)),
+    )
     return CasePage(items=items, next_cursor=next_cursor)
 
 

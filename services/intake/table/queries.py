@@ -32,6 +32,7 @@ from services.intake.case.disclosure import (
     visible_copy,
 )
 from services.intake.case.lifecycle import SIX_STEPS
+from services.intake.case.lists.related import read_meaning, related_cases, with_matches
 from services.intake.case.queries import LIMIT_MAX
 from services.intake.case.repository import WaitStore
 from services.intake.case.time_limits import CurrentDeadline, current_deadline
@@ -60,13 +61,23 @@ def table_page(database: Database, principal: Principal, query: GetTablePage) ->
     """Return a page of a view, and its totals. Raises: Forbidden, Invalid."""
     if not 1 <= query.limit <= LIMIT_MAX or query.offset < 0:
         raise Invalid(field="limit")
-    with database.reading() as connection:
+    with database.snapshot() as connection:
         selection = selection_of(connection, principal, query, now=cell_now(connection))
         counts = dict(_read(connection, _IDS, selection, limit=query.limit, offset=query.offset))
         ((total, still_open, late),) = _read(connection, _TOTALS, selection)
-        shown = list(_shown_cases(connection, principal, list(counts)))
-    items = tuple(_table_row(each, principal, counts=counts[each.case.case_id]) for each in shown)
-    return TablePage(items=items, total=total, open=still_open, late=late)
+        meaning = read_meaning(connection, selection.listing) if query.related and query.q else None
+        related: list[UUID] = []
+        if meaning is not None and query.offset + query.limit >= total:
+            related = related_cases(connection, selection.listing, meaning, selection.scope)
+        following = related[max(0, query.offset - total) :][: query.limit - len(counts)]
+        shown = list(_shown_cases(connection, principal, [*counts, *following]))
+    items = tuple(_table_row(each, principal, counts=counts.get(each.case.case_id)) for each in shown)
+    if meaning is not None:
+        items = tuple(
+            with_matches(row, meaning, each.case.text, related=row.case_id not in counts)
+            for row, each in zip(items, shown, strict=True)
+        )
+    return TablePage(items=items, total=total, open=still_open, late=late, related=len(related))
 
 
 def table_ids(database: Database, principal: Principal, query: ListTableIds) -> TableIds:

@@ -17,6 +17,7 @@ from services.intake.case.lifecycle import SIX_STEPS
 from services.intake.case.lists import conditions, workload
 from services.intake.case.lists.conditions import Listing
 from services.intake.case.lists.filters import parse_filters
+from services.intake.case.lists.related import Scope
 from services.intake.case.time_limits import DUE_BY_DEPARTMENT
 from services.intake.figures.queries import figure_condition
 
@@ -59,6 +60,8 @@ class Selection(NamedTuple):
     order: str
     counts: str
     parameters: dict[str, Any]
+    listing: Listing
+    scope: Scope
 
 
 def selection_of(
@@ -68,14 +71,11 @@ def selection_of(
     if (query.figure or query.work) and not visibility_of(principal).district:
         raise Forbidden
     listing = _listing_of(principal, query)
-    tables, counts = "cases AS c", "NULL"
+    joins, counts = "", "NULL"
     terms = [conditions.filter_condition(listing, None), *_standing_conditions(query)]
     parameters = conditions.sql_parameters(listing) | _standing_parameters(query, now=now)
-    if query.q is not None:
-        tables += _WORDS
-        terms += [conditions.keys_condition(listing, within=False), conditions.words_condition(listing)]
     if query.figure is not None:
-        tables += _FIGURES
+        joins += _FIGURES
         figure = figure_condition(_figure_query(query, query.figure), today=local_day(now))
         terms.append(figure.condition)
         parameters |= figure.parameters
@@ -88,7 +88,15 @@ def selection_of(
         terms.append(term)
         parameters |= its_parameters
     condition = " AND ".join(f"({term})" for term in terms)
-    return Selection(tables, _visible(listing), condition, _order(query), counts, parameters)
+    whose = _visible(listing)
+    scope = Scope(f"({' OR '.join(whose)}) AND {condition}", parameters, joins + WAITS)
+    if query.q is not None:
+        joins += _WORDS
+        keyed, held = conditions.keys_condition(listing, within=False), conditions.words_condition(listing)
+        condition += f" AND ({keyed}) AND ({held})"
+    return Selection(
+        f"cases AS c{joins}", whose, condition, _order(query), counts, parameters, listing, scope
+    )
 
 
 def _listing_of(principal: Principal, query: TableQuery[Any]) -> Listing:

@@ -16,7 +16,7 @@ defineProps<{
       <img v-if="preview" :src="preview" alt="" width="64" height="64">
       <div v-else class="none"><svg viewBox="0 0 24 24" width="28" height="28" aria-hidden="true"><path d="M6 3h9l4 4v14H6ZM9 11h7M9 15h7" /></svg></div>
       <div class="said">
-        <p class="text">{{ title }}</p>
+        <p class="text"><slot name="title">{{ title }}</slot></p>
         <p v-if="note" class="soft">{{ note }}</p>
         <p class="state">{{ state }}</p>
         <slot />

@@ -172,17 +172,29 @@ def after_cursor(table: str, listing: Listing) -> str:
 
 def words_condition(listing: Listing) -> str:
     """Return the SQL condition that each search word occurs in the text, number or visible address."""
-    known = _among(listing.places, "places")
-    text = _readable_column(listing.visibility, "text", redacted="w.redacted")
-    address = _readable_column(listing.visibility, "address", redacted="''")
+    text, address = searchable_columns(listing)
     terms = []
     for number, word in enumerate(listing.sought.words):
         where = [f"strpos({text}, %(word_{number})s) > 0"]
         if may_be_case_number(word):
             where.append(f"strpos(w.number, %(word_{number})s) > 0")
-        where.append(f"(strpos({address}, %(word_{number})s) > 0 AND {known})")
+        where.append(f"strpos({address}, %(word_{number})s) > 0")
         terms.append(f"({' OR '.join(where)})")
     return " AND ".join(terms)
+
+
+def searchable_columns(listing: Listing) -> tuple[str, str]:
+    """Return the SQL expressions for as much of a case's text and address as the caller may search."""
+    address = _readable_column(listing.visibility, "address", redacted="''")
+    return (
+        _readable_column(listing.visibility, "text", redacted="w.redacted"),
+        f"CASE WHEN {_among(listing.places, 'places')} THEN {address} ELSE '' END",
+    )
+
+
+def beside_case(sql: str) -> str:
+    """Return a cheaper form of an expression on an index row, for a statement that has joined its case."""
+    return sql.replace(_OF_CALL, _IS_CALL)
 
 
 def _among(visibility: Visibility, tags: str) -> str:
@@ -238,6 +250,16 @@ def keys_condition(listing: Listing, *, within: bool) -> str:
         in_address.append(_among(listing.places, "places"))
     alternatives = [in_address, *([*in_text, *whose] for whose in _text_only_conditions(listing))]
     return " OR ".join(f"({' AND '.join(alternative)})" for alternative in alternatives)
+
+
+def visible_keys_condition(listing: Listing) -> str:
+    """Return an SQL condition on index rows that every visible case meets, to discard others early."""
+    seen = listing.seen
+    # The index has no key for calls or co-handlers.
+    if seen.district or seen.calls or seen.department is not None:
+        return "true"
+    supported = "" if seen.reporter_id is None else f" OR w.case_id = ANY({_SUPPORTED})"
+    return f"(w.keys && %(visibility)s{supported})"
 
 
 def cursor_parameters(behind: Cursor | None) -> dict[str, Any]:

@@ -1,7 +1,7 @@
 """Filters and cursors of case lists. Pure."""
 
 from datetime import datetime
-from typing import NamedTuple
+from typing import Annotated, NamedTuple
 from uuid import UUID
 
 import msgspec
@@ -33,7 +33,8 @@ class Filters(msgspec.Struct, frozen=True, kw_only=True):
     cases that are, or once were, in that community or grid. `to_redact` selects confidential cases that are
     assigned to a department but not yet redacted. `callers` selects what the hotline took from these people.
     `street` selects the cases of the communities that belong to the street office of this name.
-    `window_reports`, unless None, leaves out all confidential cases but these.
+    `window_reports`, unless None, leaves out all confidential cases but these. `related` adds related cases
+    after the exact matches of a search.
     """
 
     state: State | None = None
@@ -55,6 +56,7 @@ class Filters(msgspec.Struct, frozen=True, kw_only=True):
     callers: tuple[UUID, ...] = ()
     street: str | None = None
     window_reports: tuple[UUID, ...] | None = None
+    related: bool = False
 
 
 def parse_filters(principal: Principal, request: ListCases | ExportFilters, *, mine: bool = False) -> Filters:
@@ -86,6 +88,7 @@ def parse_filters(principal: Principal, request: ListCases | ExportFilters, *, m
         unheard=isinstance(request, ListCases) and request.unheard,
         street=_parse_street(request.street) if isinstance(request, ListCases) else None,
         window_reports=principal.window_reports,
+        related=isinstance(request, ListCases) and request.related and request.q is not None,
     )
 
 
@@ -113,7 +116,8 @@ def _parse_code(value: str | None, field: str) -> str | None:
 class Cursor(NamedTuple):
     """The sort key of a page's last case, after which the next page starts.
 
-    `danger` and `due_at` are set only when the list is ordered by due time.
+    `danger` and `due_at` are set only when the list is ordered by due time. Once the exact matches of a
+    search have ended, `related` counts the related cases that were listed.
     """
 
     reported_at: datetime
@@ -121,6 +125,7 @@ class Cursor(NamedTuple):
     order: PageOrder
     danger: bool | None = None
     due_at: datetime | None = None
+    related: Annotated[int, msgspec.Meta(ge=1)] | None = None
 
     @classmethod
     def of(cls, last: CaseSummary, order: PageOrder) -> "Cursor":

@@ -70,6 +70,10 @@ SELECT {{shown}} FROM cases AS c {{words}}
 LEFT JOIN case_wait AS wait ON wait.case_id = c.case_id AND wait.state = c.state
 WHERE ({{whose}}) AND {{passing}} AND {{held}} ORDER BY {conditions.BY_DUE} LIMIT %(limit)s
 """  # noqa: S608 - our own words
+_BY_IDS = """
+SELECT {shown} FROM cases AS c LEFT JOIN case_wait AS wait ON wait.case_id = c.case_id
+WHERE c.case_id = ANY(%(ids)s::uuid[]) ORDER BY array_position(%(ids)s::uuid[], c.case_id)
+"""
 _WORDS = "JOIN case_words AS w ON w.case_id = c.case_id"
 _ENDS = "SELECT min(reported_at), max(reported_at) FROM cases"
 
@@ -101,6 +105,12 @@ def read_page(
         if len(found) == limit:
             break
     return [page.to_list_row(row) for row in found]
+
+
+def read_cases(connection: Connection, listing: Listing, case_ids: list[UUID]) -> list[ListRow]:
+    """Return cases that are known to belong to a list, in the given order."""
+    page = _PageReader(connection, listing, None, ())
+    return [page.to_list_row(row) for row in page.by_ids(case_ids)]
 
 
 def condition_parts(listing: Listing, behind: Cursor | None) -> dict[str, str]:
@@ -153,6 +163,10 @@ class _PageReader:
         """Return the next open cases, earliest due time first."""
         parts = {"whose": " OR ".join(conditions.visibility_conditions(self._listing)), **self._conditions()}
         return self._run(_BY_DUE, parts, {"limit": limit, "due_by_department": list(DUE_BY_DEPARTMENT)})
+
+    def by_ids(self, case_ids: list[UUID]) -> list[tuple[Any, ...]]:
+        """Return the given cases."""
+        return self._run(_BY_IDS, {}, {"ids": case_ids})
 
     def _conditions(self) -> dict[str, str]:
         return condition_parts(self._listing, self._cursor)

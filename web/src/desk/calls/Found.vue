@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { defineAsyncComponent } from 'vue'
 import { read } from '../../api/answers'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
@@ -12,9 +13,11 @@ import { standingOf } from './standing'
 
 /** The hotline's calls by number, words or phone, or else the latest. What is typed is in no address, and is not stored. */
 const props = defineProps<{ search: string; nothing: string }>()
+const Match = defineAsyncComponent(() => import('../cases/Match.vue'))
 const LATEST = 20
 const calls = read(() => url('/cases', { q: props.search || null, limit: LATEST }), {
-  ask: latest => (props.search ? api.post('/calls/search', { body: { q: props.search } }) : api.get(latest)),
+  ask: latest =>
+    props.search ? api.post('/calls/search', { body: { q: props.search, related: true } }) : api.get(latest),
   isPrivate: true,
 })
 
@@ -32,7 +35,9 @@ const noteOf = ({ number, reported_at: at, address, grid }: CaseSummary) =>
         :title="caseTitle(each.excerpt, each.category)"
         :note="noteOf(each)"
         :state="standingOf(each, calls.answer.value?.names)"
-      />
+      >
+        <template v-if="search" #title><Match :found="each" /></template>
+      </Row>
     </ul>
     <slot v-if="calls.answer.value?.items.length === 0" name="otherwise" />
   </Listing>

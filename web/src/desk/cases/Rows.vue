@@ -3,10 +3,10 @@ import type { TableRow } from '../../api/types'
 import { stateInList } from '../../case/state'
 import { may } from '../../shell/session'
 import { moment } from '../../words/time'
-import { caseTitle } from '../../words/title'
 import { dueOf } from '../queue/due'
 import { nameOfCode } from '../queue/names'
 import type { TableFilters } from './address'
+import Match from './Match.vue'
 import type { Selection } from './selection'
 import { changed } from './view'
 import { t } from './words'
@@ -40,7 +40,7 @@ const addressOf = ({ case_id: id, order_id: order }: TableRow): string =>
     <table class="results">
       <thead>
         <tr>
-          <th scope="col"><label><input type="checkbox" :checked="rows.every(row => selection.ids.has(row.case_id))" @change="selection.toggleAll()"><span class="unseen">{{ t.selectPage }}</span></label></th>
+          <th scope="col"><label><input type="checkbox" :checked="!rows[0]?.related && rows.every(row => row.related || selection.ids.has(row.case_id))" :disabled="!!rows[0]?.related" @change="selection.toggleAll()"><span class="unseen">{{ t.selectPage }}</span></label></th>
           <th scope="col" class="matter">{{ t.columns.text }}</th>
           <th v-for="column in SORTED" :key="column" scope="col" :aria-sort="wayOf(column)"><button type="button" @click="sortBy(column)">{{ t.columns[column] }} <span aria-hidden="true">{{ arrowOf(column) }}</span></button></th>
         </tr>
@@ -49,7 +49,7 @@ const addressOf = ({ case_id: id, order_id: order }: TableRow): string =>
         <tr v-for="row in rows" :key="row.case_id" :data-case="row.case_id" :class="{ selected: selection.ids.has(row.case_id) }">
           <td><label><input type="checkbox" :checked="selection.ids.has(row.case_id)" :aria-label="`${t.select} ${row.number}`" @click="selection.toggle(row.case_id, $event.shiftKey)"></label></td>
           <td class="matter">
-            <a :href="addressOf(row)">{{ caseTitle(row.excerpt, row.category) }}</a>
+            <a :href="addressOf(row)"><Match :found="row" /></a>
             <small class="soft">{{ [row.number, row.confidential && t.confidential, typeof row.counts === 'boolean' && (row.counts ? t.counts : t.countsNot)].filter(Boolean).join(' · ') }} <b v-if="row.danger && row.step && row.step < 4" class="late">{{ t.danger }}</b></small>
             <p v-if="refused.has(row.case_id)" class="late">{{ refused.get(row.case_id) }}</p>
           </td>

@@ -28,13 +28,15 @@ const filters = useFilters()
 const offset = ref(Number((history.state as { offset?: number } | null)?.offset) || 0)
 watch(offset, now => history.replaceState({ offset: now }, ''))
 const found = readPosted(
-  (): Body<'/cases/table'> => ({ ...bodyOf(filters.value), offset: offset.value, limit: PAGE }),
+  (): Body<'/cases/table'> => ({ ...bodyOf(filters.value), offset: offset.value, limit: PAGE, related: true }),
   body => api.post('/cases/table', { body }),
 )
 const page = found.answer
 const rows = computed(() => page.value?.items ?? [])
+const listed = computed(() => (page.value?.total ?? 0) + (page.value?.related ?? 0))
 
-const selection = useSelection(() => rows.value.map(row => row.case_id))
+// Neither the page nor a range takes in a related case: each is ticked by itself.
+const selection = useSelection(() => rows.value.filter(row => !row.related).map(row => row.case_id))
 /** The rows of this page, and those that were selected on others. */
 const known = shallowReactive(new Map<string, TableRow>())
 const selected = computed(() => [...selection.ids].flatMap(id => known.get(id) ?? []))
@@ -45,7 +47,7 @@ watch(page, now => {
   for (const id of known.keys()) if (!selection.ids.has(id)) known.delete(id)
   rows.value.forEach(row => known.set(row.case_id, row))
   // The last page can empty while it is open.
-  if (now && !now.items.length && offset.value) offset.value = Math.max(0, Math.ceil(now.total / PAGE) - 1) * PAGE
+  if (now && !now.items.length && offset.value) offset.value = Math.max(0, Math.ceil(listed.value / PAGE) - 1) * PAGE
 })
 watch(
   filters,
@@ -70,7 +72,7 @@ const focused = () => links().findIndex(link => link.closest('tr')!.contains(doc
 const move = (by: number) => links()[Math.max(0, focused() + by)]?.focus()
 function turn(by: number) {
   const wanted = offset.value + by * PAGE
-  if (wanted < 0 || wanted >= (page.value?.total ?? 0)) return
+  if (wanted < 0 || wanted >= listed.value) return
   offset.value = wanted
   field.value?.$el.scrollIntoView({ block: 'nearest' })
 }
@@ -101,6 +103,7 @@ useKeys([
       <Counted v-model="filters" />
       <div class="line actions">
         <strong role="status">{{ page && found.isCurrent.value ? t.totals(page.total, page.open, page.late) : '' }}</strong>
+        <span v-if="page?.related && found.isCurrent.value" class="soft">{{ t.related(page.related) }}</span>
         <button v-if="selected.length" type="button" class="button plain" @click="selection.ids.clear()">{{ t.selected(selected.length) }} · {{ t.clear }} <Cap of="escape" /></button>
         <Bulk :rows="selected" @done="finish" />
         <span role="status">{{ notice }}</span>
@@ -109,10 +112,10 @@ useKeys([
       <Listing :reading="found" :empty="!rows.length" :nothing="filters.handed_over ? t.noneHandedOver : t.nothing">
         <Rows v-if="rows.length" v-model="filters" :rows="rows" :selection="selection" :refused="refused" :aria-busy="!found.isCurrent.value" />
       </Listing>
-      <nav v-if="page && page.total > PAGE" class="line pages" :aria-label="t.pages">
+      <nav v-if="listed > PAGE" class="line pages" :aria-label="t.pages">
         <button type="button" class="button" :disabled="!offset" @click="turn(-1)">{{ t.previousPage }} <Cap of="p" /></button>
-        <span>{{ t.pageOf(offset / PAGE + 1, Math.ceil(page.total / PAGE)) }}</span>
-        <button type="button" class="button" :disabled="offset + PAGE >= page.total" @click="turn(1)">{{ t.nextPage }} <Cap of="n" /></button>
+        <span>{{ t.pageOf(offset / PAGE + 1, Math.ceil(listed / PAGE)) }}</span>
+        <button type="button" class="button" :disabled="offset + PAGE >= listed" @click="turn(1)">{{ t.nextPage }} <Cap of="n" /></button>
       </nav>
       <Historical :search="filters.q ?? ''" />
     </div>

@@ -1,0 +1,118 @@
+"""What a search means beyond its exact words, and how well a case fits it. Pure.
+
+Only the categories' names and sample words are used. Nothing is learned from cases, so a result says nothing
+about a text that the caller may not read.
+"""
+
+import re
+from collections.abc import Collection, Iterable, Mapping
+from functools import lru_cache
+from typing import NamedTuple
+
+from contracts.limits import EXCERPT_CHARACTERS
+from services.intake.case.search.terms import normalise
+
+_CHINESE = re.compile("[\u3400-\u9fff]{2,}")
+# 3号楼 is not 3单元, so a number keeps its unit.
+_LITERAL = re.compile("[^\u3400-\u9fff]+(?:号楼|单元|[号栋幢楼层路])?")
+_PARTICLES = re.compile("[的了吗呢啊]")
+_MOST_CATEGORIES = 2
+_BEFORE_MATCH = 12
+
+Pairs = tuple[str, ...]
+
+
+class Meaning(NamedTuple):
+    """A search, read loosely.
+
+    `required` are numbers and separate words that name no matter: a related case contains them as typed.
+    `characters` has, for each other character, the pairs that it forms with its neighbours; `particulars` are
+    those that the `categories` do not explain, such as a road's name. `everyday` are the categories' words,
+    and `vocabulary` finds the words of any category.
+    """
+
+    typed: tuple[str, ...]
+    required: tuple[str, ...]
+    characters: tuple[Pairs, ...]
+    particulars: tuple[Pairs, ...]
+    categories: tuple[str, ...]
+    everyday: tuple[str, ...]
+    vocabulary: re.Pattern[str]
+
+
+def meaning_of(words: tuple[str, ...], samples: Mapping[str, str]) -> Meaning:
+    """Interpret the words of a search; `samples` are the name and sample words of each category, by code."""
+    fits = {code: max(_fit(word, sample) for word in words) for code, sample in samples.items()}
+    best = max(fits.values(), default=0)
+    categories = tuple(code for code, fit in fits.items() if fit == best > 0)[:_MOST_CATEGORIES]
+    sample = normalise(" ".join(samples[code] for code in categories))
+    loose = [word for word in words if len(words) == 1 or _fit(word, sample)]
+    required = [part for word in words for part in (_LITERAL.findall(word) if word in loose else [word])]
+    characters = tuple(each for word in loose for each in _characters(word))
+    return Meaning(
+        typed=words,
+        required=tuple(required),
+        characters=characters,
+        particulars=tuple(each for each in characters if not _found([each], sample)),
+        categories=categories,
+        everyday=tuple(dict.fromkeys(word for word in sample.split() if len(word) > 1)),
+        vocabulary=_vocabulary(" ".join(samples.values())),
+    )
+
+
+def relevance(meaning: Meaning, text: str, address: str, category: str | None) -> float:
+    """Return how well a case fits a search, or 0 if it is unrelated. The texts are normalised."""
+    share = _found(meaning.characters, f"{text} {address}") / len(meaning.characters)
+    known = set(meaning.vocabulary.findall(text))
+    words = len(known.intersection(meaning.everyday))
+    is_of_category = category in meaning.categories
+    # Somebody has read it and found another matter, which one stray word does not outweigh.
+    if category is not None and not is_of_category and share < 1 and words <= 1:
+        return 0
+    # A text that is mostly about other matters only mentions this one.
+    return share**2 + 2 * words / (len(known) + 1) + is_of_category / 2
+
+
+def matches(meaning: Meaning, text: str) -> tuple[str, ...]:
+    """Return the words to highlight in a text: the typed ones if it has them all, else also related ones."""
+    plain = normalise(text)
+    if all(word in plain for word in meaning.typed):
+        return meaning.typed
+    pairs = (pair for each in meaning.characters for pair in each)
+    words = dict.fromkeys((*meaning.typed, *meaning.required, *pairs, *meaning.everyday))
+    return tuple(word for word in words if word in plain)
+
+
+def passage(text: str, words: Collection[str]) -> str:
+    """Return an excerpt that begins early enough for one line of a list to show the first of the words."""
+    first = min((at for word in words if (at := text.lower().find(word)) >= 0), default=0)
+    shown = text if first <= 2 * _BEFORE_MATCH else f"…{text[first - _BEFORE_MATCH :]}"
+    return shown[:EXCERPT_CHARACTERS]
+
+
+@lru_cache(maxsize=1)
+def _vocabulary(samples: str) -> re.Pattern[str]:
+    """Return a pattern for any of the words, longest first, so that 停车费 is not read as 停车."""
+    return re.compile("|".join(sorted(set(normalise(samples).split()), key=len, reverse=True)))
+
+
+def _characters(word: str) -> list[Pairs]:
+    runs = _CHINESE.findall(_PARTICLES.sub(" ", _LITERAL.sub(" ", word)))
+    return [
+        tuple(run[start : start + 2] for start in (at - 1, at) if 0 <= start < len(run) - 1)
+        for run in runs
+        for at in range(len(run))
+    ]
+
+
+def _found(characters: Iterable[Pairs], text: str) -> int:
+    """Return how many characters stand in a text beside one of their neighbours."""
+    return sum(any(pair in text for pair in pairs) for pairs in characters)
+
+
+def _fit(word: str, sample: str) -> int:
+    """Return how well sample words explain a typed word: 0 unless they cover most of it, or it has one."""
+    characters = _characters(word)
+    found = _found(characters, sample)
+    whole = max((len(each) for each in sample.split() if each in word), default=0)
+    return found + whole if whole or 2 * found > len(characters) else 0

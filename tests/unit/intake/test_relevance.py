@@ -1,0 +1,24 @@
+import pytest
+
+from services.intake.case.search.relevance import meaning_of, relevance
+from services.intake.suggestion.suggesting import sample_words
+
+
+@pytest.mark.parametrize(
+    ("typed", "closer", "further"),
+    [
+        ("乱停车", "门口有车违停", "物业多收停车费"),
+        ("工地噪音", "工地半夜还在施工 噪音很大", "邻居唱歌有噪音"),
+        ("井盖坏了", "人行道上有一个井盖破损", "电梯坏了"),
+        ("路面坑洼", "路面到处坑坑洼洼", "有人在马路上摆摊"),
+    ],
+)
+def test_the_same_matter_ranks_above_a_shared_word(typed: str, closer: str, further: str) -> None:
+    meaning = meaning_of((typed,), sample_words())
+    assert relevance(meaning, closer, "", None) > relevance(meaning, further, "", None)
+
+
+def test_one_stray_word_does_not_outweigh_another_category() -> None:
+    meaning = meaning_of(("路灯不亮",), sample_words())
+    assert relevance(meaning, "灯杆上贴满了纸", "", None) > 0
+    assert relevance(meaning, "灯杆上贴满了纸", "", "0102") == 0

@@ -1,0 +1,30 @@
+<script setup lang="ts">
+import type { CaseSummary } from '../../api/types'
+import { caseTitle } from '../../words/title'
+import { piecesOf } from './highlight'
+import { t } from './words'
+
+/** The title of a case that a search found, with its matches highlighted. */
+defineProps<{ found: Pick<CaseSummary, 'excerpt' | 'category' | 'matches' | 'related'> }>()
+</script>
+
+<template>
+  <span v-if="found.related" class="related">{{ t.isRelated }}</span>
+  <template v-for="(piece, at) in piecesOf(caseTitle(found.excerpt, found.category), found.matches ?? [])" :key="at"><mark v-if="piece.isMatch">{{ piece.text }}</mark><template v-else>{{ piece.text }}</template></template>
+</template>
+
+<style scoped>
+mark {
+  background: var(--lantern-pale);
+  color: inherit;
+  font-weight: 700;
+}
+.related {
+  margin-right: var(--gap-2);
+  padding: 0 var(--gap-2);
+  border-radius: var(--round);
+  background: var(--sunk);
+  font-size: var(--size-s);
+  font-weight: 400;
+}
+</style>
