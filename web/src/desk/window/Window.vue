@@ -14,7 +14,6 @@ import PlaceField from '../../place/PlaceField.vue'
 import { categories, isOffered, may } from '../../shell/session'
 import { nameOf, words } from '../../words/words'
 import { caller, callerOf, hangUp, holderOf, type Holder } from '../calls/caller'
-import Found from '../calls/Found.vue'
 import Questions from '../calls/Questions.vue'
 import { t as ofCalls } from '../calls/words'
 import PickField from '../forms/PickField.vue'
@@ -48,6 +47,7 @@ const onRecord = computed(() =>
   codes.answer.value?.by_phone === false ? ofCalls.onRecordWithoutCodes : ofCalls.onRecord,
 )
 const isResident = computed(() => asksPhone.value && !!resident.value && !caller.value.isOther)
+const Found = defineAsyncComponent(() => import('../calls/Found.vue'))
 const PlaceFromWords = defineAsyncComponent(() => import('../../place/PlaceFromWords.vue'))
 const named = shallowRef<readonly PlaceView[]>([])
 const namedGrids = computed(() => [...new Set(named.value.map(gridOf))])
