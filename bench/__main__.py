@@ -6,8 +6,7 @@ commit, order for each case, idempotency and authorization.
 
 import json
 import sys
-from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from collections.abc import Callable
 from pathlib import Path
 from typing import TypeVar
 
@@ -21,6 +20,7 @@ from bench import history as history_bench
 from bench import imports as import_bench
 from bench import tables
 from bench import votes as vote_bench
+from bench.cells import running_cell
 from bench.lists import search as search_bench
 from bench.measure import Figures, measure
 from bench.participants import DEPARTMENT, sign_in_participants
@@ -30,10 +30,8 @@ from ops.ports import LOOPBACK
 from ops.runtime.department_settings import settings
 from ops.runtime.display import Display
 from ops.runtime.mode import refuse_production
-from ops.runtime.processes import STOP_STAGES
-from ops.runtime.startup import Startup, delete_data
+from ops.runtime.startup import delete_data
 from ops.runtime.status import components
-from ops.runtime.supervision import Supervisor
 from ops.servers.servers import Servers
 from services.registry.demo import PASSWORD
 
@@ -135,7 +133,7 @@ def _measure_loops(folder: Path | None, in_flight: int, *, smoke: bool, as_json:
         _refuse_production(cell)
         found = _measure(cell, loops=loops, in_flight=in_flight)
     else:
-        with _running_cell(cell, Display(quiet=as_json)):
+        with running_cell(cell, Display(quiet=as_json)):
             found = _measure(cell, loops=loops, in_flight=in_flight)
     _print_results(found, tables.loops, as_json=as_json)
     sys.exit(0 if found.loops == loops else 1)
@@ -161,7 +159,7 @@ def _refuse_production(cell: Cell) -> None:
 def _measure_figures(cases: int, *, quiet: bool) -> figure_bench.FigureResults:
     cell, display = Cell(FIGURES_FOLDER), Display(quiet=quiet)
     with (
-        _running_cell(cell, display),
+        running_cell(cell, display),
         display.stage(f"{figure_bench.CONNECTIONS} connections have queried {cases:,} cases"),
     ):
         return figure_bench.measure(Servers(cell).databases.url("intake"), cases=cases)
@@ -169,7 +167,7 @@ def _measure_figures(cases: int, *, quiet: bool) -> figure_bench.FigureResults:
 
 def _measure_vote(*, quiet: bool) -> vote_bench.VoteFigures:
     cell, display = Cell(VOTE_FOLDER), Display(quiet=quiet)
-    with _running_cell(cell, display):
+    with running_cell(cell, display):
         pids = {each.name: each.pid for each in components(cell) if each.pid}
         with display.stage(f"{vote_bench.CONNECTIONS} connections have cast the ballots of an estate"):
             return vote_bench.measure(cell, pids)
@@ -179,7 +177,7 @@ def _measure_roster(persons: int, *, quiet: bool) -> import_bench.RosterFigures:
     # Whoever has been imported once would be known.
     delete_data(Cell(ROSTER_FOLDER))
     cell, display = Cell(ROSTER_FOLDER), Display(quiet=quiet)
-    with _running_cell(cell, display), display.stage(f"Rosters of up to {persons:,} persons are imported"):
+    with running_cell(cell, display), display.stage(f"Rosters of up to {persons:,} persons are imported"):
         return import_bench.measure(cell, persons)
 
 
@@ -187,14 +185,14 @@ def _measure_history(cases: int, *, quiet: bool) -> history_bench.HistoryFigures
     # What has been imported once would be known.
     delete_data(Cell(HISTORY_FOLDER))
     cell, display = Cell(HISTORY_FOLDER), Display(quiet=quiet)
-    with _running_cell(cell, display), display.stage(f"{cases:,} historical cases are imported"):
+    with running_cell(cell, display), display.stage(f"{cases:,} historical cases are imported"):
         return history_bench.measure(cell, cases)
 
 
 def _measure_search(cases: int, *, quiet: bool) -> search_bench.SearchFigures:
     # This cell is used for nothing else: a hundred thousand more cases would slow down closed loops.
     cell, display = Cell(SEARCH_FOLDER), Display(quiet=quiet)
-    with _running_cell(cell, display):
+    with running_cell(cell, display):
         return search_bench.measure(
             cell, display, cases=cases, connections=search_bench.CONNECTIONS, seconds=search_bench.SECONDS
         )
@@ -202,19 +200,8 @@ def _measure_search(cases: int, *, quiet: bool) -> search_bench.SearchFigures:
 
 def _measure_desks(cases: int, *, quiet: bool) -> desk_bench.DeskFigures:
     cell, display = Cell(DESKS_FOLDER), Display(quiet=quiet)
-    with _running_cell(cell, display):
+    with running_cell(cell, display):
         return desk_bench.measure(cell, display, cases=cases)
-
-
-@contextmanager
-def _running_cell(cell: Cell, display: Display) -> Iterator[None]:
-    try:
-        Startup(cell, display, mode="demo").run()
-        yield
-    except OperatorError as error:
-        sys.exit(str(error))
-    finally:
-        Supervisor(cell).shut_down(STOP_STAGES)
 
 
 def _print_results(figures: Shown, show: Callable[[Shown], None], *, as_json: bool) -> None:
