@@ -68,7 +68,7 @@ export async function gather(caseId: string): Promise<Dossier> {
     names,
     lines: storyOf(entriesOf(timeline), orders.items, names).map(line => ({
       ...line,
-      who: withName(line.who, people.get(line.key)),
+      who: withName(line.who, people.get(line.key) ?? undefined),
     })),
     files: await withContents(evidence.items),
     seal: view.seal ? await api.get(url('/cases/{case_id}/seal', of)) : null,
