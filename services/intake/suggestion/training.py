@@ -1,11 +1,12 @@
 """Trains linear support vector machines with scikit-learn. No service imports this (ADR 0054)."""
 
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 import numpy as np
 from sklearn.feature_extraction.text import TfidfVectorizer
+from sklearn.linear_model import LogisticRegression
 from sklearn.svm import LinearSVC
 
 from services.intake.suggestion.linear import WEIGHT_STEPS, LinearModel, features_of
@@ -25,23 +26,23 @@ _SHARPNESS = 7.0
 
 def train(categories: Examples, departments: Examples, samples: Mapping[str, str]) -> Models:
     """Train both models on examples, newest first; `samples` has the sample words of each category."""
-    by_category, by_department = _distinct(categories), _distinct(departments)
+    by_category = _distinct(categories)
     cases = Counter(label for _, label in by_category)
     words = [
         (word, code) for code in samples if cases[code] < _ENOUGH_CASES for word in samples[code].split()
     ]
-    is_enough = len(by_department) >= FEWEST_FOR_DEPARTMENTS
+    is_enough = len(_distinct(departments)) >= FEWEST_FOR_DEPARTMENTS
     return Models(
         categories=_model([*by_category, *words] if by_category else ()),
-        departments=_model(by_department if is_enough else ()),
+        departments=_model(departments if is_enough else ()),
         category_cases=len(categories),
         department_cases=len(departments),
-        thresholds=_thresholds(by_department) if is_enough else {},
+        thresholds=_thresholds(departments) if is_enough else {},
     )
 
 
 def _distinct(examples: Examples) -> Examples:
-    """Leave out repeats: they would outweigh other cases, and be tested against their own copies."""
+    """Leave out repeats: one matter that was reported fifty times is still one example."""
     found: dict[tuple[int, str], tuple[str, str]] = {}
     for text, label in examples:
         if features := features_of(text):
@@ -78,12 +79,15 @@ def _model(examples: Examples) -> LinearModel:
 
 
 def _thresholds(examples: Examples) -> dict[int, Threshold]:
-    """Return the lowest margin for each precision, judged by models that have not seen the judged case."""
+    """Return the lowest margin for each precision, judged by models that have not seen the judged case.
+
+    Repeats count, as they do among new reports. Each fold is a period, so a burst is not judged by itself.
+    """
     vectors = _vectoriser().fit_transform(text for text, _ in examples)
     truth, position = np.array([label for _, label in examples]), np.arange(len(examples))
     judged: list[tuple[float, bool]] = []
-    for fold in range(_FOLDS):
-        held = (position % _FOLDS == fold) & (position < _RECENT)
+    for period in np.array_split(position[:_RECENT], _FOLDS):
+        held = np.isin(position, period)
         if len(set(truth[~held])) <= 1:
             return {}
         labels, weights, intercepts = _fit(vectors[~held], truth[~held])
@@ -92,10 +96,23 @@ def _thresholds(examples: Examples) -> dict[int, Threshold]:
         judged += zip(
             ranked[:, -1] - ranked[:, -2], labels[scores.argmax(axis=1)] == truth[held], strict=True
         )
-    found, right = {}, 0
-    for passing, (margin, is_right) in enumerate(sorted(judged, reverse=True), start=1):
-        right += is_right
-        for percent in PRECISIONS:
-            if passing >= _FEWEST_PASSING and 100 * right >= percent * passing:
-                found[percent] = Threshold(margin=float(margin), share=passing / len(judged))
-    return found
+    margins, right = np.array(sorted(judged, reverse=True)).T
+    return dict(_lowest_margins(margins, right))
+
+
+def _lowest_margins(margins: Any, right: Any) -> Iterator[tuple[int, Threshold]]:
+    """Yield the threshold of each precision that is reached; `margins` are sorted, the widest first.
+
+    Counted precision hangs on a handful of mistakes, and would make a threshold jump between trainings. So
+    a logistic curve decides (Platt scaling), unless the count is more than a standard error below the target.
+    """
+    passing, column = np.arange(1, len(right) + 1), margins[:, None]
+    is_mixed = 0 < right.mean() < 1
+    likely = LogisticRegression().fit(column, right).predict_proba(column)[:, 1] if is_mixed else right
+    expected, counted = likely.cumsum() / passing, right.cumsum() / passing
+    for percent in PRECISIONS:
+        target = percent / 100
+        error = np.sqrt(target * (1 - target) / passing)
+        enough = passing[(expected >= target) & (counted >= target - error) & (passing >= _FEWEST_PASSING)]
+        if most := int(enough.max(initial=0)):
+            yield percent, Threshold(margin=float(margins[most - 1]), share=most / len(right))
