@@ -4,6 +4,7 @@ import time
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from datetime import UTC, datetime
+from itertools import count
 from typing import Any
 from urllib.parse import urlencode
 from uuid import uuid4
@@ -26,6 +27,7 @@ class District:
 
     def __init__(self, users: Users, database: Database) -> None:
         self._users, self.database = users, database
+        self._numbers = count()
         self._grids = [each["code"] for each in self.get("/reference/places", tier="grid")["items"]]
 
     def get(self, path: str, **query: object) -> Answer:
@@ -80,7 +82,7 @@ class District:
         """Import rows as history with one more column, and train at once instead of after intake's rest."""
         sheet = [
             ("案件编号", "问题描述", heading),
-            *((uuid4().hex, row["text"], name_of(row)) for row in rows),
+            *((f"H{next(self._numbers):08}", row["text"], name_of(row)) for row in rows),
         ]
         content, token = workbook(sheet), self._users.token("operator")
         fields, left = {"import_id": str(uuid4()), "start": "0"}, len(rows)
