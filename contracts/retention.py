@@ -199,6 +199,12 @@ RETENTION = (
         why="they are the district's earlier archive; an operator can remove each imported file",
     ),
     Kept(
+        database="intake",
+        table="recurring_problem",
+        holds="a recurring problem's place and case ids, and the ids of staff who decided on it",
+        why="decisions stay on the record; a problem without one goes when its cases are two years old",
+    ),
+    Kept(
         database="dispatch",
         table="work_order_note",
         holds="a department's notes on a case, and who wrote them",

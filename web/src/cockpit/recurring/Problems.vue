@@ -18,8 +18,10 @@ const PAGE = 20
 const { chosen, choose } = useChoice()
 const view = ref<keyof typeof t.views>('largest')
 const offset = ref(0)
+// Counting all problems is too costly to repeat whenever a case changes.
 const found = read(() => url('/recurring-problems', { view: view.value, limit: PAGE, offset: offset.value }), {
   isPrivate: true,
+  isPushed: true,
 })
 void readNames()
 

@@ -34,7 +34,7 @@ function certified(receipt: unknown) {
 </script>
 
 <template>
-  <section v-if="problems.length">
+  <section>
     <h3>{{ t.title }}</h3>
     <ul>
       <li v-for="each in problems" :key="each.problem_id">

@@ -40,7 +40,7 @@ const zh = {
   dismiss: '忽略此问题',
   withdraw: '撤销',
   split: '拆分',
-  splitHow: '请勾选属于另一个问题的事项。',
+  splitHow: '请勾选属于另一个问题的案件。',
   splitOff: (count: number): string => `拆出所选 ${count} 件`,
   rejoin: '撤销拆分',
   cancel: '取消',
@@ -49,7 +49,7 @@ const zh = {
   tooEarly: '暂无新的上报，观察未满 30 天',
   effect: (before: number, after: number): string => `此前 30 天 ${before} 件，此后 ${after} 件`,
   months: '每月上报',
-  cases: '相关事项',
+  cases: '相关案件',
   closed: (when: string): string => `${when}结案`,
   record: '处理记录',
 }

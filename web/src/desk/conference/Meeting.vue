@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import type { MeetingView, ProblemSummary } from '../../api/types'
-import Referred from '../../cockpit/recurring/Referred.vue'
+import { Referred } from '../../cockpit/recurring/lazyReferred'
 import { account, may, places } from '../../shell/session'
 import { moment } from '../../words/time'
 import ActionForm from '../forms/ActionForm.vue'
@@ -92,7 +92,7 @@ function finish() {
         </div>
       </template>
     </Agenda>
-    <Referred v-if="!meeting.closed_at" :problems="problems" :meeting-id="chairs && meeting.quorum ? meeting.meeting_id : ''" @changed="finish" />
+    <Referred v-if="problems.length && !meeting.closed_at" :problems="problems" :meeting-id="chairs && meeting.quorum ? meeting.meeting_id : ''" @changed="finish" />
     <section v-if="meeting.certified?.length">
       <h3>{{ t.others }}</h3>
       <ul>

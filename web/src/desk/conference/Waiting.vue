@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import type { AgendaItem, MeetingReceipt, ProblemSummary } from '../../api/types'
-import Referred from '../../cockpit/recurring/Referred.vue'
+import { Referred } from '../../cockpit/recurring/lazyReferred'
 import { may } from '../../shell/session'
 import ActionForm from '../forms/ActionForm.vue'
 import Work from '../queue/Work.vue'
@@ -26,6 +26,6 @@ const finish = (receipt: unknown) => emit('convened', (receipt as MeetingReceipt
     </template>
     <p v-if="!items.length && !problems.length" class="soft">{{ t.none }}</p>
     <Agenda v-else :items="items" />
-    <Referred :problems="problems" />
+    <Referred v-if="problems.length" :problems="problems" />
   </Work>
 </template>
