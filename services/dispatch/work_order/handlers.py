@@ -25,7 +25,7 @@ from contracts.vocabulary import DeadlineReason
 from services.dispatch.deadline.clock import clock_of
 from services.dispatch.responsibility.matrix import limit_on, responsible_on
 from services.dispatch.responsibility.repository import Responsibilities
-from services.dispatch.work_order import offering, reads
+from services.dispatch.work_order import offering
 from services.dispatch.work_order.callers import INTAKE
 from services.dispatch.work_order.corrections import handlers as corrections
 from services.dispatch.work_order.lifecycle import Step
@@ -123,9 +123,9 @@ def _start_cycle(
     cases = uow.store(Cases)
     last = cases.get(event.case_id)
     # Without a lock, which could deadlock after that of the event counts.
-    previous = None if last is None else reads.order(uow.connection, last.order_id)
+    previous = None if last is None else uow.store(Orders).peek(last.order_id)
     if previous is not None:
-        outcome = offering.keep_assignments(outcome, previous.order)
+        outcome = offering.keep_assignments(outcome, previous)
     save_outcome(outcome, uow, move, detail=detail)
     record = offering.case_record(outcome.order, terms, last, event)
     cases.put(record.case_id, record)

@@ -48,6 +48,10 @@ class Orders(TableStore[UUID, WorkOrder], table=work_order, lock="UPDATE"):
         self._uow.store(EventCounts).prefetch(order.case_id for order in orders)
         return orders
 
+    def peek(self, order_id: UUID) -> WorkOrder | None:
+        """Return an order as it is stored, without locking."""
+        return self.find(self.connection, [order_id]).get(order_id)
+
     def open_to(self, department: str) -> list[WorkOrder]:
         """Return the orders on which a department has work to do, oldest first, without locking."""
         found = self.read(self.connection, _OPEN_TO, {"department": department})

@@ -263,7 +263,11 @@ def _dispatch() -> MemoryService:
         "dispatch",
         events=dispatch_handlers.EVENTS,
         commands=routes.COMMANDS,
-        methods={**_MONDAY_TO_FRIDAY, matrix.Departments: {"has_queue": lambda *_: True}},
+        methods={
+            **_MONDAY_TO_FRIDAY,
+            matrix.Departments: {"has_queue": lambda *_: True},
+            orders.Orders: {"peek": orders.Orders.get},
+        },
     )
     for code, (department, urgency, limit) in CATEGORIES.items():
         held = Assignment(
