@@ -200,6 +200,12 @@ RETENTION = (
     ),
     Kept(
         database="intake",
+        table="automatic_setting",
+        holds="who switched automatic dispatch on or off",
+        why="it explains decisions that no person made",
+    ),
+    Kept(
+        database="intake",
         table="recurring_problem",
         holds="a recurring problem's place and case ids, and the ids of staff who decided on it",
         why="decisions stay on the record; a problem without one goes when its cases are two years old",
