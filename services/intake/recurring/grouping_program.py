@@ -10,7 +10,7 @@ def group_all(database: Database) -> None:
     """Group the present cases, and store the problems."""
     with database.snapshot() as connection:
         marker = repository.marker(connection)
-        reports = [Report(*row) for row in repository.reports(connection)]
+        reports = [Report._make(row) for row in repository.reports(connection)]
         earlier = repository.Problems.read(connection, "", {})
     found = regroup(reports, earlier)
     with database.engine.begin() as connection:

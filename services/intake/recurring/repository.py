@@ -20,9 +20,9 @@ from services.intake.reference.public_categories import eligible_codes
 GROUPED_FOR = timedelta(days=730)
 # Fewer cases fit on one screen, and are not worth a process.
 FEWEST_TO_GROUP = 20
-# Noise, parking, property management, relocation, suggestions and shared grievances may concern a household.
-# Like unclassified cases, they are grouped only by a named place, never by building or grid.
-_BY_NAME_ONLY = ("0502", "0506", "0604", "0606", "0701", "0705")
+# Noise, parking, property management, relocation, suggestions, shared grievances, buses and gas supply may
+# concern a household. Like unclassified cases, they are grouped only by a named place.
+_BY_NAME_ONLY = ("0502", "0506", "0604", "0606", "0701", "0705", "0283", "0380")
 
 metadata = sa.MetaData()
 problems = sa.Table(
