@@ -5,10 +5,9 @@ from collections.abc import Iterator, Mapping, Sequence
 from itertools import count, islice
 from random import Random
 
-from services.intake.recurring.grouping_program import group_all
-
 from bench.texts.district import District, Row
 from bench.texts.shares import share
+from services.intake.recurring.grouping_program import group_all
 
 _PER_GRID, _PAGE = 31, 200
 

@@ -145,5 +145,5 @@ def _find_grid(form: Form, point: Point | None) -> str:
 
 def _grid_from_address(address: str) -> str | None:
     """Return the grid of the buildings that an address names, or else the grid that it names."""
-    tiers = (PlaceNames(send_query(ListPlaces(tier=tier))) for tier in (Tier.BUILDING, Tier.GRID))
-    return next(filter(None, (names.grid([address]) for names in tiers)), None)
+    tiers = (send_query(ListPlaces(tier=tier)) for tier in (Tier.BUILDING, Tier.GRID))
+    return next(filter(None, (PlaceNames(places).grid([address]) for places in tiers)), None)

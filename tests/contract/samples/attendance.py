@@ -30,7 +30,7 @@ COMMANDS = (
 )
 QUERIES = (
     FindAdults(person_ids=(PERSON,)),
-    RevealRoll(roll_id=PERSON, place="c02-g01", limit=50),
+    RevealRoll(roll_id=PERSON, place="c02-g01", cursor="WzFd", limit=50),
     RevealNames(person_ids=(PERSON,)),
     queries.GetRepresentatives(),
     queries.GetAssemblyRecord(assembly_id=ASSEMBLY),

@@ -84,8 +84,9 @@ _VIEW = {
 
 QUERIES = (
     intake.GetCase(case_id=CASE, min_version=7),
-    intake.FindCalls(q="路灯", callers=(WORKER,)),
+    intake.FindCalls(q="路灯", callers=(WORKER,), related=True),
     intake.ListCases(
+        related=True,
         ever_in="o01",
         street="城关街道",
         state="answered",
@@ -114,7 +115,7 @@ QUERIES = (
         street="城关街道",
         **_OF_COMMUNITY,
     ),
-    table.GetTablePage(offset=50, limit=20, **_VIEW),
+    table.GetTablePage(offset=50, limit=20, related=True, **_VIEW),
     table.ListTableIds(**_VIEW),
     table.ListExportedCases(case_ids=(CASE,)),
     intake.CountDesks(),
@@ -231,7 +232,7 @@ QUERIES = (
     governance.GetBundlePart(vote_id=VOTE, audience=Audience.ELECTORS, number=1),
     governance.CountReferences(),
     RequestCode(phone="12000000000", address="192.0.2.7"),
-    SignInByCode(request_id=ORDER, code="042137", person_id=ORDER, id_number_end="901X"),
+    SignInByCode(request_id=ORDER, code="042137", person_id=ORDER, id_number_end="901X", as_guest=True),
     ListPhoneHolders(request_id=ORDER, code="042137"),
     ListDemoLogins(),
     GetAccount(account_id=WORKER),

@@ -12,7 +12,10 @@ COMMANDS = (
     commands.SplitProblem(command_id=COMMAND, problem_id=_ID, part_id=an_id(83), case_ids=(CASE,)),
     commands.RejoinProblem(command_id=COMMAND, problem_id=_ID),
 )
-QUERIES = (queries.ListRecurringProblems(), queries.GetRecurringProblem(problem_id=_ID))
+QUERIES = (
+    queries.ListRecurringProblems(view="growing", limit=50, offset=50),
+    queries.GetRecurringProblem(problem_id=_ID),
+)
 _SUMMARY = views.ProblemSummary(
     problem_id=_ID,
     place="向阳街",

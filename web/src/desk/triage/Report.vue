@@ -50,7 +50,7 @@ const place = computed(() => [props.item.community, props.item.grid].map(code =>
       <UseAsPlace v-if="opened && allows(opened.view, 'correct_place') && label !== t.question && said !== t.noAnswer" :view="opened.view" :text="said!" @done="refreshAll()" />
     </template>
     <p class="place"><strong>{{ item.address || named(names, item.grid) }}</strong><span class="soft">{{ place }}</span></p>
-    <OtherPlace v-if="opened && allows(opened.view, 'correct_place')" :key="`place ${item.case_id}`" :view="opened.view" :text="text" @done="refreshAll()" />
+    <OtherPlace v-if="opened && allows(opened.view, 'correct_place')" :key="`place ${item.case_id}`" :view="opened.view" :text="text ?? ''" @done="refreshAll()" />
     <Listen v-if="isSpoken" :id="item.case_id" :key="item.case_id" />
     <ul v-if="files.length" class="pictures">
       <li v-for="(file, index) in files" :key="file.media_id">

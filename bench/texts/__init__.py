@@ -1,0 +1,1 @@
+"""Benchmarks of how well texts are understood."""
