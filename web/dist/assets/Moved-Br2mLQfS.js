@@ -1,1 +1,0 @@
-import{Gt as e,Yt as t,in as n,ot as r}from"./index-DQQ524eO.js";var i=t({__name:`Moved`,setup(t){return r(`/cockpit/review`,`replaceState`),(t,r)=>(n(),e(`div`))}});export{i as default};

@@ -1,1 +1,0 @@
-import{Gt as e,Yt as t,in as n,lt as r,ot as i}from"./index-DQQ524eO.js";import{i as a}from"./address-BqTP18Ta.js";var o=t({__name:`Moved`,setup(t){return i(a(r.value.includes(`handed`)?{handed_over:!0,sort:`due`}:{}),`replaceState`),(t,r)=>(n(),e(`div`))}});export{o as default};

@@ -1,1 +1,0 @@
-import{Cn as e,En as t,Gt as n,Ht as r,Yt as i,in as a,qt as o}from"./index-DQQ524eO.js";import{t as s}from"./Register-B3Oz79XQ.js";import{t as c}from"./words-CNsl_z07.js";var l={class:`stack`},u={class:`soft`},d=i({__name:`Representatives`,setup(i){return(i,d)=>(a(),n(`article`,l,[r(`h2`,null,t(e(c).register),1),r(`p`,u,t(e(c).registerHow),1),o(s)]))}});export{d as default};

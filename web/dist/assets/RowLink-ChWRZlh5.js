@@ -1,1 +1,0 @@
-import{Gt as e,Rt as t,Yt as n,in as r,sn as i}from"./index-DQQ524eO.js";var a=[`href`],o=n({__name:`RowLink`,props:{to:{}},setup(n){let o=n,s=()=>location.hash=o.to;return(o,c)=>(r(),e(`a`,{href:`#${n.to}`,onClick:t(s,[`prevent`,`stop`])},[i(o.$slots,`default`)],8,a))}});export{o as t};

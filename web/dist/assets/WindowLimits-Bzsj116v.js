@@ -1,1 +1,0 @@
-import{Cn as e,En as t,Gt as n,U as r,Yt as i,in as a}from"./index-DQQ524eO.js";import{t as o}from"./words-MjrGmDM2.js";var s={class:`soft`},c=i({__name:`WindowLimits`,setup(i){let c=r(()=>`/sessions/code-delivery`);return(r,i)=>{var l;return a(),n(`p`,s,t((l=e(c).answer.value)!=null&&l.by_phone?e(o).limits:e(o).limitsWithoutCodes),1)}}});export{c as default};

@@ -1,1 +1,0 @@
-import{I as e,R as t,xn as n}from"./index-DQQ524eO.js";var r=n(null),i;function a(){return i??=t.get(`/district`).then(e=>r.value=e).finally(()=>i=void 0)}var o=t=>t!=null&&t.emblem?`${e(`/district/emblem`)}?v=${t.emblem}`:``;export{o as n,a as r,r as t};

@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/Letterhead-htDI18iE.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index-DQQ524eO.js","assets/index-CSJVVjoI.css","assets/district-CA0WP5cr.js","assets/_plugin-vue_export-helper-BDNMzG2s.js","assets/Letterhead-BHU7IHaI.css"])))=>i.map(i=>d[i]);
-import{Jt as e,kt as t}from"./index-DQQ524eO.js";var n=e(()=>t(()=>import(`./Letterhead-htDI18iE.js`).then(e=>e.n),__vite__mapDeps([0,1,2,3,4,5,6])));export{n as t};

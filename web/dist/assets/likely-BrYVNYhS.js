@@ -1,1 +1,0 @@
-import{kt as e,xn as t}from"./index-DQQ524eO.js";var n=t();e(()=>import(`./everyday-CqPyiBq5.js`).then(e=>n.value=e.likely,()=>{}),[]);var r=(e,t)=>{var r;return((r=n.value)==null?void 0:r.call(n,e,t))??[]};export{r as t};

@@ -1,1 +1,0 @@
-import{xn as e}from"./index-DQQ524eO.js";var t=e(!navigator.onLine);for(let e of[`online`,`offline`])addEventListener(e,()=>t.value=!navigator.onLine);export{t};

@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/PlaceMap-BbF1LZos.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index-DQQ524eO.js","assets/index-CSJVVjoI.css","assets/tiles-B1oN32bL.js","assets/tiles-ltrEmLwk.css","assets/shapes-J2UzirAO.js","assets/_plugin-vue_export-helper-BDNMzG2s.js","assets/PlaceMap-CwMFREQZ.css"])))=>i.map(i=>d[i]);
-import{Jt as e,Ot as t,kt as n}from"./index-DQQ524eO.js";var r=e({loader:()=>n(()=>import(`./PlaceMap-BbF1LZos.js`),__vite__mapDeps([0,1,2,3,4,5,6,7,8])),errorComponent:()=>t.noMapNow});export{r as t};

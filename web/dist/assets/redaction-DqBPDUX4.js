@@ -1,1 +1,0 @@
-function e(e){var t;let{redaction:n}=e;return n?{...e,given:{text:n.text,with_place:!!n.place,with_files:!!((t=n.files)!=null&&t.length)}}:e}export{e as t};

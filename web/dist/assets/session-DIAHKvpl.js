@@ -1,1 +1,0 @@
-import{R as e,o as t,y as n}from"./index-DQQ524eO.js";async function r(){let r=await e.post(`/sessions/guests`,{body:{device:n()}});localStorage.lookupCode=r.lookup_code,await t(r.account)}async function i(r){let i=await e.post(`/sessions/lookup`,{body:{lookup_code:r,device:n()}});localStorage.lookupCode=r.toUpperCase(),await t(i.account)}export{i as n,r as t};

@@ -1,1 +1,0 @@
-import{Jt as e,xn as t}from"./index-DQQ524eO.js";function n(n){let r=t(e(n));return n().then(e=>r.value=e.default,()=>{}),r}export{n as t};

@@ -1,1 +1,0 @@
-import{t as e}from"./attempt-DTIz1PrS.js";import{N as t,ht as n,pt as r}from"./index-DQQ524eO.js";function i(i){let a=e({concurrent:!0});async function o(e,o){let s;return await a.run(()=>n(e,{body:o,key:t()}),e=>s=e instanceof r?e.code:`unreachable`),i(),s}return{act:o,sending:a}}export{i as t};

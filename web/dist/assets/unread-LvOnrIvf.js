@@ -1,1 +1,0 @@
-import{dn as e,i as t,xn as n}from"./index-DQQ524eO.js";var r=n(0);e(()=>{var e;return(e=t.value)==null?void 0:e.account_id},()=>r.value=0);export{r as t};
