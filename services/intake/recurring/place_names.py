@@ -14,6 +14,7 @@ _COMMON_NOUN = re.compile(
     "[水管]沟|[县进]城|[家开法]庭|[儿办入校]园|菜市场|健身广场|国务院|家属院|(?:居民|住宅|老旧|安置|影响)小区)$"
 )
 _NAME_LETTER = re.compile(_LETTER)
+_PHONE = re.compile(r"\d{7,}")
 _LONGEST = 16
 _AGREEMENT = 0.7
 
@@ -24,7 +25,7 @@ def keys_of(text: str) -> set[str]:
 
 
 def full_name(key: str, texts: Sequence[str]) -> str:
-    """Extend a key to the left for as long as most texts agree."""
+    """Extend a key to the left for as long as most texts agree, but not over a phone number."""
     name = key
     while len(name) < _LONGEST:
         before = Counter(text[at - 1] for text in texts if (at := text.find(name)) > 0)
@@ -32,4 +33,4 @@ def full_name(key: str, texts: Sequence[str]) -> str:
         if count < _AGREEMENT * len(texts) or not _NAME_LETTER.match(letter):
             break
         name = letter + name
-    return name
+    return _PHONE.split(name)[-1]

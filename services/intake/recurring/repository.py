@@ -14,6 +14,7 @@ from chassis.data import bulk
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.data.table_store import TableStore
+from services.intake.case.lists.conditions import IS_CONFIDENTIAL
 from services.intake.recurring.problem import Problem
 from services.intake.reference.public_categories import eligible_codes
 
@@ -38,14 +39,14 @@ problems = sa.Table(
 )
 
 # A merged report counts, with the category of its main case. Resolutions and watches are no reports.
-ELIGIBLE = """(
+ELIGIBLE = f"""(
 SELECT c.case_id, c.text, c.grid, c.community, c.building, c.reported_at, c.closed_at, c.aside_at,
     coalesce(main.category, c.category) AS category
 FROM cases c LEFT JOIN cases main ON main.case_id = c.master_id
-WHERE c.confidential_by IS NULL AND main.confidential_by IS NULL AND c.state NOT IN ('cancelled', 'refused')
+WHERE NOT {IS_CONFIDENTIAL} AND main.confidential_by IS NULL AND c.state NOT IN ('cancelled', 'refused')
     AND c.reported_by NOT IN ('governance', 'system')
     AND coalesce(coalesce(main.category, c.category) = ANY(:categories), true)
-) AS eligible"""
+) AS eligible"""  # noqa: S608 - constants
 _REPORTS = sa.text(f"""
 SELECT case_id, left(text, 400), category, CASE WHEN category = ANY(:public) THEN grid END,
     CASE WHEN category = ANY(:public) THEN building ->> 'code' END

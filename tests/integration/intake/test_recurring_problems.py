@@ -7,10 +7,10 @@ from uuid import uuid4
 import pytest
 from msgspec.structs import replace
 
-from contracts.intake.commands.cases import MarkConfidential
+from contracts.intake.commands.cases import ClassifyCase, MarkConfidential
 from contracts.intake.commands.recurring import DecideProblem, LinkProblemTopic, RejoinProblem, SplitProblem
 from contracts.intake.recurring_queries import GetRecurringProblem, ListRecurringProblems
-from contracts.vocabulary import Kind
+from contracts.vocabulary import WRONGDOING, Kind
 from services.intake.recurring import grouping_program, repository
 from services.intake.recurring.grouping import regroup
 from services.intake.recurring.grouping_program import group_all
@@ -19,10 +19,12 @@ from services.intake.service import GROUPING
 from tests.integration.intake.district import (
     DISPATCHER,
     WORKER,
+    a_merging,
     categories,
     closed,
     code_of,
     move_clock,
+    receipt,
     reported,
     somebody,
 )
@@ -81,6 +83,15 @@ def test_a_problem_keeps_its_id_and_takes_only_its_matter_at_its_place(intake, p
     assert shown(intake, problem).summary.place == "翠柳新城"
 
 
+@pytest.mark.parametrize(
+    ("before", "place"),
+    [("李明13800000000", "翠柳新城"), ("电话2030405", "翠柳新城"), ("在302", "302翠柳新城")],
+)
+def test_a_phone_number_is_no_part_of_a_place(intake, before, place):
+    report(intake, before + SMOKE, times=3)
+    assert [shown(intake, each).summary.place for each in grouped(intake)] == [place]
+
+
 def test_disputes_care_and_a_neighbours_noise_make_no_problem(intake):
     _, sample = next(categories())
     for code, kind in {"0602": Kind.DISPUTE, "0803": Kind.SERVICE, "0502": Kind.EVENT}.items():
@@ -96,6 +107,18 @@ def test_a_case_that_turns_confidential_leaves_at_once(intake, problem):
     assert secret in grouped(intake)[problem]
     intake.ask((MarkConfidential(command_id=uuid4(), case_id=secret), DISPATCHER))
     assert listed(intake) == {problem: before}
+
+
+def test_a_report_of_wrongdoing_stays_out_when_merged_into_an_ordinary_case(intake):
+    _, sample = next(categories())
+    intake.tell("registry", (f"category:{WRONGDOING}", replace(sample, code=WRONGDOING)))
+    main, secret = (reported(intake, WORKER, text=SMOKE, category=each) for each in ("0202", None))
+    ordinary = {main.case_id} | report(intake, times=2)
+    classifying = ClassifyCase(command_id=uuid4(), case_id=secret.case_id, category=WRONGDOING)
+    for command in (classifying, a_merging(secret, main)):
+        receipt(intake.ask((command, DISPATCHER))[0])
+    group_all(intake.database)
+    assert list(listed(intake, COMMITTEE).values()) == [ordinary]
 
 
 def test_a_committee_raises_only_its_own_problems_and_sees_no_positions(intake, problem):
