@@ -11,6 +11,7 @@ from contracts.dispatch.events import WorkOrderOffered, WorkOrderReturned
 from contracts.intake.commands.automatic import SetAutomaticDispatch
 from contracts.intake.commands.corrections import CorrectCategory
 from contracts.intake.commands.hotline import AddHistory
+from contracts.intake.commands.notes import AddNote
 from contracts.intake.events import CaseClassified
 from contracts.intake.queries import GetAutomaticDispatch, ListAutomaticCases
 from contracts.intake.views.hotline import HistoricalCase
@@ -126,6 +127,13 @@ def test_duplicates_and_what_a_dispatcher_has_begun_stay_at_the_desk(intake):
     asked = report(intake, grid="c02-g01")
     intake.ask((a_question(asked), DISPATCHER), (an_answer(asked), RESIDENT))
     assert (dispatched(intake), len(triage(intake))) == ({}, 3)
+
+
+def test_a_report_with_an_internal_note_stays_at_the_desk(intake):
+    switch(intake)
+    note = AddNote(command_id=uuid4(), case_id=report(intake).case_id, text="先别派，我去核实")
+    intake.ask((note, DISPATCHER))
+    assert (dispatched(intake), len(triage(intake))) == ({}, 1)
 
 
 def test_it_falls_back_after_corrections_returns_and_redirections_until_switched_on_again(intake):

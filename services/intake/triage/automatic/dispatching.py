@@ -19,6 +19,7 @@ from services.intake.case.case import Case, Outcome
 from services.intake.case.persistence import save
 from services.intake.case.repository import CaseStore, StoredTimelines, Timeline
 from services.intake.case.steps.classification import classify_automatically
+from services.intake.note.repository import notes_on
 from services.intake.reference.repository import DepartmentStore, category_of
 from services.intake.suggestion.suggesting import Suggester, suggester_of
 from services.intake.triage.automatic import repository, rules
@@ -68,6 +69,8 @@ def _judge_batch(database: Database) -> int:
 
 def _decide(case: Case, uow: UnitOfWork, *, suggester: Suggester, percent: int) -> Outcome | None:
     if rules.needs_dispatcher(case, uow.store(Timeline).timeline_of(case)):
+        return None
+    if notes_on(uow.connection, case.case_id):
         return None
     lead = suggester.sure_department(case.text, precision_percent=percent)
     if lead is None or suggester.suspects_wrongdoing(case.text):
