@@ -19,6 +19,7 @@ _COMMAND = (sys.executable, "-W", "ignore", "-m")
 _PACKAGES = Path(__file__).parents[2]
 _ONE_THREAD = {"OPENBLAS_NUM_THREADS": "1", "OMP_NUM_THREADS": "1"}
 _NICENESS = 10
+LONGEST_RUN_S = 3600.0
 _TIMEOUT_S = 120.0
 # Each job takes at most a fortieth of one core.
 _REST_PER_CPU_S = 40
@@ -32,7 +33,7 @@ class BackgroundJob:
         self._program = program
         self._is_due = is_due
         self._process: subprocess.Popen[bytes] | None = None
-        self._rests_until = 0.0
+        self._rests_until = self._began_at = 0.0
 
     @property
     def is_running(self) -> bool:
@@ -47,6 +48,7 @@ class BackgroundJob:
             self._start(database)
 
     def _start(self, database: Database) -> None:
+        self._began_at = time.monotonic()
         self._process = subprocess.Popen(  # noqa: S603 - a fixed command
             (*_COMMAND, self._program),
             stdin=subprocess.PIPE,
@@ -62,6 +64,8 @@ class BackgroundJob:
 
     def _collect(self, process: "subprocess.Popen[bytes]") -> None:
         if process.poll() is None:
+            if time.monotonic() - self._began_at > LONGEST_RUN_S:
+                process.kill()
             return
         self._process = None
         with process:

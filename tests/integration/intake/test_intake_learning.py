@@ -10,6 +10,7 @@ import pytest
 from contracts.intake.commands.corrections import CorrectCategory
 from contracts.intake.commands.hotline import AddHistory, RemoveHistory
 from contracts.intake.views.hotline import HistoricalCase
+from services.intake import background
 from services.intake.suggestion import suggesting
 from services.intake.triage import examples
 from services.intake.triage.learning import training_job
@@ -54,6 +55,13 @@ def test_a_process_of_its_own_learns_what_dispatchers_decide_and_only_when_it_is
     assert first_suggestion(intake) != "0301"
     assert (run_trainer(intake), run_trainer(intake)) == (True, False)
     assert first_suggestion(intake) == "0301"
+
+
+def test_a_training_that_takes_too_long_is_ended(intake, monkeypatch):
+    monkeypatch.setattr(background, "LONGEST_RUN_S", 0.0)
+    classify(intake, report(intake), "0202")
+    assert run_trainer(intake)
+    assert intake.rows("SELECT marker FROM suggestion_model") == []
 
 
 def test_the_service_does_not_load_the_library_that_trains():
