@@ -13,6 +13,8 @@ _COMMON_NOUN = re.compile(
     "(?:[道马线电铁公修走堵铺水管断短]路|[政学]府|[农乡]村|[法出]院|[现当在车]场|[网车交铁油圾点末]站|[临沿]街|"
     "[水管]沟|[县进]城|[家开法]庭|[儿办入校]园|菜市场|健身广场|国务院|家属院|(?:居民|住宅|老旧|安置|影响)小区)$"
 )
+# Somebody's own yard or workshop, and the name that follows a word for a person.
+_PERSONAL = re.compile(r"家(?![具电])\w{0,2}[院场厂]|(?:邻居|房东|租户)\w{2,3}")
 _NAME_LETTER = re.compile(_LETTER)
 _PHONE = re.compile(r"\d{7,}")
 _LONGEST = 16
@@ -21,7 +23,7 @@ _AGREEMENT = 0.7
 
 def keys_of(text: str) -> set[str]:
     """Return the last characters of each name, such as 柳新城 of 翠柳新城."""
-    return {key for key in _KEY.findall(text) if not _COMMON_NOUN.search(key)}
+    return {key for key in _KEY.findall(_PERSONAL.sub(" ", text)) if not _COMMON_NOUN.search(key)}
 
 
 def full_name(key: str, texts: Sequence[str]) -> str:
