@@ -64,13 +64,15 @@ def relevance(meaning: Meaning, text: str, address: str, category: str | None) -
     """Return how well a case fits a search, or 0 if it is unrelated. The texts are normalised."""
     share = _found(meaning.characters, f"{text} {address}") / len(meaning.characters)
     known = set(meaning.vocabulary.findall(text))
-    words = len(known.intersection(meaning.everyday))
+    words = known.intersection(meaning.everyday)
     is_of_category = category in meaning.categories
     # Somebody has read it and found another matter, which one stray word does not outweigh.
-    if category is not None and not is_of_category and share < 1 and words <= 1:
+    if category is not None and not is_of_category and share < 1 and len(words) <= 1:
         return 0
+    # A part of what was typed says less than a synonym of the whole, and `share` has counted it already.
+    parts = sum(any(word in each and word != each for each in meaning.typed) for word in words)
     # A text that is mostly about other matters only mentions this one.
-    return share**2 + 2 * words / (len(known) + 1) + is_of_category / 2
+    return share**2 + (2 * len(words) - parts) / (len(known) + 1) + is_of_category / 2
 
 
 def matches(meaning: Meaning, text: str) -> tuple[str, ...]:
@@ -92,7 +94,7 @@ def passage(text: str, words: Collection[str]) -> str:
 
 @lru_cache(maxsize=1)
 def _vocabulary(samples: str) -> re.Pattern[str]:
-    """Return a pattern for any of the words, longest first, so that 停车费 is not read as 停车."""
+    """Return a pattern for any of the words, longest first, so that 乱停车 is read as one word."""
     return re.compile("|".join(sorted(set(normalise(samples).split()), key=len, reverse=True)))
 
 
