@@ -51,7 +51,7 @@ const zh = {
   electors: '可以投票的人',
   tick: (most: number): string => `请在方框内打“√”，最多选${most}项，多选无效。`,
   box: (n: number, option: string): string => `□ ${n}．${option}`,
-  namedHow: '本次为记名投票，您的选择不保密。填好后请签名，交到社区服务中心。',
+  namedHow: '本次为记名投票，您的选择不保密。填好后请交到社区服务中心。',
   signHere: '签名：＿＿＿＿＿＿＿＿　日期：＿＿＿＿＿＿＿＿',
   doNotSign: '请勿署名。填好后装入信封，交到社区服务中心。',
 }
