@@ -71,6 +71,8 @@ def test_a_stranger_goes_from_the_doorway_to_a_followed_report_in_four_taps(dist
     page.locator("main a[href^='tel:']").first.wait_for()
     for tab in range(page.locator("nav a").count()):
         page.locator("nav a").nth(tab).click()
+        expect(page.locator("nav a").nth(tab)).to_have_attribute("aria-current", "page")
+        page.get_by_role("heading", level=1).wait_for(state="attached")
         has_no_barriers(page)
     assert refused == []
 
