@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/Letterhead-_lQefFgF.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index-1OpTxSot.js","assets/index-CSJVVjoI.css","assets/district-DJCPod5O.js","assets/_plugin-vue_export-helper-BDNMzG2s.js","assets/Letterhead-BHU7IHaI.css"])))=>i.map(i=>d[i]);
-import{Mt as e,Qt as t}from"./index-1OpTxSot.js";var n=t(()=>e(()=>import(`./Letterhead-_lQefFgF.js`).then(e=>e.n),__vite__mapDeps([0,1,2,3,4,5,6])));export{n as t};
