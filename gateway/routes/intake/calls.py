@@ -57,7 +57,7 @@ def find_calls(body: dict[str, Any]) -> Response:
     body=body_of(FindProgress),
     answer=FoundProgress,
     keyed=False,
-    example={"number": "140303-20260302-000001"},
+    example={"number": "990101-20260302-000001"},
 )
 def find_progress(body: dict[str, Any]) -> Response:
     """Find the state, department and due time of any case that is not confidential, by its whole number."""

@@ -88,7 +88,7 @@ def terms() -> Response:
     body=PlaceSearch,
     answer=Places,
     keyed=False,
-    example={"text": "四矿小区五栋门口的路灯不亮"},
+    example={"text": "翠柳小区五栋门口的路灯不亮"},
 )
 def search_places(body: dict[str, Any]) -> Response:
     """Return the buildings and grids that a report's words may mean; for an estate, all its buildings."""
