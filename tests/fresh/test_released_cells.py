@@ -91,7 +91,7 @@ def without_additions(path, answer, before):
         added = NEW_CATEGORIES - {each["code"] for each in before["items"]}
         return answer | {"items": [each for each in answer["items"] if each["code"] not in added]}
     if path.startswith("/cases/") and "actions" in answer:
-        return without_step(answer, "mark_confidential")
+        return without_step(without_step(answer, "mark_confidential"), "urge")
     if path.startswith("/department/orders/") and answer["case"] is not None:
         return answer | {"case": without_step(answer["case"], "ask_by_department")}
     return answer
