@@ -133,6 +133,22 @@ def test_a_rule_still_applies_beside_a_denial_or_a_date(text: str) -> None:
     assert default_recogniser().recognise(text).rule
 
 
+@pytest.mark.parametrize(
+    ("repair", "danger"),
+    [
+        ("路面往外冒水，快来修水管", "水往屋里灌，老人出不来，快来"),
+        ("地上一直往外冒水，快来人修", "窗户往外冒烟，快来"),
+        (
+            "市民反映：后面的小路上路灯连续几晚不亮，老人出门看不清路，周围住户意见很大。",
+            "路灯不亮，老人摔倒了起不来",
+        ),
+        ("路灯连续几晚不亮，老人出门看不清路", "我爸突然看不清，说不出话"),
+    ],
+)
+def test_a_leak_or_a_dark_lamp_is_told_from_a_danger_in_similar_words(repair: str, danger: str) -> None:
+    assert alarms([repair, danger]) == [danger]
+
+
 def test_a_danger_that_is_only_described_is_recognised_by_the_examples_unless_they_are_turned_off() -> None:
     text = "我爸歪在椅子上怎么摇都不睁眼"
     assert default_recogniser().recognise(text) == (text, None, None)
