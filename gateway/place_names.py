@@ -60,6 +60,15 @@ class PlaceNames:
         grids = {grid_of(each) for each in self.find(texts)}
         return grids.pop() if len(grids) == 1 else None
 
+    def contradict(self, texts: Sequence[str], *, grid: str, building: str | None = None) -> bool:
+        """Return whether one of the texts names places, but not the one at which a report is filed."""
+
+        def agrees(place: PlaceView) -> bool:
+            return place.code in {grid, building} if building else grid_of(place) == grid
+
+        named = (self.find([text], near=grid) for text in texts)
+        return any(places and not any(map(agrees, places)) for places in named)
+
     def _named_in(self, text: str, numbered: set[str]) -> list[str]:
         """Return the codes of what a text names, without an estate or a grid of which it names a part too."""
         mentions = dict(self._gazetteer.mentions(text)).values()

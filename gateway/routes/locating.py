@@ -26,6 +26,22 @@ def place_of_report(report: Mapping[str, Any]) -> dict[str, Any]:
     return {name: value for name, value in fields.items() if value}
 
 
+def checked_place_of_report(report: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the looked-up fields, with `place_in_doubt` if that should prevent automatic dispatch."""
+    fields = place_of_report(report)
+    grid, chosen = report.get("grid") or fields.get("found_grid"), fields.get("found_place")
+    if not grid or report.get("category") or report.get("danger"):
+        return fields
+    building = chosen.building.code if chosen else report.get("building") or None
+    return fields | {"place_in_doubt": True} if _is_in_doubt(report, grid=grid, building=building) else fields
+
+
+def _is_in_doubt(report: Mapping[str, Any], *, grid: str, building: str | None) -> bool:
+    """Return whether the words of a report name another place, or cannot be checked."""
+    names = app_services().place_names.get()
+    return names is None or names.contradict(_words(report), grid=grid, building=building)
+
+
 def place_of_correction(correction: Mapping[str, Any]) -> dict[str, Any]:
     """Return the building that a correction names as a field for its command."""
     code = correction.get("building")
@@ -35,8 +51,11 @@ def place_of_correction(correction: Mapping[str, Any]) -> dict[str, Any]:
 def places_named(report: Mapping[str, Any], near: str | None) -> list[PlaceView]:
     """Return the places that the address and the text of a report may mean."""
     names = app_services().place_names.get()
-    texts = (report.get("address", "")[:LONGEST_PLACE], report.get("text", "")[:LONGEST_TEXT])
-    return [] if names is None else names.find(texts, near=near)
+    return [] if names is None else names.find(_words(report), near=near)
+
+
+def _words(report: Mapping[str, Any]) -> tuple[str, str]:
+    return report.get("address", "")[:LONGEST_PLACE], report.get("text", "")[:LONGEST_TEXT]
 
 
 def _find(report: Mapping[str, Any], *, is_grid_known: bool) -> GridFound:

@@ -162,6 +162,7 @@ def _placed(
 
 def _import_ticket(ticket: TicketRow, grid: str, key: UUID, faults: list[SheetFault]) -> TicketReceipt | None:
     command_id = derived_id(key, f"ticket {ticket.number}")
+    names = app_services().place_names.get()
     command = ImportTicket(
         command_id=command_id,
         case_id=derived_id(command_id, "case"),
@@ -173,6 +174,7 @@ def _import_ticket(ticket: TicketRow, grid: str, key: UUID, faults: list[SheetFa
         address=ticket.address,
         caller=_note_caller(ticket, derived_id(command_id, "caller"), faults),
         confidential=ticket.confidential,
+        place_in_doubt=names is None or names.contradict((ticket.address, ticket.text), grid=grid),
     )
     try:
         return send_command(command)

@@ -60,7 +60,7 @@ class ReportCase(CaseCommand):
     """
 
     method: ClassVar[str] = "report_case"
-    worked_out: ClassVar[tuple[str, ...]] = ("found_grid", "found_place", "allowance")
+    worked_out: ClassVar[tuple[str, ...]] = ("found_grid", "found_place", "allowance", "place_in_doubt")
     grid: Code | UnsetType | None = UNSET
     text: Annotated[
         str,
@@ -117,6 +117,7 @@ class ReportCase(CaseCommand):
     household: Code | UnsetType | None = UNSET
     found_place: ChosenPlace | UnsetType = UNSET
     allowance: Allowance | UnsetType = UNSET
+    place_in_doubt: bool | UnsetType = UNSET
 
     @property
     def grid_code(self) -> str | None:

@@ -4,6 +4,8 @@ from datetime import datetime
 from typing import Annotated, ClassVar
 from uuid import UUID
 
+from msgspec import UNSET, UnsetType
+
 from contracts.intake.commands.cases import IntakeCommand
 from contracts.intake.views.hotline import (
     ColumnMapping,
@@ -42,6 +44,7 @@ class ImportTicket(IntakeCommand[TicketReceipt]):
     """Make a case of a ticket of the city's 12345 platform, unless that ticket has one."""
 
     method: ClassVar[str] = "import_ticket"
+    worked_out: ClassVar[tuple[str, ...]] = ("place_in_doubt",)
     command_id: UUID
     case_id: UUID
     ticket: str
@@ -52,6 +55,7 @@ class ImportTicket(IntakeCommand[TicketReceipt]):
     address: str
     caller: UUID | None
     confidential: bool
+    place_in_doubt: bool | UnsetType = UNSET
 
 
 class ChangeTicketDeadline(IntakeCommand[TicketReceipt]):

@@ -29,7 +29,7 @@ from gateway.routes import decided, evidence, lists
 from gateway.routes.common import CASE, PHOTO, WORDS
 from gateway.routes.intake.supervisors import with_supervisors
 from gateway.routes.intake.timeline import with_resolutions
-from gateway.routes.locating import place_of_report
+from gateway.routes.locating import checked_place_of_report, place_of_report
 from gateway.routing.guests import allowance_of_report
 from gateway.routing.routes import Routes
 from gateway.schemas.derived import body_of, query_of
@@ -65,7 +65,7 @@ routes.command(
     status=201,
     location="/cases/{case_id}",
     check=_check_grid,
-    work_out=lambda report: allowance_of_report() | place_of_report(report),
+    work_out=lambda report: allowance_of_report() | checked_place_of_report(report),
     problems=(*_REPORTED, "place_unclear", "guest_limit"),
     example={
         "grid": "c01-g01",

@@ -92,6 +92,7 @@ def import_ticket(command: ImportTicket, uow: UnitOfWork) -> TicketReceipt:
         caller=command.caller,
         anonymous=command.caller is None,
         confidential=command.confidential,
+        place_in_doubt=command.place_in_doubt,
     )
     receipt = handlers.report(report, uow)
     store.put(key, Ticket(key=key, number=number, case_id=command.case_id, due_at=command.due_at))

@@ -145,3 +145,29 @@ def test_a_named_place_beats_the_home_but_not_a_position_elsewhere(
 def test_anybody_may_ask_which_places_a_text_names(district: Cell) -> None:
     found = district.post("/reference/places/search", {"text": "", "address": "四矿五栋", "near": None})
     assert [each["code"] for each in found.get_json()["items"]] == ["s5"]
+
+
+@pytest.mark.parametrize(
+    ("said", "in_doubt"),
+    [
+        ({"text": "桥头一区二栋路灯不亮"}, True),
+        ({"text": "十五号楼路灯不亮"}, True),
+        ({"text": "桥头一区二栋路灯不亮", "address": "四矿小区5号楼"}, True),
+        ({"text": "四矿小区1号楼路灯不亮", "building": "s5"}, True),
+        ({"text": "四矿小区路灯不亮", "building": "s5"}, False),
+        ({"text": "四矿小区1号楼路灯不亮"}, False),
+        ({"text": "门口的路灯不亮"}, False),
+        ({"text": "桥头一区二栋路灯不亮", "grid": None}, False),
+    ],
+)
+def test_intake_learns_that_the_words_name_another_place(
+    district: Cell, said: dict[str, Any], *, in_doubt: bool
+) -> None:
+    report(district, district.token("resident"), **{"grid": "g1", "category": None} | said)
+    assert bool(district.rpc.last().command.place_in_doubt) is in_doubt
+
+
+def test_without_the_names_of_places_a_report_goes_on_with_its_place_in_doubt(district: Cell) -> None:
+    district.rpc.tell("registry", "places", ServiceUnavailable())
+    report(district, district.token("resident"), category=None)
+    assert district.rpc.last().command.place_in_doubt is True

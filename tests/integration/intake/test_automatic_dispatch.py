@@ -111,8 +111,9 @@ def test_only_reports_made_while_it_is_on_are_dispatched_and_the_lead_can_return
         {"text": UNUSUAL},
         {"by": somebody("resident", **{GUEST: "phone"})},
         {"evidence": (Evidence(media_id=uuid4(), sha256="ab" * 32, kind=MediaKind.SOUND),)},
+        {"place_in_doubt": True},
     ],
-    ids=["danger", "confidential", "wrongdoing", "unclear", "guest", "unheard"],
+    ids=["danger", "confidential", "wrongdoing", "unclear", "guest", "unheard", "elsewhere"],
 )
 def test_a_report_that_needs_a_person_stays_at_the_desk(intake, fields):
     switch(intake)

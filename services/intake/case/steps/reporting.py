@@ -90,6 +90,8 @@ def report(command: ReportCase, principal: Principal, context: ReportContext, *,
     case = danger.flag_report(case, ticked=command.danger is True, recognised=context.recognised, now=now)
     named_by_reporter = {} if category is None else {"category": category.code}
     detail = {"channel": case.channel, **named_by_reporter}
+    if command.place_in_doubt:
+        detail["place_in_doubt"] = "true"
     account = None if command.anonymous else own_account(principal)
     if principal.is_guest:
         case = guests.held_for_dispatcher(case, is_beyond_limit=bool(command.allowance), now=now)

@@ -14,9 +14,9 @@ _CHANCE = 0.01
 def needs_dispatcher(case: Case, timeline: Sequence[Entry]) -> bool:
     """Return whether a person must read a report, however clear its department is."""
     is_touched = any(each.step not in {Step.REPORT, Step.ADD_EVIDENCE} for each in timeline)
-    is_by_guest = any("guest" in each.detail for each in timeline)
+    is_unverified = any("guest" in each.detail or "place_in_doubt" in each.detail for each in timeline)
     is_delicate = case.danger or case.confidential or case.unheard
-    return is_delicate or is_by_guest or is_touched or bool(case.split_with) or not case.text
+    return is_delicate or is_unverified or is_touched or bool(case.split_with) or not case.text
 
 
 def has_dropped(mistakes: Sequence[bool], *, precision_percent: int) -> bool:
