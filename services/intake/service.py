@@ -17,13 +17,13 @@ from chassis.processing.commands import CommandProcessor
 from chassis.processing.events import EventProcessor
 from chassis.processing.queries import QueryProcessor
 from services import parked, traces
-from services.intake import metrics
+from services.intake import desk_counts, metrics
 from services.intake.archive import actors
 from services.intake.archive import queries as archive_queries
 from services.intake.archive.keeping import append_all_seals
 from services.intake.background import BackgroundJob
 from services.intake.case import danger_handlers, handlers, queries, reorganisation_handlers, timers
-from services.intake.case.lists import desk_counts, own_reports, workload
+from services.intake.case.lists import own_reports, workload
 from services.intake.danger import handlers as danger_rules
 from services.intake.export import handlers as export_handlers
 from services.intake.export import queries as export_queries

@@ -35,7 +35,8 @@ class ProblemSummary(msgspec.Struct, frozen=True, kw_only=True):
     """A recurring problem, counted over the cases that the caller may see.
 
     `place` is the name that its reports share, if any. `recent` counts the reports of the last 30 days, and
-    `previous` those of the 30 days before.
+    `previous` those of the 30 days before. While it waits for the joint conference, it has `referred_at`,
+    and the dispatchers have until `due_at` to get it decided.
     """
 
     problem_id: UUID
@@ -48,6 +49,8 @@ class ProblemSummary(msgspec.Struct, frozen=True, kw_only=True):
     open: int
     recent: int
     previous: int
+    referred_at: datetime | None = None
+    due_at: datetime | None = None
 
 
 class RecurringProblems(msgspec.Struct, frozen=True, kw_only=True):

@@ -84,6 +84,12 @@ def answer_due(asked_at: datetime, calendar: Calendar) -> Due:
     return due(asked_at, usual, calendar)
 
 
+def conference_due(referred_at: datetime, calendar: Calendar) -> Due:
+    """Return the deadline for the joint conference's decision."""
+    usual, _ = LIMITS[State.AWAITING_CONFERENCE]
+    return due(referred_at, usual, calendar)
+
+
 def responsible_role(case: Case) -> By:
     """Return the role that must act before the current state's time limit expires."""
     return By.DISPATCHER if case.confidential and case.state is State.CHECKED else _WAITS_FOR[case.state]

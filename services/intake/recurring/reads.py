@@ -7,18 +7,24 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 
 from chassis.data.clock import cell_now
+from chassis.data.working_years import calendar_of
 from chassis.principal import Principal
 from chassis.refusal import Invalid, NotFound
 from contracts.intake.recurring_queries import ListRecurringProblems
 from contracts.intake.views.recurring import ProblemSummary
 from contracts.limits import EXCERPT_CHARACTERS
 from services.intake.case.authority import visibility_of
+from services.intake.case.time_limits import conference_due
 from services.intake.recurring.problem import FEWEST_CASES, PERIOD
 from services.intake.recurring.repository import ELIGIBLE, eligibility
 
 # The place is shown only if it stands in a text that the caller may read.
 _SUMMARIES = f"""
-SELECT page.*, (SELECT left(text, :excerpt) FROM cases WHERE case_id = page.case_ids[1]) AS excerpt FROM (
+SELECT page.*, (SELECT left(text, :excerpt) FROM cases WHERE case_id = page.case_ids[1]) AS excerpt, (
+    SELECT max(CAST(decision ->> 'at' AS timestamptz))
+    FROM recurring_problem AS p, jsonb_array_elements(p.decisions) AS decision
+    WHERE p.problem_id = page.problem_id AND p.status = 'referred' AND decision ->> 'step' = 'referred'
+) AS referred_at FROM (
 SELECT * FROM (
     SELECT problem_id, status, CASE WHEN bool_or(strpos(text, place) > 0) THEN place ELSE '' END AS place,
         mode() WITHIN GROUP (ORDER BY grid) AS grid, mode() WITHIN GROUP (ORDER BY category) AS category,
@@ -41,6 +47,7 @@ _VIEWS = {
     "taken_up": _SUMMARIES.format(where="status <> 'dismissed'", order="recent"),
     "dismissed": _SUMMARIES.format(where="status = 'dismissed'", order="recent"),
 }
+_ANY_REFERRED = sa.text("SELECT EXISTS (SELECT FROM recurring_problem WHERE status = 'referred')")
 _ONE = _SUMMARIES.format(where="problem_id = :problem_id", order="size")
 
 
@@ -61,6 +68,13 @@ def summary(connection: Connection, principal: Principal, problem_id: UUID) -> P
     return found[0]
 
 
+def referred(connection: Connection, principal: Principal) -> list[ProblemSummary]:
+    """Return all problems that wait for the joint conference."""
+    if not connection.scalar(_ANY_REFERRED):
+        return []
+    return _read(connection, principal, _VIEWS["referred"], limit=None, offset=0)
+
+
 def _read(connection: Connection, principal: Principal, sql: str, **given: object) -> list[ProblemSummary]:
     visible, now = visibility_of(principal), cell_now(connection)
     parameters = {
@@ -72,4 +86,11 @@ def _read(connection: Connection, principal: Principal, sql: str, **given: objec
         "excerpt": EXCERPT_CHARACTERS,
     }
     rows = connection.execute(sa.text(sql), {**eligibility(connection), **parameters, **given})
-    return [msgspec.convert(dict(row), ProblemSummary) for row in rows.mappings()]
+    found = [msgspec.convert(dict(row), ProblemSummary) for row in rows.mappings()]
+    calendar = calendar_of(connection)
+    return [
+        msgspec.structs.replace(each, due_at=conference_due(each.referred_at, calendar).at)
+        if each.referred_at
+        else each
+        for each in found
+    ]

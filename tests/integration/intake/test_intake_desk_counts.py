@@ -5,7 +5,7 @@ from datetime import timedelta
 from chassis.principal import Principal
 from contracts.desks import DeskCount
 from contracts.intake.queries import CountDesks
-from services.intake.case.lists.desk_counts import desk_counts
+from services.intake.desk_counts import desk_counts
 from tests.integration.intake.district import (
     ARCHIVIST,
     CLERK,

@@ -23,7 +23,7 @@ from contracts.intake.queries import (
 from contracts.intake.views.cases import PageOrder
 from contracts.intake.views.notes import NoteReceipt
 from services.intake.case import queries
-from services.intake.case.lists.desk_counts import desk_counts
+from services.intake.desk_counts import desk_counts
 from services.intake.note.queries import earlier_cases, notes_on_case
 from services.intake.reply.replies import ready_replies
 from tests.integration.intake.district import (

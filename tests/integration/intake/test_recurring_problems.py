@@ -7,10 +7,13 @@ from uuid import uuid4
 import pytest
 from msgspec.structs import replace
 
+from contracts.desks import Desk
 from contracts.intake.commands.cases import ClassifyCase, MarkConfidential
 from contracts.intake.commands.recurring import DecideProblem, LinkProblemTopic, RejoinProblem, SplitProblem
+from contracts.intake.queries import CountDesks
 from contracts.intake.recurring_queries import GetRecurringProblem, ListRecurringProblems
 from contracts.vocabulary import WRONGDOING, Kind
+from services.intake.desk_counts import desk_counts
 from services.intake.recurring import grouping_program, repository
 from services.intake.recurring.grouping import regroup
 from services.intake.recurring.grouping_program import group_all
@@ -174,3 +177,21 @@ def test_a_lamp_of_one_grid_that_was_closed_three_times_came_back_twice(intake):
         closed(intake)
     (found,) = (shown(intake, each) for each in grouped(intake))
     assert (found.closed, found.came_back) == (3, 2)
+
+
+def test_a_referred_problem_waits_at_the_conference_desk_with_a_due_time(intake, problem):
+    def at_desk():
+        counts = desk_counts(intake.database, DISPATCHER, CountDesks()).items
+        return next((each.waiting, each.late) for each in counts if each.desk is Desk.CONFERENCE)
+
+    do(intake, DecideProblem, problem, step="referred")
+    assert at_desk() == (1, 0)
+    summary = shown(intake, problem).summary
+    assert summary.due_at - summary.referred_at > timedelta(days=10)
+    move_clock(intake, timedelta(days=31))
+    do(intake, LinkProblemTopic, problem, COMMITTEE, topic_id=uuid4())
+    assert at_desk() == (1, 1)
+    do(intake, DecideProblem, problem, step="resolved", result_id=uuid4())
+    assert (at_desk(), shown(intake, problem).summary.due_at) == ((0, 0), None)
+    do(intake, DecideProblem, problem, step="referred")
+    assert at_desk() == (1, 0)

@@ -13,6 +13,7 @@ import { may } from '../../shell/session'
 import Listing from '../../ui/Listing.vue'
 import { moment } from '../../words/time'
 import { inWords, words } from '../../words/words'
+import Due from './Due.vue'
 import { byMonth } from './months'
 import RaiseTopic from './RaiseTopic.vue'
 import { countsOf, nameOfProblem } from './summary'
@@ -72,6 +73,7 @@ const rejoin = () =>
     <Work v-if="problem" :number="countsOf(problem.summary)" :title="nameOfProblem(problem.summary)" :about="t.course(problem.summary.open, problem.closed, problem.came_back)">
       <template #now>
         <h3 v-if="status">{{ t.steps[status] }}</h3>
+        <Due v-if="problem.summary.due_at" :at="problem.summary.due_at" />
         <template v-if="problem.effect">
           <p role="status">{{ problem.effect.stopped ? t.stopped : problem.effect.after ? t.goesOn : t.tooEarly }}</p>
           <p class="soft">{{ moment(problem.effect.since) }} · {{ t.effect(problem.effect.before, problem.effect.after) }}</p>

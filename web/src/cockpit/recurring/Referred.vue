@@ -5,6 +5,7 @@ import { url } from '../../api/routes'
 import type { CertifiedReceipt, ProblemSummary } from '../../api/types'
 import ActionForm from '../../desk/forms/ActionForm.vue'
 import { take } from '../../desk/queue/step'
+import Due from './Due.vue'
 import { countsOf, nameOfProblem } from './summary'
 import { t } from './words'
 
@@ -40,6 +41,7 @@ function certified(receipt: unknown) {
       <li v-for="each in problems" :key="each.problem_id">
         <a :href="`/cockpit/recurring#${each.problem_id}`">{{ nameOfProblem(each) }}</a>
         <span class="soft">{{ countsOf(each) }}</span>
+        <Due v-if="each.due_at" :at="each.due_at" />
         <template v-if="meetingId && !result">
           <ActionForm v-if="open === each.problem_id" :view="{ meeting_id: meetingId, item_id: each.problem_id, given: { grid: each.grid, category: each.category ?? '' } }" step="certify_resolution" @done="certified" @cancel="open = ''" />
           <button v-else type="button" class="button" @click="open = each.problem_id">{{ t.resolve }}</button>

@@ -34,7 +34,7 @@ const rows = computed<Row[]>(() => [
   ...(agenda.value?.meetings ?? []).map(each => ({
     key: each.meeting_id,
     name: each.title,
-    hint: [t.held(dayOf(each.held_on)), t.decided(decidedIn(each), each.items.length)].join(' · '),
+    hint: [t.held(dayOf(each.held_on)), t.decided(decidedIn(each), itemsIn(each))].join(' · '),
     state: stateOf(each),
     waits: !each.closed_at,
   })),
@@ -42,6 +42,7 @@ const rows = computed<Row[]>(() => [
 const meeting = computed(() => agenda.value?.meetings.find(each => each.meeting_id === chosen.value))
 const shown = computed(() => (meeting.value ? chosen.value : WAITING))
 
+const itemsIn = ({ items, closed_at }: MeetingView): number => items.length + (closed_at ? 0 : problems.value.length)
 const decidedIn = ({ items }: MeetingView): number => items.filter(({ outcome }) => outcome).length
 </script>
 

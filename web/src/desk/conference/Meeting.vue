@@ -29,7 +29,7 @@ const present = computed(() => {
     : ''
 })
 const chairs = may('dispatcher')
-const isDecided = computed(() => props.meeting.items.every(({ outcome }) => outcome))
+const isDecided = computed(() => !props.problems.length && props.meeting.items.every(({ outcome }) => outcome))
 
 /** What a form begins with: what is on record, or for the attendance the committees that said they would come. */
 const given = computed(() => {

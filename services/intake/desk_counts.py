@@ -1,10 +1,12 @@
-"""Counts of the cases that are waiting at the caller's desks."""
+"""Counts of what is waiting at the caller's desks."""
 
 from typing import Any, NamedTuple
 
 import msgspec
+from sqlalchemy import Connection
 
 from chassis.data import direct
+from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer
@@ -16,6 +18,7 @@ from services.intake.case.authority import Visibility, visibility_of
 from services.intake.case.lifecycle import State
 from services.intake.case.lists import conditions
 from services.intake.case.lists.filters import Filters
+from services.intake.recurring import reads
 
 _COUNT = """
 SELECT count(*), min(c.state_since), count(*) FILTER (WHERE wait.due_at < (SELECT cell_now()))
@@ -53,12 +56,27 @@ def desk_counts(database: Database, principal: Principal, _query: CountDesks) ->
         )
     with database.reading() as connection:
         counted = direct.rows_of_each(connection, list(own.values()))
-    return DeskCounts(
-        items=tuple(
-            DeskCount(desk=desk, waiting=waiting, oldest=oldest, late=late)
+        counts = {
+            desk: DeskCount(desk=desk, waiting=waiting, oldest=oldest, late=late)
             for desk, ((waiting, oldest, late),) in zip(own, counted, strict=True)
             if waiting or desk is not Desk.HANDED_OVER
-        )
+        }
+        if Desk.CONFERENCE in counts:
+            counts[Desk.CONFERENCE] = _with_problems(counts[Desk.CONFERENCE], connection, principal)
+    return DeskCounts(items=tuple(counts.values()))
+
+
+def _with_problems(cases: DeskCount, connection: Connection, principal: Principal) -> DeskCount:
+    """Add the recurring problems that wait for the joint conference."""
+    problems = reads.referred(connection, principal)
+    if not problems:
+        return cases
+    now = cell_now(connection)
+    return DeskCount(
+        desk=cases.desk,
+        waiting=cases.waiting + len(problems),
+        oldest=min(at for at in (cases.oldest, *(each.referred_at for each in problems)) if at),
+        late=cases.late + sum(each.due_at < now for each in problems if each.due_at),
     )
 
 

@@ -1,0 +1,14 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { now } from '../../api/time'
+import { moment } from '../../words/time'
+import { t } from './words'
+
+/** Who must bring a referred problem to a decision, and by when. */
+const props = defineProps<{ at: string }>()
+const isLate = computed(() => Date.parse(props.at) < now())
+</script>
+
+<template>
+  <p :class="{ fault: isLate }">{{ t.due(moment(at)) }}<template v-if="isLate"> · {{ t.late }}</template></p>
+</template>
