@@ -34,7 +34,7 @@ def invite(desk: Page, login: str) -> str:
     form.get_by_label("姓名").fill("张秀英")
     form.get_by_label("账号").fill(login)
     form.get_by_label("岗位").select_option("grid_worker")
-    form.get_by_label("地点").select_option(GRID)
+    form.get_by_label("网格", exact=True).select_option(GRID)
     check(desk)
     form.get_by_role("button", name="邀请", exact=True).click()
     link = desk.locator(".link").inner_text()

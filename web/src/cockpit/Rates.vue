@@ -50,6 +50,7 @@ const behind = (group: string) =>
         </tr>
       </tbody>
     </table>
+    <p v-if="of === 'communities'" class="soft">{{ t.completionHow }}</p>
     <p v-if="shown.some(({ rate }) => rate?.few && rate.denominator)" class="soft">{{ t.fewHow(MINIMUM_VOLUME) }}</p>
     <button v-if="lines.length > FIRST" type="button" class="button plain" :aria-expanded="isWhole" @click="isWhole = !isWhole">{{ isWhole ? t.showFewer : t.showAll(lines.length) }}</button>
   </section>

@@ -47,7 +47,7 @@ const [first, last] = [day('first_day'), day('last_day')]
       </select>
     </div>
     <div class="field">
-      <label :for="`${id}place`">{{ t.place }}</label>
+      <label :for="`${id}place`">{{ kind ? t.scopes[kind] : t.scopes.district }}</label>
       <select v-if="kind" :id="`${id}place`" v-model="place" class="input" required>
         <option value="" disabled>{{ t.choosePlace }}</option>
         <template v-if="kind === 'grid'">

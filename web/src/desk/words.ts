@@ -3,7 +3,7 @@ import { bilingual } from '../words/words'
 const zh = {
   accounts: '工作人员账号',
   people: (n: number): string => `${n}人`,
-  findPeople: '姓名、账号、岗位或地点',
+  findPeople: '姓名、账号、岗位或单位',
   showClosed: '包括已停用',
   nobodyFound: '没有找到符合条件的人员。',
   choose: '选择一个人查看详情，或邀请新的工作人员。',
@@ -48,7 +48,7 @@ const zh = {
   // Appointments
   appointments: '任职',
   role: '岗位',
-  place: '地点',
+  scopes: { grid: '网格', community: '社区', department: '部门', district: '范围' },
   choosePlace: '请选择',
   district: '全区',
   firstDay: '开始日期',
@@ -79,7 +79,7 @@ const zh = {
   fromFile: '导入名单',
   slip: '设置密码',
   localLink:
-    '链接用的是本机地址，手机和别的电脑都打不开。请用大家访问的地址打开本系统，再重新生成；仍是本机地址的，请安装人员设置 QIAOTOU_PUBLIC_URL。',
+    '链接用的是本机地址，手机和别的电脑都打不开。请用大家访问的地址打开本系统，再重新生成；仍是本机地址的，请安装人员按部署手册设置系统的访问地址。',
   slipHow: '用手机扫描二维码，或在浏览器中打开链接。只能使用一次。',
   validUntil: (when: string): string => `有效期至${when}`,
   print: '打印',
@@ -146,7 +146,7 @@ const zh = {
 const en: typeof zh = {
   accounts: 'Staff accounts',
   people: n => (n === 1 ? '1 person' : `${n} people`),
-  findPeople: 'Name, login, role or place',
+  findPeople: 'Name, login, role or unit',
   showClosed: 'Include closed',
   nobodyFound: 'Nobody matches.',
   choose: 'Choose somebody to see details, or invite a new colleague.',
@@ -191,7 +191,7 @@ const en: typeof zh = {
 
   appointments: 'Appointments',
   role: 'Role',
-  place: 'Place',
+  scopes: { grid: 'Grid', community: 'Community', department: 'Department', district: 'Area' },
   choosePlace: 'Choose',
   district: 'Whole district',
   firstDay: 'First day',
@@ -221,7 +221,7 @@ const en: typeof zh = {
   fromFile: 'Import a list',
   slip: 'Set your password',
   localLink:
-    'The link has this computer’s own address, which no phone or other computer can open. Open the system at the address that everybody uses and make it again. If that does not help, ask whoever installed it to set QIAOTOU_PUBLIC_URL.',
+    'The link has this computer’s own address, which no phone or other computer can open. Open the system at the address that everybody uses and make it again. If that does not help, ask whoever installed it to set its public address, as the deployment guide describes.',
   slipHow: 'Scan the code with a phone, or open the link in a browser. It works once.',
   validUntil: when => `Valid until ${when}`,
   print: 'Print',

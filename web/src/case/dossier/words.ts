@@ -21,7 +21,8 @@ const zh = {
   hash: (hash: string): string => `SHA-256 ${hash}`,
   lost: '文件已不在系统中，只留有校验值。',
   saveFile: '保存这份文件',
-  sealedText: '封存值是一个零字节加下面这段文字的SHA-256：',
+  sealedText:
+    '以下内容供技术人员核对封存值，以确认归档记录未被改动，阅卷时可以略过。封存值是一个零字节加下面这段文字的SHA-256：',
   notSealed: '本案尚未归档，还没有封存值，内容可能还会变化。',
 }
 
@@ -46,7 +47,8 @@ const en: typeof zh = {
   hash: hash => `SHA-256 ${hash}`,
   lost: 'The file is no longer stored; only its hash is.',
   saveFile: 'Save this file',
-  sealedText: 'The seal is the SHA-256 of a zero byte followed by this text:',
+  sealedText:
+    'Readers can skip the rest. It lets a technician recompute the seal to confirm that the archived record is unchanged. The seal is the SHA-256 of a zero byte followed by this text:',
   notSealed: 'The case is not archived yet, so it has no seal and can still change.',
 }
 

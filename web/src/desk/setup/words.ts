@@ -37,7 +37,7 @@ const zh = {
   live: '已经开通',
   liveHow: '第一件事已经上报，系统在使用中。',
   localSlips: (site: string): string =>
-    `在这里生成的邀请单印的是本机地址 ${site}，手机和别的电脑都打不开。请用大家访问的地址打开本系统，到“工作人员”一步重新生成；仍有这条提醒的，请安装人员设置 QIAOTOU_PUBLIC_URL。`,
+    `在这里生成的邀请单印的是本机地址 ${site}，手机和别的电脑都打不开。请用大家访问的地址打开本系统，到“工作人员”一步重新生成；仍有这条提醒的，请安装人员按部署手册设置系统的访问地址。`,
   allDone: '以后增减社区和分类请到“基础数据”，人员变动请到“账号”。',
   next: (name: string): string => `下一步：${name}`,
   overview: '回到总览',
@@ -151,7 +151,7 @@ const en: typeof zh = {
   live: 'The district is live',
   liveHow: 'The first report has been made.',
   localSlips: site =>
-    `Invitation slips made here carry this computer’s own address, ${site}, which no phone or other computer can open. Open the system at the address that everybody uses, and make them again in the step “Staff”. If this warning stays, ask whoever installed it to set QIAOTOU_PUBLIC_URL.`,
+    `Invitation slips made here carry this computer’s own address, ${site}, which no phone or other computer can open. Open the system at the address that everybody uses, and make them again in the step “Staff”. If this warning stays, ask whoever installed it to set its public address, as the deployment guide describes.`,
   allDone: 'From here on, change communities and categories under Reference data, and staff under Accounts.',
   next: name => `Next: ${name}`,
   overview: 'Back to the overview',
