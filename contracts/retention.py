@@ -219,7 +219,7 @@ RETENTION = (
     Kept(
         database="dispatch",
         table="supervision",
-        holds="the instruction on a supervised case, and who gave it",
+        holds="the instructions on a supervised case, the centre's answers, and who gave them",
         why="it is a part of the case's record",
     ),
     Kept(

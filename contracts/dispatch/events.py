@@ -4,6 +4,7 @@ All orders of a case share one sequence, so that the end of an order always arri
 """
 
 from datetime import date, datetime
+from enum import StrEnum
 from typing import ClassVar
 from uuid import UUID
 
@@ -228,6 +229,35 @@ class WorkOrderAssigned(WorkOrderEvent, frozen=True, kw_only=True):
     to: UUID | None = None
 
 
+class SupervisionChange(StrEnum):
+    """What has happened to a supervision outside a department."""
+
+    GIVEN = "given"
+    PROGRESS = "progress"
+    DATE_NEAR = "date_near"
+    DATE_PASSED = "date_passed"
+    ENDED = "ended"
+    CASE_MERGED = "case_merged"
+    CASE_DROPPED = "case_dropped"  # withdrawn or refused
+    CASE_CLOSED = "case_closed"
+
+
+class SupervisionChanged(msgspec.Struct, frozen=True, kw_only=True):
+    """督办: a supervision has changed at the guidance centre, or has ended with its case.
+
+    The case may have no order, so each of these events has a subject of its own.
+    """
+
+    type: ClassVar[str] = "dispatch.work_order.supervision_changed.v1"
+    case_id: UUID
+    number: str
+    community: str
+    grid: str
+    at: datetime
+    change: SupervisionChange
+    supervisor: UUID
+
+
 ALL = (
     WorkOrderOffered,
     WorkOrderOfferedAgain,
@@ -252,4 +282,5 @@ ALL = (
     WorkOrderSupervisionDue,
     WorkOrderSupervisionEnded,
     WorkOrderAssigned,
+    SupervisionChanged,
 )

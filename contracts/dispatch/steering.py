@@ -18,7 +18,7 @@ _Unit = Annotated[Code, described("A department, or a community for its own work
 class SuperviseOrder(OrderCommand):
     """督办: put the case of this order under supervision, or replace the instruction and the date.
 
-    It lasts through redirects and rework until somebody ends it. The order's due time does not change.
+    It lasts through redirects and rework until it or its case is ended. The order's due time does not change.
     """
 
     method: ClassVar[str] = "supervise_order"
@@ -37,6 +37,86 @@ class ReportProgress(OrderCommand):
 
     method: ClassVar[str] = "report_progress"
     text: _Text
+
+
+class SupervisionReceipt(msgspec.Struct, frozen=True, kw_only=True):
+    """The case whose supervision has changed."""
+
+    case_id: UUID
+
+
+class SuperviseCase(DispatchCommand[SupervisionReceipt]):
+    """督办: supervise a case with or without an order. The gateway has read the case, and found it open."""
+
+    method: ClassVar[str] = "supervise_case"
+    command_id: UUID
+    case_id: UUID
+    number: str
+    community: str
+    grid: str
+    text: _Text
+    due_on: date
+
+
+class EndCaseSupervision(DispatchCommand[SupervisionReceipt]):
+    """解除督办: end the supervision of a case with or without an order."""
+
+    method: ClassVar[str] = "end_case_supervision"
+    command_id: UUID
+    case_id: UUID
+
+
+class ReportCentreProgress(DispatchCommand[SupervisionReceipt]):
+    """反馈进展: answer a supervision for the guidance centre. Only inspectors and dispatchers read it."""
+
+    method: ClassVar[str] = "report_centre_progress"
+    command_id: UUID
+    case_id: UUID
+    text: _Text
+
+
+class SupervisionEntry(msgspec.Struct, frozen=True, kw_only=True):
+    """An instruction to the guidance centre or, without `due_on`, its report of progress."""
+
+    at: datetime
+    by: UUID
+    role: str
+    text: str
+    due_on: date | None = None
+
+
+class CentreSupervision(msgspec.Struct, frozen=True, kw_only=True):
+    """A supervision, which is `at_centre` while it lasts and no department has the case.
+
+    `entries` are oldest first. In the list of all, the gateway adds the `excerpt` of the case's text.
+    """
+
+    case_id: UUID
+    number: str
+    text: str
+    due_on: date
+    at_centre: bool
+    entries: tuple[SupervisionEntry, ...]
+    excerpt: str = ""
+
+
+class CentreSupervisions(msgspec.Struct, frozen=True, kw_only=True):
+    """Supervisions, the earliest date first."""
+
+    items: tuple[CentreSupervision, ...]
+
+
+class ListCentreSupervisions(DispatchQuery[CentreSupervisions]):
+    """The supervisions that wait for the guidance centre."""
+
+    method: ClassVar[str] = "centre_supervisions"
+
+
+class GetCaseSupervision(DispatchQuery[CentreSupervisions]):
+    """The supervision of a case, even if it has ended; no item if there never was one."""
+
+    method: ClassVar[str] = "case_supervision"
+    case_id: UUID
 
 
 class AssignOrder(OrderCommand):

@@ -22,16 +22,24 @@ from services.dispatch.responsibility import handlers as responsibility_handlers
 from services.dispatch.responsibility import queries as responsibility_queries
 from services.dispatch.steering import handlers as steering_handlers
 from services.dispatch.steering import queries as steering_queries
-from services.dispatch.steering import reminders
+from services.dispatch.steering import reminders, supervision_handlers
 from services.dispatch.work_order import deadline_queries, desk_counts, queries, routes, timer_handlers
 from services.dispatch.work_order import handlers as order_handlers
 from services.dispatch.work_order.replies import outcomes
 from services.dispatch.work_order.replies.handlers import ReplyProcessor
 
 NAME = "dispatch"
-COMMANDS = CommandProcessor(NAME, (*routes.COMMANDS, *steering_handlers.COMMANDS, *parked.COMMANDS))
+COMMANDS = CommandProcessor(
+    NAME, (*routes.COMMANDS, *steering_handlers.COMMANDS, *supervision_handlers.COMMANDS, *parked.COMMANDS)
+)
 EVENTS = EventProcessor(
-    NAME, (*order_handlers.EVENTS, *steering_handlers.EVENTS, *responsibility_handlers.EVENTS)
+    NAME,
+    (
+        *order_handlers.EVENTS,
+        *steering_handlers.EVENTS,
+        *supervision_handlers.EVENTS,
+        *responsibility_handlers.EVENTS,
+    ),
 )
 QUERIES = QueryProcessor(
     NAME,
@@ -95,5 +103,5 @@ class DispatchService:
 
     @every(seconds=30.0)
     def remind_of_supervisions(self) -> None:
-        """Send the reminders of supervisions whose date is near or has passed."""
+        """Pass supervisions on to new orders, and remind of those whose date is near or has passed."""
         reminders.send_due(self.database)

@@ -17,6 +17,8 @@ OTHER_OPERATIONS = {
     *("find_nearby_cases", "table_page", "table_ids"),  # searches, which keep nothing
     # Typed and found again in the stories of `steering.py`.
     *("add_order_note", "assign_order", "report_progress", "supervise_order"),
+    # Typed in `tests/integration/web/test_supervision_pages.py`.
+    *("report_centre_progress", "supervise_case"),
 }
 # Not entered by anybody: how a program names what it has handed in before.
 OTHER_FIELDS = {"result_id", "result_sha256", "statement_id", "statement_sha256"}

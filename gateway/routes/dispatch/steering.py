@@ -4,16 +4,20 @@ from typing import Any
 from uuid import UUID
 
 from flask import Response
+from msgspec.structs import replace
 
+from chassis.lifecycle import IllegalTransition
 from chassis.refusal import Invalid
 from contracts.dispatch import steering
 from contracts.dispatch.views import OrderReceipt
+from contracts.intake.queries import GetCase, ListExcerpts
 from contracts.registry.queries.accounts import ListHandlers
 from contracts.vocabulary import Role
 from gateway.app_services import principal, send_command, send_query
 from gateway.auth.access import HANDLERS, only
 from gateway.http.headers import command_id
 from gateway.http.responses import answer
+from gateway.routes import decided
 from gateway.routes.common import WORDS
 from gateway.routes.dispatch.department import ORDER
 from gateway.routing.routes import Routes
@@ -22,6 +26,9 @@ from gateway.schemas.derived import body_of
 routes = Routes("steering", "Supervision, progress reports, and the work inside a department.")
 
 _SUPERVISION = "/orders/<uuid:order_id>/supervision"
+_OF_CASE = "/cases/<uuid:case_id>/supervision"
+_OVER = ("closed", "archived", "merged", "refused", "cancelled")
+_MOST_EXCERPTS = 100
 _SUPERVISORS = only(Role.INSPECTOR, Role.DISPATCHER)
 _HANDLING = (Role.DEPARTMENT, Role.CLERK, Role.COMMITTEE)
 _OF_ORDER = ("unknown_order", "key_reused")
@@ -42,6 +49,49 @@ routes.command(
     problems=(*_OF_ORDER, *WORDS, "part_not_open"),
     example={"text": "抢修队已到场, 预计今晚八点恢复供水。"},
 )
+routes.query(_OF_CASE, steering.GetCaseSupervision, _SUPERVISORS)
+routes.command(f"{_OF_CASE}/end", steering.EndCaseSupervision, _SUPERVISORS, problems=("key_reused",))
+routes.command(
+    f"{_OF_CASE}/progress",
+    steering.ReportCentreProgress,
+    only(Role.DISPATCHER),
+    problems=("not_found", "key_reused", *WORDS),
+    example={"text": "正在核实产权单位, 今天下午派遣。"},
+)
+
+
+@routes.view(
+    "POST",
+    _OF_CASE,
+    _SUPERVISORS,
+    body=body_of(steering.SuperviseCase, without=("command_id", "case_id", "number", "community", "grid")),
+    answer=steering.SupervisionReceipt,
+    problems=("not_found", "key_reused", "illegal_transition", *WORDS),
+    example={"text": "今天明确承办部门, 周五前办结。", "due_on": "2026-03-20"},
+)
+def supervise_case(body: dict[str, Any], case_id: UUID) -> Response:
+    """督办: put any open case under supervision, or replace the instruction and the date.
+
+    The guidance centre answers for it until a department gets the order.
+    """
+    command, case = command_id(principal().subject), send_query(GetCase(case_id=case_id))
+    if case.state in _OVER:
+        raise IllegalTransition(case.state, "supervise")
+    fields: dict[str, Any] = body | {"number": case.number, "community": case.community, "grid": case.grid}
+    return answer(send_command(steering.SuperviseCase(command_id=command, case_id=case_id, **fields)))
+
+
+@routes.view("GET", "/centre-supervisions", _SUPERVISORS, answer=steering.CentreSupervisions)
+def centre_supervisions() -> Response:
+    """Return the supervised cases that no department has; the first hundred have an excerpt."""
+    found = send_query(steering.ListCentreSupervisions())
+    case_ids = tuple(each.case_id for each in found.items[:_MOST_EXCERPTS])
+    cases = decided.excerpts(send_query(ListExcerpts(case_ids=case_ids)).items) if case_ids else ()
+    excerpts = {each.case_id: each.excerpt for each in cases}
+    items = tuple(replace(each, excerpt=excerpts.get(each.case_id, "")) for each in found.items)
+    return answer(replace(found, items=items))
+
+
 routes.query("/department/colleagues", ListHandlers, HANDLERS)
 
 

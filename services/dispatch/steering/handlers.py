@@ -1,14 +1,10 @@
-"""Handlers for urging, supervision, assignment, notes and duty numbers."""
+"""Handlers for urging, progress, assignment, notes and duty numbers."""
 
 import re
 from unicodedata import normalize
-from uuid import UUID
-
-from msgspec.structs import replace
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.lifecycle import Trigger
-from chassis.principal import own_account
 from chassis.processing.commands import command
 from chassis.processing.events import on
 from chassis.processing.loading import Load
@@ -18,14 +14,14 @@ from contracts.dispatch.views import OrderReceipt
 from contracts.intake.events import CaseUrged
 from contracts.vocabulary import Role
 from services.dispatch.steering import steps
-from services.dispatch.steering.repository import DutyNumber, DutyNumbers, Note, Notes, Supervisions
-from services.dispatch.steering.steps import Step, Supervision
+from services.dispatch.steering.repository import DutyNumber, DutyNumbers, Note, Notes
+from services.dispatch.steering.steps import Step
+from services.dispatch.steering.supervision_handlers import is_current, supervision_of
 from services.dispatch.work_order.callers import INTAKE, Caller
-from services.dispatch.work_order.errors import NotCurrent, NotTheSandbox, UnknownOrder
 from services.dispatch.work_order.lifecycle import By
 from services.dispatch.work_order.persistence import StepInfo, save_outcome
 from services.dispatch.work_order.repository import Cases, Orders
-from services.dispatch.work_order.work_order import WorkOrder, require_party
+from services.dispatch.work_order.work_order import require_party
 from services.wording import fit_text
 
 _PHONE = re.compile(r"(\+?[0-9(][0-9() 转-]+[0-9])?")
@@ -47,27 +43,9 @@ def case_urged(event: CaseUrged, uow: UnitOfWork) -> None:
 def report_progress(command: commands.ReportProgress, uow: UnitOfWork) -> OrderReceipt:
     """反馈进展: record a department's answer."""
     order, department = require_party(uow.store(Orders).get(command.order_id), uow.principal)
-    supervision = _supervision_of(order, uow) if _is_current(order, uow) else None
+    supervision = supervision_of(order.case_id, uow) if is_current(order, uow) else None
     outcome = steps.report_progress(order, supervision, command.text, department=department, now=uow.now)
     return save_outcome(outcome, uow, StepInfo(Step.REPORT_PROGRESS, Caller(By.DEPARTMENT, department)))
-
-
-def supervise(command: commands.SuperviseOrder, uow: UnitOfWork) -> OrderReceipt:
-    """督办: put a case under supervision."""
-    order, by = _load_for_supervisor(command.order_id, uow)
-    outcome, supervision = steps.supervise(order, command, by=own_account(uow.principal), now=uow.now)
-    uow.store(Supervisions).put(order.case_id, supervision)
-    return save_outcome(outcome, uow, StepInfo(Step.SUPERVISE, by))
-
-
-def end_supervision(command: commands.EndSupervision, uow: UnitOfWork) -> OrderReceipt:
-    """解除督办: end a supervision; nothing happens if a colleague has just done so."""
-    order, by = _load_for_supervisor(command.order_id, uow)
-    supervision = _supervision_of(order, uow)
-    if supervision is None:
-        return order.receipt()
-    uow.store(Supervisions).put(order.case_id, replace(supervision, ended_at=uow.now))
-    return save_outcome(steps.end_supervision(order, now=uow.now), uow, StepInfo(Step.END_SUPERVISION, by))
 
 
 def assign(command: commands.AssignOrder, uow: UnitOfWork) -> OrderReceipt:
@@ -102,35 +80,9 @@ def set_duty_phone(command: commands.SetDutyPhone, uow: UnitOfWork) -> commands.
     return commands.DutyPhone(unit=unit, phone=phone)
 
 
-def _load_for_supervisor(order_id: UUID, uow: UnitOfWork) -> tuple[WorkOrder, Caller]:
-    """Lock the current order of a case. Raises: Forbidden, UnknownOrder, NotTheSandbox, NotCurrent."""
-    if not uow.principal.has(Role.INSPECTOR, Role.DISPATCHER):
-        raise Forbidden
-    order = uow.store(Orders).get(order_id)
-    if order is None:
-        raise UnknownOrder
-    if order.sandbox:
-        raise NotTheSandbox
-    if not _is_current(order, uow):
-        raise NotCurrent
-    return order, Caller(By.INSPECTOR if uow.principal.has(Role.INSPECTOR) else By.DISPATCHER)
-
-
-def _is_current(order: WorkOrder, uow: UnitOfWork) -> bool:
-    record = uow.store(Cases).get(order.case_id)
-    return record is not None and record.order_id == order.id
-
-
-def _supervision_of(order: WorkOrder, uow: UnitOfWork) -> Supervision | None:
-    found = uow.store(Supervisions).get(order.case_id)
-    return found if found is not None and found.ended_at is None else None
-
-
 _ORDER: tuple[Load, ...] = ((Orders, lambda each: each.order_id),)
 COMMANDS = (
     command(commands.ReportProgress, report_progress, loads=_ORDER),
-    command(commands.SuperviseOrder, supervise, loads=_ORDER),
-    command(commands.EndSupervision, end_supervision, loads=_ORDER),
     command(commands.AssignOrder, assign, loads=_ORDER),
     command(commands.AddOrderNote, add_note, loads=_ORDER),
     command(commands.SetDutyPhone, set_duty_phone),

@@ -1,11 +1,23 @@
-"""Queries for a department's notes, and for duty numbers."""
+"""Queries for a department's notes, duty numbers, and supervisions at the guidance centre."""
+
+import msgspec
 
 from chassis.data import direct
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden
-from contracts.dispatch.steering import DutyPhones, ListDutyPhones, ListOrderNotes, OrderNote, OrderNotes
+from contracts.dispatch.steering import (
+    CentreSupervisions,
+    DutyPhones,
+    GetCaseSupervision,
+    ListCentreSupervisions,
+    ListDutyPhones,
+    ListOrderNotes,
+    OrderNote,
+    OrderNotes,
+)
+from contracts.vocabulary import Role
 from services.dispatch.steering.steps import unit_of
 from services.dispatch.work_order import reads
 from services.dispatch.work_order.visibility import SEES_DISTRICT
@@ -23,6 +35,17 @@ SELECT DISTINCT party.crew FROM (
 ) latest, jsonb_to_recordset(latest.parties) AS party(department text, crew text)
 WHERE party.department = %(department)s AND party.crew IS NOT NULL ORDER BY 1
 """
+_SUPERVISIONS = """
+SELECT to_jsonb(found) FROM (
+    SELECT s.case_id, coalesce(o.number, s.label ->> 'number') AS number, s.text, s.due_on, s.entries,
+           s.ended_at IS NULL AND (o.id IS NULL OR o.state IN ('returned', 'recalled')) AS at_centre
+    FROM supervision s
+    LEFT JOIN work_order_case c ON c.case_id = s.case_id
+    LEFT JOIN work_order o ON o.id = c.order_id
+) found
+"""
+_AT_CENTRE = f"{_SUPERVISIONS} WHERE at_centre ORDER BY due_on, case_id"
+_OF_CASE = f"{_SUPERVISIONS} WHERE case_id = %(case_id)s"
 _PHONES = "SELECT unit, phone FROM duty_phone WHERE phone <> ''"
 
 
@@ -52,4 +75,21 @@ def duty_phones(database: Database, principal: Principal, _query: ListDutyPhones
     return DutyPhones(phones={unit: phone for unit, phone in found if sees_all or unit == own})
 
 
-QUERIES = (answer(ListOrderNotes, order_notes), answer(ListDutyPhones, duty_phones))
+def supervisions(
+    database: Database, principal: Principal, query: ListCentreSupervisions | GetCaseSupervision
+) -> CentreSupervisions:
+    """Return the supervisions that wait for the centre, or that of one case. Raises: Forbidden."""
+    if not principal.has(Role.INSPECTOR, Role.DISPATCHER):
+        raise Forbidden
+    statement = _OF_CASE if isinstance(query, GetCaseSupervision) else _AT_CENTRE
+    with database.reading() as connection:
+        found = direct.rows(connection, statement, msgspec.structs.asdict(query))
+    return msgspec.convert({"items": [each for (each,) in found]}, CentreSupervisions)
+
+
+QUERIES = (
+    answer(ListCentreSupervisions, supervisions),
+    answer(GetCaseSupervision, supervisions),
+    answer(ListOrderNotes, order_notes),
+    answer(ListDutyPhones, duty_phones),
+)

@@ -1,9 +1,13 @@
-"""Reminds of a supervision's date: once from the working day before it, and once when it has passed."""
+"""Passes a supervision on to each new order, and reminds of its date: the working day before, and after it.
+
+A timer passes it on, so that offering an order reads no supervision, and cannot miss one that crosses it.
+"""
 
 from datetime import date
 from uuid import UUID
 
 import sqlalchemy as sa
+from msgspec.structs import replace
 
 from chassis.context import Context
 from chassis.data.engine import Database
@@ -11,11 +15,14 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.lifecycle import Trigger
 from chassis.local_time import first_moment
 from chassis.principal import the_system
+from contracts.dispatch.events import SupervisionChange
 from contracts.envelope import uuid7
 from services.dispatch.deadline.clock import clock_of
 from services.dispatch.steering import steps
 from services.dispatch.steering.repository import Supervisions
-from services.dispatch.work_order.callers import SYSTEM
+from services.dispatch.steering.supervision_handlers import save_change, tell_departments
+from services.dispatch.work_order.callers import SYSTEM, Caller
+from services.dispatch.work_order.lifecycle import By
 from services.dispatch.work_order.persistence import StepInfo, save_outcome
 from services.dispatch.work_order.repository import Orders
 
@@ -30,12 +37,33 @@ WHERE s.ended_at IS NULL AND (
 )
 ORDER BY s.due_on LIMIT 100 FOR UPDATE OF o, s SKIP LOCKED
 """)
+_DUE_WITHOUT_ORDER = sa.text("""
+SELECT s.case_id FROM supervision s
+LEFT JOIN work_order_case c ON c.case_id = s.case_id
+WHERE s.ended_at IS NULL AND c.merged IS NOT FALSE AND (
+    s.due_on < :today AND s.reminded IS DISTINCT FROM 'passed'
+    OR s.due_on <= :next_working_day AND s.reminded IS NULL AND s.at < :midnight
+)
+ORDER BY s.due_on LIMIT 100 FOR UPDATE OF s SKIP LOCKED
+""")
+_NEW_ORDERS = sa.text("""
+SELECT o.id FROM supervision s
+JOIN work_order_case c ON c.case_id = s.case_id
+JOIN work_order o ON o.id = c.order_id
+WHERE s.ended_at IS NULL AND o.ended_at IS NULL AND s.order_id IS DISTINCT FROM o.id
+LIMIT 100 FOR UPDATE OF o, s SKIP LOCKED
+""")
 
 
 def send_due(database: Database) -> None:
     """Send one batch of reminders. Orders that another process has locked are left for the next run."""
     with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
-        for order_id in _lock_due(uow):
+        days = _days(uow)
+        for case_id in uow.connection.scalars(_DUE_WITHOUT_ORDER, days).all():
+            _remind_centre(case_id, uow, today=days["today"])
+        for order_id in uow.connection.scalars(_NEW_ORDERS).all():
+            _pass_on(order_id, uow)
+        for order_id in uow.connection.scalars(_DUE, days).all():
             order = uow.store(Orders).get(order_id)
             if order is not None and (supervision := uow.store(Supervisions).get(order.case_id)):
                 outcome, reminded = steps.remind(order, supervision, now=uow.now)
@@ -43,9 +71,29 @@ def send_due(database: Database) -> None:
                 save_outcome(outcome, uow, StepInfo(steps.Step.REMIND, SYSTEM, Trigger.TIMER))
 
 
-def _lock_due(uow: UnitOfWork) -> list[UUID]:
+def _remind_centre(case_id: UUID, uow: UnitOfWork, *, today: date) -> None:
+    supervision = uow.store(Supervisions).get(case_id)
+    assert supervision is not None, "it is locked"
+    if supervision.due_on < today:
+        save_change(replace(supervision, reminded=steps.Reminder.PASSED), SupervisionChange.DATE_PASSED, uow)
+    else:
+        save_change(replace(supervision, reminded=steps.Reminder.NEAR), SupervisionChange.DATE_NEAR, uow)
+
+
+def _pass_on(order_id: UUID, uow: UnitOfWork) -> None:
+    """Tell a new order's departments; an instruction enters the story with the first order that gets it."""
+    order = uow.store(Orders).get(order_id)
+    if order is None or (supervision := uow.store(Supervisions).get(order.case_id)) is None:
+        return
+    roles = [each.role for each in supervision.entries if each.due_on]
+    move = StepInfo(steps.Step.FORWARD, SYSTEM, Trigger.TIMER)
+    if supervision.order_id is None and roles:
+        move = StepInfo(steps.Step.SUPERVISE, Caller(By(roles[-1])))
+    tell_departments(order, supervision, uow, move=move)
+
+
+def _days(uow: UnitOfWork) -> dict[str, date]:
     clock = clock_of(uow)
     today, calendar = clock.today, clock.calendar
     following = date.fromordinal(calendar.day_of(calendar.days_before(today.toordinal() + 1)))
-    days = {"today": today, "next_working_day": following, "midnight": first_moment(today)}
-    return list(uow.connection.scalars(_DUE, days))
+    return {"today": today, "next_working_day": following, "midnight": first_moment(today)}

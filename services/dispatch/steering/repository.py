@@ -11,8 +11,8 @@ from services.dispatch.steering.steps import Supervision
 from services.dispatch.work_order.models import duty_phone, supervision, work_order_note
 
 
-class Supervisions(TableStore[UUID, Supervision], table=supervision, upsert=True):
-    """The supervision of each case; it is written only while the case's current order is locked."""
+class Supervisions(TableStore[UUID, Supervision], table=supervision, lock="UPDATE", upsert=True):
+    """The supervision of each case, locked."""
 
 
 class Note(NamedTuple):

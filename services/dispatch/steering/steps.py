@@ -13,9 +13,17 @@ from chassis.principal import COMMUNITY_WORK
 from chassis.refusal import Invalid
 from contracts.department import OrderSupervised, OrderUrged
 from contracts.dispatch import events
-from contracts.dispatch.steering import LONGEST_CREW, LONGEST_TEXT, AssignOrder, SuperviseOrder
+from contracts.dispatch.steering import (
+    LONGEST_CREW,
+    LONGEST_TEXT,
+    AssignOrder,
+    SuperviseCase,
+    SuperviseOrder,
+    SupervisionEntry,
+)
 from services.dispatch.work_order.decision import StepOutcome, ToDepartment, due_of, event, is_open_to
 from services.dispatch.work_order.errors import PartNotOpen
+from services.dispatch.work_order.lifecycle import State
 from services.dispatch.work_order.work_order import WorkOrder
 from services.wording import fit_text
 
@@ -26,6 +34,8 @@ class Step(StrEnum):
     URGE = "urge"  # 催办
     REPORT_PROGRESS = "report_progress"  # 反馈进展
     SUPERVISE = "supervise"  # 督办
+    FORWARD = "forward_supervision"  # 转达督办
+    LAPSE = "supervision_lapsed"  # 督办随案终止
     REMIND = "remind"  # 督办提醒
     END_SUPERVISION = "end_supervision"  # 解除督办
     ASSIGN = "assign"  # 指派
@@ -38,8 +48,19 @@ class Reminder(StrEnum):
     PASSED = "passed"
 
 
+class CaseLabel(msgspec.Struct, frozen=True):
+    """The number and the place of a case, which dispatch otherwise knows only from an order."""
+
+    number: str
+    community: str
+    grid: str
+
+
 class Supervision(msgspec.Struct, frozen=True, kw_only=True):
-    """The latest instruction on a case; the timelines of its orders have the earlier ones."""
+    """The latest instruction on a case; `entries` and the timelines of its orders have the earlier ones.
+
+    `order_id` is the last order whose departments were told of it.
+    """
 
     case_id: UUID
     text: str
@@ -48,6 +69,9 @@ class Supervision(msgspec.Struct, frozen=True, kw_only=True):
     supervisor: UUID
     ended_at: datetime | None = None
     reminded: Reminder | None = None
+    order_id: UUID | None = None
+    label: CaseLabel | None = None
+    entries: tuple[SupervisionEntry, ...] = ()
 
 
 def unit_of(order: WorkOrder, department: str) -> str:
@@ -89,21 +113,34 @@ def report_progress(
     return StepOutcome(answered, told, detail=detail)
 
 
-def supervise(
-    order: WorkOrder, command: SuperviseOrder, *, by: UUID, now: datetime
-) -> tuple[StepOutcome, Supervision]:
-    """督办: give an instruction with a date. Raises: Invalid, TextTooShort, TextTooLong."""
-    text, due_on = fit_text(command.text, "text", 1, LONGEST_TEXT), command.due_on
-    if due_on < local_day(now):
+def instruction(
+    command: SuperviseOrder | SuperviseCase, *, by: UUID, role: str, now: datetime
+) -> SupervisionEntry:
+    """督办: check an instruction and its date. Raises: Invalid, TextTooShort, TextTooLong."""
+    text = fit_text(command.text, "text", 1, LONGEST_TEXT)
+    if command.due_on < local_day(now):
         raise Invalid("choose today or a later day", field="due_on")
-    changed = _changed(order)
-    outcome = StepOutcome(
+    return SupervisionEntry(at=now, by=by, role=role, text=text, due_on=command.due_on)
+
+
+def is_at_centre(order: WorkOrder) -> bool:
+    """Return whether an order has come back to the guidance centre."""
+    return order.state in (State.RETURNED, State.RECALLED)
+
+
+def supervise(order: WorkOrder, supervision: Supervision, *, now: datetime) -> StepOutcome:
+    """督办: tell an order's departments of the instruction."""
+    changed, due_on = _changed(order), supervision.due_on
+    return StepOutcome(
         changed,
         event(events.WorkOrderSupervised, changed, at=now, due_on=due_on, co_handlers=_co_handlers(order)),
         messages=_supervision_messages(order, due_on),
-        detail={"text": text, "due_on": due_on.isoformat()},
+        detail={
+            "text": supervision.text,
+            "due_on": due_on.isoformat(),
+            "account": str(supervision.supervisor),
+        },
     )
-    return outcome, Supervision(case_id=order.case_id, text=text, due_on=due_on, at=now, supervisor=by)
 
 
 def remind(order: WorkOrder, supervision: Supervision, *, now: datetime) -> tuple[StepOutcome, Supervision]:

@@ -165,6 +165,9 @@ supervision = sa.Table(
     sa.Column("at", _TIME, nullable=False),
     sa.Column("supervisor", UUID, nullable=False),
     sa.Column("reminded", sa.Text),
+    sa.Column("order_id", UUID),
+    sa.Column("label", JSONB),
+    sa.Column("entries", JSONB, nullable=False, server_default="[]"),
     sa.Column("ended_at", _TIME),
 )
 

@@ -10,6 +10,7 @@ import msgspec
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, Invalid, NotFound
 from contracts.dispatch.events import (
+    SupervisionChanged,
     WorkOrderAssigned,
     WorkOrderEvent,
     WorkOrderProgressReported,
@@ -89,7 +90,7 @@ def reader_of(principal: Principal) -> UUID:
         raise NotAPerson from error
 
 
-def _category_of(event: CaseEvent) -> str | None:
+def _category_of(event: CaseEvent | SupervisionChanged) -> str | None:
     found: str | None = getattr(event, "category", None)
     return found
 
@@ -104,7 +105,7 @@ def _recipients(rule: Rule, event: NotifiedEvent, people: People, followers: Cas
     if to is To.SUPERVISOR:
         supervisor = (
             event.supervisor
-            if isinstance(event, WorkOrderProgressReported | WorkOrderSupervisionDue)
+            if isinstance(event, WorkOrderProgressReported | WorkOrderSupervisionDue | SupervisionChanged)
             else None
         )
         return set() if supervisor is None else {supervisor}

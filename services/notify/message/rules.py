@@ -6,14 +6,14 @@ from typing import NamedTuple
 
 from chassis.principal import COMMUNITY_WORK
 from contracts.dispatch import events as dispatch
-from contracts.dispatch.events import WorkOrderEvent
+from contracts.dispatch.events import SupervisionChange, SupervisionChanged, WorkOrderEvent
 from contracts.intake import events as intake
 from contracts.intake.events import CaseEvent
 from contracts.vocabulary import Card, MediaKind, Role
 from services.notify.reference.relations import Relation
 from services.notify.texts.templates import Template
 
-NotifiedEvent = CaseEvent | WorkOrderEvent
+NotifiedEvent = CaseEvent | WorkOrderEvent | SupervisionChanged
 CARDS = (intake.CaseReminded, dispatch.WorkOrderCardShown)
 DANGER_ANSWERS = (intake.CaseDangerConfirmed, intake.CaseDangerDismissed)
 WITH_LEAD = (*DANGER_ANSWERS, intake.CaseReporterAnswered, intake.CaseTextAdded, intake.CaseUrged)
@@ -181,6 +181,14 @@ def _has_date_passed(event: NotifiedEvent) -> bool:
 
 def _has_lead_missed_date(event: NotifiedEvent) -> bool:
     return isinstance(event, dispatch.WorkOrderSupervisionDue) and event.passed and not event.at_centre
+
+
+def _has_centre_missed_date(event: NotifiedEvent) -> bool:
+    return isinstance(event, dispatch.WorkOrderSupervisionDue) and event.passed and event.at_centre
+
+
+def _is_change(change: SupervisionChange) -> Callable[[NotifiedEvent], bool]:
+    return lambda event: isinstance(event, SupervisionChanged) and event.change is change
 
 
 def _is_red_card(event: NotifiedEvent) -> bool:
@@ -355,6 +363,17 @@ RULES: dict[type[NotifiedEvent], tuple[Rule, ...]] = {
         Rule(To.LEAD, Template.SUPERVISION_OVERDUE, _has_lead_missed_date),
         Rule(To.CO_HANDLERS, Template.SUPERVISION_OVERDUE, _has_date_passed),
         Rule(To.SUPERVISOR, Template.SUPERVISED_CASE_OVERDUE, _has_date_passed),
+        Rule(To.DISPATCHER, Template.CENTRE_SUPERVISION_OVERDUE, _has_centre_missed_date),
+    ),
+    SupervisionChanged: (
+        Rule(To.DISPATCHER, Template.CENTRE_SUPERVISED, _is_change(SupervisionChange.GIVEN)),
+        Rule(To.SUPERVISOR, Template.CENTRE_PROGRESS, _is_change(SupervisionChange.PROGRESS)),
+        Rule(To.DISPATCHER, Template.CENTRE_SUPERVISION_DUE_SOON, _is_change(SupervisionChange.DATE_NEAR)),
+        Rule(To.SUPERVISOR, Template.SUPERVISED_CASE_OVERDUE, _is_change(SupervisionChange.DATE_PASSED)),
+        Rule(To.DISPATCHER, Template.CENTRE_SUPERVISION_OVERDUE, _is_change(SupervisionChange.DATE_PASSED)),
+        Rule(To.SUPERVISOR, Template.SUPERVISED_CASE_MERGED, _is_change(SupervisionChange.CASE_MERGED)),
+        Rule(To.SUPERVISOR, Template.SUPERVISED_CASE_DROPPED, _is_change(SupervisionChange.CASE_DROPPED)),
+        Rule(To.SUPERVISOR, Template.SUPERVISED_CASE_CLOSED, _is_change(SupervisionChange.CASE_CLOSED)),
     ),
     dispatch.WorkOrderAssigned: (Rule(To.COLLEAGUE, Template.ORDER_ASSIGNED),),
     dispatch.WorkOrderCardShown: (

@@ -90,6 +90,13 @@ class Template(StrEnum):
     SUPERVISION_DUE_SOON = "order.supervision_due_soon"
     SUPERVISION_OVERDUE = "order.supervision_overdue"
     SUPERVISED_CASE_OVERDUE = "case.supervision_overdue"
+    CENTRE_SUPERVISED = "case.centre_supervised"
+    CENTRE_PROGRESS = "case.centre_progress"
+    CENTRE_SUPERVISION_DUE_SOON = "case.centre_supervision_due_soon"
+    CENTRE_SUPERVISION_OVERDUE = "case.centre_supervision_overdue"
+    SUPERVISED_CASE_MERGED = "case.supervised_merged"
+    SUPERVISED_CASE_DROPPED = "case.supervised_dropped"
+    SUPERVISED_CASE_CLOSED = "case.supervised_closed"
     ORDER_ASSIGNED = "order.assigned"
     PROGRESS_REPORTED = "case.progress_reported"
     ORDER_DUE_SOON = "order.due_soon"
@@ -279,6 +286,34 @@ CATALOGUE: dict[Template, Text] = {
     Template.SUPERVISED_CASE_OVERDUE: Text(
         "您督办的案件{subject}已过督办期限，仍未办结。",
         "The date that you set for case {subject} has passed, and the work is not done.",
+    ),
+    Template.CENTRE_SUPERVISED: Text(
+        "案件{subject}已列入督办，还没有承办部门，请查看督办要求。",
+        "Case {subject} is under supervision and has no department; please read the instruction.",
+    ),
+    Template.CENTRE_PROGRESS: Text(
+        "区指导中心已反馈案件{subject}的进展。",
+        "The guidance centre has reported its progress on case {subject}.",
+    ),
+    Template.CENTRE_SUPERVISION_DUE_SOON: Text(
+        "案件{subject}的督办期限快到了，请尽快派遣。",
+        "The supervision date of case {subject} is near; please dispatch it.",
+    ),
+    Template.CENTRE_SUPERVISION_OVERDUE: Text(
+        "案件{subject}已过督办期限，请尽快派遣并反馈进展。",
+        "The supervision date of case {subject} has passed; please dispatch it and report progress.",
+    ),
+    Template.SUPERVISED_CASE_MERGED: Text(
+        "您督办的案件{subject}已并案，督办随之解除；如需继续，请督办主案。",
+        "Case {subject} was merged, which ends your supervision; you can supervise the main case.",
+    ),
+    Template.SUPERVISED_CASE_DROPPED: Text(
+        "您督办的案件{subject}已撤销或不予受理，督办随之解除。",
+        "Case {subject} was cancelled or refused, which ends your supervision.",
+    ),
+    Template.SUPERVISED_CASE_CLOSED: Text(
+        "您督办的案件{subject}已结案，督办随之解除。",
+        "Case {subject} is closed, which ends your supervision.",
     ),
     Template.ORDER_ASSIGNED: Text(
         "案件{subject}的工单已指派给您。", "The order of case {subject} is assigned to you."

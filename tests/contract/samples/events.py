@@ -195,6 +195,11 @@ DISPATCH: tuple[Payload, ...] = (
         **_ORDER, due_on=DAY, passed=True, supervisor=an_id(72), co_handlers=("GDS",)
     ),
     dispatch.WorkOrderSupervisionEnded(**_ORDER),
+    dispatch.SupervisionChanged(
+        **{name: _ORDER[name] for name in ("case_id", "number", "community", "grid", "at")},
+        change=dispatch.SupervisionChange.GIVEN,
+        supervisor=an_id(72),
+    ),
     dispatch.WorkOrderAssigned(**_ORDER, party="CGJ", to=an_id(72)),
     dispatch.WorkOrderCardShown(**_ORDER, party="CGJ", card=Card.RED, due_at=LATER),
     dispatch.WorkOrderCompleted(

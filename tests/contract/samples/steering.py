@@ -2,9 +2,22 @@
 
 from contracts.dispatch import steering
 from contracts.registry.queries.accounts import ListHandlers
-from tests.contract.samples.common import AT, COMMAND, DAY, ORDER, an_id
+from tests.contract.samples.common import AT, CASE, COMMAND, DAY, ORDER, an_id
 
+_NUMBER = "140303-20120618-000123"
+_ENTRY = steering.SupervisionEntry(at=AT, by=an_id(72), role="inspector", text="今天派遣。", due_on=DAY)
 COMMANDS = (
+    steering.SuperviseCase(
+        command_id=COMMAND,
+        case_id=CASE,
+        number=_NUMBER,
+        community="c01",
+        grid="c01-g01",
+        text="今天派遣。",
+        due_on=DAY,
+    ),
+    steering.EndCaseSupervision(command_id=COMMAND, case_id=CASE),
+    steering.ReportCentreProgress(command_id=COMMAND, case_id=CASE, text="正在核实。"),
     steering.SuperviseOrder(command_id=COMMAND, order_id=ORDER, text="周五前恢复供水。", due_on=DAY),
     steering.EndSupervision(command_id=COMMAND, order_id=ORDER),
     steering.ReportProgress(command_id=COMMAND, order_id=ORDER, text="抢修队已到场。"),
@@ -12,8 +25,22 @@ COMMANDS = (
     steering.AddOrderNote(command_id=COMMAND, order_id=ORDER, text="要带加长扳手。"),
     steering.SetDutyPhone(command_id=COMMAND, unit="CGJ", phone="0353-2296000"),
 )
-QUERIES = (steering.ListOrderNotes(order_id=ORDER), steering.ListDutyPhones(), ListHandlers())
+QUERIES = (
+    steering.ListCentreSupervisions(),
+    steering.GetCaseSupervision(case_id=CASE),
+    steering.ListOrderNotes(order_id=ORDER),
+    steering.ListDutyPhones(),
+    ListHandlers(),
+)
 ANSWERS = (
+    steering.SupervisionReceipt(case_id=CASE),
+    steering.CentreSupervisions(
+        items=(
+            steering.CentreSupervision(
+                case_id=CASE, number=_NUMBER, text="今天派遣。", due_on=DAY, at_centre=True, entries=(_ENTRY,)
+            ),
+        )
+    ),
     steering.DutyPhone(unit="CGJ", phone="0353-2296000"),
     steering.DutyPhones(phones={"CGJ": "0353-2296000"}),
     steering.OrderNotes(

@@ -109,6 +109,9 @@ _MORE: dict[type[Any], dict[str, Any]] = {
 
 def an_event(kind: type[NotifiedEvent], /, **changes: Any) -> Any:
     """An event of the lamp's case, as intake or dispatch emits it."""
+    if kind is dispatch.SupervisionChanged:
+        given: dict[str, Any] = {"change": dispatch.SupervisionChange.GIVEN, "supervisor": COLLEAGUE}
+        return kind(**{name: value for name, value in _PLACE.items() if name != "cycle"} | given | changes)
     of_order = issubclass(kind, WorkOrderEvent)
     who: dict[str, Any] = {"order_id": ORDER, "department": "CGJ"} if of_order else {"reporter_id": REPORTER}
     return kind(**_PLACE | _LAMP | who | _MORE.get(kind, {}) | changes)

@@ -124,6 +124,7 @@ EXPECTED: list[tuple[type[NotifiedEvent], set[tuple[UUID, str]]]] = [
         {(OFFICER, "order.supervision_due_soon"), (CO_OFFICER, "order.supervision_due_soon")},
     ),
     (dispatch.WorkOrderAssigned, set()),
+    (dispatch.SupervisionChanged, {(DISPATCHER, "case.centre_supervised")}),
     (dispatch.WorkOrderCardShown, {(CO_OFFICER, "order.due_soon")}),
 ]
 

@@ -50,6 +50,7 @@ const AddedSince = defineAsyncComponent(() => import('./steps/AddedSince.vue'))
 const Orders = defineAsyncComponent(() => import('./Orders.vue'))
 const Merged = defineAsyncComponent(() => import('./Merged.vue'))
 const Parts = defineAsyncComponent(() => import('./Parts.vue'))
+const AtCentre = defineAsyncComponent(() => import('./steering/AtCentre.vue'))
 const Demands = defineAsyncComponent(() => import('./steering/Demands.vue'))
 const Inside = defineAsyncComponent(() => import('./steering/Inside.vue'))
 const Steer = defineAsyncComponent(() => import('./steering/Steer.vue'))
@@ -174,7 +175,7 @@ const print = () => window.print()
           <Parts v-if="atHand" :order="atHand" :names="names" />
           <CallReporter v-if="order" :order="order" />
           <AddedSince v-if="view && allows(view, 'pass_check')" :added="addedSinceResult(lines)" />
-          <Steer v-if="steers && view && (steered || may('inspector'))" :view="view" :order="steered" :names="names" @done="recorded" />
+          <Steer v-if="steers && view" :view="view" :order="steered" :names="names" @done="recorded" />
           <slot name="now"><DeskSteps v-model="step" :view="withSteps" :order="atHand" @done="recorded" /></slot>
         </div>
         <Earlier v-if="layout === 'desk' && !order" :of="caseId" />
@@ -193,6 +194,7 @@ const print = () => window.print()
       <Redirected v-if="order?.history?.length" :order="order" :orders="orders" :names="names" />
       <p v-if="view?.urged_at && view.due_at" class="urged">{{ t.urged(view.times_urged ?? 1, moment(view.urged_at)) }}</p>
       <Demands v-if="steered && hasDemands" :order="steered" :names="names" :own="!!order" />
+      <AtCentre v-if="steers" :of="caseId" :shown="!!steered?.supervision" />
       <p v-if="nextStep" class="unprinted" role="status"><strong>{{ nextStep }}</strong></p>
       <Standing v-if="view" :view="view" :lines="lines" @done="recorded" />
       <p v-else class="soft">{{ t.handedOn }}</p>
@@ -215,7 +217,7 @@ const print = () => window.print()
       <template v-if="isPhone">
         <CheckForm v-if="view && allows(view, 'pass_check')" :case="view" :lines="lines" />
         <CallReporter v-if="order" :order="order" />
-        <Steer v-if="steers && view && (steered || may('inspector'))" :view="view" :order="steered" :names="names" @done="recorded" />
+        <Steer v-if="steers && view" :view="view" :order="steered" :names="names" @done="recorded" />
         <PhoneSteps v-model="step" :view="withSteps" :order="order" :title="text" @done="recorded" />
       </template>
       <Offices v-if="isPhone && view && !order && may('resident')" :place="view.confidential ? '' : (view.grid ?? '')" />

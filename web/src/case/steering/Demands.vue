@@ -10,6 +10,7 @@ import { take } from '../../desk/queue/step'
 import { draft } from '../../outbox/draft'
 import { dayOf, moment } from '../../words/time'
 import type { Names } from '../names'
+import './demands.css'
 import { endOf, ownDepartment } from './marks'
 import { t } from './words'
 
@@ -59,26 +60,3 @@ async function report() {
     </form>
   </section>
 </template>
-
-<style scoped>
-.demands,
-form {
-  display: grid;
-  gap: var(--gap-2);
-}
-.demands {
-  padding: var(--gap-4);
-  border-radius: var(--round);
-  background: var(--lantern-pale);
-}
-p {
-  white-space: pre-wrap;
-  overflow-wrap: anywhere;
-}
-.input {
-  min-height: 4rem;
-}
-.button {
-  justify-self: start;
-}
-</style>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { allows } from '../../api/actions'
+import { read } from '../../api/answers'
 import { attempt } from '../../api/attempt'
 import { SuperviseOrderLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
@@ -22,7 +23,11 @@ const emit = defineEmits<{ done: [] }>()
 
 const atWork = computed(() => (props.order?.parts ?? []).filter(each => isOpen(props.order!) && each.state === 'open'))
 const canUrge = computed(() => allows(props.view, 'urge'))
-const isOver = computed(() => ['closed', 'archived', 'merged', 'cancelled'].includes(props.view.state))
+const isOver = computed(() => ['closed', 'archived', 'merged', 'refused', 'cancelled'].includes(props.view.state))
+const ofCase = read(() => url('/cases/{case_id}/supervision', { case_id: props.view.case_id }), {
+  canWait: true,
+}).answer
+const supervision = computed(() => props.order?.supervision ?? ofCase.value?.items.find(each => each.at_centre))
 const isWriting = ref(false)
 const hasUrged = ref(false)
 const form = draft(`supervision ${props.view.case_id}`, { text: '', due_on: '' }, [])
@@ -32,11 +37,19 @@ const sending = attempt()
 const send = (action: () => Promise<unknown>) => sending.run(() => action().then(() => emit('done')))
 const urge = () =>
   canUrge.value && send(() => take(url('/cases/{case_id}/urging', props.view), {}).then(() => (hasUrged.value = true)))
-const end = () => send(() => take(url('/orders/{order_id}/supervision/end', props.order!), {}))
+const end = () =>
+  send(() =>
+    take(
+      props.order
+        ? url('/orders/{order_id}/supervision/end', props.order)
+        : url('/cases/{case_id}/supervision/end', props.view),
+      {},
+    ),
+  )
 useKeys([{ keys: ['u'], name: () => t.urge, does: () => void urge() }])
 
 function write() {
-  const given = props.order?.supervision
+  const given = supervision.value
   if (given && !fields.value.text) fields.value = { text: given.text, due_on: given.due_on }
   isWriting.value = true
 }
@@ -45,7 +58,8 @@ async function supervise() {
   const body = { text: fields.value.text.trim(), due_on: fields.value.due_on }
   if (!body.text || !body.due_on) return void (sending.fault = t.needsBoth)
   await send(async () => {
-    await take(url('/orders/{order_id}/supervision', props.order!), body)
+    if (props.order) await take(url('/orders/{order_id}/supervision', props.order), body)
+    else await take(url('/cases/{case_id}/supervision', props.view), body)
     form.clear()
     isWriting.value = false
   })
@@ -53,7 +67,7 @@ async function supervise() {
 </script>
 
 <template>
-  <div v-if="!isOver || order?.supervision" class="steer unprinted">
+  <div v-if="!isOver || supervision" class="steer unprinted">
     <DutyPhone v-for="each in atWork" :key="each.department" :unit="unitOf(each.department, order!.community)" :name="names.department(each.department, order!.offered_at)" :editable="may('dispatcher')" />
     <form v-if="isWriting" novalidate @submit.prevent="supervise">
       <div class="field">
@@ -65,16 +79,15 @@ async function supervise() {
         <input id="supervised-until" v-model="fields.due_on" class="input" type="date" :min="thisMinute().slice(0, 10)">
       </div>
       <div class="wrap">
-        <button class="button main" :disabled="sending.busy">{{ order?.supervision ? t.save : t.start }}</button>
+        <button class="button main" :disabled="sending.busy">{{ supervision ? t.save : t.start }}</button>
         <button type="button" class="button plain" @click="isWriting = false">{{ t.cancel }}</button>
       </div>
     </form>
     <div v-else class="wrap">
       <button v-if="canUrge" type="button" class="button" :disabled="sending.busy" @click="urge">{{ t.urge }} <Cap of="u" /></button>
-      <button v-if="order && !isOver" type="button" class="button" @click="write">{{ order.supervision ? t.change : t.supervise }}</button>
-      <button v-if="order?.supervision" type="button" class="button" :disabled="sending.busy" @click="end">{{ t.end }}</button>
+      <button v-if="!isOver" type="button" class="button" @click="write">{{ supervision ? t.change : t.supervise }}</button>
+      <button v-if="supervision" type="button" class="button" :disabled="sending.busy" @click="end">{{ t.end }}</button>
     </div>
-    <p v-if="!order && !view.lead" class="soft">{{ t.noOrderYet }}</p>
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
     <p v-else-if="hasUrged" class="soft" role="status">{{ atWork.length ? t.urgedNow : t.urgedCentre }}</p>
   </div>

@@ -16,11 +16,11 @@ const emit = defineEmits<{ done: [] }>()
 const isActing = computed(() =>
   [props.view, props.order].some(each => each?.actions?.some(action => action.step === step.value)),
 )
-/** While a department is at work, these two can urge or supervise it. */
+/** Until the work is done, these two can urge or supervise it. */
 const isSteered = computed(
   () =>
     (may('dispatcher') || may('inspector')) &&
-    ['classified', 'in_progress', 'suspended'].includes(props.view?.state ?? ''),
+    ['reported', 'awaiting_reporter', 'classified', 'in_progress', 'suspended'].includes(props.view?.state ?? ''),
 )
 const waitsFor = computed(
   () => !props.order && props.view && !usualStep(props.view) && t.roles[props.view.waits_for ?? ''],

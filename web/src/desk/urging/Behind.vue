@@ -2,24 +2,33 @@
 import { computed } from 'vue'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
+import { endOf } from '../../case/steering/marks'
 import { inOneLanguage } from '../../words/title'
 import { named } from '../../words/words'
 import { dueOf } from '../queue/due'
 import { firstDue, joined, OVERDUE, UNSIGNED, whomToRing } from './behind'
 import { t } from './words'
 
-/** The top of the dispatcher's day: the first orders that are overdue, and whom to ring about them. */
+/** The top of the dispatcher's day: supervised cases without a department, the first overdue orders, and whom to ring. */
 const [COUNTED, SHOWN] = [10, 2]
 const pages = [UNSIGNED, OVERDUE].map(
   filter => read(() => url('/orders', { ...filter, limit: COUNTED }), { canWait: true }).answer,
 )
 const phones = read(() => '/duty-phones', { canWait: true }).answer
+const supervised = read(() => '/centre-supervisions', { canWait: true }).answer
 const orders = computed(() => joined(pages.map(page => page.value)))
 const names = computed(() => Object.assign({}, ...pages.map(page => page.value?.names)))
 const hasMore = computed(() => pages.some(page => page.value?.next_cursor))
 </script>
 
 <template>
+  <section v-if="supervised?.items.length" class="behind supervised" :aria-label="t.atCentre">
+    <strong>{{ t.supervisedAtCentre(supervised.items.length) }}</strong>
+    <a v-for="each in supervised.items" :key="each.case_id" class="order" :href="`/cases/${each.case_id}`">
+      <span>{{ inOneLanguage(each.excerpt ?? '') || each.number }}</span>
+      <span><small>{{ t.ofSupervision(dueOf(endOf(each.due_on))!.text) }} · {{ each.text }}</small></span>
+    </a>
+  </section>
   <section v-if="orders.length" class="behind" :aria-label="t.title">
     <a href="/desk/urging"><strong>{{ t.behind(orders.length, hasMore) }}</strong></a>
     <a v-for="each in orders.slice(0, SHOWN)" :key="each.order_id" class="order" :href="`/desk/urging#${each.case_id}`">
@@ -39,6 +48,11 @@ const hasMore = computed(() => pages.some(page => page.value?.next_cursor))
   gap: var(--gap-2);
   padding: var(--gap-2) var(--gap-4);
   background: var(--lantern-pale);
+}
+.supervised {
+  flex: none;
+  max-height: 12rem;
+  overflow-y: auto;
 }
 a {
   color: var(--ink);

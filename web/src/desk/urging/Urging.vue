@@ -24,12 +24,15 @@ const FILTERS = {
 const listed = readList(() => url('/orders', FILTERS[view.value]), 50)
 const unsigned = readList(() => url('/orders', UNSIGNED), 50)
 const phones = read(() => '/duty-phones').answer
+const atCentre = read(() => '/centre-supervisions').answer
 const readings = computed(() => (view.value === 'behind' ? [unsigned, listed] : [listed]))
 const reading = {
   ...listed,
   hasMore: () => readings.value.some(({ hasMore }) => hasMore()),
   more: () => readings.value.forEach(({ hasMore, more }) => hasMore() && more()),
 }
+
+const isLateToSign = (order: OrderView) => unsigned.answer.value?.items.some(each => each.order_id === order.order_id)
 
 function standingOf({ state, parts = [] }: OrderView): string {
   if (parts.some(each => each.urged_at)) return t.urged
@@ -44,10 +47,26 @@ function dueAt(order: OrderView): string | null | undefined {
 
 function labelledDue(order: OrderView) {
   const due = dueOf(dueAt(order))
-  return due && view.value === 'supervised' && order.supervision ? { ...due, text: t.ofSupervision(due.text) } : due
+  if (due && view.value === 'supervised' && order.supervision) return { ...due, text: t.ofSupervision(due.text) }
+  if (!due || due.isLate || order.state !== 'offered') return due
+  return isLateToSign(order) ? { text: t.lateToSign, isLate: true } : { ...due, text: t.ofCompletion(due.text) }
 }
 
-const lines = computed<Line[]>(() => {
+/** Supervised cases that no department has stand before all orders. */
+const centreLines = computed<Line[]>(() =>
+  (view.value === 'supervised' ? (atCentre.value?.items ?? []) : []).map(each => {
+    const due = dueOf(endOf(each.due_on))!
+    return {
+      key: each.case_id,
+      title: inOneLanguage(each.excerpt ?? '') || each.number,
+      note: each.number,
+      due: { ...due, text: t.ofSupervision(due.text) },
+      waits: t.atCentre,
+    }
+  }),
+)
+
+const orderLines = computed<Line[]>(() => {
   const pages = readings.value.map(({ answer }) => answer.value)
   const [orders, names] = [joined(pages), Object.assign({}, ...pages.map(page => page?.names))]
   if (view.value === 'supervised') orders.sort((one, other) => (dueAt(one) ?? '').localeCompare(dueAt(other) ?? ''))
@@ -60,6 +79,10 @@ const lines = computed<Line[]>(() => {
     waits: standingOf(order),
   }))
 })
+const lines = computed(() => [
+  ...centreLines.value,
+  ...orderLines.value.filter(line => !centreLines.value.some(({ key }) => key === line.key)),
+])
 const queue = useQueue(() => lines.value)
 const { chosen } = queue
 queue.follow(() => view.value)

@@ -1,0 +1,67 @@
+"""The pages of a supervised case that has no order, and the list of overdue orders."""
+
+import json
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+import pytest
+from playwright.sync_api import Browser, Page, expect
+
+from tests.contract.samples.common import CASE
+
+pytestmark = pytest.mark.slow
+
+
+def golden(name: str) -> Any:
+    return json.loads((Path(__file__).parents[2] / f"contract/golden/{name}.json").read_bytes())
+
+
+@pytest.fixture
+def page(browser: Browser) -> Iterator[Page]:
+    with browser.new_context(locale="zh-CN", service_workers="block") as context:
+        yield context.new_page()
+
+
+def serve(page: Page, role: str, more: dict[str, Any]) -> None:
+    api = {
+        "me": {"account": {"account_id": str(CASE), "display_name": "李明", "roles": [role]}},
+        "reference/**": {"items": []},
+        "orders?*": {"items": []},
+        "centre-supervisions": golden("dispatch.centre_supervisions"),
+        f"cases/{CASE}": golden("intake.case_view") | {"state": "reported", "lead": None, "actions": []},
+        f"cases/{CASE}/supervision": golden("dispatch.centre_supervisions"),
+    }
+    for path, answer in (api | more).items():
+        page.route(f"**/api/v1/{path}", lambda route, _, answer=answer: route.fulfill(json=answer))
+
+
+def test_a_leader_finds_a_case_without_an_order_and_changes_the_instruction(page: Page, client: str) -> None:
+    serve(page, "inspector", {})
+    page.goto(f"{client}/desk/urging")
+    page.get_by_text("待中心派遣").click()
+    page.get_by_role("button", name="修改督办要求").click()
+    page.get_by_label("督办期限", exact=True).fill("2099-01-05")
+    with page.expect_request(
+        lambda each: each.method == "POST" and f"{CASE}/supervision" in each.url
+    ) as sent:
+        page.get_by_role("button", name="保存").click()
+    assert sent.value.post_data_json == {"text": "今天派遣。", "due_on": "2099-01-05"}
+
+
+def test_a_dispatcher_answers_a_supervision_from_the_top_of_the_day(page: Page, client: str) -> None:
+    serve(page, "dispatcher", {})
+    page.goto(f"{client}/desk/triage")
+    page.get_by_role("link", name="今天派遣").click()
+    page.get_by_label("进展和预计完成时间").fill("正在核实")
+    with page.expect_request("**/supervision/progress") as sent:
+        page.get_by_role("button", name="反馈进展").click()
+    assert sent.value.post_data_json == {"text": "正在核实"}
+
+
+def test_an_overdue_signing_shows_no_time_left(page: Page, client: str) -> None:
+    part = {"department": "CGJ", "state": "open", "due_at": "2099-01-05T00:00:00Z"}
+    order = golden("dispatch.order_view") | {"state": "offered", "parts": [part]}
+    serve(page, "dispatcher", {"orders?*": {"items": [order]}})
+    page.goto(f"{client}/desk/urging")
+    expect(page.get_by_text("签收已超期")).to_be_visible()

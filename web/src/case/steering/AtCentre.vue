@@ -1,0 +1,67 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { read, refreshAll } from '../../api/answers'
+import { attempt } from '../../api/attempt'
+import { ReportCentreProgressLimits } from '../../api/lengths'
+import { url } from '../../api/routes'
+import { now } from '../../api/time'
+import { take } from '../../desk/queue/step'
+import { draft } from '../../outbox/draft'
+import { may } from '../../shell/session'
+import { dayOf, moment } from '../../words/time'
+import './demands.css'
+import { endOf } from './marks'
+import { t } from './words'
+
+/** What the guidance centre was told and has answered while no department had the case. An order may have `shown` the instruction. */
+const props = defineProps<{ of: string; shown: boolean }>()
+
+const found = read(() => url('/cases/{case_id}/supervision', { case_id: props.of }), { canWait: true }).answer
+const given = computed(() => found.value?.items[0])
+const entries = computed(() =>
+  (given.value?.entries ?? []).filter(({ text, due_on }) => {
+    const isLatest = text === given.value?.text && due_on === given.value.due_on
+    return !(isLatest && (props.shown || given.value?.at_centre))
+  }),
+)
+const isLate = computed(() => Date.parse(endOf(given.value?.due_on ?? '')) < now())
+const form = draft(`progress ${props.of}`, { text: '' }, [])
+const fields = form.fields
+const sending = attempt()
+
+async function report() {
+  const text = fields.value.text.trim()
+  if (!text) return void (sending.fault = t.writeFirst)
+  await sending.run(async () => {
+    await take(url('/cases/{case_id}/supervision/progress', { case_id: props.of }), { text })
+    form.clear()
+    refreshAll()
+  })
+}
+</script>
+
+<template>
+  <section v-if="given && (given.at_centre || entries.length)" class="demands" :class="{ past: !given.at_centre }" :aria-label="t.atCentre">
+    <template v-if="given.at_centre && !shown">
+      <strong>{{ (isLate ? t.supervisedLate : t.supervised)(dayOf(given.due_on)) }}</strong>
+      <p>{{ given.text }}</p>
+    </template>
+    <p v-if="given.at_centre">{{ t.centreAnswers }}</p>
+    <p v-for="(each, index) in entries" :key="index">{{ each.due_on ? t.earlier(moment(each.at), dayOf(each.due_on)) : t.progress(t.centre, moment(each.at)) }}{{ each.text }}</p>
+    <form v-if="given.at_centre && may('dispatcher')" class="unprinted" novalidate @submit.prevent="report">
+      <div class="field">
+        <label for="centre-progress">{{ t.newProgress }}</label>
+        <textarea id="centre-progress" v-model="fields.text" class="input" rows="2" v-bind="ReportCentreProgressLimits.text" />
+      </div>
+      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <button class="button" :disabled="sending.busy">{{ t.report }}</button>
+    </form>
+  </section>
+</template>
+
+<style scoped>
+.past {
+  padding: 0;
+  background: none;
+}
+</style>
