@@ -98,6 +98,15 @@ class Person:
         assert answer.status_code == 201, answer.text
         return str(answer.json()["media_id"])
 
+    def messages_about(self, *case_ids: str) -> list[dict[str, Any]]:
+        """Return the messages about some cases. Tests that moved the clock have left later ones on top."""
+        page = self.get("/messages", limit=100).json()
+        found = page["items"]
+        while page["next_cursor"]:
+            page = self.get("/messages", limit=100, cursor=page["next_cursor"]).json()
+            found += page["items"]
+        return [each for each in found if each["case_id"] in case_ids]
+
     def case_when(self, case_id: str, state: str, *, within_s: float = 90.0) -> dict[str, Any]:
         return eventually(
             lambda: self.get(f"/cases/{case_id}").json(), lambda case: case["state"] == state, within_s

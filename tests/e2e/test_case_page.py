@@ -110,8 +110,8 @@ def test_a_note_hands_a_case_over_to_a_colleague_and_is_for_staff_alone(
     told = eventually(
         lambda: [
             each
-            for each in district.person("dispatcher").get("/messages", limit=100).json()["items"]
-            if (each["case_id"], each["template"]) == (case_id, "case.handed_over")
+            for each in district.person("dispatcher").messages_about(case_id)
+            if each["template"] == "case.handed_over"
         ],
         bool,
     )

@@ -51,7 +51,7 @@ def test_when_a_cell_is_drained_everybody_has_heard_of_what_was_reported(movable
     worker = movable.person(WORKER)
     case_id = worker.post("/cases", a_report(evidence=[worker.photo()])).json()["case_id"]
     clock.drain(movable)
-    heard = [each for each in worker.get("/messages").json()["items"] if each.get("case_id") == case_id]
+    heard = worker.messages_about(case_id)
     assert heard
 
 

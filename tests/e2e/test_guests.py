@@ -252,9 +252,9 @@ def test_a_flood_is_refused_but_its_dangers_are_grouped_for_the_dispatcher(distr
     eventually(
         lambda: [each for each in guest.get("/messages").json()["items"] if each["case_id"] == ids[-1]], bool
     )
-    alarms = [each for each in dispatcher.get("/messages", limit=100).json()["items"] if each["danger"]]
+    alarms = [each for each in dispatcher.messages_about(*ids) if each["danger"]]
     # The flood may have crossed the end of one period of five minutes.
-    assert 1 <= len([each for each in alarms if each["case_id"] in ids]) <= 2
+    assert 1 <= len(alarms) <= 2
     rubbish = [said["case_id"] for said in taken] + ids[:5]
     items = [{"case_id": each, "reason": "not_public", "channel": "hotline_12345"} for each in rubbish]
     assert dispatcher.post("/cases/bulk", {"step": "refuse", "items": items}).ok

@@ -69,8 +69,8 @@ def test_a_passer_by_finds_a_matter_signs_in_to_join_it_and_urges_it(district, r
     expect(desk.get_by_text("已催办1次")).to_be_visible()
     for login in ("officer-cgj", "dispatcher"):
         eventually(
-            lambda login=login: district.person(login).get("/messages", limit=100).json()["items"],
-            lambda told: any(each["case_id"] == case and "居民催办" in each["text_zh"] for each in told),
+            lambda login=login: district.person(login).messages_about(case),
+            lambda told: any("居民催办" in each["text_zh"] for each in told),
         )
     check(desk)
     desk.get_by_role("button", name="撤下").click()

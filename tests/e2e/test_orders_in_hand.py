@@ -104,8 +104,7 @@ def test_a_communitys_own_work_is_for_its_own_staff_alone(trail: Trail) -> None:
         return next(each["waiting"] for each in desks if each["desk"] == "orders")
 
     def told(login: str) -> list[str]:
-        messages = trail.person(login).get("/messages", limit=100).json()["items"]
-        return [each["template"] for each in messages if each["case_id"] == case_id]
+        return [each["template"] for each in trail.person(login).messages_about(case_id)]
 
     assert [listed(each) for each in (CLERK, COMMITTEE, "clerk-c02")] == [[order_id], [order_id], []]
     assert waiting(CLERK) >= 1
