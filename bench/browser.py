@@ -99,7 +99,7 @@ def measure_export(chromium: str, base: str, *, since: str, pids: Mapping[str, i
         page.locator(".results").wait_for()
         page.evaluate(_WATCH_PROGRESS)
         groups = {name: partial(memory.family, pid) for name, pid in pids.items()}
-        began = time.monotonic()
+        before_mb, began = memory.largest_mb(_renderers()), time.monotonic()
         with (
             memory.peaks_mb({"page": _renderers, **groups}) as peaks,
             page.expect_download(timeout=_EXPORT_TIMEOUT_MS) as download,
@@ -110,6 +110,7 @@ def measure_export(chromium: str, base: str, *, since: str, pids: Mapping[str, i
             rows=int("".join(filter(str.isdigit, page.get_by_text("已导出").inner_text()))),
             file_mb=round(Path(download.value.path()).stat().st_size / 1e6, 1),
             steps=int(page.evaluate("steps.size")) - 1,
+            page_before_mb=before_mb,
             peaks_mb=dict(peaks),
         )
 

@@ -19,6 +19,7 @@ class ExportFigures(msgspec.Struct, frozen=True, kw_only=True):
     seconds: float
     file_mb: float
     steps: int
+    page_before_mb: int
     peaks_mb: dict[str, int]
 
 
@@ -31,9 +32,7 @@ def peaks_mb(groups: Mapping[str, Callable[[], Iterable[psutil.Process]]]) -> It
         while not ended.wait(_EVERY_S):
             for name, processes in groups.items():
                 with suppress(psutil.NoSuchProcess):
-                    peaks[name] = max(
-                        peaks[name], *(each.memory_info().rss // _MB for each in processes()), 0
-                    )
+                    peaks[name] = max(peaks[name], largest_mb(processes()))
 
     sampler = threading.Thread(target=sample)
     sampler.start()
@@ -42,6 +41,11 @@ def peaks_mb(groups: Mapping[str, Callable[[], Iterable[psutil.Process]]]) -> It
     finally:
         ended.set()
         sampler.join()
+
+
+def largest_mb(processes: Iterable[psutil.Process]) -> int:
+    """Return the resident size of the largest of some processes."""
+    return max((each.memory_info().rss // _MB for each in processes), default=0)
 
 
 def family(pid: int) -> list[psutil.Process]:

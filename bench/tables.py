@@ -128,7 +128,8 @@ def desks(found: desks_bench.DeskFigures) -> None:
     title = (
         f"Export of {export.rows:,} rows: {export.seconds} s, {export.file_mb} MB, {export.steps} steps shown"
     )
-    Display().table(title, ("process", "peak MB"), [(name, f"{mb}") for name, mb in export.peaks_mb.items()])
+    sizes = {"page, before the export": export.page_before_mb, **export.peaks_mb}
+    Display().table(title, ("process", "peak MB"), [(name, f"{mb}") for name, mb in sizes.items()])
 
 
 def figures(found: figures_bench.FigureResults) -> None:

@@ -10,9 +10,31 @@ const VERSION = 20
 const DATE = 0x21
 const utf8 = new TextEncoder()
 
+/** Takes bytes as they come. Older browsers cannot compress; their file is larger, and as valid. */
+function packer(): { method: number; write(bytes: Uint8Array<ArrayBuffer>): void; end(): Promise<Blob> } {
+  const Compression = Reflect.get(globalThis, 'CompressionStream') as typeof CompressionStream | undefined
+  if (!Compression) {
+    const parts: Blob[] = []
+    return {
+      method: STORED,
+      write: bytes => parts.push(new Blob([bytes])),
+      end: () => Promise.resolve(new Blob(parts)),
+    }
+  }
+  const { readable, writable } = new Compression('deflate')
+  const [writer, zlib] = [writable.getWriter(), new Response(readable).blob()]
+  return {
+    method: DEFLATED,
+    write: bytes => void writer.write(bytes),
+    // ZIP has neither the header nor the checksum of zlib.
+    end: () => writer.close().then(async () => (await zlib).slice(2, -4)),
+  }
+}
+
 /** One file of an archive. */
 export class Entry {
-  readonly parts: Blob[] = []
+  readonly packed = packer()
+  size = 0
   crc = 0
 
   constructor(
@@ -27,17 +49,9 @@ export class Entry {
     let crc = ~this.crc
     for (let at = 0; at < bytes.length; at++) crc = CRC_TABLE[(crc ^ bytes[at]!) & 0xff]! ^ (crc >>> 8)
     this.crc = ~crc >>> 0
-    this.parts.push(new Blob([bytes]))
+    this.size += bytes.length
+    this.packed.write(bytes)
   }
-}
-
-/** Older browsers cannot compress; their file is larger, and as valid. */
-async function packed(plain: Blob): Promise<[method: number, data: Blob]> {
-  const Compression = Reflect.get(globalThis, 'CompressionStream') as typeof CompressionStream | undefined
-  if (!Compression) return [STORED, plain]
-  const zlib = await new Response(plain.stream().pipeThrough(new Compression('deflate'))).blob()
-  // ZIP has neither the header nor the checksum of zlib.
-  return [DEFLATED, zlib.slice(2, -4)]
 }
 
 const short = (value: number): number[] => [value & 0xff, (value >>> 8) & 0xff]
@@ -47,10 +61,9 @@ const fields = (...all: number[][]) => Uint8Array.from(all.flat())
 /** Return the archive of some files. */
 export async function zip(entries: readonly Entry[], type: string): Promise<Blob> {
   const [files, directory]: [Blob[], Blob[]] = [[], []]
-  for (const { name, parts, crc } of entries) {
-    const plain = new Blob(parts)
-    const [method, data] = await packed(plain)
-    const sizes = [crc, data.size, plain.size].flatMap(long)
+  for (const { name, packed, size, crc } of entries) {
+    const [method, data] = [packed.method, await packed.end()]
+    const sizes = [crc, data.size, size].flatMap(long)
     const common = [...[VERSION, 0, method, 0, DATE].flatMap(short), ...sizes, ...[name.length, 0].flatMap(short)]
     const place = [...[0, 0, 0].flatMap(short), ...[0, new Blob(files).size].flatMap(long)]
     directory.push(new Blob([fields(long(0x02014b50), short(VERSION), common, place), name]))
