@@ -1,1 +1,0 @@
-import{$t as e,An as t,Dn as n,Jt as r,K as i,cn as a}from"./index-DWUb09Ly.js";import{t as o}from"./words-BXsH27F6.js";var s={class:`soft`},c=e({__name:`WindowLimits`,setup(e){let c=i(()=>`/sessions/code-delivery`);return(e,i)=>{var l;return a(),r(`p`,s,t((l=n(c).answer.value)!=null&&l.by_phone?n(o).limits:n(o).limitsWithoutCodes),1)}}});export{c as default};

@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/Letterhead-C8yr5bQa.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index-DWUb09Ly.js","assets/index-CSJVVjoI.css","assets/district-DY-GdXBF.js","assets/_plugin-vue_export-helper-BDNMzG2s.js","assets/Letterhead-BHU7IHaI.css"])))=>i.map(i=>d[i]);
-import{Mt as e,Qt as t}from"./index-DWUb09Ly.js";var n=t(()=>e(()=>import(`./Letterhead-C8yr5bQa.js`).then(e=>e.n),__vite__mapDeps([0,1,2,3,4,5,6])));export{n as t};
