@@ -10,8 +10,14 @@ SETTLED = "c02"
 PASSWORD = "qiaotou-demo-2012"  # noqa: S105 - printed by `./qiaotou up`; a production cell has no such account
 
 
-# Those whom a visitor plays first: a case goes round with them.
-OFFERED = ("resident", "worker-c01-g01", "dispatcher", "officer-cgj", "archivist")
+# The grid in which the demo's resident lives, and those who serve it.
+HOME_GRID = f"{SETTLED}-g02"
+WORKER, CLERK, COMMITTEE = f"worker-{HOME_GRID}", f"clerk-{SETTLED}", f"committee-{SETTLED}"
+# One login for each role; a case goes round with the first six.
+OFFERED = (
+    *(RESIDENT, WORKER, "dispatcher", "officer-cgj", CLERK, "archivist"),
+    *(COMMITTEE, "hotline", "inspector", OPERATOR),
+)
 
 
 def account_id_of(login: str) -> UUID:

@@ -72,7 +72,7 @@ def started(clone: Path) -> tuple[Path, float, str]:
 def test_up_ends_well_within_two_minutes(started: tuple[Path, float, str]) -> None:
     _, seconds, shown = started
     assert seconds < WITHIN_S
-    for word in ("postgres", "rabbitmq", "intake", "gateway", "dispatcher", "worker-c01-g01"):
+    for word in ("postgres", "rabbitmq", "intake", "gateway", "dispatcher", "worker-c02-g02"):
         assert word in shown
 
 
@@ -90,6 +90,8 @@ def test_the_api_answers_where_status_says(started: tuple[Path, float, str]) -> 
 def test_the_lists_of_a_newcomer_are_full_and_the_clock_is_right(started: tuple[Path, float, str]) -> None:
     api = f"{_status(started[0])['api']}/api/v1"
     for person in requests.get(f"{api}/sessions/demo", timeout=60).json()["items"]:
+        if person["role"] in ("hotline", "operator"):
+            continue
         body = {"login": person["login"], "password": person["password"]}
         token = requests.post(f"{api}/sessions", json=body, timeout=60).json()["token"]
         address = "/department/orders" if person["role"] == "department" else "/cases"
