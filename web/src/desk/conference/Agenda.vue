@@ -1,13 +1,14 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { defineAsyncComponent, ref } from 'vue'
 import type { AgendaItem } from '../../api/types'
 import { since } from '../../words/time'
 import { caseTitle } from '../../words/title'
-import CaseBrief from '../queue/CaseBrief.vue'
 import { dayOf } from '../queue/days'
 import { nameOfCode } from '../queue/names'
 import { words } from '../../words/words'
 import { t } from './words'
+
+const CaseBrief = defineAsyncComponent(() => import('../queue/CaseBrief.vue'))
 
 /** The items of an agenda; each opens the case that it is about. */
 defineProps<{ items: AgendaItem[] }>()

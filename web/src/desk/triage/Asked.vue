@@ -1,12 +1,13 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { defineAsyncComponent, ref } from 'vue'
 import { read, refreshAll } from '../../api/answers'
 import { url } from '../../api/routes'
 import Sheet from '../../ui/Sheet.vue'
 import { moment } from '../../words/time'
 import { caseTitle } from '../../words/title'
-import Question from './Question.vue'
 import { t } from './words'
+
+const Question = defineAsyncComponent(() => import('./Question.vue'))
 
 /** Reports whose reporter was asked and has not answered. */
 const asked = read(() => url('/cases', { state: 'awaiting_reporter', order: 'due' }), { canWait: true }).answer

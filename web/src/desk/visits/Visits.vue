@@ -1,10 +1,9 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, defineAsyncComponent, ref } from 'vue'
 import { readList } from '../../api/answers'
 import { filteredUrl, type Filter } from '../../api/routes'
 import { account } from '../../shell/session'
 import { linesOf } from '../queue/cases'
-import Filters from '../queue/Filters.vue'
 import { useQueue } from '../queue/queue'
 import Queue from '../queue/Queue.vue'
 import { t } from './words'
