@@ -8,7 +8,7 @@ import pytest
 from ops.cell import REPOSITORY
 
 SCRIPT = REPOSITORY / "qiaotou"
-TOOLS = ("bash", "env", "dirname", "readlink", "mkdir", "flock", "rm", "cat", "sha256sum", "tail")
+TOOLS = ("bash", "env", "dirname", "readlink", "mkdir", "flock", "rm", "cat", "sha256sum", "tail", "sed")
 
 
 @pytest.fixture
@@ -57,6 +57,27 @@ def test_a_python_built_with_optimizations_is_preferred(machine: Path) -> None:
     assert tried[0] == "optimized"
     # It cannot make an environment here, so the other one is tried as well.
     assert "plain" in tried
+
+
+@pytest.mark.parametrize(
+    ("settings", "uv_exits", "expected"),
+    [
+        ("global.extra-index-url='https://more.example'", 0, ["uv"] * 2),
+        ("global.index-url='https://mirror.example'", 0, ["uv https://mirror.example"] * 2),
+        (":env:.no-index='1'", 0, ["pip"] * 2),
+        ("", 1, ["uv", "pip"] * 2),
+    ],
+)
+def test_packages_come_from_where_pip_is_told_to_get_them(machine, settings, uv_exits, expected):
+    clone, log = machine / "clone", machine / "installers"
+    for name in ("requirements/runtime.txt", "clients/department/pyproject.toml", ".venv/bin/uv"):
+        (clone / name).parent.mkdir(parents=True)
+        (clone / name).touch()
+    _program(clone / ".venv", "uv", f"echo uv $UV_DEFAULT_INDEX >>{log}; exit {uv_exits}")
+    answers = f'*"config list") echo "{settings}";; *" install "*) echo pip >>{log};; *launcher*) exit 1;;'
+    _program(clone / ".venv", "python", f'case "$*" in {answers} esac')
+    assert "Installed" in _failing(machine)
+    assert log.read_text().splitlines() == expected
 
 
 def _program(machine: Path, name: str, body: str) -> None:
