@@ -20,9 +20,11 @@ _INTEGRATION, _FAULT = ("tests/contract", "tests/integration"), ("tests/fault", 
 _COUNT = re.compile(r"(\d+) (passed|failed|skipped|error)")
 
 
-def part(name: str, *selection: str, marks: str, workers: int = 2, **variables: str) -> Job:
+def part(
+    name: str, *selection: str, marks: str, workers: int = 2, dist: str = "loadfile", **variables: str
+) -> Job:
     """Return a pytest job. Each worker runs whole files and starts its own servers."""
-    spread = ("-n", str(workers), "--dist", "loadfile") if workers > 1 else ()
+    spread = ("-n", str(workers), "--dist", dist) if workers > 1 else ()
     return Job(name, (*PYTEST, *spread, "-m", marks, *selection), variables)
 
 
@@ -39,7 +41,7 @@ QUICK = (
 ALL = (
     (part("unit and component tests", checks.UNIT, "tests/component", marks="", QIAOTOU_WHOLE_TEST="1"),),
     (part("contract and integration tests", *_INTEGRATION, marks="not timed", workers=3),),
-    (part("end-to-end tests", "tests/e2e", marks="not timed", workers=3),),
+    (part("end-to-end tests", "tests/e2e", marks="not timed", workers=3, dist="loadgroup"),),
     # By default, a file with one long test would come last.
     (part("fault and fresh tests", "--no-loadscope-reorder", *_FAULT, marks="not timed", workers=3),),
     (part("timed tests", *_FAULT, marks="timed", workers=1),),

@@ -36,7 +36,9 @@ def test_an_order_is_found_on_top_urged_and_answered(district: District, sit_dow
     # The order stands for one that was not signed in time, since the cell's clock is everybody's.
     # Overdue dangers that other tests have left would come before it.
     unsigned = district.person(DISPATCHER).get("/orders", case_id=case_id).json()
-    centre.route(re.compile(r"/orders\?(waiting=signature|overdue=true)"), lambda route: route.fulfill(json=unsigned))
+    centre.route(
+        re.compile(r"/orders\?(waiting=signature|overdue=true)"), lambda route: route.fulfill(json=unsigned)
+    )
     centre.get_by_role("link", name="分类").click()
     on_top = centre.get_by_role("region", name="催办督办").get_by_role("link", name=word)
     expect(on_top).to_contain_text("0353-2296000", timeout=WAIT_MS)
