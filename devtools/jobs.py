@@ -1,4 +1,4 @@
-"""Runs the commands of a check or a test run, two at a time, and prints the time of each."""
+"""Runs the commands of a check or a test run, several at a time, and prints the time of each."""
 
 import os
 import signal
@@ -14,7 +14,6 @@ import msgspec
 from ops.cell import REPOSITORY
 from ops.runtime.display import Display
 
-AT_A_TIME = 2
 _POLL_S = 0.05
 
 
@@ -69,7 +68,7 @@ class _RunningJob:
         )
 
 
-def run(jobs: Sequence[Job], display: Display, *, verbose: bool = False) -> list[Result]:
+def run(jobs: Sequence[Job], display: Display, *, verbose: bool = False, at_a_time: int = 2) -> list[Result]:
     """Run every job exactly once, in the given order, even after a job has failed.
 
     A job's output is printed when the job ends: always with `verbose`, otherwise only if the job failed.
@@ -78,7 +77,7 @@ def run(jobs: Sequence[Job], display: Display, *, verbose: bool = False) -> list
     running: list[_RunningJob] = []
     with ExitStack() as cleanup:
         while waiting or running:
-            while waiting and len(running) < AT_A_TIME:
+            while waiting and len(running) < at_a_time:
                 if verbose:
                     display.print(f"· {waiting[0].name} …")
                 running.append(_RunningJob(waiting.pop(0), cleanup))
@@ -96,7 +95,7 @@ def run(jobs: Sequence[Job], display: Display, *, verbose: bool = False) -> list
 def show(result: Result, display: Display) -> None:
     """Print one line with a job's verdict and duration."""
     sign = "[green]✓[/green]" if result.passed else "[red]✗[/red]"
-    display.print(f"{sign} {result.name:<32} [dim]{result.took_s:6.1f} s[/dim]")
+    display.print(f"{sign} {result.name:<34} [dim]{result.took_s:6.1f} s[/dim]")
 
 
 def count_failures(results: Sequence[Result], display: Display) -> int:

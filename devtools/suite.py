@@ -15,20 +15,26 @@ from ops.runtime.startup import Startup, delete_data
 from ops.runtime.supervision import Supervisor
 from ops.servers import debian
 
-PYTEST = (*checks.PYTHON, "pytest", "-q", "--tb=native", "--durations=10")
+PYTEST = (*checks.PYTHON, "pytest", "-q", "--tb=short", "--no-showlocals", "--durations=10")
 _INTEGRATION, _FAULT = ("tests/contract", "tests/integration"), ("tests/fault", "tests/fresh")
 _COUNT = re.compile(r"(\d+) (passed|failed|skipped|error)")
 
 
-def part(
-    name: str, *selection: str, marks: str, workers: int = 2, dist: str = "loadfile", **variables: str
-) -> Job:
+def part(name: str, *selection: str, marks: str, workers: int = 2, **variables: str) -> Job:
     """Return a pytest job. Each worker runs whole files and starts its own servers."""
-    spread = ("-n", str(workers), "--dist", dist) if workers > 1 else ()
+    spread = ("-n", str(workers), "--dist", "loadfile") if workers > 1 else ()
     return Job(name, (*PYTEST, *spread, "-m", marks, *selection), variables)
 
 
-# A run is a series of stages; the parts of one stage run side by side, two at a time.
+def shares(name: str, *selection: str, number: int) -> tuple[Job, ...]:
+    """Return jobs that divide the files among them, in the same way in every run."""
+    return tuple(
+        part(f"{name} {each}/{number}", f"--share={each}/{number}", *selection, marks="not timed", workers=1)
+        for each in range(1, number + 1)
+    )
+
+
+# A run is a series of stages; the parts of one stage run side by side.
 QUICK = (
     (
         part("contract and integration tests", *_INTEGRATION, marks="not slow"),
@@ -37,13 +43,22 @@ QUICK = (
         part("component tests", "tests/component", marks="not slow", workers=1),
     ),
 )
+_END_TO_END = shares("end-to-end tests", "tests/e2e", number=3)
+_FAULTS = shares("fault and fresh tests", *_FAULT, number=6)
+_INTEGRATIONS = shares("contract and integration tests", *_INTEGRATION, number=4)
 # Running cells cost CPU even while their tests wait, so more than three at a time make a run longer.
+_ALL_AT_A_TIME = 3
+# Parts that mostly wait run beside those that drive a browser, and the short ones fill the gaps at the end.
 ALL = (
-    (part("unit and component tests", checks.UNIT, "tests/component", marks="", QIAOTOU_WHOLE_TEST="1"),),
-    (part("contract and integration tests", *_INTEGRATION, marks="not timed", workers=3),),
-    (part("end-to-end tests", "tests/e2e", marks="not timed", workers=3, dist="loadgroup"),),
-    # By default, a file with one long test would come last.
-    (part("fault and fresh tests", "--no-loadscope-reorder", *_FAULT, marks="not timed", workers=3),),
+    (
+        *_END_TO_END[:2],
+        *_INTEGRATIONS[:2],
+        *_END_TO_END[2:],
+        *_FAULTS,
+        *_INTEGRATIONS[2:],
+        part("component tests", "tests/component", marks="", workers=1, QIAOTOU_WHOLE_TEST="1"),
+        part("unit tests", checks.UNIT, marks="", workers=1, QIAOTOU_WHOLE_TEST="1"),
+    ),
     (part("timed tests", *_FAULT, marks="timed", workers=1),),
 )
 
@@ -57,7 +72,7 @@ def run(display: Display, *, arguments: Sequence[str], everything: bool) -> int:
     results = jobs.run(checks.STATIC if everything else checks.every_check(), display)
     if all(each.passed for each in results):
         for stage in ALL if everything else QUICK:
-            results += jobs.run(stage, display, verbose=True)
+            results += jobs.run(stage, display, verbose=True, at_a_time=_ALL_AT_A_TIME if everything else 2)
     display.print("\nAll parts:")
     for result in results:
         jobs.show(result, display)

@@ -12,4 +12,4 @@ from tests.support.servers import (  # noqa: F401 - fixtures are found by their 
     server_cell,
     shared_database,
 )
-from tests.support.shares import pytest_collection_modifyitems  # noqa: F401
+from tests.support.shares import pytest_addoption, pytest_collection_modifyitems  # noqa: F401

@@ -2,6 +2,7 @@
 
 import io
 import re
+import shutil
 
 import pytest
 from rich.console import Console
@@ -45,6 +46,14 @@ def test_a_test_that_would_pass_the_second_time_fails_the_run(run, tmp_path):
     assert shown.splitlines()[-1].startswith("1 failed, 1 passed in ")
 
 
+def test_the_shares_of_a_part_run_every_test_once(run, tmp_path):
+    shutil.copy(suite.REPOSITORY / "tests/support/shares.py", tmp_path / "conftest.py")
+    for name in "abcde":
+        (tmp_path / f"test_{name}.py").write_text(f"def test_it(): open('ran', 'a').write('{name}')")
+    code, _ = run(*suite.shares("some tests", ".", number=2))
+    assert (code, sorted((tmp_path / "ran").read_text())) == (0, list("abcde"))
+
+
 def test_a_failed_part_stops_no_other_and_each_time_is_printed(run):
     code, shown = run(Job("first", ["false"]), Job("second", ["true"]), timed=[Job("third", ["false"])])
     assert code == 2
@@ -66,7 +75,9 @@ def test_no_test_runs_after_a_failed_check(run, tmp_path):
 def test_every_test_file_belongs_to_a_part_of_the_whole_run_or_is_run_by_hand():
     # CONTRIBUTING.md names them, with the reason for each.
     by_hand = {"tests/containers", "tests/drills", "tests/installation"}
-    folders = {word for (part,) in suite.ALL for word in part.command if word.startswith("tests/")}
+    folders = {
+        word for stage in suite.ALL for part in stage for word in part.command if word.startswith("tests/")
+    }
     files = (path.relative_to(suite.REPOSITORY) for path in suite.REPOSITORY.glob("tests/**/test_*.py"))
     assert {"/".join(path.parts[:2]) for path in files} == folders | by_hand
 
