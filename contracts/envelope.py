@@ -34,19 +34,6 @@ class Payload(Protocol):
     type: ClassVar[str]
 
 
-class LaterPayload(Payload, Protocol):
-    """Version 2 or later of a message, which can be converted from the previous version.
-
-    Its handler receives both versions. If `lift` raises an error, the message is parked.
-    """
-
-    earlier: ClassVar[type[Payload]]
-
-    @classmethod
-    def lift(cls, earlier: Any, /) -> "LaterPayload":
-        """Convert a message of the earlier version to this one."""
-
-
 class CloudEvent(msgspec.Struct, frozen=True, kw_only=True):
     """An event on the bus; `data` stays raw JSON until its type is known.
 
@@ -101,11 +88,6 @@ def uuid7() -> UUID:
 def utc_now() -> datetime:
     """Return the machine's time in UTC, for ids and envelopes, not for business rules."""
     return datetime.now(UTC)
-
-
-def encode_data(payload: Payload) -> bytes:
-    """Return the JSON of a message body."""
-    return _encoder.encode(payload)
 
 
 def raw(payload: Payload) -> msgspec.Raw:

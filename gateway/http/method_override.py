@@ -6,7 +6,6 @@ from typing import Any
 
 from gateway.http.responses import PREFIX
 
-HEADER = "X-HTTP-Method-Override"
 _ENVIRON = "HTTP_X_HTTP_METHOD_OVERRIDE"
 _METHODS = frozenset({"PATCH", "DELETE"})
 # An upload that has begun. Nothing else can be asked for by another method than its own.

@@ -39,9 +39,6 @@ export function isAddress(name: string, typed: string): boolean {
   )
 }
 
-/** The way for a `Finder` of places. */
-export const byAddress = { finds: isAddress }
-
 /** Return whether a building or a grid is what was typed, also as part of a longer address: `1-1-102` finds 1号楼. */
 export const isBuilding = (name: string, typed: string): boolean =>
   isAddress(name, typed) || isAddress(name, plain(typed).replace(/(\d)(#|[-—\s]+(?=\d)).*/, '$1#'))

@@ -48,10 +48,6 @@ ownerships = sa.Table(
 _ORGANISATIONS = sa.text(
     "SELECT organisation_id, name FROM organisation_owner WHERE organisation_id = ANY(:ids)"
 )
-_PLACES = sa.text(
-    "SELECT code, place_above(code, 'community') AS community FROM place "
-    "WHERE code = ANY(:codes) AND tier IN ('household', 'building')"
-)
 _END = "ON CONFLICT (unit_id, owner_id, valid_from) DO UPDATE SET valid_to = EXCLUDED.valid_to"
 
 _PAGE = sa.text("""
@@ -101,12 +97,6 @@ class Ownerships(Journal[Ownership]):
         ordered = sorted(rows, key=lambda each: each.valid_to is None)
         given = [{**msgspec.structs.asdict(each), "owner_id": each.owner_id} for each in ordered]
         bulk.insert(self.connection, ownerships, given, on_conflict=_END)
-
-
-def places_of_units(connection: Connection, codes: Collection[str]) -> dict[str, str]:
-    """Return the community for each of these places that can contain a property unit."""
-    rows = connection.execute(_PLACES, {"codes": [code for code in codes if "\0" not in code]})
-    return {row.code: row.community for row in rows}
 
 
 def page(connection: Connection, place: str, *, after: str, limit: int) -> Sequence[sa.RowMapping]:
