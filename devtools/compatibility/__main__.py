@@ -14,7 +14,7 @@ from contracts import asyncapi
 from devtools.compatibility import cells
 from devtools.compatibility.answers import answers
 from devtools.compatibility.baselines import Baseline
-from devtools.compatibility.people import People, announce_vote
+from devtools.compatibility.people import People, add_small_records, announce_vote
 from devtools.compatibility.surface import surface
 from gateway import openapi
 from ops.admin import clock
@@ -41,7 +41,9 @@ def record_interfaces(baseline: Baseline) -> None:
 def record_cell(baseline: Baseline, cell: Cell) -> None:
     """Record a cell's stored data and its API responses."""
     with People(cell) as people:
-        announce_vote(people, clock.of(cell).read().now)
+        now = clock.of(cell).read().now
+        add_small_records(people, now)
+        announce_vote(people, now)
         baseline.write("answers", list(answers(people)))
     cells.save_snapshot(cell, baseline.cell)
 

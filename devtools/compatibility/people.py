@@ -60,3 +60,12 @@ def announce_vote(people: People, now: datetime) -> None:
     people.post(COMMITTEE, f"{vote}/roll/freeze", {})
     times = {"opens_at": now + timedelta(minutes=30), "closes_at": now + timedelta(days=20)}
     people.post(COMMITTEE, f"{vote}/notice", {name: at.isoformat() for name, at in times.items()})
+
+
+def add_small_records(people: People, now: datetime) -> None:
+    """Store kinds of records that the demo's half-year lacks."""
+    later = (now + timedelta(days=10)).isoformat()
+    asked = {"title": "花坛种什么", "places": [GRID], "options": ["月季", "菊花"], "closes_at": later}
+    people.post(COMMITTEE, "/consultations", asked)
+    people.post("officer-cgj", "/duty-phones", {"unit": "CGJ", "phone": "0000-0009000"})
+    people.post("clerk-c02", "/questions", {"text": "周六能办事吗？", "answer": "上午可以。", "shared": True})

@@ -29,7 +29,7 @@ department.run()
 
 
 def urge_and_supervise_an_order(district: Any) -> None:
-    """Put messages into the queue that no released kit knows."""
+    """Put messages into the queue that kits up to 0.2.0 do not know."""
     trail, dispatcher = Trail(district), district.person("dispatcher")
     case_id = trail.report(category=BURST_MAIN)
     order_id = trail.offered(case_id, "case.classified")

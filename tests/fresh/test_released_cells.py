@@ -29,6 +29,7 @@ from tests.support.released import verify
 RELEASES = baselines()
 VOTERS = 3
 NEW_CATEGORIES = {WATCH_CATEGORY, "0490", "0491", "0590"}
+NEW_STEPS = {"mark_confidential", "urge", "ask_by_department"}
 QUIET = Display(quiet=True)
 
 
@@ -91,14 +92,15 @@ def without_additions(path, answer, before):
         added = NEW_CATEGORIES - {each["code"] for each in before["items"]}
         return answer | {"items": [each for each in answer["items"] if each["code"] not in added]}
     if path.startswith("/cases/") and "actions" in answer:
-        return without_step(without_step(answer, "mark_confidential"), "urge")
+        return without_new_steps(answer, before)
     if path.startswith("/department/orders/") and answer["case"] is not None:
-        return answer | {"case": without_step(answer["case"], "ask_by_department")}
+        return answer | {"case": without_new_steps(answer["case"], before["case"])}
     return answer
 
 
-def without_step(case, step):
-    return case | {"actions": [each for each in case["actions"] if each["step"] != step]}
+def without_new_steps(case, before):
+    added = NEW_STEPS - {each["step"] for each in (before or {}).get("actions", ())}
+    return case | {"actions": [each for each in case["actions"] if each["step"] not in added]}
 
 
 def test_the_api_answers_what_it_answered(district: District, released: Baseline) -> None:
