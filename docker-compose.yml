@@ -122,7 +122,7 @@ services:
     <<: *image
     profiles: [backup]
     restart: unless-stopped
-    command: python -m ops.container backup --into /backups --keys /keys/qiaotou-keys.json --keep-days ${QIAOTOU_KEEP_DAYS:-28}
+    command: python -m ops.container backup --into /backups --keys /keys/qiaotou-keys.json --keep-days ${QIAOTOU_BACKUP_KEEP_DAYS:-28}
     environment: *administration
     volumes:
       - cell:/cell

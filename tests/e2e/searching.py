@@ -39,7 +39,7 @@ from tests.e2e.planting import (
 
 # A POST with an Idempotency-Key is a command. Any other that a reader may use is here or in `Scene.bodies`.
 WRITING_POSTS = re.compile(
-    rf"{API}/(sessions|second-factor|invitations|invitation-slips|staff-lists|me/password|me/contacts|operations/trials)(/.*)?"
+    rf"{API}/(sessions|second-factor|invitations|invitation-slips|staff-lists|me/password|me/contacts|operations/test-messages)(/.*)?"
     rf"|{API}/(accounts/[^/]+/invitations|messages/[^/]+/read|votes/[^/]+/ballots)"
     rf"|{API}/people/[^/]+/window-codes"
     r"|/open311/v2/requests.*"

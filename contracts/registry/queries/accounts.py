@@ -25,8 +25,8 @@ from contracts.registry.views.accounts import (
     SecondFactorOffered,
     StaffAccount,
     StaffPage,
-    TrialOutcome,
     UndeliveredList,
+    VendorAnswer,
 )
 from contracts.vocabulary import DeliveryChannel, Role
 
@@ -208,10 +208,10 @@ class AcceptLink(RegistryWritingQuery[OwnContacts]):
     state: Given
 
 
-class SendTrial(RegistryWritingQuery[TrialOutcome]):
+class SendTestMessage(RegistryWritingQuery[VendorAnswer]):
     """Send a test message `to` a phone or an e-mail address; on WeChat and WeCom, to your own account."""
 
-    method: ClassVar[str] = "send_trial"
+    method: ClassVar[str] = "send_test_message"
     channel: DeliveryChannel
     to: Given | None = None
 

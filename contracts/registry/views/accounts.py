@@ -224,7 +224,7 @@ class OwnContacts(msgspec.Struct, frozen=True, kw_only=True):
     must_follow: bool = False
 
 
-class TrialOutcome(msgspec.Struct, frozen=True, kw_only=True):
+class VendorAnswer(msgspec.Struct, frozen=True, kw_only=True):
     """What a vendor has answered to a test message: its `reason` for a refusal, or its `receipt`."""
 
     state: str

@@ -11,9 +11,9 @@ from contracts.registry.queries.accounts import (
     ListOwnContacts,
     ListUndelivered,
     RemoveLink,
-    SendTrial,
+    SendTestMessage,
 )
-from contracts.registry.views.accounts import LinkBegun, OwnContacts, TrialOutcome
+from contracts.registry.views.accounts import LinkBegun, OwnContacts, VendorAnswer
 from contracts.vocabulary import DeliveryChannel
 from gateway.app_services import VENDOR_TIMEOUT_S, public_url, send_query
 from gateway.auth.access import OPERATOR, SIGNED_IN
@@ -32,17 +32,17 @@ routes.query("/operations/undelivered", ListUndelivered, OPERATOR)
 
 @routes.view(
     "POST",
-    "/operations/trials",
+    "/operations/test-messages",
     OPERATOR,
-    body=body_of(SendTrial),
-    answer=TrialOutcome,
+    body=body_of(SendTestMessage),
+    answer=VendorAnswer,
     keyed=False,
     problems=("not_found",),
     example={"channel": "sms", "to": "12000000000"},
 )
-def send_trial(body: dict[str, Any]) -> Response:
+def send_test_message(body: dict[str, Any]) -> Response:
     """Send a test message on one channel, and return the vendor's answer. A repeat sends another."""
-    return answer(send_query(SendTrial(**body), timeout_s=VENDOR_TIMEOUT_S))
+    return answer(send_query(SendTestMessage(**body), timeout_s=VENDOR_TIMEOUT_S))
 
 
 @routes.view("POST", f"{_LINK}/link", SIGNED_IN, answer=LinkBegun, keyed=False, problems=_PROBLEMS)

@@ -11,8 +11,8 @@ from chassis.principal import own_account
 from chassis.processing.queries import answer_in_context
 from chassis.refusal import Forbidden, Invalid, NotFound
 from contracts.notify.events import Notice
-from contracts.registry.queries.accounts import SendTrial
-from contracts.registry.views.accounts import TrialOutcome
+from contracts.registry.queries.accounts import SendTestMessage
+from contracts.registry.views.accounts import VendorAnswer
 from contracts.vocabulary import Role
 from services.registry.messaging.delivery.message import Channel, Content, Template, TextMessage
 from services.registry.messaging.delivery.settings import configured
@@ -25,7 +25,7 @@ from services.registry.residents.people.caller import parse_phone
 log = structlog.get_logger()
 
 
-def send_trial(database: Database, context: Context, query: SendTrial) -> TrialOutcome:
+def send_test_message(database: Database, context: Context, query: SendTestMessage) -> VendorAnswer:
     """Send a test message at once, and return the vendor's answer. Raises: Forbidden, NotFound, Invalid."""
     principal, channel = context.required(), query.channel
     if not principal.has(Role.OPERATOR):
@@ -39,7 +39,7 @@ def send_trial(database: Database, context: Context, query: SendTrial) -> TrialO
     content = _trial(channel, _address(channel, query.to or "", own.get(channel)), operator, config)
     outcome = clients()[type(content)].send(uuid4(), content)
     log.info("delivery.trial", channel=channel.value, state=outcome.state.value, reason=outcome.reason)
-    return TrialOutcome(state=outcome.state.value, reason=outcome.reason, receipt=outcome.receipt)
+    return VendorAnswer(state=outcome.state.value, reason=outcome.reason, receipt=outcome.receipt)
 
 
 def _address(channel: Channel, typed: str, own: str | None) -> str:
@@ -75,4 +75,4 @@ def _trial(channel: Channel, address: str, operator: UUID, config: ChannelConfig
     return composed.content
 
 
-QUERIES = (answer_in_context(SendTrial, send_trial),)
+QUERIES = (answer_in_context(SendTestMessage, send_test_message),)

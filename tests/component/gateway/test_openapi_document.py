@@ -66,7 +66,7 @@ def test_whatever_changes_something_names_its_key(document: dict[str, Any]) -> N
         ("POST", "/api/v1/sessions/guests"),
         ("POST", "/api/v1/sessions/lookup"),
         ("POST", "/api/v1/sessions/wechat"),
-        ("POST", "/api/v1/operations/trials"),
+        ("POST", "/api/v1/operations/test-messages"),
         ("POST", "/api/v1/people/{person_id}/window-codes"),
         ("POST", "/api/v1/sessions/residents/persons"),
         ("POST", "/api/v1/accounts/{account_id}/invitations"),

@@ -7,7 +7,7 @@ import pytest
 from chassis.principal import Principal
 from chassis.refusal import Refusal
 from contracts.registry.commands.sessions import SignOutPerson
-from contracts.registry.queries.accounts import AcceptLink, SendTrial
+from contracts.registry.queries.accounts import AcceptLink, SendTestMessage
 from contracts.registry.queries.sessions import SignInByWechat
 from contracts.registry.views.people import Relation
 from contracts.vocabulary import DeliveryChannel, Role
@@ -80,8 +80,8 @@ def test_an_operator_tries_each_channel_and_reads_the_vendors_answer(cell, monke
 
     def tried(channel, to=None, principal=OPERATOR):
         try:
-            outcome = trial.send_trial(
-                database, by(principal), SendTrial(channel=DeliveryChannel(channel), to=to)
+            outcome = trial.send_test_message(
+                database, by(principal), SendTestMessage(channel=DeliveryChannel(channel), to=to)
             )
         except Refusal as refusal:
             return refusal.code

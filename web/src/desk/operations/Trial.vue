@@ -3,16 +3,16 @@ import { computed, ref, useId, watch } from 'vue'
 import { read } from '../../api/answers'
 import { attempt } from '../../api/attempt'
 import { api } from '../../api/client'
-import type { SendTrial, TrialOutcome } from '../../api/types'
+import type { SendTestMessage, VendorAnswer } from '../../api/types'
 import { t } from './words'
 
 /** Sends a test message on a channel that is set up, and shows what its vendor answers. */
 const contacts = read(() => '/me/contacts')
 const channels = computed(() => contacts.answer.value?.connected ?? [])
 const id = useId()
-const channel = ref<SendTrial['channel']>()
+const channel = ref<SendTestMessage['channel']>()
 const to = ref('')
-const outcome = ref<TrialOutcome>()
+const outcome = ref<VendorAnswer>()
 const sending = attempt()
 const isToSelf = computed(() => channel.value === 'wechat' || channel.value === 'wecom')
 watch(channels, all => (channel.value ??= all[0]), { immediate: true })
@@ -22,7 +22,7 @@ const send = () =>
   sending.run(async () => {
     outcome.value = undefined
     const body = { channel: channel.value!, to: isToSelf.value ? null : to.value }
-    outcome.value = await api.post('/operations/trials', { body })
+    outcome.value = await api.post('/operations/test-messages', { body })
   })
 </script>
 
