@@ -71,7 +71,6 @@ const zh = {
   closeAccountHow: '立即退出登录，以后不能再启用。请选择由谁接手未办结的工作。',
   successor: '接手人',
   noSuccessor: '暂时无人接手',
-  newLink: '生成新链接',
 
   // An invitation
   sent: (email: string, until: string): string => `设置密码的链接已发送到${email}，有效期至${until}。`,
@@ -123,7 +122,6 @@ const zh = {
   secondFactor: '动态验证码',
   secondFactorHow: '登录时除密码外，还要输入手机应用显示的验证码。别人即使知道密码，也无法登录。',
   setUp: '设置动态验证码',
-  proveFirst: '请先输入账号和密码。',
   presentCode: '当前的动态验证码',
   signingIn: '正在登录…',
   notSignedIn: '登录没有完成，请重试。',
@@ -214,7 +212,6 @@ const en: typeof zh = {
     'All sessions end at once, and the account cannot be opened again. Choose who takes over the open work.',
   successor: 'Successor',
   noSuccessor: 'Nobody for now',
-  newLink: 'Create link',
 
   sent: (email, until) => `The link to set a password was sent to ${email}. It is valid until ${until}.`,
   handOver: 'Give this slip to the person. The link is shown only once.',
@@ -264,7 +261,6 @@ const en: typeof zh = {
   secondFactorHow:
     'You sign in with your password and a code from an app on your phone. Nobody gets in with the password alone.',
   setUp: 'Set up a second factor',
-  proveFirst: 'Enter your login and password first.',
   presentCode: 'Code of your present app',
   signingIn: 'Signing in…',
   notSignedIn: 'You are not signed in yet. Please try again.',

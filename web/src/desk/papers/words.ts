@@ -44,7 +44,6 @@ const zh = {
   notShown: '浏览器不能显示这种文件，请看纸质选票。',
 
   entering: '录入',
-  resolving: '核定',
   toEnter: (n: number): string => `录入（${n}）`,
   toResolve: (n: number): string => `核定不一致（${n}）`,
   number: (n: number): string => `${n}号`,
@@ -109,7 +108,6 @@ const en: typeof zh = {
   notShown: 'The browser cannot show such a file. Look at the slip itself.',
 
   entering: 'Enter',
-  resolving: 'Resolve',
   toEnter: n => `Enter (${n})`,
   toResolve: n => `Resolve differences (${n})`,
   number: n => `No. ${n}`,

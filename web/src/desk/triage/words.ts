@@ -53,7 +53,6 @@ const zh = {
   // Cases that may be the same
   similar: '可能是同一件事',
   similarHow: '并案后，上报人会收到主案的进展。',
-  thisReport: '本件',
   away: (metres: string): string => `相距${metres}`,
   mergeInto: '并入此案',
   mergeAllInto: (n: number): string => `已选的${n}件并入此案`,
@@ -186,7 +185,6 @@ const en: typeof zh = {
 
   similar: 'May be the same matter',
   similarHow: 'After a merge, the reporter hears of the main case.',
-  thisReport: 'This report',
   away: metres => `${metres} away`,
   mergeInto: 'Merge into this one',
   mergeAllInto: n => `Merge all ${n} into this one`,
