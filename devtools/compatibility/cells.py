@@ -24,6 +24,8 @@ _KEYS, _MEDIA, _STATE = "keys.json", "media.tar", "state.json"
 _THIN = (
     "DELETE FROM residence WHERE NOT starts_with(household, %(grid)s)",
     "DELETE FROM ownership WHERE person_id NOT IN (SELECT person_id FROM residence)",
+    "DELETE FROM login_code WHERE person_id NOT IN (SELECT person_id FROM residence)",
+    "DELETE FROM person_correction WHERE person_id NOT IN (SELECT person_id FROM residence)",
     "DELETE FROM person WHERE person_id NOT IN (SELECT person_id FROM residence)",
 )
 # pg_dump writes it, and older servers do not know the setting.
