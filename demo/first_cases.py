@@ -1,51 +1,107 @@
-"""`python -m demo.first_cases FOLDER`: fills a new demo cell with the cases of the last few days."""
+"""`python -m demo.first_cases FOLDER`: loads the sample data of a new demo cell, or what is left of it."""
 
 import sys
+from collections import defaultdict
+from collections.abc import Callable
+from concurrent.futures import Executor, ThreadPoolExecutor
+from contextlib import closing
 from datetime import UTC, datetime
+from functools import partial
+from http import HTTPStatus
 from pathlib import Path
 
+from chassis.bus.connection import connect
+from chassis.data.engine import Database
+from contracts.naming import department_queue
+from contracts.topology import department_user
 from demo import first_decisions
-from demo.community_life import community_life
+from demo.community_life import CommunityLife
+from demo.http_client import RefusedError
 from demo.plans.last_days import last_days
-from demo.runner import ProgressCallbacks
-from demo.runs import running_plan
+from demo.samples import hotline
+from demo.samples.journal import Journal
+from demo.samples.sessions import PATIENCE_S, demo_users
+from demo.samples.steps import TurnTaker
+from demo.users import Users
 from ops.admin import clock as cell_clock
 from ops.cell import Cell
-from ops.runtime.first_cases import has_cases, marker
+from ops.department_list import DepartmentList
+from ops.servers.servers import Servers
 from services.registry.places import reference_data
+
+_THREADS = 8
+# Every request has been answered before the clock moves, so a short look at the queues is enough.
+_PAUSE_S = 0.02
+Work = list[Callable[[], None]]
 
 
 def main(folder: Path) -> None:
-    """Run the plan on the cell clock, then reset the clock to real time.
-
-    After an interrupted run, only the clock is set. Raises: OperatorError, RefusedError.
-    """
+    """Load whatever the cell's journal lacks, and delete the journal. Raises: OperatorError, RefusedError."""
     cell = Cell(folder)
+    # The loader of a killed `up` may still be running.
+    with cell.locked("first-cases"):
+        if not cell.samples_journal.exists():
+            return
+        try:
+            # An interrupted version 0.2 has left an empty file, and data that cannot be continued.
+            if cell.samples_journal.stat().st_size:
+                _load(cell, Journal(cell.samples_journal))
+        except RefusedError as error:
+            if error.status < HTTPStatus.INTERNAL_SERVER_ERROR:
+                # It would be refused again, and the cell would never open.
+                _open(cell)
+            raise
+        _open(cell)
+
+
+def _open(cell: Cell) -> None:
+    cell_clock.of(cell).reset(backwards=True, within_s=PATIENCE_S)
+    cell.samples_journal.unlink()
+
+
+def _load(cell: Cell, journal: Journal) -> None:
+    now = datetime.fromisoformat(journal.once("now", datetime.now(UTC).isoformat))
     clock = cell_clock.of(cell)
-    was_interrupted = marker(cell).exists()
-    if not was_interrupted and (has_cases(cell) or clock.read().ahead):
-        return
-    marker(cell).touch()
-    try:
-        if not was_interrupted:
-            _simulate_last_days(cell)
-    finally:
-        clock.reset()
-        marker(cell).unlink()
+    with demo_users(cell) as users, clock.connected(pause_s=_PAUSE_S), ThreadPoolExecutor(_THREADS) as pool:
+        grouping = pool.submit(_import_grouping)
+        for at, work in sorted(_schedule(cell, now, users, journal).items()):
+            journal.once(at.isoformat(), partial(_play, clock, at, work, pool))
+        clock.reset(backwards=True, within_s=PATIENCE_S)
+        journal.once("hotline", partial(hotline.add, users, now))
+        with closing(
+            Database(Servers(cell).databases.url("intake"), pool_size=1, timeout_s=PATIENCE_S)
+        ) as intake:
+            # Intake would take a minute to find the recurring problems.
+            grouping.result()(intake)
+        list(pool.map(partial(_empty_queue, cell), DepartmentList(cell).codes()))
 
 
-def _simulate_last_days(cell: Cell) -> None:
-    now, clock = datetime.now(UTC), cell_clock.of(cell)
-    plan = last_days(now, reference_data.read())
-    slots = list(plan.slots)[plan.cases[0].report_slot :]
-    with running_plan(cell, plan, ProgressCallbacks(lambda _: None, lambda *_: None)) as runner:
-        begun = min(now - first_decisions.BEGUN_BEFORE, slots[0].at)
-        clock.set(begun, backwards=True)
-        first_decisions.add(cell, begun=begun, now=now)
-        clock.set(slots[0].at)
-        runner.run(slots)
-    with community_life(cell) as life:
-        life.begin()
+def _schedule(cell: Cell, now: datetime, users: Users, journal: Journal) -> dict[datetime, Work]:
+    """Return the work for each time of the cell clock; all of it is idempotent."""
+    schedule: dict[datetime, Work] = defaultdict(list)
+    for turn in last_days(now, reference_data.read()):
+        schedule[turn.at].append(TurnTaker(turn, users, journal).take)
+    begun = now - first_decisions.BEGUN_BEFORE
+    schedule[begun].append(partial(first_decisions.add, cell, begun=begun, now=now))
+    schedule[max(schedule)].append(CommunityLife(users).begin)
+    return schedule
+
+
+def _play(clock: cell_clock.CellClock, at: datetime, work: Work, pool: Executor) -> None:
+    clock.set(at, backwards=True, within_s=PATIENCE_S)
+    list(pool.map(lambda each: each(), work))
+
+
+def _import_grouping() -> Callable[[Database], None]:
+    from services.intake.recurring.grouping_program import group_all  # noqa: PLC0415 - takes seconds
+
+    return group_all
+
+
+def _empty_queue(cell: Cell, department: str) -> None:
+    """Drop the messages about the sample orders, so that a department's program begins with new ones."""
+    with connect(Servers(cell).broker.url(department_user(department))) as bus:
+        bus.channel().queue_purge(department_queue(department))
 
 
 if __name__ == "__main__":

@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping
 from contextlib import closing
 
 from demo.http_client import Client
-from demo.pictures import content_of, file_name
+from demo.pictures import SIZE, content_of, file_name
 from services.registry.demo import PASSWORD
 
 API = "/api/v1"
@@ -36,11 +36,21 @@ class OnceCache:
 class Users:
     """Tokens, uploads and HTTP connections of a demo cell's users (by login) and departments (by code)."""
 
-    def __init__(self, host: str, port: int, *, departments: Mapping[str, str], retry_for_s: float) -> None:
+    def __init__(
+        self,
+        host: str,
+        port: int,
+        *,
+        departments: Mapping[str, str],
+        retry_for_s: float,
+        open_session: Callable[[str], str] | None = None,
+        picture_size: tuple[int, int] = SIZE,
+    ) -> None:
+        self._picture_size = picture_size
         self._address = (host, port)
         self._retry_for_s = retry_for_s
         self._departments = departments
-        self._tokens = OnceCache(self._sign_in)
+        self._tokens = OnceCache(open_session or self._sign_in)
         self._pictures = OnceCache(self._upload)
         self._threads = threading.local()
         self._opened: list[Client] = []
@@ -81,7 +91,7 @@ class Users:
         media = self.client.upload(
             f"{API}/media",
             file_name(name),
-            content_of(name),
+            content_of(name, self._picture_size),
             token=self.token(who),
             key=user_and_name.replace(" ", ":"),
         )

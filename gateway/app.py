@@ -49,6 +49,7 @@ from gateway.http.security import SecurityHeaders
 from gateway.identity.provider import IdentityProvider
 from gateway.identity.settings import provider_settings
 from gateway.identity.ticket import Tickets
+from gateway.loading_page import with_loading_page
 from gateway.map_tiles import map_of, origin_of
 from gateway.media.inspection import Inspector, libmagic
 from gateway.media.links import Links, random_key
@@ -191,7 +192,9 @@ def _install_middleware(app: Flask, settings: GatewaySettings) -> None:
         pictures_from=origin_of(map_of(settings)),
         verification_files=settings.verification_files,
     )
-    wrapped: Any = SecurityHeaders(pages, over_tls=settings.secure_cookies)
+    wrapped: Any = SecurityHeaders(
+        with_loading_page(pages, settings.samples_journal), over_tls=settings.secure_cookies
+    )
     if settings.trusted_proxies:
         wrapped = ProxyFix(wrapped, x_for=settings.trusted_proxies, x_proto=settings.trusted_proxies)
     app.wsgi_app = wrapped  # type: ignore[method-assign]

@@ -19,6 +19,7 @@ class GatewaySettings(Settings, frozen=True, kw_only=True):
     `intake=127.0.0.1:9101,rabbitmq=127.0.0.1:15692`. `backup_record` is the file with the time of the last
     backup, and `alerts_record` the file of alerts already e-mailed. `map_…` describe a map service's tiles.
     `verification_files` are those by which WeChat and WeCom check that the domain is the district's.
+    `samples_journal` is a file that exists while a demo loads its sample data.
     For `oidc_…` see `gateway.identity.settings`.
     """
 
@@ -35,6 +36,7 @@ class GatewaySettings(Settings, frozen=True, kw_only=True):
     observed: str = ""
     backup_record: str = ""
     alerts_record: str = ""
+    samples_journal: str = ""
     map_tiles: str = ""
     map_coordinates: Coordinates = Coordinates.WGS_84
     map_credit: str = ""

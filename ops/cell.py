@@ -61,6 +61,11 @@ class Cell:
             each.chmod(0o700)
 
     @property
+    def samples_journal(self) -> Path:
+        """The file that exists until a demo's sample data is complete."""
+        return self.folder / "first-cases"
+
+    @property
     def run(self) -> Path:
         """The folder for sockets, locks and generated configuration."""
         return self.folder / "run"

@@ -99,7 +99,8 @@ def add_first_cases(cell: Cell) -> None:
     if cell.mode == DEMO:
         _wait_for_database(os.environ["DATABASE_URL"])
         wait_for_reference_data(Servers(cell).databases, seconds=REFERENCE_S)
-        first_cases.add(cell, Display())
+        first_cases.request(cell)
+        first_cases.load(cell, Display())
 
 
 def load_program(name: str) -> Program:

@@ -1,125 +1,100 @@
-"""The plan of a small district's last days, so that a new demo cell has something to show. Pure."""
+"""The cases that a new demo cell begins with, and the time of each of their steps.
 
-from collections.abc import Callable
-from datetime import datetime
+`last_days.csv` has a row for each case. Its `steps` happen at successive moments, three on a working day;
+`.` lets a moment pass, and `+` joins the steps of one moment. `when` is the number of moments since the last
+step, or the name of an earlier period.
+"""
+
+import csv
+from collections.abc import Iterator
+from datetime import date, datetime, time, timedelta
+from itertools import count, islice
+from pathlib import Path
 from random import Random
 from typing import NamedTuple
 
+from chassis.local_time import SHANGHAI, local_day
 from chassis.working_calendar import Calendar
-from demo.plans import steps
-from demo.plans.case_builder import HOTLINE, RESIDENT, CaseBuilder
-from demo.plans.case_specs import CLERK, WORKER, CaseSpec, Reporters
-from demo.plans.matters import Matter
-from demo.plans.plan import Plan
-from demo.plans.planned_case import CountedAs, FinalState, PlannedCase
-from demo.plans.sampling import District, sample_case
-from demo.plans.scenarios import Scenario, report_and_classify
-from demo.plans.slots import Slots
-from demo.plans.volumes import REFORMED
+from demo.plans.matters import Matter, Matters
+from demo.plans.slots import DAY
+from services.intake.reference.public_categories import BUILT_IN
+from services.registry.places.organisation.place import Place
 from services.registry.places.reference_data import ReferenceData
 
-SEED = 2012
-# Enough for the whole closed loop with its longest pauses.
-WORKING_DAYS = 7
-# Few grids, so that each worker has something to do; the sign-in page offers the first one's.
-_FIRST, *_FURTHER = REFORMED
-_COMMUNITIES = (_FIRST, *_FURTHER[:2], _FIRST, *_FURTHER[2:])
-_GRIDS_OF_EACH = 2
-# What lies in the streets: most of it is for the department that the sign-in page offers.
-_STREETS = ("01", "02")
-_TRIES = 500
-_LATELY = 3
-
-Step = Callable[[CaseBuilder], None]
-_RESIDENTS: Reporters = ((RESIDENT, 1),)
-_OTHERS: Reporters = ((RESIDENT, 50), (HOTLINE, 25), (CLERK, 25))
-_EVERYBODY: Reporters = ((WORKER, 50), (RESIDENT, 40), (HOTLINE, 10))
+_FILE = Path(__file__).with_suffix(".csv")
+_LOOP = "report sign complete check+release satisfied"
+# Less than four working hours apart, within which an order has to be signed for.
+_HOURS = (time(8, 40), time(11, 0), time(15, 20))
+_JITTER_S = 2400
+# The clock runs on during a moment, and must not overtake real time.
+_MARGIN = timedelta(minutes=10)
 
 
-class Group(NamedTuple):
-    """A number of cases that have reached the same step."""
+class SampleCase(NamedTuple):
+    """What is reported where and in which role, and what the department will answer."""
 
-    number: int
-    scenario: Scenario
-    reporters: Reporters
+    key: str
+    matter: Matter
+    building: Place
+    reporter: str
+    text: str
+    result: str
 
+    @property
+    def grid(self) -> str:
+        """The code of the grid."""
+        return self.building.code.rpartition("-")[0]
 
-def last_days(now: datetime, data: ReferenceData) -> Plan:
-    """Return about fifty cases from the last working days, several at each of the six steps."""
-    slots = Slots.until(Calendar.of(data.years), now, working_days=WORKING_DAYS)
-    whole = District.of(data, slots)
-    few = {code: whole.grids[code][: 1 if code == _FIRST else _GRIDS_OF_EACH] for code in REFORMED}
-    groups = [group for group in _GROUPS for _ in range(group.number)]
-    cases = [_plan_case(number, group, whole._replace(grids=few)) for number, group in enumerate(groups)]
-    return Plan(SEED, 1.0, slots, tuple(sorted(cases, key=lambda each: (each.report_slot, each.key))))
-
-
-def _plan_case(number: int, group: Group, district: District) -> PlannedCase:
-    """Plan one case; it begins as late as its scenario allows, or a little earlier."""
-    rng = Random(f"{SEED} last days {number}")
-    community, matters = _COMMUNITIES[number % len(_COMMUNITIES)], district.matters.usual()
-    spec = CaseSpec(
-        f"last-{number:02d}", community, CountedAs.HEADLINE, group.scenario, matters, group.reporters
-    )
-    for attempt in range(_TRIES):
-        earliest = min(_LATELY + attempt // _LATELY, len(district.slots))
-        case = sample_case(spec, len(district.slots) - rng.randint(1, earliest), district, rng)
-        assert case is not None, "something is reported in every season"
-        group.scenario.build(case)
-        if case.fits:
-            return case.build(group.scenario.name, FinalState.OPEN)
-    raise AssertionError(f"no day fits the scenario {group.scenario.name}")
+    def login(self, role: str) -> str:
+        """Return the login of the case's `worker`, `clerk` or `officer`; any other role is its own login."""
+        clerk, department = f"clerk-{self.grid.partition('-')[0]}", self.matter.department
+        officer = clerk if department == "COM" else f"officer-{department.lower()}"
+        return {"worker": f"worker-{self.grid}", "clerk": clerk, "officer": officer}.get(role, role)
 
 
-def _report_and_request_details(case: CaseBuilder) -> None:
-    steps.report(case)
-    steps.ask(case)
+class Turn(NamedTuple):
+    """The steps that one case takes at one moment."""
+
+    at: datetime
+    case: SampleCase
+    steps: tuple[str, ...]
 
 
-def _complete(case: CaseBuilder) -> None:
-    case.wait_for_working_slots()
-    steps.complete(case)
+def last_days(now: datetime, data: ReferenceData) -> list[Turn]:
+    """Return the turns of all cases in the order of time, all of them before `now`."""
+    calendar, matters = Calendar.of(data.years), Matters(data.categories)
+    places = {each.code: each for each in data.places}
+    turns = []
+    for number, row in enumerate(csv.DictReader(_FILE.read_text(encoding="utf-8").splitlines())):
+        matter, building = matters[row["category"]], places[row["building"]]
+        case = SampleCase(f"case-{number}", matter, building, row["reporter"], row["text"], row["result"])
+        loop = _LOOP if matter.code in BUILT_IN.categories else _LOOP.replace("+release", "")
+        course = row["steps"].replace("loop", loop).split()
+        for at, steps in zip(_times(row["when"], len(course), now, calendar), course, strict=True):
+            if steps != ".":
+                turns.append(Turn(at, case, tuple(steps.split("+"))))
+    return sorted(turns, key=lambda turn: turn.at)
 
 
-def _archive(case: CaseBuilder) -> None:
-    case.wait_for_working_slots()
-    steps.archive(case)
+def _times(when: str, number: int, now: datetime, calendar: Calendar) -> list[datetime]:
+    today = local_day(now)
+    if when.isdigit():
+        past = (at for at in _moments(today, calendar, direction=-1) if at < now - _MARGIN)
+        return sorted(islice(past, int(when), int(when) + number))
+    # Early in a month, because a month that has just begun is compared with the same days of another.
+    first = today.replace(day=1)
+    begins = {
+        "year": first.replace(year=first.year - 1),
+        "month": (first - DAY).replace(day=1),
+        "weeks": today - 22 * DAY,
+    }
+    return list(islice(_moments(begins[when], calendar, direction=1), number))
 
 
-def _scenario_with_steps(*course: Step) -> Step:
-    """Return a scenario that reports a case and then takes the given steps."""
-
-    def build(case: CaseBuilder) -> None:
-        report_and_classify(case)
-        for step in course:
-            step(case)
-
-    return build
-
-
-def _is_street_matter(matter: Matter) -> bool:
-    return matter.group in _STREETS
-
-
-def _has_paper_evidence(matter: Matter) -> bool:
-    """Return whether a document, not a photo, proves the result; drawn photos would look unrealistic."""
-    return not matter.visible
-
-
-_COURSE = (steps.sign, _complete, steps.pass_check, steps.satisfied, _archive)
-_GROUPS = (
-    Group(6, Scenario("reported", steps.report, categorised=False), _OTHERS),
-    Group(2, Scenario("asked", _report_and_request_details, categorised=False), _RESIDENTS),
-    Group(8, Scenario("offered", _scenario_with_steps(), fits=_is_street_matter), _OTHERS),
-    Group(10, Scenario("signed", _scenario_with_steps(*_COURSE[:1]), fits=_is_street_matter), _OTHERS),
-    *(
-        Group(
-            number,
-            Scenario(name, _scenario_with_steps(*_COURSE[:length]), fits=_has_paper_evidence),
-            _EVERYBODY,
-        )
-        for length, (name, number) in enumerate(
-            (("answered", 7), ("checked", 6), ("closed", 7), ("archived", 6)), start=2
-        )
-    ),
-)
+def _moments(begin: date, calendar: Calendar, *, direction: int) -> Iterator[datetime]:
+    for day in filter(calendar.works, (begin + days * DAY for days in count(0, direction))):
+        rng = Random(day.toordinal())
+        yield from [
+            datetime.combine(day, hour, SHANGHAI) + timedelta(seconds=rng.randrange(_JITTER_S))
+            for hour in _HOURS
+        ][::direction]

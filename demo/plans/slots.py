@@ -61,17 +61,6 @@ class Slots(Sequence[Slot]):
         opening = datetime.combine(day, _OPENING, SHANGHAI)
         return cls([Slot(number, opening + number * _STEP, True) for number in range(_STEPS)], calendar)  # noqa: FBT003
 
-    @classmethod
-    def until(cls, calendar: Calendar, now: datetime, *, working_days: int) -> Self:
-        """Return the slots up to `now`, going back `working_days` working days."""
-        begin = now.astimezone(SHANGHAI).date() + DAY
-        end = begin
-        while working_days:
-            begin -= DAY
-            working_days -= calendar.works(begin)
-        past = [slot for slot in cls.of(calendar, begin, end) if slot.at < now]
-        return cls(past, calendar)
-
     def __getitem__(self, number: int) -> Slot:  # type: ignore[override]
         return self._slots[number]
 

@@ -50,25 +50,29 @@ def up(
     with cell.locked("cell"):
         is_asked = context.get_parameter_source("mode") is not ParameterSource.DEFAULT
         mode = _choose_mode(cell, mode if is_asked else None, lan=lan)
-        if Supervisor(cell).is_running():
+        if was_running := Supervisor(cell).is_running():
             display.print("The cell is already running.")
             if prometheus and NAME not in Supervisor(cell).processes():
                 display.warning("Prometheus starts together with the cell: ./qiaotou down first.")
-            _show_summary(cell, display, lan=False)
-            return
-        cell.secrets()  # without them nothing can be started
-        try:
-            wiring = Wiring(host=address.EVERYWHERE) if lan else DIRECT
-            Startup(cell, display, mode=mode, wiring=wiring, with_prometheus=prometheus).run()
-        except BaseException:
-            ignore_interrupts()
-            display.print("Stopping the processes that were started.")
-            Supervisor(cell).shut_down(STOP_STAGES)
-            raise
+        else:
+            cell.secrets()  # without them nothing can be started
+            try:
+                wiring = Wiring(host=address.EVERYWHERE) if lan else DIRECT
+                Startup(cell, display, mode=mode, wiring=wiring, with_prometheus=prometheus).run()
+            except BaseException:
+                ignore_interrupts()
+                display.print("Stopping the processes that were started.")
+                Supervisor(cell).shut_down(STOP_STAGES)
+                raise
+        if mode == DEMO and not empty:
+            first_cases.request(cell)
+    if was_running:
+        _show_summary(cell, display, lan=False)
+        first_cases.load(cell, display)
+        return
     try:
         _show_summary(cell, display, lan=lan)
-        if mode == DEMO and not empty:
-            first_cases.add(cell, display)
+        first_cases.load(cell, display)
         if not detach:
             _wait_until_stopped(cell, display)
     except KeyboardInterrupt:

@@ -1,41 +1,43 @@
 """The first cases of a demo cell: without them a newcomer would see empty lists."""
 
 import os
-from pathlib import Path
+from contextlib import closing
 
-import psycopg
+import sqlalchemy as sa
 
+from chassis.data import clock
+from chassis.data.engine import Database
 from ops.cell import GATEWAY_HOST, Cell
 from ops.errors import OperatorError
+from ops.files import replace_private
 from ops.program import CELL_VARIABLE, run_module
 from ops.runtime.display import Display
 from ops.servers.servers import Servers
 
-_ANY = "SELECT EXISTS (SELECT FROM cases)"
+_ANY = sa.text("SELECT EXISTS (SELECT FROM cases)")
 
 
-def marker(cell: Cell) -> Path:
-    """Return the marker file that exists while the first cases are being simulated."""
-    return cell.folder / "first-cases"
+def request(cell: Cell) -> None:
+    """Begin the journal of the sample data, unless the running demo cell has cases or a moved clock."""
+    if cell.samples_journal.exists():
+        return
+    with (
+        closing(Database(Servers(cell).databases.url("intake"), pool_size=1)) as intake,
+        intake.reading() as connection,
+    ):
+        if not (connection.scalar(_ANY) or clock.offset(connection)):
+            replace_private(cell.samples_journal, "{}")
 
 
-def has_cases(cell: Cell) -> bool:
-    """Return whether anything has been reported in a running cell."""
-    with psycopg.connect(Servers(cell).databases.url("intake")) as connection:
-        row = connection.execute(_ANY).fetchone()
-    return bool(row and row[0])
-
-
-def add(cell: Cell, display: Display) -> None:
-    """Simulate about fifty cases over the last few days in an empty demo cell."""
-    interrupted = marker(cell).exists()
-    if has_cases(cell) and not interrupted:
+def load(cell: Cell, display: Display) -> None:
+    """Load the sample data if it was requested and is not complete."""
+    if not cell.samples_journal.exists():
         return
     log = cell.logs / "first-cases.log"
-    title = "Setting the clock back to real time" if interrupted else "Adding fifty cases of the last days"
     told = {CELL_VARIABLE: str(cell.folder), GATEWAY_HOST: os.environ.get(GATEWAY_HOST, "")}
     try:
-        with display.stage(title):
+        with display.stage("Adding sample data"):
             run_module(("demo.first_cases", str(cell.folder)), told, log=log)
     except OperatorError:
-        display.warning(f"That failed; {log} says why. Everything else works.")
+        rest = "./qiaotou up continues it." if cell.samples_journal.exists() else "Everything else works."
+        display.warning(f"That failed; {log} says why. {rest}")

@@ -173,6 +173,7 @@ def _gateway_program(cell: Cell, servers: Servers, name: str, mode: str, wiring:
             "QIAOTOU_FILE_KEY": cell.secret("file links"),
             "QIAOTOU_LIVE_SOCKET": str(cell.live_socket),
             "QIAOTOU_OBSERVED": format_scrape_targets(_metrics_addresses(cell, servers)),
+            "QIAOTOU_SAMPLES_JOURNAL": str(cell.samples_journal),
             "QIAOTOU_ALERTS_RECORD": str(cell.run / "alerts-told.json"),
             # Others back up a database server that the cell does not manage.
             "QIAOTOU_BACKUP_RECORD": str(cell.backup_record) if servers.postgres or is_composed() else "",

@@ -135,7 +135,7 @@ def test_it_comes_back_after_everything_was_killed_and_ctrl_c_stops_all_of_it(cl
             assert line, printed
             printed += line
         assert _own_ports(clone) == before
-        assert "Adding fifty cases" not in printed
+        assert "Adding sample data" not in printed
         assert len(processes_of(clone.cell)) > 9
         os.killpg(process.pid, signal.SIGINT)
         printed += process.communicate(timeout=300)[0]

@@ -1,57 +1,49 @@
-"""The last days of a small district, which a new demo cell begins with."""
+"""The cases that a new demo cell begins with."""
 
-from collections import Counter
 from datetime import UTC, datetime, timedelta
+from pathlib import Path
 
 import pytest
 
-from demo.pictures import PAPER
+from chassis import working_time
+from chassis.local_time import local_day
+from chassis.working_calendar import Calendar
 from demo.plans.last_days import last_days
-from tests.support.examples import every
+from demo.samples.journal import Journal
+from demo.samples.steps import REPORTS, STEPS
+from services.intake.danger.repository import default_recogniser
 from tests.unit.demo.plans import DATA
-from tests.unit.demo.test_plan_follows_lifecycles import Walk
 
-# The state that each scenario ends in.
-STATES = {
-    "reported": "reported",
-    "asked": "awaiting_reporter",
-    "offered": "classified",
-    "signed": "in_progress",
-    "answered": "answered",
-    "checked": "checked",
-    "closed": "closed",
-    "archived": "archived",
-}
 NEW_YEAR = datetime(2026, 1, 1, 1, tzinfo=UTC)
+CALENDAR = Calendar.of(DATA.years)
 
 
-@pytest.mark.whole
-@pytest.mark.parametrize("days", every(4, range(0, 365, 26)))
-def test_on_any_day_several_cases_are_at_each_of_the_six_steps(days: int) -> None:
+@pytest.mark.parametrize("days", range(0, 1100, 55))
+def test_on_any_day_the_steps_are_in_past_office_hours_and_can_be_compared(days: int) -> None:
     now = NEW_YEAR + timedelta(days=days, hours=days)
-    plan = last_days(now, DATA)
-    assert 40 <= len(plan.cases) <= 60
-    assert all(slot.at < now for slot in plan.slots)
-    ends = Counter(Walk(case, plan).walk() for case in plan.cases)
-    assert ends == Counter(STATES[case.scenario] for case in plan.cases)
-    assert set(ends) == set(STATES.values())
-    assert len({case.grid for case in plan.cases}) > 5
-    assert len({case.report_slot for case in plan.cases}) > 5
+    turns = last_days(now, DATA)
+    assert {step for turn in turns for step in turn.steps} == set(STEPS)
+    assert all(turn.at < now and 8 <= turn.at.hour < 17 and CALENDAR.works(turn.at.date()) for turn in turns)
+    reported = {turn.case.key: turn.at for turn in turns if turn.steps[0] in REPORTS}
+    today = local_day(now)
+    assert {1, 12} <= {12 * (today.year - at.year) + today.month - at.month for at in reported.values()}
+    (urged,) = (turn for turn in turns if "urge" in turn.steps)
+    assert working_time.due(reported[urged.case.key], urged.case.matter.limit, CALENDAR).at < urged.at
 
 
-def test_nobody_has_taken_a_drawn_photo() -> None:
-    plan = last_days(NEW_YEAR, DATA)
-    evidence = {name for case in plan.cases for action in case.actions for name in action.evidence}
-    assert evidence == {PAPER}
-    workers = [case for case in plan.cases if case.actions[0].by.startswith("worker")]
-    assert workers
+def test_no_text_is_repeated_or_raises_an_alarm() -> None:
+    texts = [turn.case.text for turn in last_days(NEW_YEAR, DATA) if turn.steps[0] in REPORTS]
+    assert len(set(texts)) == len(texts) > 50
+    assert not [text for text in texts if default_recogniser().recognise(text)]
 
 
-def test_the_people_of_the_sign_in_page_have_something_to_do() -> None:
-    plan = last_days(NEW_YEAR, DATA)
-    waits = Counter((case.scenario, case.grid) for case in plan.cases)
-    assert waits["answered", "c01-g01"]
-    leads = Counter((case.scenario, case.actions[0].lead) for case in plan.cases)
-    assert leads["offered", "CGJ"] + leads["signed", "CGJ"]
-    own = {case.scenario for case in plan.cases if case.actions[0].by == "resident"}
-    assert {"asked", "checked", "closed"} <= own
+def test_the_next_loader_does_only_what_was_not_finished(tmp_path: Path) -> None:
+    path = tmp_path / "first-cases"
+    path.write_text("{}")
+    Journal(path).once("finished", lambda: "first")
+    with pytest.raises(FileNotFoundError):
+        Journal(path).once("failed", (tmp_path / "missing").read_text)
+    assert [Journal(path).once(key, lambda: "second") for key in ("finished", "failed")] == [
+        "first",
+        "second",
+    ]

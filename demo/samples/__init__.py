@@ -1,0 +1,1 @@
+"""Loads the cases that a new demo cell begins with."""

@@ -1,0 +1,29 @@
+"""Records which parts of the sample data are loaded, so that another process can go on."""
+
+import json
+import threading
+from collections.abc import Callable
+from pathlib import Path
+
+from ops.files import replace_private
+
+
+class Journal:
+    """The results of finished work by key, in a file that is replaced atomically."""
+
+    def __init__(self, path: Path) -> None:
+        self._path = path
+        self._done: dict[str, str] = json.loads(path.read_text(encoding="utf-8"))
+        self._lock = threading.Lock()
+
+    def __getitem__(self, key: str) -> str:
+        return self._done[key]
+
+    def once(self, key: str, work: Callable[[], str | None]) -> str:
+        """Do work unless it is on record; it must be idempotent, as a kill may come before the record."""
+        if key not in self._done:
+            result = work() or ""
+            with self._lock:
+                self._done[key] = result
+                replace_private(self._path, json.dumps(self._done))
+        return self._done[key]

@@ -1,0 +1,67 @@
+"""Opens sessions of demo accounts in the gateway's database, which takes the cell's own secrets."""
+
+from collections.abc import Iterator
+from contextlib import closing, contextmanager
+from datetime import timedelta
+
+from chassis.data.engine import Database
+from demo.pictures import LARGE
+from demo.users import Users
+from gateway.answers import Account
+from gateway.auth.repository import SqlSessions
+from gateway.auth.sessions import STAFF, Session, Sessions
+from ops.cell import Cell
+from ops.errors import OperatorError
+from ops.servers.servers import Servers
+from services.registry.accounts.repository import find_by_id
+from services.registry.demo import MODES, account_id_of
+
+PATIENCE_S = 300.0
+_LIFETIME = timedelta(hours=12)
+
+
+@contextmanager
+def demo_users(cell: Cell) -> Iterator[Users]:
+    """Yield users who need no password, and end their sessions afterwards. Raises: OperatorError."""
+    if cell.mode not in MODES:
+        raise OperatorError("Only demo and test cells take sample data.")
+    databases = Servers(cell).databases
+    opened: list[Session] = []
+    with (
+        closing(Database(databases.url("registry"), pool_size=1, timeout_s=PATIENCE_S)) as registry,
+        closing(Database(databases.url("gateway"), pool_size=1, timeout_s=PATIENCE_S)) as gateway,
+    ):
+        sessions = Sessions(SqlSessions(gateway), lifetime=_LIFETIME)
+
+        def open_session(login: str) -> str:
+            token, session = sessions.open(account=_account(registry, login), kind=STAFF)
+            opened.append(session)
+            return token
+
+        users = Users(
+            *cell.gateway,
+            departments={},
+            retry_for_s=PATIENCE_S,
+            open_session=open_session,
+            picture_size=LARGE,
+        )
+        with closing(users):
+            yield users
+        for each in opened:
+            sessions.revoke(each)
+
+
+def _account(registry: Database, login: str) -> Account:
+    with registry.reading() as connection:
+        found = find_by_id(connection, account_id_of(login))
+    if found is None:
+        raise LookupError(f"the demo has no account {login}")
+    account = found.account
+    return Account(
+        account_id=str(account.account_id),
+        display_name=account.display_name,
+        roles=account.roles,
+        community=account.community,
+        grid=account.grid,
+        department=account.department,
+    )

@@ -1,0 +1,137 @@
+"""Takes the steps of the sample cases through the HTTP API, each as the person whose job it is."""
+
+from datetime import timedelta
+from functools import partial
+from typing import Any
+
+from demo.pictures import PAPER
+from demo.plans import texts
+from demo.plans.last_days import Turn
+from demo.samples.journal import Journal
+from demo.users import API, Users
+
+JSON = dict[str, Any]
+REPORTS = ("report", "describe", "confide", "spot")
+_CHANNELS = {"resident": "web", "hotline": "hotline", "clerk": "counter", "worker": "app"}
+_SCORES = (5, 4, 5, 5, 3, 5, 4)
+_CASE, _ORDER = "/cases/{case}", "/department/orders/{order}"
+# The role, path and fixed fields of each step.
+STEPS: dict[str, tuple[str, str, JSON]] = {
+    "report": ("reporter", "/cases", {}),
+    "describe": ("reporter", "/cases", {}),
+    "confide": ("reporter", "/cases", {"confidential": True}),
+    "spot": ("worker", "/cases/on-the-spot", {"confirmed": True}),
+    "ask": ("dispatcher", f"{_CASE}/question", {"question": "请问一般几点开始响？像是楼里还是楼外传来的？"}),
+    "classify": ("dispatcher", f"{_CASE}/classification", {}),
+    "refuse": ("dispatcher", f"{_CASE}/refusal", {"reason": "in_court", "channel": "court"}),
+    "release": ("dispatcher", f"{_CASE}/media/{{picture}}/release", {}),
+    "urge": ("reporter", f"{_CASE}/urging", {}),
+    "supervise": ("inspector", f"{_CASE}/supervision", {"text": "群众两次来电，请限期办结并反馈。"}),
+    "sign": ("officer", f"{_ORDER}/signature", {}),
+    "progress": ("officer", f"{_ORDER}/progress", {"text": "已下达整改通知，住户答应三天内自行清理。"}),
+    "extension": ("officer", f"{_ORDER}/extension", {"days": 2, "text": texts.EXTENSION[0]}),
+    "suspension": (
+        "officer",
+        f"{_ORDER}/suspension",
+        {"reason": "third_party", "text": "等管线单位完工后再铺路。"},
+    ),
+    "return": (
+        "officer",
+        f"{_ORDER}/return",
+        {"text": texts.RETURNED[0], "legal_basis": texts.LEGAL_BASIS, "suggested": "ZJJ"},
+    ),
+    "complete": ("officer", f"{_ORDER}/completion", {}),
+    "check": ("worker", f"{_CASE}/checks", {}),
+    "fail": ("worker", f"{_CASE}/checks/failed", {"reason": texts.CHECK_FAILED[0]}),
+    "satisfied": ("clerk", f"{_CASE}/visits/satisfied", {"resolved": True, "channel": "phone"}),
+    "dissatisfied": (
+        "clerk",
+        f"{_CASE}/visits/dissatisfied",
+        {"reason": texts.DISSATISFIED[1], "channel": "phone"},
+    ),
+    "archive": ("archivist", f"{_CASE}/archive", {}),
+}
+
+
+class TurnTaker:
+    """Takes those steps of a turn that the journal does not have yet."""
+
+    def __init__(self, turn: Turn, users: Users, journal: Journal) -> None:
+        self._turn = turn
+        self._case = turn.case
+        self._users = users
+        self._journal = journal
+
+    def take(self) -> None:
+        """Take the steps. Raises: RefusedError, OSError."""
+        for step in self._turn.steps:
+            key = self._case.key if step in REPORTS else f"{self._case.key}:{self._turn.at:%m%d%H}:{step}"
+            self._journal.once(key, partial(self._send, step, key))
+
+    def _send(self, step: str, key: str) -> str | None:
+        """Send a step; for a report, return the id of its case."""
+        role, path, fixed = STEPS[step]
+        token = self._users.token(self._case.login(self._case.reporter if role == "reporter" else role))
+        post = partial(self._users.client.post, token=token, key=f"first:{key}")
+        if step in REPORTS:
+            return str(post(f"{API}{path}", fixed | self._report(step))["case_id"])
+        ids = {"case": self._journal[self._case.key]}
+        if role == "officer":
+            orders = self._users.client.get(f"{API}/department/orders?case_id={ids['case']}", token=token)
+            ids["order"] = max(orders["items"], key=lambda each: each["cycle"])["order_id"]
+        if step == "release":
+            is_checked = "check" in self._turn.steps
+            (ids["picture"],) = self._photos("worker", "after") if is_checked else self._report_photos()
+        post(API + path.format_map(ids), fixed | self._fields(step))
+        return None
+
+    def _report(self, step: str) -> JSON:
+        case = self._case
+        body = self._point() | {
+            "grid": case.grid,
+            "building": case.building.code,
+            "address": case.building.name_zh,
+            "text": case.text,
+            "occurred_at": (self._turn.at - timedelta(minutes=len(case.text))).isoformat(),
+        }
+        if step in {"report", "spot"}:
+            body["category"] = case.matter.code
+        if step == "spot":
+            return body | {"before": self._report_photos(), "after": self._photos("worker", "after")}
+        return body | {"channel": _CHANNELS[case.reporter], "evidence": self._report_photos()}
+
+    def _fields(self, step: str) -> JSON:
+        case, at = self._case, self._turn.at
+        if step == "complete":
+            evidence = self._photos("officer", "done") or [
+                self._users.upload_id(case.login("officer"), PAPER)
+            ]
+            contact = {"at": at.isoformat(), "channel": "phone", "note": texts.TALKED}
+            return {"text": case.result, "contact": contact, "evidence": evidence}
+        if step in {"check", "fail"}:
+            return self._point() | {
+                "evidence": self._photos("worker", "after" if step == "check" else "still")
+            }
+        later = (at + timedelta(days=14)).date().isoformat()
+        fields: dict[str, JSON] = {
+            "classify": {"category": case.matter.code},
+            "supervise": {"due_on": later},
+            "suspension": {"review_on": later},
+            "satisfied": {"score": _SCORES[len(case.text) % len(_SCORES)]},
+        }
+        return fields.get(step, {})
+
+    def _point(self) -> JSON:
+        place = self._case.building
+        point = {"longitude_deg": place.longitude_deg, "latitude_deg": place.latitude_deg}
+        return {} if place.longitude_deg is None else {"point": point}
+
+    def _report_photos(self) -> list[str]:
+        case = self._case
+        has_camera = case.reporter in {"resident", "worker"} and case.matter.picture not in {"noise", "rent"}
+        return self._photos(case.reporter, "before") if has_camera else []
+
+    def _photos(self, role: str, stage: str) -> list[str]:
+        case = self._case
+        name = f"{case.matter.picture}-{stage}{self._turn.at:%m%d%H}-{case.building.code}"
+        return [self._users.upload_id(case.login(role), name)] if case.matter.visible else []
