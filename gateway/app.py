@@ -191,6 +191,7 @@ def _install_middleware(app: Flask, settings: GatewaySettings) -> None:
         MethodOverride(app.wsgi_app),
         pictures_from=origin_of(map_of(settings)),
         verification_files=settings.verification_files,
+        is_demo=settings.mode == "demo",
     )
     wrapped: Any = SecurityHeaders(
         with_loading_page(pages, settings.samples_journal), over_tls=settings.secure_cookies

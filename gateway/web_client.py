@@ -41,11 +41,19 @@ class WebClient:
     """A WSGI application that serves the files of the web client, and passes other requests on to the API."""
 
     def __init__(
-        self, api: Application, folder: Path = DIST, *, pictures_from: str = "", verification_files: str = ""
+        self,
+        api: Application,
+        folder: Path = DIST,
+        *,
+        pictures_from: str = "",
+        verification_files: str = "",
+        is_demo: bool = False,
     ) -> None:
         self._api = api
         policy = _CONTENT_POLICY.format(pictures=f" {pictures_from}" if pictures_from else "")
         client = _load_files(folder, policy) if (folder / "index.html").is_file() else {}
+        if is_demo and client:
+            client = {**client, "/": _marked_as_demo(client["/"])}
         self._pages = {**client, **_verification_files(verification_files)}
 
     def __call__(self, environ: dict[str, Any], start_response: Any) -> Iterable[bytes]:
@@ -69,6 +77,12 @@ class WebClient:
         # Paths such as `/cases/…` are pages of the client's router, which all start with the index.
         wants_html = "text/html" in environ.get("HTTP_ACCEPT", "")
         return self._pages.get(path) or (self._pages.get("/") if wants_html and "." not in path else None)
+
+
+def _marked_as_demo(index: StaticFile) -> StaticFile:
+    """Return the index with the mark on which the client loads the role switch and the tour."""
+    body = index.body.replace(b"<html", b"<html data-demo", 1)
+    return StaticFile(body=body, compressed=gzip.compress(body, mtime=0), headers=index.headers)
 
 
 def _verification_files(names: str) -> Mapping[str, StaticFile]:

@@ -128,3 +128,10 @@ def test_what_is_no_page_is_the_apis(client: WebClient, path: str, method: str) 
 
 def test_a_program_that_asks_for_no_page_gets_the_apis_answer(client: WebClient) -> None:
     assert get(client, "/cases", HTTP_ACCEPT="*/*")[2] == b"api"
+
+
+@pytest.mark.parametrize("is_demo", [True, False])
+def test_only_the_pages_of_a_demo_are_marked_as_one(tmp_path: Path, *, is_demo: bool) -> None:
+    (tmp_path / "index.html").write_text('<html lang="zh-CN">', encoding="utf-8")
+    _, _, body = get(WebClient(api, tmp_path, is_demo=is_demo), "/me", HTTP_ACCEPT_ENCODING="gzip", **HTML)
+    assert (b"<html data-demo " in gzip.decompress(body)) == is_demo

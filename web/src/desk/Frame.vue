@@ -86,7 +86,7 @@ if (may('dispatcher')) void import('./triage/decisions').then(({ resume }) => re
 <style scoped>
 .desk {
   display: grid;
-  min-height: 100vh;
+  min-height: calc(100vh - var(--above));
   grid-template-columns: minmax(0, 1fr);
   grid-template-rows: auto auto 1fr;
 }
@@ -169,7 +169,7 @@ main {
 }
 @media (min-width: 60rem) {
   .desk {
-    height: 100vh;
+    height: calc(100vh - var(--above));
   }
   .keys {
     display: inline-flex;

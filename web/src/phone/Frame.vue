@@ -77,7 +77,7 @@ function tabsOf(): (keyof typeof ICONS)[] {
 <style scoped>
 .frame {
   max-width: 40rem;
-  min-height: 100vh;
+  min-height: calc(100vh - var(--above));
   margin: 0 auto;
   padding: var(--gap-3) var(--gap-4) calc(5.5rem + env(safe-area-inset-bottom));
 }

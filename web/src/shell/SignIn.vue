@@ -24,6 +24,7 @@ const requested = ref(false)
 const sending = attempt()
 const factor = ref('')
 const needsFactor = ref(false)
+const TryIt = defineAsyncComponent(() => import('../demo/TryIt.vue'))
 /** Whom a demo offers; a real district offers nobody. */
 const people = shallowRef<DemoLogin[]>([])
 ask(
@@ -136,27 +137,20 @@ function run(enter: () => Promise<void>) {
         <a v-if="!asStaff" href="/follow">{{ words.byLookupCode }}</a>
         <a v-if="!account" href="/public/">{{ words.publicSite }}</a>
       </p>
-      <section v-if="people.length && !account" class="demo">
-        <h2>{{ words.demoPeople }}</h2>
-        <p class="soft">{{ words.demoPeopleHow }}</p>
-        <ul>
-          <li v-for="person in people" :key="person.login">
-            <button type="button" class="button" :disabled="sending.busy" @click="enterAs(person)">
-              {{ words.roles[person.role] }}<small class="soft">{{ words.rolesDo[person.role] }}</small>
-            </button>
-          </li>
-        </ul>
-      </section>
     </form>
+    <TryIt v-if="people.length && !account" :people="people" :busy="sending.busy" @chosen="enterAs" />
   </main>
 </template>
 
 <style scoped>
 main {
-  display: grid;
-  min-height: 100vh;
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: var(--gap-6) 5rem;
+  min-height: calc(100vh - var(--above));
   padding: var(--gap-6) var(--gap-4);
-  place-items: center;
+  place-content: center;
 }
 form {
   display: grid;
@@ -186,29 +180,5 @@ header {
 .public a {
   min-height: var(--touch);
   align-content: center;
-}
-.demo {
-  margin-top: var(--gap-4);
-  padding-top: var(--gap-6);
-  border-top: 1px solid var(--line);
-}
-.demo ul {
-  display: grid;
-  gap: var(--gap-2);
-  margin-top: var(--gap-3);
-}
-.demo .button {
-  justify-content: space-between;
-  width: 100%;
-  text-align: start;
-}
-.demo small {
-  font-weight: 400;
-}
-:root[data-elder] .demo .button {
-  display: grid;
-  gap: 0;
-  padding-block: var(--gap-2);
-  justify-content: start;
 }
 </style>

@@ -47,8 +47,6 @@ export const en: typeof zh = {
     `${n === 1 ? '1 unsent item was' : `${n} unsent items were`} deleted too. Tell the service centre about anything that still needs doing.`,
   signedOut: 'Your session has ended. Everything not sent yet is safe on this phone and goes out once you sign in.',
 
-  demoPeople: 'Try it',
-  demoPeopleHow: 'This is a demo, and all its data is invented. Choose whom to be.',
   roles: {
     resident: 'Resident',
     grid_worker: 'Grid worker',
@@ -60,13 +58,6 @@ export const en: typeof zh = {
     hotline: 'Hotline',
     inspector: 'Inspector',
     operator: 'Operator',
-  },
-  rolesDo: {
-    resident: 'reports, follows, rates',
-    grid_worker: 'reports and checks',
-    department: 'completes orders',
-    dispatcher: 'sees every case',
-    archivist: 'sees and archives',
   },
 
   cases: 'Cases',

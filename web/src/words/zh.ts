@@ -45,9 +45,6 @@ export const zh = {
   unsentDeleted: (n: number): string => `有${n}条内容还没发送，已一并删除。仍需办理的，请告知社区服务中心。`,
   signedOut: '登录已过期。还没发送的内容都在手机里，重新登录后自动发送。',
 
-  // A demo offers its people
-  demoPeople: '体验',
-  demoPeopleHow: '这是演示，数据都是虚构的。选一个身份直接进入。',
   roles: {
     resident: '居民',
     grid_worker: '网格员',
@@ -59,13 +56,6 @@ export const zh = {
     hotline: '热线',
     inspector: '督查员',
     operator: '运维',
-  } as Record<string, string>,
-  rolesDo: {
-    resident: '上报、跟进、评价',
-    grid_worker: '上报、核查',
-    department: '签收、办结工单',
-    dispatcher: '查看全区事件',
-    archivist: '查看、归档',
   } as Record<string, string>,
 
   // Every case, for the staff

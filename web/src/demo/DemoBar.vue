@@ -1,0 +1,79 @@
+<script setup lang="ts">
+import { shallowRef } from 'vue'
+import { attempt } from '../api/attempt'
+import { signedOut } from '../api/call'
+import type { DemoLogin } from '../api/types'
+import { go, path } from '../shell/router'
+import { account } from '../shell/session'
+import { begin, leave, resume, tour } from './progress'
+import RoleList from './RoleList.vue'
+import { offeredLogins, switchTo } from './roles'
+import { FIRST_STAGE, isActor, loginOf, type Stage } from './stage'
+import TourGuide from './TourGuide.vue'
+import { t } from './words'
+
+/** Pages for a wall or a projector have no controls. */
+const DISPLAYS = ['/cockpit/wall', '/desk/floor']
+
+const people = shallowRef<DemoLogin[] | null>(null)
+const switching = attempt()
+const toggleRoles = () => switching.run(async () => (people.value = people.value ? null : await offeredLogins()))
+const choose = ({ login }: DemoLogin) => switching.run(() => switchTo(login))
+const open = (stage: Stage) =>
+  switching.run(() =>
+    isActor(account.value, stage) && !signedOut.value ? go(stage.address) : switchTo(loginOf(stage), stage.address),
+  )
+
+function start() {
+  people.value = null
+  begin()
+  return open(FIRST_STAGE)
+}
+</script>
+
+<template>
+  <aside v-if="!DISPLAYS.includes(path)" class="unprinted" :aria-label="t.demo">
+    <div class="controls">
+      <p><strong>{{ t.demo }}</strong><span class="soft">{{ t.invented }}</span></p>
+      <button v-if="!tour" type="button" class="button main" :disabled="switching.busy" @click="start">{{ t.begin }}</button>
+      <button v-else-if="tour.isPaused" type="button" class="button main" @click="resume">{{ t.resume }}</button>
+      <button v-else type="button" class="button plain" @click="leave">{{ t.leave }}</button>
+      <button type="button" class="button" :aria-expanded="!!people" @click="toggleRoles">{{ t.switchRole }}</button>
+    </div>
+    <RoleList v-if="people" :people="people" :busy="switching.busy" @chosen="choose" />
+    <TourGuide v-if="tour && !tour.isPaused" :busy="switching.busy" @open="open" @restart="start" />
+    <p v-if="switching.fault" class="fault" role="alert">{{ switching.fault }}</p>
+  </aside>
+</template>
+
+<style scoped>
+aside {
+  padding: var(--gap-1) var(--gap-4);
+  border-bottom: 1px solid var(--line);
+  background: var(--river-pale);
+  font-size: 0.875rem;
+}
+.controls {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: var(--gap-2);
+}
+.controls p {
+  flex: 1;
+  white-space: nowrap;
+}
+.controls span {
+  margin-left: var(--gap-3);
+}
+.controls .button {
+  min-height: 2.25rem;
+  padding: 0 var(--gap-3);
+  font-size: inherit;
+}
+@media (max-width: 40rem) {
+  .controls span {
+    display: none;
+  }
+}
+</style>

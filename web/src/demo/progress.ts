@@ -1,0 +1,93 @@
+import { shallowRef, watch } from 'vue'
+import { Problem, problemOf } from '../api/call'
+import { url } from '../api/routes'
+import type { CaseView, OrderView, SessionOpened } from '../api/types'
+import { entries } from '../outbox/outbox'
+import { may } from '../shell/session'
+import { demoPassword } from './roles'
+import { FIRST_STAGE, stageOf, type Stage } from './stage'
+
+/** What the device remembers of a tour. Everything else follows from the state of its case. */
+interface Tour {
+  begunAt: number
+  isPaused?: boolean
+  report?: { case_id: string; number: string }
+  /** The tour reads the case with a session of its own, since not every role may see it. */
+  token?: string
+}
+
+const stored = (): Tour | null => JSON.parse(localStorage.tour ?? 'null')
+
+export const tour = shallowRef(stored())
+export const stage = shallowRef<Stage | null>(null)
+
+function save(next: Tour | null): void {
+  tour.value = next
+  localStorage.tour = JSON.stringify(next)
+}
+
+/** Send a request beside the session of the page, whose cookie it neither uses nor replaces. */
+async function request<Answer>(path: string, options: RequestInit = {}): Promise<Answer> {
+  const headers = { 'Content-Type': 'application/json', Authorization: ['Bearer', tour.value?.token].join(' ') }
+  const response = await fetch(`/api/v1${path}`, { ...options, headers, credentials: 'omit', cache: 'no-store' })
+  if (!response.ok) throw await problemOf(response)
+  return response.json()
+}
+
+/** By the name of its device, demo/auto_replies.py knows to leave the case's order to the visitor. */
+async function openSession(number: string): Promise<void> {
+  const body = JSON.stringify({ login: 'dispatcher', password: await demoPassword(), device: `tour ${number}` })
+  const { token } = await request<SessionOpened>('/sessions', { method: 'POST', body })
+  if (tour.value?.report?.number === number) save({ ...tour.value, token })
+}
+
+function closeSession(): void {
+  if (tour.value?.token) request('/sessions/current', { method: 'DELETE', keepalive: true }).catch(() => {})
+}
+
+export function begin(): void {
+  closeSession()
+  save({ begunAt: Date.now() })
+  stage.value = FIRST_STAGE
+}
+
+/** Put the tour away. It can be resumed while its case is on the way. */
+export function leave(): void {
+  closeSession()
+  const isUnfinished = tour.value?.report && stage.value?.task !== 'done'
+  save(isUnfinished ? { ...tour.value!, token: '', isPaused: true } : null)
+  stage.value = null
+}
+
+export const resume = (): void => save(tour.value && { ...tour.value, isPaused: false })
+
+/** Find out where the case stands. Throws if the system does not say. */
+export async function refreshStage(): Promise<void> {
+  const report = tour.value?.report
+  if (!report) return void (stage.value = FIRST_STAGE)
+  if (!tour.value?.token) await openSession(report.number)
+  try {
+    const of = { case_id: report.case_id }
+    const view = await request<CaseView>(url('/cases/{case_id}', of))
+    const orders = view.lead ? (await request<{ items: OrderView[] }>(url('/cases/{case_id}/orders', of))).items : []
+    if (tour.value?.report?.case_id === view.case_id) stage.value = stageOf(view, orders)
+  } catch (error) {
+    if (!(error instanceof Problem && error.status === 401)) throw error
+    save(tour.value && { ...tour.value, token: '' })
+  }
+}
+
+// The tour follows the first report that a resident sends after it has begun.
+watch(
+  entries,
+  all => {
+    const current = tour.value
+    if (!current || current.report || !may('resident')) return
+    const sent = all.find(({ kind, keptAt, caseId }) => kind === 'report' && keptAt >= current.begunAt && caseId)
+    if (!sent) return
+    save({ ...current, report: { case_id: sent.caseId!, number: sent.number ?? '' } })
+    stage.value = null
+  },
+  { immediate: true },
+)
+addEventListener('storage', ({ key }) => key === 'tour' && (tour.value = stored()))

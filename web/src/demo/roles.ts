@@ -1,0 +1,38 @@
+import { api } from '../api/client'
+import type { DemoLogin } from '../api/types'
+import { send } from '../outbox/outbox'
+import { learn } from '../outbox/store'
+import { deviceName } from '../shell/device'
+import { may } from '../shell/session'
+
+const PAUSE_MS = 100
+const MOST_PAUSES = 50
+
+export const offeredLogins = async (): Promise<DemoLogin[]> => (await api.get('/sessions/demo')).items
+
+/** All accounts of a demo have the same password. */
+export const demoPassword = async (): Promise<string> => (await offeredLogins())[0]?.password ?? ''
+
+/** Send what would otherwise wait on this device until its author is back. */
+async function sendPending(): Promise<void> {
+  await send()
+  if (!may('dispatcher')) return
+  const decisions = await import('../desk/triage/decisions')
+  for (let pauses = 0; decisions.waiting.size && pauses < MOST_PAUSES; pauses++) {
+    decisions.send(true)
+    await new Promise(done => setTimeout(done, PAUSE_MS))
+  }
+}
+
+/** Open a page as another account of the demo. Throws: Problem, Unreachable. */
+export async function switchTo(login: string, address = '/'): Promise<void> {
+  const [password] = await Promise.all([demoPassword(), sendPending()])
+  // A department answers by itself only while none of its officers is signed in.
+  if (may('department')) await api.delete('/sessions/current').catch(() => {})
+  const { account } = await api.post('/sessions', { body: { login, password, device: deviceName() } })
+  await learn('account', account)
+  // A new page drops what the last role has in memory.
+  scrollTo(0, 0)
+  history.pushState(null, '', address)
+  location.reload()
+}

@@ -1,0 +1,63 @@
+import type { Account, CaseView, OrderView } from '../api/types'
+import type { t } from './words'
+
+/** What the tour asks for next, of whom and on which page. */
+export interface Stage {
+  task: keyof typeof t.tasks
+  /** Which of the six steps it belongs to, from 1; 0 outside the loop. */
+  step: number
+  role: string
+  /** The grid, community or department for which the role must work. */
+  unit?: string
+  address: string
+}
+
+export const FIRST_STAGE: Stage = { task: 'report', step: 1, role: 'resident', address: '/report' }
+const COMMUNITY = 'COM'
+const LOGIN_PREFIXES: Record<string, string> = { grid_worker: 'worker', department: 'officer' }
+
+export const loginOf = ({ role, unit }: Stage): string =>
+  unit ? `${LOGIN_PREFIXES[role] ?? role}-${unit.toLowerCase()}` : role
+
+export const isActor = (account: Account | null, { role, unit }: Stage): boolean =>
+  !!account?.roles.includes(role) && (!unit || [account.grid, account.community, account.department].includes(unit))
+
+/** Return the stage of a case, however it has got there; null while one service has yet to hear from another. */
+export function stageOf(view: CaseView, orders: OrderView[]): Stage | null {
+  const address = `/cases/${view.case_id}`
+  switch (view.state) {
+    case 'reported':
+      return { task: 'classify', step: 2, role: 'dispatcher', address }
+    case 'awaiting_reporter':
+      return { task: 'answer', step: 2, role: 'resident', address }
+    case 'classified':
+    case 'in_progress':
+    case 'suspended':
+      return stageOfOrders(
+        orders.filter(({ cycle }) => cycle === view.cycle),
+        address,
+      )
+    case 'answered':
+      return { task: 'check', step: 4, role: 'grid_worker', unit: view.grid, address }
+    case 'checked':
+      return { task: 'rate', step: 5, role: 'resident', address }
+    case 'closed':
+      return { task: 'archive', step: 6, role: 'archivist', address }
+    case 'archived':
+      return { task: 'done', step: 7, role: 'archivist', address }
+    default:
+      return { task: 'left', step: 0, role: 'dispatcher', address }
+  }
+}
+
+function stageOfOrders(orders: OrderView[], caseAddress: string): Stage | null {
+  if (!orders.length || orders.some(({ state }) => state === 'completed')) return null
+  const order = orders.find(({ state }) => state === 'offered' || state === 'signed')
+  if (!order) return { task: 'redirect', step: 3, role: 'dispatcher', address: caseAddress }
+  const isSigned = order.state === 'signed'
+  // The lead completes an order after its co-handlers.
+  const coHandler = order.parts?.find(({ part, state }) => isSigned && part !== 'lead' && state === 'open')
+  const unit = (coHandler ?? order).department
+  const actor = unit === COMMUNITY ? { role: 'clerk', unit: order.community } : { role: 'department', unit }
+  return { task: isSigned ? 'complete' : 'sign', step: 3, ...actor, address: `/orders/${order.order_id}` }
+}

@@ -1,0 +1,21 @@
+import { expect, test } from 'vitest'
+import type { CaseView, OrderView } from '../src/api/types'
+import { loginOf, stageOf } from '../src/demo/stage'
+
+const ORDER = { order_id: 'o', cycle: 2, state: 'offered', department: 'CGJ', community: 'c05' }
+const OPEN_PART = { department: 'ZJJ', part: 'co_handler', state: 'open' }
+
+test.each<[string, object[], string | null]>([
+  ['awaiting_reporter', [], 'answer resident'],
+  ['refused', [], 'left dispatcher'],
+  ['classified', [], null],
+  ['classified', [{ cycle: 1, state: 'completed' }, {}], 'sign officer-cgj'],
+  ['classified', [{ state: 'returned' }], 'redirect dispatcher'],
+  ['classified', [{ department: 'COM' }], 'sign clerk-c05'],
+  ['in_progress', [{ state: 'signed', parts: [OPEN_PART] }], 'complete officer-zjj'],
+  ['answered', [], 'check worker-c05-g01'],
+])('the tour follows a case that is %s with the orders %j', (state, changes, expected) => {
+  const orders = changes.map(each => ({ ...ORDER, ...each }) as OrderView)
+  const stage = stageOf({ case_id: 'c', cycle: 2, grid: 'c05-g01', state } as CaseView, orders)
+  expect(stage && `${stage.task} ${loginOf(stage)}`).toBe(expected)
+})
