@@ -10,7 +10,7 @@ from chassis.config import MODES
 from ops.cell import Cell
 from ops.commands.common import cell_option, existing_cell, ignore_interrupts, interrupt_on_sigterm
 from ops.errors import OperatorError
-from ops.runtime import address, first_cases
+from ops.runtime import address, auto_replies, first_cases
 from ops.runtime.department_settings import api_url, load_command
 from ops.runtime.display import Display
 from ops.runtime.mode import DEMO, PRODUCTION, requested_mode, resolve_mode
@@ -68,11 +68,11 @@ def up(
             first_cases.request(cell)
     if was_running:
         _show_summary(cell, display, lan=False)
-        first_cases.load(cell, display)
+        _fill_demo(cell, display, empty=empty)
         return
     try:
         _show_summary(cell, display, lan=lan)
-        first_cases.load(cell, display)
+        _fill_demo(cell, display, empty=empty)
         if not detach:
             _wait_until_stopped(cell, display)
     except KeyboardInterrupt:
@@ -88,6 +88,13 @@ def down(folder: Path) -> None:
     cell, display = existing_cell(folder), Display()
     with cell.locked("cell"):
         _stop_cell(cell, display)
+
+
+def _fill_demo(cell: Cell, display: Display, *, empty: bool) -> None:
+    """Load the sample data that was requested, and let the departments answer from then on."""
+    first_cases.load(cell, display)
+    if cell.mode == DEMO and not empty:
+        auto_replies.start(cell)
 
 
 def _choose_mode(cell: Cell, option: str | None, *, lan: bool) -> str:
@@ -130,7 +137,9 @@ def _show_next_steps(cell: Cell, display: Display, found: list[Component]) -> No
     if cell.mode == PRODUCTION:
         display.print("Next       a proxy with TLS: docs/operator/deployment.md")
     else:
-        display.print("Next       the five-minute tour in docs/user/tour.md, or")
+        tour = ' and press "Take the tour" 开始导览' if cell.mode == DEMO else ""
+        display.print(f"Next       open {api}{tour}")
+        display.print("           for programmers: the tour with curl in docs/user/tour.md, or")
         display.print(f"           {load_command(cell, 'CGJ')} && .venv/bin/qiaotou-department listen")
     display.print("           ./qiaotou status | doctor | parked list | down")
 

@@ -11,6 +11,7 @@ from ops.cell import GATEWAY_HOST, Cell
 from ops.errors import OperatorError
 from ops.files import replace_private
 from ops.program import CELL_VARIABLE, run_module
+from ops.runtime import auto_replies
 from ops.runtime.display import Display
 from ops.servers.servers import Servers
 
@@ -41,3 +42,5 @@ def load(cell: Cell, display: Display) -> None:
     except OperatorError:
         rest = "./qiaotou up continues it." if cell.samples_journal.exists() else "Everything else works."
         display.warning(f"That failed; {log} says why. {rest}")
+    else:
+        auto_replies.enable(cell)

@@ -10,6 +10,7 @@ from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Any
 
+import psutil
 import pytest
 import requests
 
@@ -117,6 +118,12 @@ def test_a_newcomer_can_vote_as_the_resident(started: tuple[Path, float, str]) -
     address = f"{api}/votes/{vote['vote_id']}/entitlements"
     (own,) = requests.get(address, headers={"Authorization": f"Bearer {token}"}, timeout=60).json()["items"]
     assert not own["participated"]
+
+
+def test_a_newcomer_gets_the_tour_and_departments_that_answer(started: tuple[Path, float, str]) -> None:
+    assert "<html data-demo" in requests.get(_status(started[0])["api"], timeout=60).text
+    commands = [" ".join(each.info["cmdline"] or ()) for each in psutil.process_iter(["cmdline"])]
+    assert any(f"demo.auto_replies {started[0]}" in each for each in commands)
 
 
 def test_up_twice_starts_nothing_twice(started: tuple[Path, float, str]) -> None:

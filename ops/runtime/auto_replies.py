@@ -1,0 +1,34 @@
+"""Starts the program by which the departments of a demo with sample cases answer new orders."""
+
+import sys
+from datetime import UTC, datetime
+from pathlib import Path
+
+from ops.cell import REPOSITORY, Cell
+from ops.files import replace_private
+from ops.program import CELL_VARIABLE, Program, RunningProgram
+
+_NAME = "auto-replies"
+
+
+def marker(cell: Cell) -> Path:
+    """Return the file that says since when orders are answered; it is deleted with the cell's data."""
+    return cell.departments / _NAME
+
+
+def enable(cell: Cell) -> None:
+    """Record that the sample cases are complete: their orders stay open, and later ones are answered."""
+    replace_private(marker(cell), datetime.now(UTC).isoformat())
+
+
+def start(cell: Cell) -> None:
+    """Start the program if the cell has sample cases. It ends with the cell's other processes."""
+    if not marker(cell).exists():
+        return
+    program = Program(
+        name=_NAME,
+        command=(sys.executable, "-W", "ignore", "-m", "demo.auto_replies", str(cell.folder)),
+        environment={CELL_VARIABLE: str(cell.folder)},
+        directory=Path(REPOSITORY),
+    )
+    RunningProgram(program, cell.logs / f"{_NAME}.log")
