@@ -1,16 +1,15 @@
 """Demo data other than cases: diaries, visits, volunteers, a watch and the directory. All invented."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from contextlib import closing, contextmanager
 from datetime import date, timedelta
 from itertools import cycle
-from typing import Any
-from uuid import NAMESPACE_URL, uuid5
 
 from contracts.registry.views.people import Relation
 from demo.district.people import person_id_of
+from demo.life.actors import Actors
 from demo.plans.slots import Slot
-from demo.users import API, Users
+from demo.users import Users
 from ops.cell import Cell
 
 COMMUNITIES = ("c01", "c02", "c03", "c04", "c05")
@@ -50,8 +49,8 @@ _WORKING_DAYS = 5
 class CommunityLife:
     """Simulates community activities through the API; every request is idempotent."""
 
-    def __init__(self, users: Users) -> None:
-        self._users = users
+    def __init__(self, actors: Actors) -> None:
+        self._post, self._get = actors.post, actors.get
         self._day: date | None = None
         self._team = self._watch = ""
 
@@ -136,18 +135,9 @@ class CommunityLife:
         )
         self._post(_WORKER, f"/round/{taken['commitment_id']}/completion", {"signed": True})
 
-    def _post(
-        self, login: str, path: str, body: Mapping[str, Any], day: date | None = None
-    ) -> dict[str, Any]:
-        key = str(uuid5(NAMESPACE_URL, f"{path} {body} {day}"))
-        return self._users.client.post(f"{API}{path}", dict(body), token=self._users.token(login), key=key)
-
-    def _get(self, login: str, path: str) -> dict[str, Any]:
-        return self._users.client.get(f"{API}{path}", token=self._users.token(login))
-
 
 @contextmanager
 def community_life(cell: Cell) -> Iterator[CommunityLife]:
     """Yield a `CommunityLife` that is connected to a cell."""
     with closing(Users(*cell.gateway, departments={}, retry_for_s=300.0)) as users:
-        yield CommunityLife(users)
+        yield CommunityLife(Actors(users))

@@ -14,9 +14,8 @@ from chassis.bus.connection import connect
 from chassis.data.engine import Database
 from contracts.naming import department_queue
 from contracts.topology import department_user
-from demo import first_decisions
-from demo.community_life import CommunityLife
 from demo.http_client import RefusedError
+from demo.life.schedule import life_before
 from demo.plans.last_days import last_days
 from demo.samples import hotline
 from demo.samples.journal import Journal
@@ -64,7 +63,7 @@ def _load(cell: Cell, journal: Journal) -> None:
     clock = cell_clock.of(cell)
     with demo_users(cell) as users, clock.connected(pause_s=_PAUSE_S), ThreadPoolExecutor(_THREADS) as pool:
         grouping = pool.submit(_import_grouping)
-        for at, work in sorted(_schedule(cell, now, users, journal).items()):
+        for at, work in sorted(_schedule(now, users, journal).items()):
             journal.once(at.isoformat(), partial(_play, clock, at, work, pool))
         clock.reset(backwards=True, within_s=PATIENCE_S)
         journal.once("hotline", partial(hotline.add, users, now))
@@ -76,14 +75,11 @@ def _load(cell: Cell, journal: Journal) -> None:
         list(pool.map(partial(_empty_queue, cell), DepartmentList(cell).codes()))
 
 
-def _schedule(cell: Cell, now: datetime, users: Users, journal: Journal) -> dict[datetime, Work]:
+def _schedule(now: datetime, users: Users, journal: Journal) -> dict[datetime, Work]:
     """Return the work for each time of the cell clock; all of it is idempotent."""
-    schedule: dict[datetime, Work] = defaultdict(list)
+    schedule: dict[datetime, Work] = defaultdict(list, life_before(now, users))
     for turn in last_days(now, reference_data.read()):
         schedule[turn.at].append(TurnTaker(turn, users, journal).take)
-    begun = now - first_decisions.BEGUN_BEFORE
-    schedule[begun].append(partial(first_decisions.add, cell, begun=begun, now=now))
-    schedule[max(schedule)].append(CommunityLife(users).begin)
     return schedule
 
 

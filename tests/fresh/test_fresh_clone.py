@@ -104,17 +104,16 @@ def test_the_lists_of_a_newcomer_are_full_and_the_clock_is_right(started: tuple[
 
 def test_a_newcomer_finds_something_to_decide(started: tuple[Path, float, str]) -> None:
     api = f"{_status(started[0])['api']}/api/v1"
-    lists = {"votes": "open", "hearings": "registration", "topics": "admitted"}
+    lists = {"votes": {"open", "certified"}, "hearings": {"registration"}, "topics": {"admitted", "raised"}}
     found = {each: requests.get(f"{api}/{each}", timeout=60).json()["items"] for each in lists}
-    assert {each: {item["state"] for item in items} for each, items in found.items()} == {
-        each: {state} for each, state in lists.items()
-    }
+    assert {each: {item["state"] for item in items} for each, items in found.items()} == lists
 
 
 def test_a_newcomer_can_vote_as_the_resident(started: tuple[Path, float, str]) -> None:
     api = f"{_status(started[0])['api']}/api/v1"
     token = requests.post(f"{api}/sessions", json=RESIDENT, timeout=60).json()["token"]
-    (vote,) = requests.get(f"{api}/votes", timeout=60).json()["items"]
+    votes = requests.get(f"{api}/votes", timeout=60).json()["items"]
+    (vote,) = (each for each in votes if each["state"] == "open")
     address = f"{api}/votes/{vote['vote_id']}/entitlements"
     (own,) = requests.get(address, headers={"Authorization": f"Bearer {token}"}, timeout=60).json()["items"]
     assert not own["participated"]

@@ -1,0 +1,1 @@
+"""What a new demo cell shows besides cases: care, decisions and organisation. All invented."""

@@ -1,0 +1,35 @@
+"""Sends requests as the demo's users, so that a repeat changes nothing and gets the first answer."""
+
+import time
+from collections.abc import Mapping
+from datetime import date
+from typing import Any
+from uuid import NAMESPACE_URL, uuid5
+
+from demo.users import API, Users
+
+_WAIT_S, _PAUSE_S = 300.0, 0.05
+
+
+class Actors:
+    """The demo's users, by login. Every request may raise `RefusedError`."""
+
+    def __init__(self, users: Users) -> None:
+        self._users = users
+
+    def post(self, login: str, path: str, body: Mapping[str, Any], day: date | None = None) -> dict[str, Any]:
+        """Send a command once, or once for each `day`, and return its receipt."""
+        key = str(uuid5(NAMESPACE_URL, f"{path} {body} {day}"))
+        return self._users.client.post(f"{API}{path}", dict(body), token=self._users.token(login), key=key)
+
+    def get(self, login: str, path: str) -> dict[str, Any]:
+        """Return the answer to a query."""
+        return self._users.client.get(f"{API}{path}", token=self._users.token(login))
+
+    def wait_until_past(self, login: str, path: str, state: str) -> None:
+        """Wait until something has left a state. Raises: TimeoutError."""
+        until = time.monotonic() + _WAIT_S
+        while self.get(login, path)["state"] == state:
+            if time.monotonic() > until:
+                raise TimeoutError(f"{path} is still {state}")
+            time.sleep(_PAUSE_S)

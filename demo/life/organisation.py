@@ -1,0 +1,83 @@
+"""The community's money, tasks, agreements and Party work, and a planned reorganisation."""
+
+from demo.life.actors import Actors
+from demo.life.setting import BUILDING, DISPATCHER, OFFICER, Days
+from services.registry.demo import CLERK, COMMITTEE, HOME_GRID, RESIDENT, SETTLED, account_id_of
+
+_FEN = 100
+_BUDGETS = (("c01", 120_000), (SETTLED, 100_000))
+# Day, fund, yuan, payee and purpose.
+_PAYMENTS = (
+    (-30, "work", 1_860, "桥北五金店", "更换楼道声控灯62盏"),
+    (-26, "party", 740, "青松书店", "党员学习用书"),
+    (-23, "work", 326, "晨光文印部", "印制表决票和公告"),
+    (-20, "work", 4_200, "永固维修队", "活动室屋顶补漏"),
+)
+# Unit, contact, and pledges with their days.
+_AGREEMENTS = (
+    ("四矿职工医院", "工会 王主任", (("为社区老人义诊一次", 5), ("举办急救知识讲座", 75))),
+    ("段南沟小学", "总务处 刘老师", (("捐赠三组晾衣架", 20), ("假期向居民开放操场", 120))),
+)
+_PARTY_UNITS = (("四矿小区党支部", [f"{SETTLED}-g01", HOME_GRID]), ("11号楼党小组", [BUILDING]))
+
+
+def begin(actors: Actors, days: Days) -> None:
+    """Grant budgets, sign agreements, organise Party work and assign a task."""
+    for number, (community, yuan) in enumerate(_BUDGETS, 41):
+        budget = {"community": community, "amount_fen": yuan * _FEN, "document": f"区财社字第{number}号"}
+        actors.post(DISPATCHER, "/funds/budgets", budget)
+    for unit, contact, pledges in _AGREEMENTS:
+        terms = {"unit": unit, "contact": contact, "starts_on": days.on(-33), "ends_on": days.on(331)}
+        pledged = [{"about": about, "due_on": days.on(day)} for about, day in pledges]
+        agreement = actors.post(CLERK, "/agreements", {**terms, "pledges": pledged})["agreement_id"]
+        actors.post(CLERK, f"/agreements/{agreement}/signatures", {})
+    for secretary in (COMMITTEE, OFFICER):
+        actors.post(DISPATCHER, "/party/secretaries", {"account_id": str(account_id_of(secretary))})
+    for name, places in _PARTY_UNITS:
+        actors.post(COMMITTEE, "/party/units", {"name": name, "places": places})
+    actors.post(COMMITTEE, f"{_offer(actors)}/acceptance", {})
+    _leaflets(actors, days)
+
+
+def carry_on(actors: Actors, days: Days) -> None:
+    """Record payments and a member's service, finish one task and assign another, and plan a new grid."""
+    for number, (day, fund, yuan, payee, purpose) in enumerate(_PAYMENTS, 17):
+        payment = {
+            "fund": fund,
+            "amount_fen": yuan * _FEN,
+            "payee": payee,
+            "purpose": purpose,
+            "to_person": False,
+        }
+        actors.post(
+            COMMITTEE, "/funds/payments", {**payment, "day": days.on(day), "document": f"记字第{number}号"}
+        )
+    service = {"day": days.on(-24), "minutes": 120, "what": "教老人用手机挂号"}
+    actors.post(COMMITTEE, f"{_offer(actors)}/services", service)
+    task = _leaflets(actors, days)
+    actors.post(COMMITTEE, f"{task}/arrivals", {"amount_fen": 1_500 * _FEN, "document": "银收第9号"})
+    actors.post(COMMITTEE, f"{task}/completion", {"text": "二十栋楼都发到了，没人在家的插在门上。"})
+    _task(actors, "协助摸排各小区的卫生死角，列出位置，由我局统一清运。", yuan=2_400, due_on=days.on(16))
+    grid = {"code": f"{SETTLED}-g11", "community": SETTLED}
+    names = {"name_zh": "段南沟第十一网格", "name_en": "Duannangou grid 11"}
+    plan = {"founded": [grid | names], "moved": [{"place": f"{HOME_GRID}-s20", "to": grid["code"]}]}
+    draft = {"title": "段南沟社区增设第十一网格", "effective_on": days.on(60), "plan": plan}
+    actors.post(DISPATCHER, "/reorganisations", draft)
+
+
+def _offer(actors: Actors) -> str:
+    """Return the path of the resident's offer as a Party member, which the first call makes."""
+    offer = {"offer": "可以教老人用智能手机，也能辅导小学作业", "reach": "周末上午都在家", "home": "CGJ"}
+    actors.post(RESIDENT, "/party/offers", offer)
+    return f"/party/offers/{actors.get(RESIDENT, '/party/offers')['items'][0]['offer_id']}"
+
+
+def _leaflets(actors: Actors, days: Days) -> str:
+    return _task(actors, "协助向四矿小区住户发放垃圾分类宣传册。", yuan=1_500, due_on=days.on(-16))
+
+
+def _task(actors: Actors, text: str, *, yuan: int, due_on: str) -> str:
+    """Return the path of a task, which the first call assigns."""
+    task = {"community": SETTLED, "item": "environment_help", "text": text, "due_on": due_on}
+    funding = {"funding_fen": yuan * _FEN, "funding_on": due_on}
+    return f"/tasks/{actors.post(OFFICER, '/tasks', {**task, **funding})['task_id']}"

@@ -1,0 +1,30 @@
+"""When each part of a new demo's community life happens."""
+
+from collections.abc import Callable
+from datetime import datetime
+from functools import partial
+
+from demo.life import care, decisions, organisation, service, votes
+from demo.life.actors import Actors
+from demo.life.setting import Days
+from demo.users import Users
+
+Part = Callable[[Actors, Days], None]
+
+# Day, hour and parts. A vote is announced ten days ahead, and its result is posted for fifteen.
+_SCHEDULE: tuple[tuple[int, float, tuple[Part, ...]], ...] = (
+    (-33, 9.4, (service.open_offices, organisation.begin, care.form_team, votes.announce_finished)),
+    (-21, 15.2, (votes.collect_finished, votes.announce_running, decisions.begin, care.plan_visits)),
+    (-19, 10.3, (votes.count_finished, decisions.record_small_hearing, organisation.carry_on, care.help_out)),
+    (-2, 10.7, (votes.certify_finished, votes.collect_running, decisions.consult, service.announce_clinic)),
+    (-1, 16.6, (care.make_round, care.start_watch, care.ask_for_help, service.announce_water_cut)),
+)
+
+
+def life_before(now: datetime, users: Users) -> dict[datetime, list[Callable[[], None]]]:
+    """Return the work for each time of the cell clock; its parts are idempotent and may run side by side."""
+    actors, days = Actors(users), Days(now)
+    return {
+        days.moment(day, hour): [partial(part, actors, days) for part in parts]
+        for day, hour, parts in _SCHEDULE
+    }

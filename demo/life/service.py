@@ -1,0 +1,52 @@
+"""Offices and their numbers, the directory, announcements and ready-made replies."""
+
+from demo.community_life import CommunityLife
+from demo.life.actors import Actors
+from demo.life.setting import BUILDING, DISPATCHER, OFFICER, Days
+from services.registry.demo import CLERK, HOME_GRID, OPERATOR, SETTLED
+
+# No area has the code 0000, and no company the region 99.
+_OFFICE = {"number": "0000-0000202", "hours": "每天 8:30-18:00", "location": "四矿小区12号楼旁网格驿站"}
+_ON_DUTY = ("CGJ", "ZJJ", "GAF", "MZJ", "YJJ", "XFD", SETTLED)
+_PROVIDERS = (
+    ("老张水电维修部", "92990303MA00000013", "修水管、换电线、通下水，老人免上门费"),
+    ("邻家家政服务部", "92990303MA00000026", "保洁、助浴、陪诊"),
+)
+_REPLIES = (
+    (OPERATOR, "已到现场查看，正在安排处理。"),
+    (OFFICER, "已清理完毕，今后将加强这一带的巡查。"),
+)
+
+
+def open_offices(actors: Actors, _days: Days) -> None:
+    """Fill the directory, and set the numbers and replies that the staff need."""
+    CommunityLife(actors).begin()
+    actors.post(CLERK, f"/offices/{HOME_GRID}", _OFFICE)
+    for number, unit in enumerate(_ON_DUTY, 1):
+        actors.post(DISPATCHER, "/duty-phones", {"unit": unit, "phone": f"0000-00090{number:02}"})
+    for number, (name, credit_code, services) in enumerate(_PROVIDERS, 1):
+        provider = {"credit_code": credit_code, "phone": f"0000-00080{number:02}", "services": services}
+        actors.post(CLERK, "/directory", {"name": name, "provider": provider})
+    for login, text in _REPLIES:
+        actors.post(login, "/replies", {"text": text, "shared": login == OPERATOR})
+
+
+def announce_clinic(actors: Actors, days: Days) -> None:
+    """Announce the hospital's free clinic."""
+    _announce(actors, f"{_date(days, 5)}上午，四矿职工医院在11号楼前义诊，免费量血压、测血糖。测血糖请空腹。")
+
+
+def announce_water_cut(actors: Actors, days: Days) -> None:
+    """Announce a cut in the water supply."""
+    _announce(
+        actors, f"因更换供水阀门，11号楼{_date(days, 2)}9:00至15:00停水，请提前存好水，并转告家中老人。"
+    )
+
+
+def _announce(actors: Actors, text: str) -> None:
+    actors.post(DISPATCHER, "/announcements", {"places": [BUILDING], "text": text, "public": True})
+
+
+def _date(days: Days, day: int) -> str:
+    moment = days.moment(day, 0)
+    return f"{moment.month}月{moment.day}日"

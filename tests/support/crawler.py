@@ -1,0 +1,186 @@
+"""Opens every page of every demo role, and lists what is empty, broken or inaccessible.
+
+`python -m tests.support.crawler ADDRESS` does so in any running demo; see `--help`.
+"""
+
+import argparse
+import re
+import sys
+import time
+from collections.abc import Iterator
+from pathlib import Path
+from typing import NamedTuple
+from urllib.parse import urlsplit
+
+import requests
+from playwright.sync_api import Browser, ConsoleMessage, Request, Response, sync_playwright
+
+from tests.e2e.phone import SIZE, WAIT_MS, Handset, check_by_axe, handset, launch
+
+EMPTY = "empty list"
+_ON_PHONES = ("resident", "grid_worker")
+_DESK_WIDTH = 1366
+_ID = re.compile(r"[0-9a-f]{8}-[0-9a-f-]{27}|\bc\d\d[\w-]*")
+# What the gateway serves besides the client.
+_ELSEWHERE = re.compile(r"/(api|public|manual)(/|$)")
+_LINKS = """() => [...document.querySelectorAll('a[href]:not([download], [target])')]
+  .filter(each => each.origin === location.origin).map(each => each.pathname + each.search + each.hash)"""
+_FOLLOW = """href => {
+  const link = document.body.appendChild(Object.assign(document.createElement('a'), { href }))
+  link.click()
+  link.remove()
+}"""
+# A service worker would hide requests, and Playwright's way to block it causes a script error.
+_NO_WORKER = "if (navigator.serviceWorker) navigator.serviceWorker.register = () => new Promise(() => {})"
+_DRAWN = "() => new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))"
+# As `ui/Listing.vue` shows a list that is empty, and one that is not there yet.
+_EMPTY_LIST, _MISSING_LIST = "p.aside:not(.more):visible", "div.aside[role=status]:not(:has(button)):visible"
+_SUB_TABS = "main nav:not(.pages) > button:not([aria-current]):visible"
+_ROWS = "main li > button[aria-current=false]:visible"
+
+
+class Visit(NamedTuple):
+    """A page as one role found it."""
+
+    role: str
+    page: str
+    faults: list[str]
+
+
+class Crawler:
+    """Visits a demo's pages. Without a `width`, each role has its usual device."""
+
+    def __init__(
+        self, browser: Browser, base: str, *, width: int = 0, language: str = "zh", shots: Path | None = None
+    ) -> None:
+        self._browser, self._base = browser, base
+        self._width, self._language, self._shots = width, language, shots
+        self._checked_by_axe: set[str] = set()
+
+    def visits(self, *roles: str) -> Iterator[Visit]:
+        """Visit the pages of these roles, or of all that the demo offers."""
+        for person in requests.get(f"{self._base}/api/v1/sessions/demo", timeout=60).json()["items"]:
+            if not roles or person["role"] in roles:
+                yield from self._visits_of(person["role"], person["login"])
+
+    def _visits_of(self, role: str, login: str) -> Iterator[Visit]:
+        size = {**SIZE, "width": self._width or (SIZE["width"] if role in _ON_PHONES else _DESK_WIDTH)}
+        script = f"localStorage.language = '{self._language}'; {_NO_WORKER}"
+        with handset(self._browser, self._base, script=script, viewport=size) as device:
+            window = _Window(device, login)
+            for name in window.pages():
+                faults = window.take_faults()
+                if name == "/" or name not in self._checked_by_axe:
+                    self._checked_by_axe.add(name)
+                    try:
+                        check_by_axe(window.page)
+                    except AssertionError as violations:
+                        faults.append(str(violations))
+                if self._shots:
+                    file = "-".join(re.findall(r"\w+", f"{role} {name} {size['width']} {self._language}"))
+                    window.page.screenshot(path=self._shots / f"{file}.png", full_page=True)
+                yield Visit(role, name, faults)
+
+
+class _Window:
+    """One user's window, which notes what goes wrong in it."""
+
+    def __init__(self, device: Handset, login: str) -> None:
+        self._faults: list[str] = []
+        self._pending: set[Request] = set()
+        self.page = device.context.new_page()
+        self.page.on("pageerror", lambda error: self._faults.append(f"script error: {error}"))
+        self.page.on("console", self._logged)
+        self.page.on("request", self._sent)
+        self.page.on("response", self._answered)
+        self.page.on("requestfinished", self._ended)
+        self.page.on("requestfailed", self._ended)
+        device.sign_in(login)
+
+    def pages(self) -> Iterator[str]:
+        """Open one page of each kind that links lead to, and yield its name while it is open."""
+        # `/desk` is another name of a desk's first tab.
+        first = self.page.locator("nav a").first.get_attribute("href") or "/"
+        waiting, known = [first], {first, "/desk"}
+        while waiting:
+            address = waiting.pop(0)
+            self.page.evaluate(_FOLLOW, address)
+            for name in self._views(_kind_of(address)):
+                self._settle()
+                yield name
+                for link in self.page.evaluate(_LINKS):
+                    if _kind_of(link) not in known and not _ELSEWHERE.match(link):
+                        known.add(_kind_of(link))
+                        waiting.append(link)
+
+    def take_faults(self) -> list[str]:
+        """Return the open page's empty lists, and what has gone wrong since the last call."""
+        faults, self._faults = self._faults, []
+        return faults + [f"{EMPTY}: {text}" for text in self.page.locator(_EMPTY_LIST).all_inner_texts()]
+
+    def _views(self, name: str) -> Iterator[str]:
+        """Show a page as it opens, then with a row chosen, then each of its other tabs."""
+        yield name
+        if (rows := self.page.locator(_ROWS)).count():
+            rows.first.dispatch_event("click")
+            yield f"{name}#row"
+        for tab in self.page.locator(_SUB_TABS).element_handles():
+            tab.dispatch_event("click")
+            yield f"{name}#{urlsplit(self.page.url).fragment}"
+
+    def _settle(self) -> None:
+        """Wait until the page has been drawn twice with nothing on its way."""
+        until, was_quiet = time.monotonic() + WAIT_MS / 1000, False
+        while time.monotonic() < until:
+            self.page.evaluate(_DRAWN)
+            is_quiet = not self._pending and not self.page.locator(_MISSING_LIST).count()
+            if is_quiet and was_quiet:
+                return
+            was_quiet = is_quiet
+        self._faults.append(f"still loading: {[each.url for each in self._pending]}")
+        self._pending.clear()
+
+    def _logged(self, message: ConsoleMessage) -> None:
+        # Vue logs a component's error and does not throw it. The browser's own messages have no arguments.
+        if message.type == "error" and message.args:
+            self._faults.append(f"script error: {message.text}")
+
+    def _sent(self, request: Request) -> None:
+        if request.resource_type not in ("eventsource", "media"):
+            self._pending.add(request)
+
+    def _answered(self, response: Response) -> None:
+        if response.status >= 400:
+            self._faults.append(f"failed request: {response.status} {response.url}")
+
+    def _ended(self, request: Request) -> None:
+        self._pending.discard(request)
+        # A page that is left aborts its requests.
+        if request.failure not in (None, "net::ERR_ABORTED"):
+            self._faults.append(f"failed request: {request.failure} {request.url}")
+
+
+def _kind_of(address: str) -> str:
+    return _ID.sub(":id", urlsplit(address).path)
+
+
+def main() -> int:
+    """Print every page with its faults; return 1 if there are any."""
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("address", help="such as http://127.0.0.1:8480")
+    parser.add_argument("roles", nargs="*", help="such as grid_worker; all by default")
+    parser.add_argument("--width", type=int, default=0, help="in pixels; by default 360 or 1366, by role")
+    parser.add_argument("--language", choices=("zh", "en"), default="zh")
+    parser.add_argument("--shots", type=Path, help="a folder for a screenshot of each page")
+    given, faults = parser.parse_args(), 0
+    with sync_playwright() as playwright, launch(playwright) as browser:
+        base = given.address.rstrip("/")
+        crawler = Crawler(browser, base, width=given.width, language=given.language, shots=given.shots)
+        for visit in crawler.visits(*given.roles):
+            sys.stdout.write("\n    ".join([f"{visit.role} {visit.page}", *visit.faults]) + "\n")
+            faults += len(visit.faults)
+    return int(faults > 0)
+
+
+if __name__ == "__main__":
+    sys.exit(main())
