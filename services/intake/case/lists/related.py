@@ -121,6 +121,8 @@ class _Clauses:
             yield of_matter
             if meaning.particulars:
                 yield [*of_matter, *map(self._any_pair, meaning.particulars)]
+            if meaning.second_matter:
+                yield [*required, *map(self._any_pair, meaning.particulars)]
 
     def _literal(self, word: str) -> _Clause:
         keyed = " AND ".join(self._any_key([key]) for key in keys_of(word))

@@ -28,7 +28,8 @@ class Meaning(NamedTuple):
     `required` are numbers and separate words that name no matter: a related case contains them as typed.
     `characters` has, for each other character, the pairs that it forms with its neighbours; `particulars` are
     those that the `categories` do not explain, such as a road's name. `everyday` are the categories' words,
-    and `vocabulary` finds the words of any category.
+    and `vocabulary` finds the words of any category. The particulars are a `second_matter` if they make up
+    half the search and belong to one other category; a case that has them is related without the rest.
     """
 
     typed: tuple[str, ...]
@@ -38,6 +39,7 @@ class Meaning(NamedTuple):
     categories: tuple[str, ...]
     everyday: tuple[str, ...]
     vocabulary: re.Pattern[str]
+    second_matter: bool
 
 
 def meaning_of(words: tuple[str, ...], samples: Mapping[str, str]) -> Meaning:
@@ -49,14 +51,17 @@ def meaning_of(words: tuple[str, ...], samples: Mapping[str, str]) -> Meaning:
     loose = [word for word in words if len(words) == 1 or _fit(word, sample)]
     required = [part for word in words for part in (_LITERAL.findall(word) if word in loose else [word])]
     characters = tuple(each for word in loose for each in _characters(word))
+    particulars = tuple(each for each in characters if not _found([each], sample))
+    explaining = sum(_found(particulars, each) == len(particulars) for each in samples.values())
     return Meaning(
         typed=words,
         required=tuple(required),
         characters=characters,
-        particulars=tuple(each for each in characters if not _found([each], sample)),
+        particulars=particulars,
         categories=categories,
         everyday=tuple(dict.fromkeys(word for word in sample.split() if len(word) > 1)),
         vocabulary=_vocabulary(" ".join(samples.values())),
+        second_matter=explaining == 1 and 2 * len(particulars) >= len(characters),
     )
 
 
@@ -66,8 +71,9 @@ def relevance(meaning: Meaning, text: str, address: str, category: str | None) -
     known = set(meaning.vocabulary.findall(text))
     words = known.intersection(meaning.everyday)
     is_of_category = category in meaning.categories
+    has_second = meaning.second_matter and _found(meaning.particulars, text) == len(meaning.particulars)
     # Somebody has read it and found another matter, which one stray word does not outweigh.
-    if category is not None and not is_of_category and share < 1 and len(words) <= 1:
+    if category is not None and not (is_of_category or has_second) and share < 1 and len(words) <= 1:
         return 0
     # A part of what was typed says less than a synonym of the whole, and `share` has counted it already.
     parts = sum(any(word in each and word != each for each in meaning.typed) for word in words)

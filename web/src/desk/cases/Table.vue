@@ -102,7 +102,7 @@ useKeys([
       <Filters v-model="filters" />
       <Counted v-model="filters" />
       <div class="line actions">
-        <strong role="status">{{ page && found.isCurrent.value ? t.totals(page.total, page.open, page.late) : '' }}</strong>
+        <strong role="status">{{ page && found.isCurrent.value ? (page.related && !page.total ? t.noExactMatch : t.totals(page.total, page.open, page.late)) : '' }}</strong>
         <span v-if="page?.related && found.isCurrent.value" class="soft">{{ t.related(page.related) }}</span>
         <button v-if="selected.length" type="button" class="button plain" @click="selection.ids.clear()">{{ t.selected(selected.length) }} · {{ t.clear }} <Cap of="escape" /></button>
         <Bulk :rows="selected" @done="finish" />

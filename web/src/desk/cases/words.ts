@@ -26,8 +26,9 @@ const zh = {
   },
   totals: (all: number, open: number, late: number): string =>
     `共${count(all)}件，在办${count(open)}件，超期${count(late)}件`,
+  noExactMatch: '没有字面完全匹配的案件',
   isRelated: '相关',
-  related: (cases: number): string => `其后另列${cases}件相关案件，逐件勾选后才会处理或导出`,
+  related: (cases: number): string => `另列${cases}件相关案件，逐件勾选后才会处理或导出`,
   nothing: '没有符合条件的结果。换个说法，或减少条件。',
   noneHandedOver: '没有符合条件的交接案件。同事交接过来的，会列在这里，直到归档或再交给别人。',
   confidential: '保密',
@@ -130,8 +131,9 @@ const en: typeof zh = {
     score: 'Score',
   },
   totals: (all, open, late) => `${count(all)} in all, ${count(open)} open, ${count(late)} overdue`,
+  noExactMatch: 'No exact matches',
   isRelated: 'Related',
-  related: cases => `Then ${count(cases)} related: tick each one to act on it or export it`,
+  related: cases => `${count(cases)} related: tick each one to act on it or export it`,
   nothing: 'Nothing matches. Try other words, or fewer filters.',
   noneHandedOver:
     'No such case has been handed over to you. Those that colleagues hand over stay here until they are archived or handed on.',
