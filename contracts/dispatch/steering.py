@@ -76,13 +76,17 @@ class ReportCentreProgress(DispatchCommand[SupervisionReceipt]):
 
 
 class SupervisionEntry(msgspec.Struct, frozen=True, kw_only=True):
-    """An instruction to the guidance centre or, without `due_on`, its report of progress."""
+    """An instruction to the guidance centre or, without `due_on`, its report of progress.
+
+    The gateway adds the author's `name` when one case is read.
+    """
 
     at: datetime
     by: UUID
     role: str
     text: str
     due_on: date | None = None
+    name: str | msgspec.UnsetType = msgspec.UNSET
 
 
 class CentreSupervision(msgspec.Struct, frozen=True, kw_only=True):

@@ -20,6 +20,7 @@ from gateway.http.responses import answer
 from gateway.routes import decided
 from gateway.routes.common import WORDS
 from gateway.routes.dispatch.department import ORDER
+from gateway.routes.intake.notes import names_of
 from gateway.routing.routes import Routes
 from gateway.schemas.derived import body_of
 
@@ -49,7 +50,6 @@ routes.command(
     problems=(*_OF_ORDER, *WORDS, "part_not_open"),
     example={"text": "抢修队已到场, 预计今晚八点恢复供水。"},
 )
-routes.query(_OF_CASE, steering.GetCaseSupervision, _SUPERVISORS)
 routes.command(f"{_OF_CASE}/end", steering.EndCaseSupervision, _SUPERVISORS, problems=("key_reused",))
 routes.command(
     f"{_OF_CASE}/progress",
@@ -79,6 +79,20 @@ def supervise_case(body: dict[str, Any], case_id: UUID) -> Response:
         raise IllegalTransition(case.state, "supervise")
     fields: dict[str, Any] = body | {"number": case.number, "community": case.community, "grid": case.grid}
     return answer(send_command(steering.SuperviseCase(command_id=command, case_id=case_id, **fields)))
+
+
+@routes.view(
+    "GET", _OF_CASE, only(Role.INSPECTOR, Role.DISPATCHER, Role.ARCHIVIST), answer=steering.CentreSupervisions
+)
+def case_supervision(case_id: UUID) -> Response:
+    """Return the supervision of a case, even if it has ended; no item if there never was one."""
+    found = send_query(steering.GetCaseSupervision(case_id=case_id))
+    return answer(replace(found, items=tuple(map(_with_names, found.items))))
+
+
+def _with_names(given: steering.CentreSupervision) -> steering.CentreSupervision:
+    names = names_of({each.by for each in given.entries})
+    return replace(given, entries=tuple(replace(each, name=names.get(each.by, "")) for each in given.entries))
 
 
 @routes.view("GET", "/centre-supervisions", _SUPERVISORS, answer=steering.CentreSupervisions)

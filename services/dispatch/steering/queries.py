@@ -79,9 +79,10 @@ def supervisions(
     database: Database, principal: Principal, query: ListCentreSupervisions | GetCaseSupervision
 ) -> CentreSupervisions:
     """Return the supervisions that wait for the centre, or that of one case. Raises: Forbidden."""
-    if not principal.has(Role.INSPECTOR, Role.DISPATCHER):
+    is_of_case = isinstance(query, GetCaseSupervision)
+    if not (principal.has(Role.INSPECTOR, Role.DISPATCHER) or (is_of_case and principal.has(Role.ARCHIVIST))):
         raise Forbidden
-    statement = _OF_CASE if isinstance(query, GetCaseSupervision) else _AT_CENTRE
+    statement = _OF_CASE if is_of_case else _AT_CENTRE
     with database.reading() as connection:
         found = direct.rows(connection, statement, msgspec.structs.asdict(query))
     return msgspec.convert({"items": [each for (each,) in found]}, CentreSupervisions)

@@ -3,8 +3,14 @@
 import pytest
 from msgspec.structs import replace
 
-from contracts.dispatch.steering import CentreSupervision, CentreSupervisions, SupervisionReceipt
+from contracts.dispatch.steering import (
+    CentreSupervision,
+    CentreSupervisions,
+    SupervisionEntry,
+    SupervisionReceipt,
+)
 from contracts.intake.views.cases import CaseExcerpt, CaseExcerpts
+from contracts.intake.views.notes import Colleague, Colleagues
 from tests.component.gateway.cell import CASE_ID, THEN, Cell, a_view
 
 
@@ -27,3 +33,15 @@ def test_the_list_has_the_words_of_each_case(cell: Cell) -> None:
     cell.rpc.tell("intake", "case_excerpts", CaseExcerpts(items=(case,)))
     (listed,) = cell.get("/centre-supervisions", token=cell.token("inspector")).get_json()["items"]
     assert listed["excerpt"] == "路灯不亮"
+
+
+def test_an_archivist_reads_who_gave_an_instruction(cell: Cell) -> None:
+    entry = SupervisionEntry(at=THEN, by=CASE_ID, role="inspector", text="今天派遣")
+    given = CentreSupervision(
+        case_id=CASE_ID, number="1", text="今天派遣", due_on=THEN.date(), at_centre=True, entries=(entry,)
+    )
+    author = Colleague(account_id=entry.by, name="王芳", roles=())
+    cell.rpc.tell("dispatch", "case_supervision", CentreSupervisions(items=(given,)))
+    cell.rpc.tell("registry", "name_colleagues", Colleagues(items=(author,)))
+    (found,) = cell.get(f"/cases/{CASE_ID}/supervision", token=cell.token("archivist")).get_json()["items"]
+    assert found["entries"][0]["name"] == "王芳"

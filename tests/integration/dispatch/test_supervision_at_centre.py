@@ -65,7 +65,8 @@ def test_the_centre_answers_for_a_supervision_until_a_department_gets_the_order(
     order = get_order(database, officer(), GetOrder(order_id=ORDER))
     assert order.supervision is not None
     assert (order.supervision.text, order.history[-1].detail["role"]) == ("今天派遣", "inspector")
-    (kept,) = supervisions(database, INSPECTOR, steering.GetCaseSupervision(case_id=CASE.case_id)).items
+    archivist = somebody("archivist", "archivist")
+    (kept,) = supervisions(database, archivist, steering.GetCaseSupervision(case_id=CASE.case_id)).items
     assert [each.text for each in kept.entries] == ["今天派遣", "正在核实"]
 
 

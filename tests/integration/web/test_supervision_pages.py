@@ -65,3 +65,28 @@ def test_an_overdue_signing_shows_no_time_left(page: Page, client: str) -> None:
     serve(page, "dispatcher", {"orders?*": {"items": [order]}})
     page.goto(f"{client}/desk/urging")
     expect(page.get_by_text("签收已超期")).to_be_visible()
+
+
+def test_the_page_and_the_dossier_say_who_supervised_and_why_there_is_no_address(
+    page: Page, client: str
+) -> None:
+    supervision = golden("dispatch.centre_supervisions")
+    entries = supervision["items"][0]["entries"]
+    entries[0]["name"] = "王芳"
+    entries.append(entries[0] | {"role": "dispatcher", "name": "赵强", "text": "正在核实", "due_on": None})
+    api: dict[str, Any] = {
+        f"cases/{CASE}": golden("intake.case_view") | {"address": None, "seal": None},
+        f"cases/{CASE}/supervision": supervision,
+        f"cases/{CASE}/timeline": {"entries": []},
+        "district": {"code": ""},
+    }
+    api |= {f"cases/{CASE}/{part}": {"items": []} for part in ("orders", "evidence", "actors")}
+    serve(page, "inspector", api)
+    page.goto(f"{client}/cases/{CASE}")
+    told = ("督查员 王芳", "今天派遣", "区指导中心 赵强", "正在核实", "仅经办人员可见")
+    for each in told:
+        expect(page.get_by_text(each)).to_be_visible()
+    with page.expect_download() as saved:
+        page.get_by_role("button", name="下载案卷").click()
+    dossier = saved.value.path().read_text(encoding="utf-8")
+    assert [each for each in told if each not in dossier] == []

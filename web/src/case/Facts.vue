@@ -26,8 +26,9 @@ const facts = computed(() => {
   )
   const made = waited && t.madeAt(moment(view.occurred_at))
   const how = view && [moment(at), t.channels[view.channel], made, view.anonymous && t.anonymous]
+  const address = view?.address === null && (may('inspector') || may('archivist')) ? t.addressWithheld : view?.address
   return [
-    [words.where, [names.place(about.grid, at), view?.address].filter(Boolean).join(' ')],
+    [words.where, [names.place(about.grid, at), address].filter(Boolean).join(' ')],
     [words.category, about.category && names.category(about.category, at)],
     [t.lead, view?.lead && names.department(view.lead, view.updated_at)],
     [t.reported, how?.filter(Boolean).join(' · ')],

@@ -14,7 +14,7 @@ const facts = [
   [words.number, view.number],
   [t.state, words.states[view.state] ?? view.state],
   [ofCase.reported, [fullMoment(at), ofCase.channels[view.channel]].filter(Boolean).join(' · ')],
-  [words.where, [names.place(view.grid, at), view.address].filter(Boolean).join(' ')],
+  [words.where, [names.place(view.grid, at), view.address ?? ofCase.addressWithheld].filter(Boolean).join(' ')],
   [words.category, view.category && names.category(view.category, at)],
   [ofCase.lead, view.lead && names.department(view.lead, view.updated_at)],
   [t.coHandlers, view.co_handlers.map(code => names.department(code, view.updated_at)).join(' · ')],

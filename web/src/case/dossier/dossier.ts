@@ -10,6 +10,7 @@ import { words } from '../../words/words'
 import { namesWith, type Names } from '../names'
 import { groupsOf } from '../pictures'
 import { entriesOf } from '../record'
+import { withSupervision } from '../steering/supervision'
 import { storyOf, withName, type Line } from '../story'
 import { t } from '../words'
 
@@ -52,21 +53,23 @@ async function withContents(evidence: EvidenceFile[]): Promise<Dossier['files']>
 /** Read a case anew, with its files. Throws: Problem, Unreachable. */
 export async function gather(caseId: string): Promise<Dossier> {
   const of = { case_id: caseId }
-  const [view, timeline, orders, evidence, actors, departments, district] = await Promise.all([
+  const [view, timeline, orders, evidence, actors, supervision, departments, district] = await Promise.all([
     api.get(url('/cases/{case_id}', of)),
     api.get(url('/cases/{case_id}/timeline', of)),
     api.get(url('/cases/{case_id}/orders', of)),
     api.get(url('/cases/{case_id}/evidence', of)),
     api.get(url('/cases/{case_id}/actors', of)),
+    api.get(url('/cases/{case_id}/supervision', of)),
     api.get('/reference/departments'),
     readDistrict(),
   ])
   const names = { ...namesWith(() => departments.items), moment: fullMoment }
   const people = new Map(actors.items.map(({ position, name }) => [String(position), name]))
+  const story = storyOf(entriesOf(timeline), orders.items, names)
   return {
     view,
     names,
-    lines: storyOf(entriesOf(timeline), orders.items, names).map(line => ({
+    lines: withSupervision(story, supervision.items[0]?.entries ?? []).map(line => ({
       ...line,
       who: withName(line.who, people.get(line.key) ?? undefined),
     })),

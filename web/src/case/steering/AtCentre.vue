@@ -11,6 +11,7 @@ import { may } from '../../shell/session'
 import { dayOf, moment } from '../../words/time'
 import './demands.css'
 import { endOf } from './marks'
+import { authorOf } from './supervision'
 import { t } from './words'
 
 /** What the guidance centre was told and has answered while no department had the case. An order may have `shown` the instruction. */
@@ -23,6 +24,9 @@ const entries = computed(() =>
     const isLatest = text === given.value?.text && due_on === given.value.due_on
     return !(isLatest && (props.shown || given.value?.at_centre))
   }),
+)
+const instruction = computed(() =>
+  given.value?.entries.filter(({ text, due_on }) => due_on && text === given.value?.text).pop(),
 )
 const isLate = computed(() => Date.parse(endOf(given.value?.due_on ?? '')) < now())
 const form = draft(`progress ${props.of}`, { text: '' }, [])
@@ -45,9 +49,10 @@ async function report() {
     <template v-if="given.at_centre && !shown">
       <strong>{{ (isLate ? t.supervisedLate : t.supervised)(dayOf(given.due_on)) }}</strong>
       <p>{{ given.text }}</p>
+      <p v-if="instruction">{{ t.given(authorOf(instruction), moment(instruction.at)) }}</p>
     </template>
     <p v-if="given.at_centre">{{ t.centreAnswers }}</p>
-    <p v-for="(each, index) in entries" :key="index">{{ each.due_on ? t.earlier(moment(each.at), dayOf(each.due_on)) : t.progress(t.centre, moment(each.at)) }}{{ each.text }}</p>
+    <p v-for="(each, index) in entries" :key="index">{{ each.due_on ? t.earlier(authorOf(each), moment(each.at), dayOf(each.due_on)) : t.progress(authorOf(each), moment(each.at)) }}{{ each.text }}</p>
     <form v-if="given.at_centre && may('dispatcher')" class="unprinted" novalidate @submit.prevent="report">
       <div class="field">
         <label for="centre-progress">{{ t.newProgress }}</label>

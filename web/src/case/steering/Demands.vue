@@ -12,6 +12,7 @@ import { dayOf, moment } from '../../words/time'
 import type { Names } from '../names'
 import './demands.css'
 import { endOf, ownDepartment } from './marks'
+import { supervisorOf } from './supervision'
 import { t } from './words'
 
 /** What the guidance centre demands of an order, and what was answered. The department answers here if it is its `own`. */
@@ -45,6 +46,7 @@ async function report() {
     <template v-if="order.supervision">
       <strong>{{ (isLate ? t.supervisedLate : t.supervised)(dayOf(order.supervision.due_on)) }}</strong>
       <p>{{ order.supervision.text }}</p>
+      <p>{{ t.given(supervisorOf(order), moment(order.supervision.at)) }}</p>
     </template>
     <template v-for="each in parts" :key="each.department">
       <strong v-if="each.urged_at">{{ t.urged(names.department(each.department, each.urged_at), moment(each.urged_at)) }}</strong>

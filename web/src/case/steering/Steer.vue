@@ -56,7 +56,7 @@ function write() {
 
 async function supervise() {
   const body = { text: fields.value.text.trim(), due_on: fields.value.due_on }
-  if (!body.text || !body.due_on) return void (sending.fault = t.needsBoth)
+  if (!body.text || !body.due_on) return void (sending.fault = body.text ? t.needsDate : t.needsInstruction)
   await send(async () => {
     if (props.order) await take(url('/orders/{order_id}/supervision', props.order), body)
     else await take(url('/cases/{case_id}/supervision', props.view), body)

@@ -107,6 +107,7 @@ const rejoin = () =>
         </section>
         <PlaceMap v-if="marks.length" :marks="marks" @chosen="go(`/cases/${$event}`)" />
         <PlaceMap v-else :grid="problem.summary.grid" />
+        <p v-if="!marks.length && !may('dispatcher')" class="soft">{{ t.gridOnly }}</p>
       </template>
       <section v-if="problem.decisions.length">
         <h3>{{ t.record }}</h3>

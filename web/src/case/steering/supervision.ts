@@ -1,0 +1,33 @@
+import type { OrderView, SupervisionEntry } from '../../api/types'
+import { dayOf } from '../../words/time'
+import { words } from '../../words/words'
+import { withName, type Line } from '../story'
+import { t } from '../words'
+
+export const authorOf = ({ role = '', name }: { role?: string; name?: string }): string =>
+  withName(t.roles[role] ?? '', name)
+
+/** Return who gave the latest instruction on an order. */
+export const supervisorOf = ({ history = [] }: OrderView): string =>
+  authorOf(history.filter(({ step }) => step === 'supervise').pop()?.detail ?? {})
+
+/** Return a story with the instructions to the guidance centre and its reports, each at its time. */
+export function withSupervision(story: readonly Line[], entries: readonly SupervisionEntry[]): Line[] {
+  const lines = [...story]
+  for (const [index, entry] of entries.entries()) {
+    const step = entry.due_on ? 'supervise' : 'report_progress'
+    const next = lines.findIndex(({ at }) => Date.parse(at) > Date.parse(entry.at))
+    lines.splice(next < 0 ? lines.length : next, 0, {
+      key: `supervision ${index}`,
+      at: entry.at,
+      step,
+      title: t.orderDeeds[step]!,
+      who: authorOf(entry),
+      facts: entry.due_on ? [words.dueBy(dayOf(entry.due_on))] : [],
+      quotes: [{ label: '', text: entry.text }],
+      link: null,
+      isUnused: false,
+    })
+  }
+  return lines
+}
