@@ -201,6 +201,9 @@ async function send() {
   go('/records')
 }
 
+/** Browsers do not scroll to a field that is partly visible, even if the sticky button covers the rest. */
+const uncover = ({ target }: Event) => (target as Element).scrollIntoView({ block: 'nearest' })
+
 usePageClass('has-sticky-buttons')
 </script>
 
@@ -247,6 +250,8 @@ usePageClass('has-sticky-buttons')
           :placeholder="words.inWordsHow"
           :aria-describedby="fault && !lacksPlace ? 'fault' : undefined"
           :aria-invalid="!!fault && !lacksPlace"
+          @click="uncover"
+          @input="uncover"
         />
         <p v-if="fault && !lacksPlace" id="fault" class="fault" role="alert">{{ fault }}</p>
         <Warning v-if="!fields.danger" :text="fields.text" />

@@ -23,6 +23,10 @@ const outlook = computed(() => {
   if (found) return t.takes(Math.round(100 * found.share))
   return has < needs ? t.tooFew(has, needs) : t.unreached
 })
+const isWaiting = computed(() => {
+  const { enabled, reach, precision_percent: required } = setting.value!
+  return enabled && !reach.some(each => each.precision_percent === required)
+})
 
 function stateOf(change: AutomaticSetting | undefined): string {
   if (change?.enabled) return t.on(change.precision_percent)
@@ -39,7 +43,7 @@ const save = (enabled: boolean) =>
 
 <template>
   <form v-if="setting" @submit.prevent="save(true)">
-    <h2><span role="status">{{ stateOf(setting.changes[0]) }}</span></h2>
+    <h2><span role="status">{{ isWaiting ? t.waiting : stateOf(setting.changes[0]) }}</span></h2>
     <p class="soft">{{ t.how }}</p>
     <label for="precision">{{ t.precision }}</label>
     <select id="precision" v-model="percent" class="input"><option v-for="each in PRECISIONS" :key="each" :value="each">{{ each }}%</option></select>

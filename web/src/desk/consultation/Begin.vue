@@ -9,6 +9,7 @@ import { account, places } from '../../shell/session'
 import { nameOf } from '../../words/words'
 import PickField from '../forms/PickField.vue'
 import { daysAhead, momentOf } from './days'
+import NumberWarning from './NumberWarning.vue'
 import { t } from './words'
 
 /** The one form that begins a consultation or announces a small hearing, filled in from a matter if there is one. */
@@ -53,6 +54,7 @@ async function send() {
     <label v-if="isHearing" class="field"><span class="label">{{ t.venue }}</span><input v-model="form.venue" class="input" required v-bind="limits.venue"></label>
     <label v-else class="field"><span class="label">{{ t.options }}</span><textarea v-model="form.options" class="input" rows="4" required /></label>
     <label class="field"><span class="label">{{ isHearing ? t.when : t.until }}</span><input v-model="form.at" class="input" type="datetime-local" required></label>
+    <NumberWarning :texts="[form.title, form.text]" />
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
     <button class="button main" :disabled="sending.busy">{{ t.publish }}</button>
   </form>

@@ -8,6 +8,7 @@ import { take } from '../../desk/queue/step'
 import { minuteOf, thisMinute } from '../forms/form'
 import { momentOf } from './days'
 import { isConsultation } from '../../phone/courtyard/matters'
+import NumberWarning from './NumberWarning.vue'
 import { t } from './words'
 
 /** Correct, end or cancel a consultation or a small hearing, with a reason that everybody reads. */
@@ -47,6 +48,7 @@ function change(): Promise<unknown> {
     </template>
     <label class="field"><span class="label">{{ t.reason }}</span><input v-model="form.reason" class="input" required v-bind="limits.reason"></label>
     <label v-if="step === 'correct'"><input v-model="form.erase_earlier" type="checkbox"> {{ t.eraseEarlier }}</label>
+    <NumberWarning :texts="[form.title, form.text, venue, form.reason]" />
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
     <button class="button main" :disabled="sending.busy">{{ t.publish }}</button>
   </form>

@@ -9,6 +9,7 @@ import { t as shared } from '../../phone/courtyard/words'
 import { lackOfWork } from '../forms/form'
 import { t as ofForms } from '../forms/words'
 import WorkField from '../forms/WorkField.vue'
+import NumberWarning from './NumberWarning.vue'
 import { t } from './words'
 
 /** The one form that records a small hearing, or corrects its record. */
@@ -42,6 +43,7 @@ async function send() {
     <div><p class="label">{{ shared.work }}</p><WorkField id="work" v-model="actions" :grid="hearing.places[0]?.grid ?? undefined" /></div>
     <label v-if="hearing.state === 'recorded'" class="field"><span class="label">{{ t.reason }}</span><input v-model="form.reason" class="input" required v-bind="limits.reason"></label>
     <label v-if="hearing.state === 'recorded'"><input v-model="form.erase_earlier" type="checkbox"> {{ t.eraseEarlier }}</label>
+    <NumberWarning :texts="[form.heard, form.agreement, form.reason]" />
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
     <button class="button main" :disabled="sending.busy">{{ t.publish }}</button>
   </form>

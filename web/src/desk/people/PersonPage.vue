@@ -15,6 +15,7 @@ import { isKeeper } from './found'
 import Move from './Move.vue'
 import SignOut from './SignOut.vue'
 import WindowCode from './WindowCode.vue'
+import { buildingOf } from './found'
 import { t } from './words'
 
 /** What is on record of somebody, what it was before, who has seen it without a mask; a correction, a move. */
@@ -47,7 +48,7 @@ async function readReveals() {
 watch(
   () => props.person,
   async ({ person_id: id, household }) => {
-    home.value = household ?? ''
+    home.value = household ? nameOf(buildingOf(household)) || t.fields.household! : ''
     void readReveals()
     const [changed, ended, found] = await Promise.all([
       api.get(url('/people/{person_id}/corrections', { person_id: id })).catch(() => null),

@@ -15,7 +15,7 @@ const areaOf = (hundredths: number) =>
 <template>
   <ul>
     <li v-for="each in units" :key="each.unit_id">
-      <p class="unit"><strong>{{ t.uses[each.use] }}</strong> <span>{{ areaOf(each.area_hundredths_m2) }}</span> <span class="soft">{{ each.code }}</span></p>
+      <p class="unit"><strong>{{ t.uses[each.use] }}</strong> <span>{{ areaOf(each.area_hundredths_m2) }}</span> <span v-if="units.length > 1 && each.code !== each.place" class="soft">{{ each.code }}</span></p>
       <ul>
         <li v-for="owner in each.owners" :key="owner.owner_id" class="owner">
           <span v-if="owner.organisation">{{ owner.name }}</span>

@@ -97,7 +97,7 @@ const lateElsewhere = computed(() =>
 
 const exporting = attempt()
 function exportAll() {
-  const shown = [reviews.value!, [work.value!, workBefore.value!], isPast.value] as const
+  const shown = [reviews.value!, [work.value!, workBefore.value!], isPast.value, t.titles[chosen.value.unit]] as const
   return exporting.run(async () => (await import('./exporting')).exportReview(...shown))
 }
 
@@ -146,6 +146,7 @@ usePageClass('has-report')
           </div>
           <section>
             <h3>{{ t.longest }} <span v-if="longest.length" class="soft">{{ t.longestOf(longest.length, allLate) }}</span></h3>
+            <p class="soft">{{ t.longestHow }}</p>
             <p v-if="late && !longest.length" class="soft">{{ t.nothingLate }}</p>
             <table v-else>
               <thead><tr><th scope="col">{{ t.by }}</th><th scope="col">{{ t.matter }}</th><th scope="col">{{ t.place }}</th><th scope="col">{{ t.department }}</th></tr></thead>
@@ -191,6 +192,10 @@ header,
   align-items: end;
   justify-content: space-between;
   gap: var(--gap-2);
+}
+.ways :deep(.button),
+.ways :deep(.input) {
+  min-height: 2.5rem;
 }
 h2 {
   font-size: var(--size-xl);

@@ -60,11 +60,12 @@ export async function exportReview(
   { shown, before, lastYear }: Reviews,
   work: readonly Workload[],
   isPast: boolean,
+  title: string,
 ): Promise<void> {
   await readNames()
   const periods = [shown, before, lastYear].flatMap(each => each ?? [])
   const names = [...t.headings, ...periods.map((each, at) => `${t.periods[at]} ${datesOf(each)}`)]
   const workbook = new Workbook(names.map(name => ({ name, width: WIDTH })))
   workbook.add([...totalRows(work, isPast), ...comparedRows(periods)])
-  save(await workbook.finish(), `${t.title}-${datesOf(shown)}.xlsx`)
+  save(await workbook.finish(), `${title}-${datesOf(shown)}.xlsx`)
 }

@@ -35,6 +35,7 @@ const codes = read(() => '/sessions/code-delivery', { canWait: true })
 const holder = ref<Holder>(null)
 const taken = shallowRef<Taken | null>(null)
 const sending = attempt()
+const sendButton = ref<HTMLButtonElement>()
 
 const kinds = computed(() => Object.keys(t.kinds).filter(each => isClerk || !FOR_HOUSEHOLDS.includes(each)))
 const isCase = computed(() => makesCase(fields.value))
@@ -225,8 +226,8 @@ const submit = () =>
             </div>
           </div>
         </template>
-        <!-- Leaving the phone's field changes the error; above the button, that would move it from under the pointer. -->
-        <div><button class="button main" :disabled="sending.busy">{{ sending.busy ? ofCalls.saving : isReport ? ofCalls.save : t.save }}</button></div>
+        <!-- Leaving the phone's field changes the page's height, so the focus moves only once the click is complete. -->
+        <div><button ref="sendButton" class="button main" :disabled="sending.busy" @mousedown.prevent @mouseup="sendButton?.focus()">{{ sending.busy ? ofCalls.saving : isReport ? ofCalls.save : t.save }}</button></div>
         <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
       </form>
       <aside class="beside">
