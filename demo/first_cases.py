@@ -31,6 +31,8 @@ from services.registry.places import reference_data
 _THREADS = 8
 # Every request has been answered before the clock moves, so a short look at the queues is enough.
 _PAUSE_S = 0.02
+# It collects events before it handles them, and dates its messages by the events.
+_NOT_AWAITED = ("notify",)
 Work = list[Callable[[], None]]
 
 
@@ -61,7 +63,11 @@ def _open(cell: Cell) -> None:
 def _load(cell: Cell, journal: Journal) -> None:
     now = datetime.fromisoformat(journal.once("now", datetime.now(UTC).isoformat))
     clock = cell_clock.of(cell)
-    with demo_users(cell) as users, clock.connected(pause_s=_PAUSE_S), ThreadPoolExecutor(_THREADS) as pool:
+    with (
+        demo_users(cell) as users,
+        clock.connected(pause_s=_PAUSE_S, ignored=_NOT_AWAITED),
+        ThreadPoolExecutor(_THREADS) as pool,
+    ):
         grouping = pool.submit(_import_grouping)
         for at, work in sorted(_schedule(now, users, journal).items()):
             journal.once(at.isoformat(), partial(_play, clock, at, work, pool))

@@ -36,10 +36,12 @@ class CellClock:
         self._kept: tuple[TrafficMonitor, dict[str, Database]] | None = None
 
     @contextmanager
-    def connected(self, *, pause_s: float = PAUSE_S) -> Iterator[TrafficMonitor]:
+    def connected(
+        self, *, pause_s: float = PAUSE_S, ignored: tuple[str, ...] = ()
+    ) -> Iterator[TrafficMonitor]:
         """Hold connections open across several moves; yield a traffic monitor. Raises: OperatorError."""
         with (
-            monitored_traffic(self._databases, self._broker, pause_s=pause_s) as traffic,
+            monitored_traffic(self._databases, self._broker, pause_s=pause_s, ignored=ignored) as traffic,
             self._open_databases() as databases,
         ):
             self._kept = traffic, databases

@@ -143,14 +143,15 @@ class TrafficMonitor:
 
 @contextmanager
 def monitored_traffic(
-    databases: UrlSource, broker: UrlSource, *, pause_s: float = PAUSE_S
+    databases: UrlSource, broker: UrlSource, *, pause_s: float = PAUSE_S, ignored: tuple[str, ...] = ()
 ) -> Iterator[TrafficMonitor]:
-    """Yield a monitor for the traffic of a cell. Raises: OperatorError."""
+    """Yield a monitor for the traffic of a cell, except the work of `ignored` services. Raises: OperatorError."""
     with ExitStack() as stack:
         with _translate_connection_errors():
             opened = {
                 service: stack.enter_context(psycopg.connect(databases.url(service), autocommit=True))
                 for service in SERVICES
+                if service not in ignored
             }
             bus = connect(broker.url("operator"))
             stack.callback(bus.collect)

@@ -15,6 +15,8 @@ from ops.runtime import auto_replies
 from ops.runtime.display import Display
 from ops.servers.servers import Servers
 
+# A busy machine can exceed a time limit of a database or the broker.
+_ATTEMPTS = 3
 _ANY = sa.text("SELECT EXISTS (SELECT FROM cases)")
 
 
@@ -32,15 +34,16 @@ def request(cell: Cell) -> None:
 
 def load(cell: Cell, display: Display) -> None:
     """Load the sample data if it was requested and is not complete."""
-    if not cell.samples_journal.exists():
-        return
     log = cell.logs / "first-cases.log"
     told = {CELL_VARIABLE: str(cell.folder), GATEWAY_HOST: os.environ.get(GATEWAY_HOST, "")}
-    try:
-        with display.stage("Adding sample data"):
-            run_module(("demo.first_cases", str(cell.folder)), told, log=log)
-    except OperatorError:
-        rest = "./qiaotou up continues it." if cell.samples_journal.exists() else "Everything else works."
-        display.warning(f"That failed; {log} says why. {rest}")
-    else:
-        auto_replies.enable(cell)
+    for left in reversed(range(_ATTEMPTS)):
+        if not cell.samples_journal.exists():
+            return
+        try:
+            with display.stage("Adding sample data"):
+                run_module(("demo.first_cases", str(cell.folder)), told, log=log)
+        except OperatorError:
+            if not cell.samples_journal.exists():
+                display.warning(f"That failed; {log} says why. Everything else works.")
+            elif not left:
+                display.warning(f"That failed; {log} says why. ./qiaotou up continues it.")

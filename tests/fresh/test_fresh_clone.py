@@ -3,8 +3,10 @@
 import json
 import os
 import shutil
+import signal
 import subprocess
 import time
+from collections import Counter
 from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
@@ -59,12 +61,24 @@ def _run(folder: Path, *arguments: str, timeout_s: float = 1800) -> subprocess.C
     )
 
 
+def _kill_up_among_the_samples(folder: Path) -> None:
+    journal = folder / "var" / "cell" / "first-cases"
+    with subprocess.Popen(
+        ["./qiaotou", "up", "--detach"], cwd=folder, env=_environment(folder), start_new_session=True
+    ) as process:
+        while not (journal.exists() and ":dissatisfied" in journal.read_text()):
+            assert process.poll() is None
+            time.sleep(0.05)
+        os.killpg(process.pid, signal.SIGKILL)
+
+
 @pytest.fixture(scope="module")
 def started(clone: Path) -> tuple[Path, float, str]:
     """Downloads first, by themselves: what is promised is the time after them."""
     downloaded = _run(clone, "--help")
     assert downloaded.returncode == 0, downloaded.stderr
     began = time.monotonic()
+    _kill_up_among_the_samples(clone)
     ran = _run(clone, "up", "--detach")
     assert ran.returncode == 0, f"{ran.stdout}\n{ran.stderr}"
     return clone, time.monotonic() - began, ran.stdout
@@ -100,6 +114,31 @@ def test_the_lists_of_a_newcomer_are_full_and_the_clock_is_right(started: tuple[
         assert len(answer.json()["items"]) > 5, person
         behind = datetime.now(UTC) - datetime.fromisoformat(answer.headers["Qiaotou-Time"])
         assert abs(behind) < timedelta(minutes=1)
+
+
+def test_a_killed_up_is_continued_without_losing_or_repeating_a_case(
+    started: tuple[Path, float, str],
+) -> None:
+    assert "Adding sample data" in started[2]
+    assert "That failed" not in started[2]
+    api = f"{_status(started[0])['api']}/api/v1"
+    token = requests.post(f"{api}/sessions", json=RESIDENT | {"login": "dispatcher"}, timeout=60).json()[
+        "token"
+    ]
+
+    def items(path: str) -> Any:
+        return requests.get(api + path, headers={"Authorization": f"Bearer {token}"}, timeout=60).json()[
+            "items"
+        ]
+
+    cases = items("/cases?limit=100")
+    assert len({each["excerpt"] for each in cases}) == len(cases)
+    states = Counter(each["state"] for each in cases)
+    assert (states["closed"] + states["archived"], states["checked"], states["answered"]) == (28, 3, 4)
+    lists = {"/city-tickets": 3, "/recurring-problems": 1, "/centre-supervisions": 1, "/desks/dangers": 0}
+    assert {path: len(items(path)) for path in lists} == lists
+    assert all(desk["waiting"] for desk in items("/desks"))
+    assert any(each["picture"] for each in items("/nearby"))
 
 
 def test_a_newcomer_finds_something_to_decide(started: tuple[Path, float, str]) -> None:
