@@ -25,6 +25,7 @@ from demo.users import Users
 from ops.admin import clock as cell_clock
 from ops.cell import Cell
 from ops.department_list import DepartmentList
+from ops.runtime import auto_replies
 from ops.servers.servers import Servers
 from services.registry.places import reference_data
 
@@ -57,6 +58,7 @@ def main(folder: Path) -> None:
 
 def _open(cell: Cell) -> None:
     cell_clock.of(cell).reset(backwards=True, within_s=PATIENCE_S)
+    auto_replies.enable(cell)
     cell.samples_journal.unlink()
 
 

@@ -145,7 +145,7 @@ class TrafficMonitor:
 def monitored_traffic(
     databases: UrlSource, broker: UrlSource, *, pause_s: float = PAUSE_S, ignored: tuple[str, ...] = ()
 ) -> Iterator[TrafficMonitor]:
-    """Yield a monitor for the traffic of a cell, except the work of `ignored` services. Raises: OperatorError."""
+    """Yield a monitor for the traffic of a cell, without `ignored` services. Raises: OperatorError."""
     with ExitStack() as stack:
         with _translate_connection_errors():
             opened = {

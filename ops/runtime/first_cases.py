@@ -11,7 +11,6 @@ from ops.cell import GATEWAY_HOST, Cell
 from ops.errors import OperatorError
 from ops.files import replace_private
 from ops.program import CELL_VARIABLE, run_module
-from ops.runtime import auto_replies
 from ops.runtime.display import Display
 from ops.servers.servers import Servers
 
