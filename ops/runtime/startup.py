@@ -187,6 +187,7 @@ def delete_data(cell: Cell) -> None:
             path.unlink()
         shutil.rmtree(path, ignore_errors=True)
     DepartmentList(cell).path.unlink(missing_ok=True)
+    cell.samples_journal.unlink(missing_ok=True)
 
 
 def restore_marker(cell: Cell) -> Path:
