@@ -49,7 +49,7 @@ def page(path: str, template: str, *, asks: tuple[str, ...] = ()) -> Callable[[V
             given = {name: argument for name in asks if (argument := request.args.get(name))}
             if any(len(argument) > _LONGEST for argument in given.values()):
                 raise NotFound
-            words = _request_words()
+            words = request_words()
             make = partial(_render_page, template, view, words, parts, given)
             key = (f"{request.path}?{urlencode(given)}", _language_cache_key(words))
             return as_page(app_services().pages.get(key, make), words)
@@ -110,7 +110,7 @@ def _template_globals(words: Words) -> dict[str, Any]:
     }
 
 
-def _request_words() -> Words:
+def request_words() -> Words:
     """Return the translations for the request's language: `?lang=`, or else the browser's preference."""
     language = request.args.get("lang")
     return Words(chinese=language == "zh" if language in _LANGUAGES else wants_chinese())
@@ -164,7 +164,7 @@ def _nowhere(rest: str) -> Response:  # noqa: ARG001 - any other address
 
 def _error_page(error: Exception) -> Response:
     """Render a refusal as a page; data that is not public is reported as not found."""
-    words = _request_words()
+    words = request_words()
     is_away = isinstance(error, (ServiceUnavailable, NoAnswer))
     status = HTTPStatus.SERVICE_UNAVAILABLE if is_away else HTTPStatus.NOT_FOUND
     html = render_template("nothing.html", **_template_globals(words), is_away=is_away)

@@ -3,6 +3,9 @@
 site: { zh: "桥头", en: "Qiaotou" }
 skip: { zh: "跳到正文", en: "Skip to the content" }
 other: { zh: "English", en: "中文" }
+manual: { zh: "使用手册", en: "User manual" }
+manual_leave: { zh: "回到桥头", en: "Back to Qiaotou" }
+manual_sections: { zh: "本页内容", en: "On this page" }
 report: { zh: "上报一件事", en: "Report something" }
 nav: { zh: "公开内容", en: "What is public" }
 figures: { zh: "数据", en: "Figures" }

@@ -139,7 +139,7 @@ def _show_next_steps(cell: Cell, display: Display, found: list[Component]) -> No
     else:
         tour = ' and press "Take the tour" 开始导览' if cell.mode == DEMO else ""
         display.print(f"Next       open {api}{tour}")
-        display.print("           for programmers: the tour with curl in docs/user/tour.md, or")
+        display.print("           for programmers: the tour with curl in docs/integrator/tour.md, or")
         display.print(f"           {load_command(cell, 'CGJ')} && .venv/bin/qiaotou-department listen")
     display.print("           ./qiaotou status | doctor | parked list | down")
 

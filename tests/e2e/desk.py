@@ -1,9 +1,5 @@
-"""The web client on a large screen, where staff sit at a desk.
+"""The web client on a large screen, where staff sit at a desk."""
 
-With QIAOTOU_PICTURES=1 the pictures in docs/images/desk are taken anew.
-"""
-
-import os
 import re
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -14,8 +10,7 @@ import openpyxl
 from playwright.sync_api import Browser, Download, Page
 
 from tests.e2e.district import PASSWORD, eventually, new_session
-from tests.e2e.phone import TABLET, check_by_axe, handset
-from tests.support.pictures import retake
+from tests.e2e.phone import check_by_axe, handset
 
 DESK = {"width": 1280, "height": 800}
 LARGE = {"width": 1440, "height": 900}
@@ -27,7 +22,6 @@ _DRAFTS = """async () => {
   database.close()
   return JSON.stringify(facts)
 }"""
-PICTURES = Path(__file__).parents[2] / "docs" / "images" / "desk"
 
 
 @contextmanager
@@ -66,16 +60,6 @@ def sign_in_again(page: Page, login: str) -> None:
     page.fill("#password", PASSWORD)
     page.get_by_role("button", name="登录").click()
     page.locator("#login").wait_for(state="detached")
-
-
-def picture(page: Page, name: str) -> None:
-    """Take pictures of a screen if they are asked for."""
-    if not os.environ.get("QIAOTOU_PICTURES"):
-        return
-    for size in (TABLET, LARGE):
-        page.set_viewport_size(size)
-        retake(page, PICTURES / f"{name}-{size['width']}.png")
-    page.set_viewport_size(DESK)
 
 
 def reload_with_draft(page: Page, text: str) -> None:

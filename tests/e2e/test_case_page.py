@@ -10,7 +10,7 @@ from PIL import Image
 from playwright.sync_api import Browser, Page, expect
 
 from tests.e2e.conftest import District, SitDown
-from tests.e2e.desk import check, open_desk, picture, sign_in_again
+from tests.e2e.desk import check, open_desk, sign_in_again
 from tests.e2e.district import CLERK, WORKER, a_report, eventually
 from tests.e2e.phone import Handset
 from tests.e2e.walking import Trail
@@ -198,7 +198,6 @@ def test_the_page_of_an_archived_case_tells_it_whole_and_checks_its_seal(
     )
     assert done.status_code == 200, done.text
     page = opened(CLERK, case_id)
-    picture(page, "case")
     page.get_by_role("button", name="记录评价，结案").click()
     page.get_by_text("是", exact=True).click()
     page.get_by_text("很不满意", exact=True).click()

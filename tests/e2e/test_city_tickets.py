@@ -11,7 +11,7 @@ from playwright.sync_api import Browser, Page, expect
 
 from bench.generated.tickets import history, tickets, workbook
 from tests.e2e.conftest import District
-from tests.e2e.desk import check, open_desk, picture
+from tests.e2e.desk import check, open_desk
 from tests.e2e.district import CLERK, a_word
 from tests.e2e.walking import Trail
 
@@ -41,7 +41,6 @@ def test_sixty_tickets_go_in_twice_make_sixty_cases_and_come_back_with_results(
         desk.keyboard.press("Enter")
         desk.get_by_text("共60行：60行可以导入。").wait_for()
         check(desk)
-        picture(desk, "tickets")
         desk.get_by_role("button", name="导入60行").click()
         desk.get_by_text("共60行：已导入60行。").wait_for(timeout=120_000)
         desk.get_by_text("第5行： 已导入，但电话不完整").wait_for()

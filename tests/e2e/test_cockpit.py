@@ -1,34 +1,22 @@
-"""The cockpit 驾驶舱: its numbers move by themselves and are those that the system publishes.
+"""The cockpit 驾驶舱: its numbers move by themselves and are those that the system publishes."""
 
-With QIAOTOU_PICTURES=1 the pictures in docs/images/cockpit are taken anew, of generated cases.
-"""
-
-import os
 import re
 import threading
 import time
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import closing
-from datetime import UTC, datetime, timedelta
-from pathlib import Path
+from datetime import UTC, datetime
 from typing import Any
 
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-import bench.generated.reports
-from bench.desks import fill
-from chassis.data.engine import Database
-from services.intake.figures.projection import rebuild
 from tests.e2e import http_client
 from tests.e2e.conftest import District
 from tests.e2e.desk import check, open_desk
-from tests.e2e.desk import picture as desk_picture
 from tests.e2e.district import CLERK, GRID, WORKER, a_report, eventually
 from tests.e2e.phone import restyle, show_as
 from tests.support import clock
-from tests.support.pictures import retake
 
 pytestmark = pytest.mark.slow
 
@@ -49,8 +37,6 @@ SHARED_FOR_S = 0.25
 CASES = 24
 # Whether a language is seen by night as well.
 DARK = {"zh-CN": (False, True), "en": (False,)}
-PICTURED = bool(os.environ.get("QIAOTOU_PICTURES"))
-PICTURES = Path(__file__).parents[2] / "docs" / "images" / "cockpit"
 
 
 @pytest.fixture(scope="module")
@@ -59,30 +45,6 @@ def cockpit(district: District, browser: Browser) -> Iterator[Page]:
     with open_desk(browser, district.base, "inspector", PAGE) as page:
         page.locator("[data-step]").nth(5).wait_for()
         yield page
-
-
-@pytest.fixture(scope="module")
-def much_to_see(district: District) -> None:
-    """For pictures, replace all cases by those of three months, most of which take some days."""
-    if not PICTURED:
-        return
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(bench.generated.reports, "_WITHIN", timedelta(days=4))
-        fill(district.database, 4_400, until=datetime.now(UTC))
-    with closing(Database(district.database("intake"), source="intake", timeout_s=600)) as intake:
-        rebuild(intake)
-    # The service counts too, and the two take turns.
-    inspector = district.person("inspector")
-    eventually(
-        lambda: inspector.get("/figures/overview").json(),
-        lambda found: sum(each["reported"] for each in found["months"]) > 4_000,
-    )
-
-
-def picture(page: Page, name: str) -> None:
-    """Take a picture of the whole page if it is asked for."""
-    if PICTURED:
-        retake(page, PICTURES / f"{name}.png", full_page=True)
 
 
 def steps(page: Page) -> list[int]:
@@ -226,7 +188,6 @@ def test_every_number_opens_its_cases_and_its_formula(district: District, cockpi
     cockpit.wait_for_url("**/cases/*")
 
 
-@pytest.mark.usefixtures("much_to_see")
 @pytest.mark.parametrize("language", list(DARK))
 @pytest.mark.parametrize(("path", "sizes"), [(PAGE, (DESK, PHONE)), (WALL, (SCREEN, PHONE))])
 def test_a_cockpit_has_no_barriers(
@@ -241,9 +202,6 @@ def test_a_cockpit_has_no_barriers(
         for dark in DARK[language]:
             restyle(cockpit, dark=dark)
             check(cockpit)
-            if language == "zh-CN" and (not dark or size is SCREEN):
-                name = "wall" if path == WALL else "cockpit"
-                picture(cockpit, f"{name}{'-night' * dark}-{size['width']}")
     if path == WALL:
         cockpit.set_viewport_size(SCREEN)
         assert cockpit.locator("button, a, input, select").count() == 0
@@ -251,14 +209,12 @@ def test_a_cockpit_has_no_barriers(
         assert smallest_text_px(cockpit) >= 28
 
 
-@pytest.mark.usefixtures("much_to_see")
 def test_the_weekly_report_has_room_for_every_community(district: District, cockpit: Page) -> None:
     show_as(cockpit, "zh-CN", elder=False)
     cockpit.goto(f"{district.base}/cockpit/review")
     cockpit.locator(".report td").first.wait_for()
     cockpit.wait_for_load_state("networkidle")
     check(cockpit)
-    desk_picture(cockpit, "report")
 
 
 def smallest_text_px(page: Page) -> float:

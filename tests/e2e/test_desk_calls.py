@@ -10,7 +10,7 @@ from playwright.sync_api import Browser, Page, expect
 from tests.e2e import sorting
 from tests.e2e.committee import printed
 from tests.e2e.conftest import District
-from tests.e2e.desk import DESK, check, open_desk, picture
+from tests.e2e.desk import DESK, check, open_desk
 from tests.e2e.district import CLERK, a_word
 from tests.e2e.phone import SIZE, resize, show_as
 from tests.e2e.walking import Trail
@@ -126,7 +126,6 @@ def test_a_question_is_answered_on_the_spot_and_its_answer_serves_the_next_calle
     desk.get_by_role("listitem").filter(has_text=answer).get_by_role("button", name="照此答复").click()
     expect(desk.get_by_label("怎样答复的")).to_have_value(answer)
     check(desk)
-    picture(desk, "calls")
     desk.get_by_role("button", name="受理", exact=True).click()
     desk.get_by_text("已登记。").wait_for()
 

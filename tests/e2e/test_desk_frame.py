@@ -31,6 +31,10 @@ def test_staff_who_sign_in_on_a_wide_screen_come_to_their_first_desk(phone: Hand
     assert page.evaluate("() => location.pathname") == FIRST[login]
     assert page.locator(".bar nav").get_by_role("link").count() <= 6
     check(page)
+    with page.expect_popup() as manual:
+        page.get_by_role("link", name="使用手册").click()
+    manual.value.locator("html[lang=zh-CN] h2:target").wait_for()
+    manual.value.close()
     page.keyboard.press("?")
     page.get_by_role("dialog", name="快捷键").wait_for()
     check(page)

@@ -6,7 +6,7 @@ from uuid import uuid4
 import pytest
 
 from tests.e2e.conftest import District, SitDown
-from tests.e2e.desk import check, picture
+from tests.e2e.desk import check
 from tests.e2e.phone import show_as
 
 pytestmark = pytest.mark.slow
@@ -48,7 +48,6 @@ def test_an_operator_arranges_who_looks_after_a_grid_in_an_absence(
     page.get_by_role("row", name=OWN).wait_for(state="detached")
     page.get_by_role("searchbox").fill("和平里")
     own.wait_for()
-    picture(page, "grids")
 
 
 @pytest.mark.parametrize(("login", "language"), [("clerk-c03", "en"), ("dispatcher", "zh-CN")])

@@ -9,7 +9,7 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from tests.e2e.conftest import District
-from tests.e2e.desk import check, open_desk, open_tab, picture
+from tests.e2e.desk import check, open_desk, open_tab
 from tests.e2e.phone import show_as
 
 pytestmark = pytest.mark.slow
@@ -103,4 +103,3 @@ def test_an_operator_sees_which_buildings_a_roster_would_add(district: District,
         expect(page.get_by_role("row", name="示例花圆4号楼")).to_contain_text("与“示例花园”相似")
         expect(page.get_by_role("row", name="4 住址")).to_contain_text("缺少单元")
         check(page)
-        picture(page, "roster")

@@ -12,7 +12,7 @@ from contracts.naming import department_queue, inbox_queue
 from ops.parked.message import MessageFilter
 from ops.parked.unhandled import UnhandledMessages, unhandled_messages_of
 from tests.e2e.conftest import District, SitDown
-from tests.e2e.desk import DESK, check, picture
+from tests.e2e.desk import DESK, check
 from tests.e2e.district import a_report, eventually
 from tests.e2e.phone import SIZE, show_as
 from tests.support.messages import an_event
@@ -80,8 +80,6 @@ def test_a_department_that_stops_reading_is_named_with_the_time_and_what_to_do(
         assert ADVICE[language] in said
         page.set_viewport_size(SIZES[language])
         check(page)
-        if language == "zh-CN":
-            picture(page, "operations")
     page.get_by_role("button", name="Runbook").first.click()
     page.get_by_role("heading", name="What to do").wait_for()
     check(page)

@@ -10,7 +10,7 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from tests.e2e.conftest import District, SitDown
-from tests.e2e.desk import DESK, LARGE, check, open_desk, picture
+from tests.e2e.desk import DESK, LARGE, check, open_desk
 from tests.e2e.district import eventually
 from tests.e2e.phone import TABLET, resize, restyle, show_as
 
@@ -57,7 +57,6 @@ def test_a_family_is_found_by_its_address_and_one_phone_is_shown_by_keyboard_alo
     family = desk.locator(".detail section", has_text="户主")
     expect(family.get_by_role("listitem")).to_have_count(4)
     check(desk)
-    picture(desk, "home")
 
     family.get_by_role("button").nth(1).focus()
     desk.keyboard.press("Enter")
@@ -68,7 +67,6 @@ def test_a_family_is_found_by_its_address_and_one_phone_is_shown_by_keyboard_alo
     desk.keyboard.press("Enter")
     desk.keyboard.type("电话回访漏水情况")
     check(desk)
-    picture(desk, "person")
     desk.keyboard.press("Enter")
     desk.get_by_text("12000000000", exact=True).wait_for()
     assert reveals(district, person_id) == [(["phone"], "电话回访漏水情况"), *before]
@@ -114,8 +112,6 @@ def test_a_person_a_household_and_a_building_have_no_barriers(
             resize(desk, size)
             restyle(desk, **style)
             check(desk)
-    if language == "zh-CN":
-        picture(desk, "building")
     desk.set_viewport_size(DESK)
 
 

@@ -12,7 +12,7 @@ from playwright.sync_api import Page
 from demo import pictures
 from demo.plans import matters
 from tests.e2e.conftest import District, SitDown
-from tests.e2e.desk import LARGE, check, picture
+from tests.e2e.desk import LARGE, check
 from tests.e2e.phone import TABLET, resize
 from tests.e2e.walking import DISPATCHER, RESIDENT, Trail
 
@@ -137,9 +137,6 @@ def test_every_desk_has_no_barriers(district: District, sit_down: SitDown, scree
     check_in_both_sizes(desk)
     show(desk, screen)
     check(desk)
-    # The cockpit's tests have a district of cases for the report.
-    if screen != "report":
-        picture(desk, screen)
 
     desk.evaluate("look => Object.assign(localStorage, look)", HARDEST_LOOK)
     desk.goto(f"{district.base}/desk/{screen}")

@@ -10,7 +10,7 @@ from playwright.sync_api import Browser, Page
 from demo import pictures
 from demo.plans import matters
 from tests.e2e.conftest import District
-from tests.e2e.desk import LARGE, check, open_desk, picture
+from tests.e2e.desk import LARGE, check, open_desk
 from tests.e2e.district import a_report
 from tests.e2e.phone import TABLET, resize, restyle, show_as
 
@@ -52,5 +52,3 @@ def test_a_desk_has_no_barriers(district: District, desk: Page, screen: str, lan
         for style in STYLES[language]:
             restyle(desk, **style)
             check(desk)
-    if language == "zh-CN":
-        picture(desk, screen)

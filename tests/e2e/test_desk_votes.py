@@ -10,7 +10,7 @@ from playwright.sync_api import Browser, Page, expect
 from tests.e2e.committee import begin
 from tests.e2e.conftest import SitDown
 from tests.e2e.deciding import CLERKS, drafted, entered, listed
-from tests.e2e.desk import check, picture
+from tests.e2e.desk import check
 from tests.e2e.district import a_photo
 from tests.e2e.neighbours import heads_of, signed_in
 from tests.e2e.phone import handset
@@ -77,7 +77,6 @@ def test_a_committee_leads_a_vote_by_one_page(
     take(page, "锁定名册")
     page.get_by_text("最早可在").wait_for()
     check(page)
-    picture(page, "decisions")
     take(page, "发布公告")
     page.get_by_text("等待开始投票").wait_for()
     vote = f"/votes/{page.evaluate('() => location.hash.slice(1)')}"

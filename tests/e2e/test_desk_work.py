@@ -12,7 +12,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.e2e.conftest import District, SitDown
-from tests.e2e.desk import check, picture
+from tests.e2e.desk import check
 from tests.e2e.district import CLERK, WORKER, a_word
 from tests.e2e.walking import DISPATCHER, PHONE, REASON, RESIDENT, Trail
 
@@ -78,7 +78,6 @@ def test_an_officer_signs_ten_orders_at_once_and_completes_one_after_the_other(
     desk.get_by_role("button", name=f"签收{TEN}件").click()
     desk.get_by_text(f"已签收{TEN}件").wait_for()
     check(desk)
-    picture(desk, "orders")
 
     for number in range(COMPLETED):
         line(desk, f"第{number}盏").get_by_role("button").click()
@@ -247,8 +246,6 @@ def test_the_dispatcher_decides_by_one_key(trail: Trail, sit_down: SitDown) -> N
         line(desk, f"{word}号路口{what}").get_by_role("button").click()
         desk.locator("article h3", has_text=what).wait_for()
         check(desk)
-        if key == "n":
-            picture(desk, "approvals")
         desk.keyboard.press(key)
 
     decide("东侧", "y")

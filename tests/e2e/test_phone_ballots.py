@@ -1,9 +1,5 @@
-"""A resident votes on the phone, whose battery is empty at that moment, and later finds the ballot counted.
+"""A resident votes on the phone, whose battery is empty just then, and later finds the ballot counted."""
 
-With QIAOTOU_PICTURES=1 the picture of the ballot in docs/ is taken anew.
-"""
-
-import os
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -20,8 +16,6 @@ from tests.support import clock
 from tests.support.traces import Trace
 
 pytestmark = pytest.mark.slow
-
-PICTURE = Path(__file__).parents[2] / "docs/images/phone/ballot-360.png"
 
 
 @pytest.fixture
@@ -49,8 +43,6 @@ def test_a_ballot_outlives_the_phone_that_dies_while_sending_it(
     page.get_by_role("link", name="去投票").first.click()
     page.get_by_text("同意", exact=True).click()
     has_no_barriers(page)
-    if os.environ.get("QIAOTOU_PICTURES"):
-        page.screenshot(path=PICTURE)
     page.get_by_role("button", name="下一步").click()
     has_no_barriers(page)
     with page.expect_request("**/ballots"):

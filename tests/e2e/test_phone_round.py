@@ -1,6 +1,5 @@
 """A grid worker's day, half of it without a network; volunteers, what is near, and the one window."""
 
-import os
 import re
 import time
 from collections.abc import Iterator
@@ -15,14 +14,13 @@ from demo.community_life import community_life
 from demo.district.people import person_id_of
 from gateway.clock import READ_AGAIN_S
 from tests.e2e.conftest import District
-from tests.e2e.desk import PICTURES, check, picture
+from tests.e2e.desk import check
 from tests.e2e.district import Person, a_report, eventually
 from tests.e2e.neighbours import seeded, sign_in_by_code
 from tests.e2e.phone import Handset, handset, has_no_barriers, show_as
 from tests.e2e.walking import Trail
 from tests.support import clock
 from tests.support.cells import own_cell, start
-from tests.support.pictures import retake
 
 WORKER, HOME, ADDRESS = "worker-c02-g01", "c02-g01-s01-d2-h101", "四矿小区1号楼2单元101"
 HEARD, DARK = "膝盖不好，下楼买药不方便。", "楼道的灯不亮，老人晚上不敢下楼。"
@@ -106,12 +104,6 @@ def choose(page, label, flat):
     group.get_by_text("岁").first.click()
 
 
-def looks_well(page, name):
-    has_no_barriers(page)
-    if os.environ.get("QIAOTOU_PICTURES"):
-        retake(page, PICTURES.with_name("phone") / f"{name}-360.png")
-
-
 def test_a_grid_workers_day(district, phone, neighbour):
     page = phone.open("/watches/new")
     for label, flat in (("守望谁", "1单元101"), ("第一位邻居", "1单元102"), ("第二位邻居", "1单元201")):
@@ -132,7 +124,7 @@ def test_a_grid_workers_day(district, phone, neighbour):
     next_door.get_by_text("前看一眼").wait_for()
     let_it_be(district, 9, 1)
     next_door.get_by_text("还没有报平安").wait_for()
-    looks_well(next_door, "watch")
+    has_no_barriers(next_door)
     expect(page.get_by_text("请马上上门")).to_have_count(0)
     let_it_be(district, 10, 1)
     page.get_by_text("请马上上门").click()
@@ -345,7 +337,7 @@ def test_a_confidence_is_written_without_a_network_and_corrected_and_leaves_the_
     with phone.offline():
         page.get_by_label("听到什么，做了什么").fill(told)
         page.get_by_role("checkbox", name="保密").check()
-        looks_well(page, "entry")
+        has_no_barriers(page)
         page.get_by_role("checkbox", name="答应了要办的事").check()
         page.get_by_role("textbox", name="答应了要办的事").fill("联系妇联")
         page.get_by_role("button", name="保存并上报").click()
@@ -373,7 +365,7 @@ def test_a_confidence_is_written_without_a_network_and_corrected_and_leaves_the_
     card.get_by_role("button", name="保存").click()
     card.get_by_text("查看原来的内容").click()
     expect(card).to_contain_text(re.compile(f"保密.*{retold}.*反映人.*{told}"))
-    looks_well(page, "diary")
+    has_no_barriers(page)
     eventually(lambda: page.evaluate(STORED), lambda stored: HEARD not in stored and "挨打" not in stored)
     case_id = entries(district.person(WORKER))[retold]["case_id"]
     assert "挨打" not in district.person("clerk-c02").get(f"/cases/{case_id}").text
@@ -451,7 +443,6 @@ def test_the_window_takes_any_matter_and_a_volunteer_gets_a_certificate(
         desk.get_by_label("情况").fill(text)
         desk.get_by_label("已当场").set_checked(kind == "咨询")
         check(desk)
-        picture(desk, "window")
         desk.get_by_role("button", name="受理").click()
         expect(desk.locator("#text")).to_have_value("", timeout=30_000)
     assert len(re.findall(rb"/Type /Page\b", desk.pdf(format="A4"))) == 5
@@ -478,19 +469,19 @@ def test_the_window_takes_any_matter_and_a_volunteer_gets_a_certificate(
     sign_in_by_code(another_phone, district, head.person.phone)
     roster = another_phone.open("/volunteers")
     roster.get_by_text("您是队长").wait_for()
-    looks_well(roster, "team")
+    has_no_barriers(roster)
     roster.get_by_role("button", name="接收", exact=True).click()
     roster.get_by_text("已接收的队员（2人）").wait_for()
     page.reload()
     page.get_by_text("四矿小区1号楼1单元101").wait_for()
-    looks_well(page, "volunteers")
+    has_no_barriers(page)
     desk.reload()
     desk.get_by_label("小时").fill("1.5")
     desk.get_by_role("button", name="保存").click()
     desk.get_by_text("已完成").wait_for()
     page.get_by_role("link", name="记录证明").click()
     page.get_by_text("共 1.5 小时").wait_for()
-    looks_well(page, "certificate")
+    has_no_barriers(page)
 
 
 def test_the_card_at_a_doorway_leads_anybody_to_what_is_near_and_to_a_complaint(
@@ -519,15 +510,14 @@ def test_the_card_at_a_doorway_leads_anybody_to_what_is_near_and_to_a_complaint(
     desk.get_by_role("radio", name="药店").check()
     desk.get_by_role("heading", name="段南沟社区").scroll_into_view_if_needed()
     check(desk)
-    picture(desk, "community")
 
     card = phone.open("/cards").get_by_role("link", name="四矿小区1号楼1单元").get_attribute("href")
     page = another_phone.open(card)
     page.get_by_text(district.person(WORKER).get("/me").json()["account"]["display_name"]).wait_for()
-    looks_well(page, "card")
+    has_no_barriers(page)
     page.get_by_role("link", name="便民服务").click()
     expect(page.get_by_role("heading", level=2).first).to_have_text("西门便利店", timeout=30_000)
-    looks_well(page, "near")
+    has_no_barriers(page)
     page.get_by_text("家政服务").click()
     page.get_by_role("button", name="投诉").click()
     expect(page.locator("#text")).to_have_value("投诉好邻居家政：")

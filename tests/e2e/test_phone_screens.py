@@ -1,9 +1,5 @@
-"""Every screen of the phone works for everybody: in both languages, large and small, without barriers.
+"""Every screen of the phone works for everybody: in both languages, large and small, without barriers."""
 
-With QIAOTOU_PICTURES=1 the pictures in docs/images/phone are taken anew.
-"""
-
-import os
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack
 from functools import cache
@@ -14,22 +10,18 @@ from playwright.sync_api import Browser, Page
 
 from tests.e2e.conftest import District
 from tests.e2e.district import WORKER, a_report
-from tests.e2e.phone import SIZE, TABLET, Handset, handset, has_loaded, has_no_barriers, restyle, show_as
+from tests.e2e.phone import Handset, handset, has_loaded, has_no_barriers, restyle, show_as
 from tests.e2e.walking import Trail
 from tests.e2e.walks_cases import SATISFIED
-from tests.support.pictures import retake
 
 pytestmark = pytest.mark.slow
 
-PICTURES = Path(__file__).parents[2] / "docs" / "images" / "phone"
-TOUR = PICTURES.parents[1] / "tour"
+TOUR = Path(__file__).parents[2] / "docs" / "tour"
 REPORTS = {
     "answered": ("0202", "lamp-before.jpg", "小区东门的路灯忽明忽暗，晚上看不清路。"),
     "other": ("0101", "lamp-before.jpg", "5号楼北侧垃圾桶已满，垃圾堆到了人行道上。"),
     "reported": ("0202", "lamp-before.jpg", "3号楼门口的路灯两晚不亮，老人看不清台阶。"),
 }
-# Those that docs/ shows; the others have photos of one colour.
-PICTURED = {"today"}
 RESIDENT, OFFICER, DISPATCHER = "resident", "officer-cgj", "dispatcher"
 SCREENS = {
     "report": (WORKER, "/"),
@@ -119,8 +111,6 @@ def test_a_screen_has_no_barriers_in_usual_and_large_letters(
 
     page = opened(elder=False)
     has_no_barriers(page)
-    if os.environ.get("QIAOTOU_PICTURES") and screen in PICTURED and language == "zh-CN":
-        take_pictures(page, screen)
 
     if screen in SIMPLIFIED:
         opened(elder=True)
@@ -142,12 +132,6 @@ def test_a_refused_list_says_why_and_not_that_the_phone_is_offline(phones: Calla
     page.get_by_text(f"{title}。这是").wait_for()
     assert page.get_by_text("没有网络").count() == 0
     phone.context.unroute("**/api/v1/messages?*")
-
-
-def take_pictures(page: Page, screen: str) -> None:
-    for size in (TABLET, SIZE):
-        page.set_viewport_size(size)
-        retake(page, PICTURES / f"{screen}-{size['width']}.png")
 
 
 @pytest.mark.parametrize("language", LANGUAGES)

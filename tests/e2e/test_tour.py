@@ -1,4 +1,4 @@
-"""The commands of docs/user/tour.md, as a newcomer types them."""
+"""The commands of docs/integrator/tour.md, as a newcomer types them."""
 
 import re
 import subprocess
@@ -12,7 +12,7 @@ SEAL = re.compile(r"^[0-9a-f]{64}$", re.MULTILINE)
 
 
 def commands_of(page: str) -> str:
-    text = (ROOT / "docs" / "user" / page).read_text(encoding="utf-8")
+    text = (ROOT / "docs" / "integrator" / page).read_text(encoding="utf-8")
     return "\n".join(re.findall(r"```sh\n(.*?)```", text, re.DOTALL))
 
 

@@ -18,7 +18,7 @@ from ops.parked.repository import ParkedMessages
 from services.quiet_hours import next_at
 from services.registry.places import reference_data
 from tests.e2e.conftest import District
-from tests.e2e.desk import check, open_desk, picture
+from tests.e2e.desk import check, open_desk
 from tests.e2e.district import a_report
 from tests.e2e.phone import handset, has_no_barriers, launch, show_as
 from tests.support import clock
@@ -209,7 +209,6 @@ def announce_at_the_desk(district, playwright):
         desk.get_by_text("短信里显示").wait_for()
         desk.get_by_text("3050户").wait_for()
         check(desk)
-        picture(desk, "announcements")
         desk.locator("form .main").click()
         phone.get_by_text(BURST).wait_for()
         has_no_barriers(phone)

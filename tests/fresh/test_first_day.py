@@ -17,7 +17,7 @@ from bench.generated.roster import roster
 from chassis.local_time import SHANGHAI
 from ops.cell import REPOSITORY
 from ops.runtime.department_settings import api_url
-from tests.e2e.desk import DESK, check, picture
+from tests.e2e.desk import DESK, check
 from tests.e2e.district import a_photo, eventually
 from tests.e2e.phone import handset
 from tests.support.cells import own_cell, runner
@@ -143,7 +143,6 @@ def go_live(new: NewDistrict, page: Page) -> dict[str, str]:
     page.get_by_text("没有网格员的网格").click()
     page.get_by_text("锦绣社区第二网格、望江社区第一网格").wait_for()
     check(page)
-    picture(page, "setup")
 
     press(page, "下一步：网格边界")
     page.get_by_label("边界文件").set_input_files(new.file("边界.zip", zipped_shapefile(GRIDS)))

@@ -17,7 +17,7 @@ from playwright.sync_api import expect
 from demo.district.before_reform import LEADERS, NEW
 from ops.cell import REPOSITORY
 from services.registry.demo import account_id_of
-from tests.e2e.desk import check, open_desk, picture
+from tests.e2e.desk import check, open_desk
 from tests.e2e.phone import handset, has_no_barriers, show_as
 from tests.support import reform
 
@@ -54,10 +54,10 @@ def merger(browsers):
     merger.prepare(cases_a_grid=3)
     page = browsers.desk("dispatcher", merger.reform.path[1:])
     expect(page.locator(".figures b")).to_have_text(["150", "150", "105", "18"])
-    looked_at(page, "reorganisation")
+    check(page)
     press(page, "修改方案")
     page.get_by_label("桥头第九网格的去向").wait_for()
-    looked_at(page, "plan")
+    check(page)
     page.get_by_label("名称", exact=True).fill("撤销街道办事处，七个社区整合为五个")
     press(page, "保存并预览")
     submit(page, "征求意见", {"从哪天起可以批准": str(merger.today)})
@@ -94,11 +94,6 @@ def submit(page, button, answers):
         )
     dialog.get_by_role("button", name="保存").click()
     expect(dialog).to_have_count(0)
-
-
-def looked_at(page, name):
-    check(page)
-    picture(page, name)
 
 
 @pytest.fixture(scope="module")
@@ -172,12 +167,12 @@ def test_the_heir_signs_for_the_seal_and_the_chart_says_what_is_open(browsers, m
     submit(page, "登记 桥东社区(虚构) 印章", {"移交人": "原主任", "接收人": "新主任"})
     expect(page.get_by_role("heading", name="交接 · 1 / 14")).to_be_visible()
     page.get_by_role("heading", name="选举").scroll_into_view_if_needed()
-    looked_at(page, "handover")
+    check(page)
     press(page, "组织架构")
     own = page.locator(".columns > li").first
     expect(own).to_contain_text("居民代表尚未选出")
     expect(own).to_contain_text("桥头街道办事处已撤销，正在交接")
-    looked_at(page, "chart")
+    check(page)
     page.get_by_text("谁负责过这里").click()
     page.get_by_label("网格或社区").select_option("c01-g09")
     expect(page.locator("details b")).to_have_text([re.compile("^四矿口社区"), re.compile("^桥头社区")])
@@ -185,7 +180,7 @@ def test_the_heir_signs_for_the_seal_and_the_chart_says_what_is_open(browsers, m
 
 def test_a_committee_keeps_its_books_at_the_desk(paid):
     expect(paid.locator(".figures b").nth(1)).to_have_text("110,019.90")
-    looked_at(paid, "funds")
+    check(paid)
 
 
 def test_a_clerk_drafts_and_signs_an_agreement(browsers, merger):
@@ -195,7 +190,7 @@ def test_a_clerk_drafts_and_signs_an_agreement(browsers, merger):
     submit(page, "起草协议", terms | {"做什么": "周末向居民开放操场", "完成期限": soon})
     press(page, "双方已签署")
     expect(page.get_by_text("还有45天到期")).to_be_visible()
-    looked_at(page, "agreements")
+    check(page)
     press(page, "已办到")
     expect(page.get_by_text("到期的1个事项办到了1个")).to_be_visible()
 
@@ -206,7 +201,7 @@ def test_a_secretary_puts_a_branch_on_grids(offered):
         offered.get_by_label(name).check()
     submit(offered, None, {"名称": "四矿小区党支部"})
     expect(offered.get_by_text("段南沟第一网格 · 段南沟第二网格")).to_be_visible()
-    looked_at(offered, "party")
+    check(offered)
 
 
 @pytest.mark.parametrize("part", ["chart", "reorganisations/new", "funds"])
@@ -230,13 +225,11 @@ def test_the_public_site_shows_the_chart_and_the_money(merger, browser, language
         "accounts": ("/communities/c02", "西门五金店"),
         "cut": (f"/figures?cut_on={merger.today - timedelta(days=1)}", "25"),
     }
-    for name, (path, text) in shown.items():
+    for path, text in shown.values():
         page.goto(f"{merger.cell.base}/public{path}{'&' if '?' in path else '?'}lang={language}")
         assert text in page.locator("main").inner_text()
         assert PAYEE not in page.content()
         check(page)
-        if language == "zh" and name in {"organisation", "accounts"}:
-            picture(page, f"public-{name}")
     page.close()
 
 

@@ -17,7 +17,19 @@ from tests.support.one_case import take_to_the_archive
 
 pytestmark = pytest.mark.slow
 
-PRODUCT = ("chassis", "contracts", "demo", "deploy", "gateway", "ops", "services", "web/dist", "docs/runbook")
+PRODUCT = (
+    "chassis",
+    "contracts",
+    "demo",
+    "deploy",
+    "gateway",
+    "ops",
+    "services",
+    "web/dist",
+    "docs/runbook",
+    "docs/user",
+    "web/src/ui/tokens.css",
+)
 STRAY = ("notes.py", "deploy/server.key", "var/cell/secrets.json", "build/lib/qiaotou/ops/deleted.py")
 
 

@@ -1,13 +1,7 @@
-"""Anybody recounts a vote in the browser, without signing in.
+"""Anybody recounts a vote in the browser, without signing in."""
 
-With QIAOTOU_PICTURES=1 the pictures in docs/images/recount are taken anew.
-"""
-
-from tests.support.pictures import retake
 import json
-import os
 from collections.abc import Callable, Iterator
-from pathlib import Path
 
 import pytest
 from playwright.sync_api import Browser, Page, expect
@@ -18,9 +12,6 @@ from tests.support.ballots import Object
 from tests.support.tampering import AN_ID, a_secret_bundle, an_open_bundle, flip
 
 pytestmark = pytest.mark.slow
-
-PICTURES = Path(__file__).parents[3] / "docs" / "images" / "recount"
-WIDTHS = {390: 844, 1440: 900}
 
 
 def tampered() -> Object:
@@ -125,12 +116,3 @@ def test_a_screen_has_no_barriers(page: Page, screen: str, language: str, theme:
         page.evaluate("() => document.querySelectorAll('details').forEach(each => each.open = true)")
     page.get_by_role("heading", level=1).wait_for()
     has_no_barriers(page)
-    if os.environ.get("QIAOTOU_PICTURES") and language == "zh-CN" and not elder:
-        page.evaluate("() => document.querySelectorAll('details').forEach(each => each.open = false)")
-        take_pictures(page, screen)
-
-
-def take_pictures(page: Page, screen: str) -> None:
-    for width, height in WIDTHS.items():
-        page.set_viewport_size({"width": width, "height": height})
-        retake(page, PICTURES / f"{screen}-{width}.png")

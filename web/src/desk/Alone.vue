@@ -1,4 +1,6 @@
 <script setup lang="ts">
+import ManualLink from '../ui/ManualLink.vue'
+
 /** A page with one thing to do, for somebody who may not be signed in. */
 defineProps<{ title: string }>()
 </script>
@@ -8,6 +10,7 @@ defineProps<{ title: string }>()
     <div class="column">
       <header>
         <img src="/icon.svg" alt="" width="48" height="48">
+        <ManualLink />
         <h1>{{ title }}</h1>
       </header>
       <slot />
@@ -29,7 +32,12 @@ main {
 }
 header {
   display: grid;
+  align-items: center;
   gap: var(--gap-3);
+  grid-template-columns: 1fr auto;
+}
+h1 {
+  grid-column: 1 / -1;
 }
 .column :deep(form) {
   display: grid;

@@ -11,12 +11,13 @@ import { readCounts } from './frame/counts'
 import More from './frame/More.vue'
 import { tabsOf } from './frame/tabs'
 import { t } from './frame/words'
-import Keys from './Keys.vue'
 import { useKeys } from './keys'
 
 /** What surrounds every page of the desk: the tabs, who is signed in, the keys. A page fills the rest of the window. */
 defineProps<{ title: string }>()
 
+const Keys = defineAsyncComponent(() => import('./Keys.vue'))
+const ManualLink = defineAsyncComponent(() => import('../ui/ManualLink.vue'))
 const PendingDangers = defineAsyncComponent(() => import('./frame/PendingDangers.vue'))
 const { tabs, more } = tabsOf(desksOfMine())
 const isOpen = ({ to }: { to: string }) => to === path.value || (to === '/cockpit' && path.value.startsWith(to))
@@ -67,7 +68,8 @@ if (may('dispatcher')) void import('./triage/decisions').then(({ resume }) => re
           <a v-for="each in more" :key="each.to" :href="each.to" :aria-current="isOpen(each) ? 'page' : undefined">{{ t.desks[each.name] }}<span v-if="countOf(each.name)" class="count" :class="{ late: countOf(each.name)!.late }" :title="t.late(countOf(each.name)!.late)">{{ countOf(each.name)!.waiting }}</span></a>
         </More>
       </nav>
-      <button type="button" class="button plain keys" @click="helping = true">{{ t.keys }} <kbd>?</kbd></button>
+      <button type="button" class="button plain keys" @click="helping = true">{{ t.keys }}</button>
+      <ManualLink />
       <Bell />
       <a href="/me" class="who">{{ account?.display_name }}</a>
     </header>

@@ -4,6 +4,7 @@ import { connection, entries, refused, release, send, waiting } from '../outbox/
 import { isAtRisk } from '../outbox/store'
 import { path } from '../shell/router'
 import { account, may, places, renewing } from '../shell/session'
+import ManualLink from '../ui/ManualLink.vue'
 import { nameOf, words } from '../words/words'
 import UnreadBadge from './home/UnreadBadge.vue'
 
@@ -50,6 +51,7 @@ function tabsOf(): (keyof typeof ICONS)[] {
     <header class="place soft unprinted">
       <a v-if="back" :href="back" class="back">‹ {{ words.back }}</a>
       <template v-else><img src="/icon.svg" alt="" width="20" height="20">{{ place }}</template>
+      <ManualLink v-if="connection !== 'unreachable'" />
     </header>
     <div v-if="connection === 'unreachable' || connection === 'signed-out'" class="notice" role="status">
       <p v-if="connection === 'signed-out'">{{ words.signedOut }}</p>

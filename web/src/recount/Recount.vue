@@ -3,6 +3,7 @@ import { ref, shallowRef } from 'vue'
 import { attempt } from '../api/attempt'
 import { id } from '../shell/router'
 import { account } from '../shell/session'
+import ManualLink from '../ui/ManualLink.vue'
 import { inChinese, speak, words } from '../words/words'
 import type { Known } from './checks/check'
 import Choose from './Choose.vue'
@@ -85,6 +86,7 @@ if (id.value) void check(() => fetched(id.value))
       <a href="/"><img src="/icon.svg" alt="" width="24" height="24">{{ words.qiaotou }}</a>
       <button type="button" class="button plain" @click="enlarge">{{ elder ? t.usualText : t.largeText }}</button>
       <button type="button" class="button plain" :lang="inChinese() ? 'en' : 'zh-CN'" @click="speak(inChinese() ? 'en' : 'zh-CN')">{{ words.otherLanguage }}</button>
+      <ManualLink />
     </header>
     <main>
       <section v-if="counting.busy" class="counting" role="status">
@@ -110,7 +112,7 @@ header {
   align-items: center;
   margin-bottom: var(--gap-6);
 }
-header a {
+header a:first-child {
   display: flex;
   align-items: center;
   gap: var(--gap-2);
@@ -119,6 +121,9 @@ header a {
   color: inherit;
   font-weight: 600;
   text-decoration: none;
+}
+header .manual {
+  margin-left: 0;
 }
 header .button {
   padding: 0 var(--gap-2);

@@ -7,7 +7,7 @@ import { CredentialsLimits } from '../api/lengths'
 import type { DemoLogin } from '../api/types'
 import { Letterhead } from '../district/lazyLetterhead'
 import { isFinal } from '../outbox/delivery'
-import { words } from '../words/words'
+import { inChinese, words } from '../words/words'
 import Comfort from './Comfort.vue'
 import PhoneSignIn from './PhoneSignIn.vue'
 import { account, leaveForProvider, signIn, TRIED_AGAIN_AFTER_MS, type Farewell } from './session'
@@ -136,6 +136,7 @@ function run(enter: () => Promise<void>) {
       <p class="public">
         <a v-if="!asStaff" href="/follow">{{ words.byLookupCode }}</a>
         <a v-if="!account" href="/public/">{{ words.publicSite }}</a>
+        <a :href="`/public/manual/?lang=${inChinese() ? 'zh' : 'en'}`" target="_blank">{{ words.manual }}</a>
       </p>
     </form>
     <TryIt v-if="people.length && !account" :people="people" :busy="sending.busy" @chosen="enterAs" />

@@ -13,6 +13,7 @@ export const en: typeof zh = {
   stepOf: step => `Step ${step} of 6: ${en.steps[step - 1] ?? ''}`,
 
   signIn: 'Sign in',
+  manual: 'User manual',
   publicSite: 'Figures, notices and votes for everybody',
   asResident: 'Residents',
   asStaff: 'Staff',

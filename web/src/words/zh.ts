@@ -13,6 +13,7 @@ export const zh = {
 
   // Signing in
   signIn: '登录',
+  manual: '使用手册',
   publicSite: '不登录，看公开的数据、公示和投票',
   asResident: '居民',
   asStaff: '工作人员',

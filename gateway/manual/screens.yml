@@ -1,0 +1,95 @@
+# The section of docs/user for each address of the web client, by its English anchor.
+# Where roles differ, the first that the reader has counts. Without a role, the reader counts as a resident.
+/:
+  department: department#find-an-order
+  grid_worker: grid-worker#reporting
+  resident: resident#my-community
+  others: cases#finding
+/report: &report { grid_worker: grid-worker#reporting, others: resident#report }
+/reports/:id: *report
+/records: { grid_worker: grid-worker#correcting-a-mistake, others: resident#follow-it }
+/cases: cases#finding
+/cases/:id:
+  grid_worker: grid-worker#checking-a-result
+  resident: resident#follow-it
+  others: staff#a-cases-page
+/messages: { resident: resident#messages-and-your-data, others: staff#tabs-and-messages }
+/me: { resident: resident#messages-and-your-data, others: staff#signing-in }
+/watches: { resident: resident#look-after-a-neighbour, others: grid-worker#neighbour-watch }
+/volunteers: &volunteers { resident: resident#get-help-or-give-it, others: clerk#volunteers }
+/certificate/:id: *volunteers
+/courtyard/:id: { resident: resident#have-a-say, others: committee#small-matters }
+/desk/window: &window { clerk: clerk#the-one-window, others: hotline#taking-a-call }
+/desk/calls: *window
+/desk/conference: { committee: committee#the-joint-conference, others: dispatcher#the-joint-conference }
+/desk/urging: { inspector: head#supervising-a-case, others: dispatcher#urging-and-supervising }
+/desk/organisation:
+  committee: committee#tasks-from-departments
+  department: department#tasks-for-a-committee
+  clerk: clerk#agreements
+  others: dispatcher#reorganising-communities
+
+/earlier: resident#sign-in
+/follow: resident#sign-in
+/card/:id: resident#my-community
+/nearby: resident#what-is-being-repaired-nearby
+/nearby/:id: resident#what-is-being-repaired-nearby
+/decide: resident#have-a-say
+/votes/:id: resident#have-a-say
+/topics/:id: resident#have-a-say
+/hearings/:id: resident#have-a-say
+/recount: resident#have-a-say
+/recount/:id: resident#have-a-say
+/near: resident#get-help-or-give-it
+/notifications: resident#messages-and-your-data
+/notifications/:id: resident#messages-and-your-data
+/data: resident#messages-and-your-data
+/today: grid-worker#planning-the-day
+/checks: grid-worker#checking-a-result
+/desk/checks: grid-worker#checking-a-result
+/diary: grid-worker#visits-and-the-diary
+/diary/:id: grid-worker#visits-and-the-diary
+/errands: grid-worker#running-an-errand
+/errands/:id: grid-worker#running-an-errand
+/watches/:id: grid-worker#neighbour-watch
+/cards: grid-worker#printing-service-cards
+/desk/visits: clerk#return-visits
+/people: clerk#keeping-the-register
+/desk/imports: clerk#importing-residents
+/desk/papers: clerk#paper-ballots
+/desk/community: clerk#numbers-and-opening-hours
+/party: clerk#party-work
+/desk/search: hotline#when-somebody-asks-what-became-of-it
+/desk/tickets: hotline#the-citys-12345-tickets
+/desk/decisions: committee#beginning-a-matter
+/desk/courtyard: committee#small-matters
+/desk/hearings: committee#hearings
+/desk/floor: committee#hearings
+/desk/triage: dispatcher#classifying
+/desk/automatic: dispatcher#automatic-dispatch
+/desk/approvals: dispatcher#returns-extensions-and-suspensions
+/desk/announcements: dispatcher#announcements
+/desk/danger-rules: dispatcher#danger-rules
+/orders: department#find-an-order
+/desk/orders: department#find-an-order
+/orders/:id: department#sign-or-return
+/desk/archive: archivist#archiving
+/cockpit: head#how-things-stand
+/cockpit/wall: head#how-things-stand
+/cockpit/review: head#the-monday-meeting
+/desk/report: head#the-monday-meeting
+/cockpit/recurring: head#recurring-problems
+/desk/recurring: head#recurring-problems
+/desk/setup: operator#going-live
+/accounts: operator#accounts
+/desk/grids: operator#cover-for-a-grid
+/reference: operator#reference-data
+/desk/operations: operator#when-something-is-wrong
+/desk/history: operator#a-previous-systems-cases
+/desk/cases: cases#finding
+/desk/handed: cases#finding
+/security: staff#signing-in
+/invitation: staff#signing-in
+/second-factor: staff#signing-in
+/signed-in: staff#signing-in
+/desk: staff#tabs-and-messages

@@ -1,0 +1,34 @@
+<script setup lang="ts">
+import { path } from '../shell/router'
+import { account } from '../shell/session'
+import { inChinese, words } from '../words/words'
+
+/** Opens the manual in a tab of its own, so that nothing typed is lost. The gateway knows each screen's section. */
+const address = () =>
+  `/public/manual/?screen=${path.value}&roles=${account.value?.roles.join() ?? ''}&lang=${inChinese() ? 'zh' : 'en'}`
+</script>
+
+<template>
+  <a class="manual unprinted" :href="address()" target="_blank" :title="words.manual" :aria-label="words.manual"><span>?</span></a>
+</template>
+
+<style scoped>
+.manual {
+  flex: none;
+  margin: -10px -10px -10px auto;
+  padding: 10px;
+  color: var(--ink-soft);
+  text-decoration: none;
+}
+span {
+  display: grid;
+  width: 1.5rem;
+  height: 1.5rem;
+  border: 1.5px solid;
+  border-radius: 50%;
+  font-size: 0.875rem;
+  font-weight: 650;
+  line-height: 1;
+  place-items: center;
+}
+</style>
