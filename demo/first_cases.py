@@ -5,7 +5,7 @@ from collections import defaultdict
 from collections.abc import Callable
 from concurrent.futures import Executor, ThreadPoolExecutor
 from contextlib import closing
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from functools import partial
 from http import HTTPStatus
 from pathlib import Path
@@ -34,6 +34,8 @@ _THREADS = 8
 _PAUSE_S = 0.02
 # It collects events before it handles them, and dates its messages by the events.
 _NOT_AWAITED = ("notify",)
+# Repeated work begins this much later, so that the clock is not behind what was stored before a kill.
+_ATTEMPT = timedelta(minutes=2)
 Work = list[Callable[[], None]]
 
 
@@ -72,7 +74,7 @@ def _load(cell: Cell, journal: Journal) -> None:
     ):
         grouping = pool.submit(_import_grouping)
         for at, work in sorted(_schedule(now, users, journal).items()):
-            journal.once(at.isoformat(), partial(_play, clock, at, work, pool))
+            journal.once(at.isoformat(), partial(_play, clock, at, work, pool, journal))
         clock.reset(backwards=True, within_s=PATIENCE_S)
         journal.once("hotline", partial(hotline.add, users, now))
         with closing(
@@ -91,8 +93,8 @@ def _schedule(now: datetime, users: Users, journal: Journal) -> dict[datetime, W
     return schedule
 
 
-def _play(clock: cell_clock.CellClock, at: datetime, work: Work, pool: Executor) -> None:
-    clock.set(at, backwards=True, within_s=PATIENCE_S)
+def _play(clock: cell_clock.CellClock, at: datetime, work: Work, pool: Executor, journal: Journal) -> None:
+    clock.set(at + journal.begin_attempt(at.isoformat()) * _ATTEMPT, backwards=True, within_s=PATIENCE_S)
     list(pool.map(lambda each: each(), work))
 
 

@@ -22,8 +22,16 @@ class Journal:
     def once(self, key: str, work: Callable[[], str | None]) -> str:
         """Do work unless it is on record; it must be idempotent, as a kill may come before the record."""
         if key not in self._done:
-            result = work() or ""
-            with self._lock:
-                self._done[key] = result
-                replace_private(self._path, json.dumps(self._done))
+            self._record(key, work() or "")
         return self._done[key]
+
+    def begin_attempt(self, key: str) -> int:
+        """Record an attempt, and return the number of earlier ones."""
+        earlier = int(self._done.get(f"attempts:{key}", 0))
+        self._record(f"attempts:{key}", str(earlier + 1))
+        return earlier
+
+    def _record(self, key: str, result: str) -> None:
+        with self._lock:
+            self._done[key] = result
+            replace_private(self._path, json.dumps(self._done))

@@ -47,3 +47,9 @@ def test_the_next_loader_does_only_what_was_not_finished(tmp_path: Path) -> None
         "first",
         "second",
     ]
+
+
+def test_the_next_loader_knows_how_often_a_moment_was_begun(tmp_path: Path) -> None:
+    path = tmp_path / "first-cases"
+    path.write_text("{}")
+    assert [Journal(path).begin_attempt(key) for key in "aaba"] == [0, 1, 0, 2]
