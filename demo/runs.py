@@ -16,9 +16,9 @@ from contracts.topology import department_user
 from demo import report_view
 from demo.actions import ActionExecutor
 from demo.commentary import Commentary, Names
-from demo.community_life import community_life
 from demo.departments import Departments, OnMessage
 from demo.http_client import Client
+from demo.life.community_life import community_life
 from demo.plans.one_day import DAY, one_day
 from demo.plans.plan import Plan, half_year
 from demo.plans.slots import BEGIN, END, Slot

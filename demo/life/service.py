@@ -1,7 +1,7 @@
 """Offices and their numbers, the directory, announcements and ready-made replies."""
 
-from demo.community_life import CommunityLife
 from demo.life.actors import Actors
+from demo.life.community_life import CommunityLife
 from demo.life.setting import BUILDING, DISPATCHER, OFFICER, Days
 from services.registry.demo import CLERK, HOME_GRID, OPERATOR, SETTLED
 

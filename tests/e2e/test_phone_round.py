@@ -10,8 +10,8 @@ from playwright.sync_api import Browser, Page, expect
 
 from chassis.local_time import first_moment, local_day
 from contracts.registry.views.people import Relation
-from demo.community_life import community_life
 from demo.district.people import person_id_of
+from demo.life.community_life import community_life
 from gateway.clock import READ_AGAIN_S
 from tests.e2e.conftest import District
 from tests.e2e.desk import check
