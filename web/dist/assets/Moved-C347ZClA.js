@@ -1,1 +1,0 @@
-import{$t as e,Jt as t,cn as n,ft as r,lt as i}from"./index-BAqbd-B2.js";import{i as a}from"./address-BqTP18Ta.js";var o=e({__name:`Moved`,setup(e){return i(a(r.value.includes(`handed`)?{handed_over:!0,sort:`due`}:{}),`replaceState`),(e,r)=>(n(),t(`div`))}});export{o as default};

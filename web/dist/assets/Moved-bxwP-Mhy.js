@@ -1,1 +1,0 @@
-import{$t as e,Jt as t,cn as n,lt as r}from"./index-BAqbd-B2.js";var i=e({__name:`Moved`,setup(e){return r(`/cockpit/review`,`replaceState`),(e,r)=>(n(),t(`div`))}});export{i as default};

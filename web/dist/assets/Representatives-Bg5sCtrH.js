@@ -1,1 +1,0 @@
-import{$t as e,An as t,Dn as n,Gt as r,Jt as i,Zt as a,cn as o}from"./index-BAqbd-B2.js";import{t as s}from"./Register-DjGjHVCs.js";import{t as c}from"./words-Dw89RiC6.js";var l={class:`stack`},u={class:`soft`},d=e({__name:`Representatives`,setup(e){return(e,d)=>(o(),i(`article`,l,[r(`h2`,null,t(n(c).register),1),r(`p`,u,t(n(c).registerHow),1),a(s)]))}});export{d as default};

@@ -1,1 +1,0 @@
-import{$t as e,An as t,Dn as n,Jt as r,K as i,cn as a}from"./index-BAqbd-B2.js";import{t as o}from"./words-CXHSwnyT.js";var s={class:`soft`},c=e({__name:`WindowLimits`,setup(e){let c=i(()=>`/sessions/code-delivery`);return(e,i)=>{var l;return a(),r(`p`,s,t((l=n(c).answer.value)!=null&&l.by_phone?n(o).limits:n(o).limitsWithoutCodes),1)}}});export{c as default};

@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/Letterhead-DYEYTxOx.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index-BAqbd-B2.js","assets/index-CSJVVjoI.css","assets/district-Cf7YV_zK.js","assets/_plugin-vue_export-helper-BDNMzG2s.js","assets/Letterhead-BHU7IHaI.css"])))=>i.map(i=>d[i]);
-import{Mt as e,Qt as t}from"./index-BAqbd-B2.js";var n=t(()=>e(()=>import(`./Letterhead-DYEYTxOx.js`).then(e=>e.n),__vite__mapDeps([0,1,2,3,4,5,6])));export{n as t};

@@ -1,1 +1,0 @@
-import{Tn as e}from"./index-BAqbd-B2.js";var t=e(!navigator.onLine);for(let e of[`online`,`offline`])addEventListener(e,()=>t.value=!navigator.onLine);export{t};

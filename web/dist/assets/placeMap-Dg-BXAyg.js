@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/PlaceMap-D7YSyT1H.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index-BAqbd-B2.js","assets/index-CSJVVjoI.css","assets/tiles-CwjC8dlw.js","assets/tiles-ltrEmLwk.css","assets/shapes-J2UzirAO.js","assets/_plugin-vue_export-helper-BDNMzG2s.js","assets/PlaceMap-CwMFREQZ.css"])))=>i.map(i=>d[i]);
-import{Mt as e,Qt as t,jt as n}from"./index-BAqbd-B2.js";var r=t({loader:()=>e(()=>import(`./PlaceMap-D7YSyT1H.js`),__vite__mapDeps([0,1,2,3,4,5,6,7,8])),errorComponent:()=>n.noMapNow});export{r as t};

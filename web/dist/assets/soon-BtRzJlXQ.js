@@ -1,1 +1,0 @@
-import{Qt as e,Tn as t}from"./index-BAqbd-B2.js";function n(n){let r=t(e(n));return n().then(e=>r.value=e.default,()=>{}),r}export{n as t};

@@ -1,1 +1,0 @@
-import{Tn as e,hn as t,i as n}from"./index-BAqbd-B2.js";var r=e(0);t(()=>{var e;return(e=n.value)==null?void 0:e.account_id},()=>r.value=0);export{r as t};
