@@ -8,7 +8,7 @@ import { Letterhead } from '../district/lazyLetterhead'
 import { Origin } from '../phone/care/origin'
 import { isLiveDanger, lacksPlace } from '../phone/danger'
 import { hasDesk } from '../shell/router'
-import { categories, may } from '../shell/session'
+import { account, categories, may } from '../shell/session'
 import DangerNotice from '../ui/DangerNotice.vue'
 import Emergency from '../ui/Emergency.vue'
 import { moment } from '../words/time'
@@ -121,7 +121,9 @@ const hasDemands = computed(
   () => steered.value?.supervision || steered.value?.parts?.some(each => each.urged_at || each.progress),
 )
 const steers = !props.order && (may('dispatcher') || may('inspector'))
-const hasNotes = props.layout !== 'pane' && !props.order && hasDesk.value
+/** Notes and earlier cases are for the staff of the district and of the place. */
+const isAtTheCase = !props.order && !!account.value?.roles.some(role => !['department', 'hotline'].includes(role))
+const hasNotes = props.layout !== 'pane' && isAtTheCase && hasDesk.value
 
 /** While the notice of a danger asks for the dispatcher's answer, the steps do not offer it again. */
 const isAskedAbove = ref(false)
@@ -178,7 +180,7 @@ const print = () => window.print()
           <Steer v-if="steers && view" :view="view" :order="steered" :names="names" @done="recorded" />
           <slot name="now"><DeskSteps v-model="step" :view="withSteps" :order="atHand" @done="recorded" /></slot>
         </div>
-        <Earlier v-if="layout === 'desk' && !order" :of="caseId" />
+        <Earlier v-if="layout === 'desk' && isAtTheCase" :of="caseId" />
       </aside>
     </template>
 

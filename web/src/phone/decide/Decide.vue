@@ -109,4 +109,7 @@ ul {
 .button {
   width: 100%;
 }
+h1 {
+  margin-bottom: var(--gap-3);
+}
 </style>
