@@ -62,7 +62,8 @@ def carry_on(actors: Actors, days: Days) -> None:
     names = {"name_zh": "段南沟第十一网格", "name_en": "Duannangou grid 11"}
     plan = {"founded": [grid | names], "moved": [{"place": f"{HOME_GRID}-s20", "to": grid["code"]}]}
     draft = {"title": "段南沟社区增设第十一网格", "effective_on": days.on(60), "plan": plan}
-    actors.post(DISPATCHER, "/reorganisations", draft)
+    planned = actors.post(DISPATCHER, "/reorganisations", draft)["reorganisation_id"]
+    actors.post(DISPATCHER, f"/reorganisations/{planned}/consultation", {"until": days.on(14)})
 
 
 def _offer(actors: Actors) -> str:

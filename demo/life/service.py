@@ -33,18 +33,20 @@ def open_offices(actors: Actors, _days: Days) -> None:
 
 def announce_clinic(actors: Actors, days: Days) -> None:
     """Announce the hospital's free clinic."""
-    _announce(actors, f"{_date(days, 5)}上午，四矿职工医院在11号楼前义诊，免费量血压、测血糖。测血糖请空腹。")
+    _announce(
+        actors,
+        f"{HOME_GRID}-s15",
+        f"{_date(days, 5)}上午，四矿职工医院在15号楼前义诊，免费量血压、测血糖。测血糖请空腹。",
+    )
 
 
 def announce_water_cut(actors: Actors, days: Days) -> None:
     """Announce a cut in the water supply."""
-    _announce(
-        actors, f"因更换供水阀门，11号楼{_date(days, 2)}9:00至15:00停水，请提前存好水，并转告家中老人。"
-    )
+    _announce(actors, BUILDING, f"因更换供水阀门，11号楼{_date(days, 2)}9:00至15:00停水，请提前存水。")
 
 
-def _announce(actors: Actors, text: str) -> None:
-    actors.post(DISPATCHER, "/announcements", {"places": [BUILDING], "text": text, "public": True})
+def _announce(actors: Actors, place: str, text: str) -> None:
+    actors.post(DISPATCHER, "/announcements", {"places": [place], "text": text, "public": True})
 
 
 def _date(days: Days, day: int) -> str:

@@ -20,7 +20,6 @@ _RUNNING = {
     "text": "小区大门每晚十一点关闭，凭门卡进出，是否同意？",
 }
 _SLIPS = ("yes", "yes", "no", "yes", "yes", "yes", "yes", "yes")
-_HANDED_OUT, _HANDED_IN = 60, 14
 
 
 def announce_finished(actors: Actors, days: Days) -> None:
@@ -30,7 +29,12 @@ def announce_finished(actors: Actors, days: Days) -> None:
 
 def collect_finished(actors: Actors, _days: Days) -> None:
     """Take in the stairwell's envelopes."""
-    _collect(actors, _FINISHED, handed_out=len(_SLIPS) + 1, handed_in=len(_SLIPS))
+    vote = _path(actors, _FINISHED)
+    actors.post(CLERK, f"{vote}/hand-outs", {"handed_out": len(_SLIPS) + 1})
+    roll = actors.get(COMMITTEE, vote)["roll"]["roll_id"]
+    for entry in actors.get(CLERK, f"/rolls/{roll}/entries?limit={len(_SLIPS)}")["items"]:
+        envelope = {"entitlement_id": entry["entitlement_id"], "channel": "paper"}
+        actors.post(CLERK, f"{vote}/hand-ins", envelope)
 
 
 def count_finished(actors: Actors, _days: Days) -> None:
@@ -51,12 +55,12 @@ def certify_finished(actors: Actors, _days: Days) -> None:
 
 def announce_running(actors: Actors, days: Days) -> None:
     """Announce the grid's vote."""
-    _announce(actors, _RUNNING, days, opens=-4, closes=6)
+    _announce(actors, _RUNNING, days, opens=-4, closes=4)
 
 
-def collect_running(actors: Actors, _days: Days) -> None:
-    """Take in the first envelopes of the grid's vote."""
-    _collect(actors, _RUNNING, handed_out=_HANDED_OUT, handed_in=_HANDED_IN)
+def hand_out_running(actors: Actors, _days: Days) -> None:
+    """Hand out paper ballots. None comes back, so that a visitor can count without entering slips."""
+    actors.post(CLERK, f"{_path(actors, _RUNNING)}/hand-outs", {"handed_out": 60})
 
 
 def _path(actors: Actors, draft: Mapping[str, Any]) -> str:
@@ -73,14 +77,3 @@ def _announce(actors: Actors, draft: Mapping[str, Any], days: Days, *, opens: in
     actors.post(
         COMMITTEE, f"{vote}/notice", {"opens_at": days.at(opens, 8), "closes_at": days.at(closes, 20)}
     )
-
-
-def _collect(actors: Actors, draft: Mapping[str, Any], *, handed_out: int, handed_in: int) -> None:
-    """Register the envelopes of the first households on the roll; the resident's comes later."""
-    vote = _path(actors, draft)
-    actors.post(CLERK, f"{vote}/hand-outs", {"handed_out": handed_out})
-    roll = actors.get(COMMITTEE, vote)["roll"]["roll_id"]
-    for entry in actors.get(CLERK, f"/rolls/{roll}/entries?limit={handed_in}")["items"]:
-        actors.post(
-            CLERK, f"{vote}/hand-ins", {"entitlement_id": entry["entitlement_id"], "channel": "paper"}
-        )

@@ -15,6 +15,10 @@ from typing import Any
 import psutil
 import pytest
 import requests
+from playwright.sync_api import Browser
+
+from contracts.vocabulary import Role
+from tests.support.crawler import EXPECTED, Crawler
 
 ROOT = Path(__file__).resolve().parents[2]
 WITHIN_S = 120
@@ -143,7 +147,7 @@ def test_a_killed_up_is_continued_without_losing_or_repeating_a_case(
 
 def test_a_newcomer_finds_something_to_decide(started: tuple[Path, float, str]) -> None:
     api = f"{_status(started[0])['api']}/api/v1"
-    lists = {"votes": {"open", "certified"}, "hearings": {"registration"}, "topics": {"admitted", "raised"}}
+    lists = {"votes": {"open", "certified"}, "hearings": {"registration"}, "topics": {"admitted"}}
     found = {each: requests.get(f"{api}/{each}", timeout=60).json()["items"] for each in lists}
     assert {each: {item["state"] for item in items} for each, items in found.items()} == lists
 
@@ -162,6 +166,22 @@ def test_a_newcomer_gets_the_tour_and_departments_that_answer(started: tuple[Pat
     assert "<html data-demo" in requests.get(_status(started[0])["api"], timeout=60).text
     commands = [" ".join(each.info["cmdline"] or ()) for each in psutil.process_iter(["cmdline"])]
     assert any(f"demo.auto_replies {started[0]}" in each for each in commands)
+
+
+def test_no_page_of_any_role_is_empty_broken_or_inaccessible(
+    started: tuple[Path, float, str], browser: Browser
+) -> None:
+    found = {
+        (role, page): faults for role, page, faults in Crawler(browser, _status(started[0])["api"]).visits()
+    }
+    assert {where: faults for where, faults in found.items() if faults} == EXPECTED
+    assert {role for role, _ in found} == set(Role)
+    far_from_home = {
+        ("grid_worker", "/errands"),
+        ("resident", "/courtyard/:id"),
+        ("clerk", "/desk/papers#row"),
+    }
+    assert far_from_home <= found.keys()
 
 
 def test_up_twice_starts_nothing_twice(started: tuple[Path, float, str]) -> None:

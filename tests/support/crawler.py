@@ -17,10 +17,16 @@ from playwright.sync_api import Browser, ConsoleMessage, Request, Response, sync
 
 from tests.e2e.phone import SIZE, WAIT_MS, Handset, check_by_axe, handset, launch
 
-EMPTY = "empty list"
+# What is as it should be, by role and page, in Chinese.
+EXPECTED = {
+    # Only a community's Party secretary may look, and the page says so. The demo's is the committee.
+    ("clerk", "/desk/organisation#party"): ["failed request: 403 /api/v1/party"],
+    # An operator has no part in cases or decisions, so no news is good news.
+    ("operator", "/messages"): ["empty list: 还没有消息。办理有进展，会在这里告诉您。"],
+}
 _ON_PHONES = ("resident", "grid_worker")
 _DESK_WIDTH = 1366
-_ID = re.compile(r"[0-9a-f]{8}-[0-9a-f-]{27}|\bc\d\d[\w-]*")
+_ID = re.compile(r"[0-9a-f-]{16,}|\bc\d\d[\w-]*")
 # What the gateway serves besides the client.
 _ELSEWHERE = re.compile(r"/(api|public|manual)(/|$)")
 _LINKS = """() => [...document.querySelectorAll('a[href]:not([download], [target])')]
@@ -34,7 +40,7 @@ _FOLLOW = """href => {
 _NO_WORKER = "if (navigator.serviceWorker) navigator.serviceWorker.register = () => new Promise(() => {})"
 _DRAWN = "() => new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))"
 # As `ui/Listing.vue` shows a list that is empty, and one that is not there yet.
-_EMPTY_LIST, _MISSING_LIST = "p.aside:not(.more):visible", "div.aside[role=status]:not(:has(button)):visible"
+_EMPTY_LIST, _MISSING_LIST = "[data-empty]:visible", "div.aside[role=status]:not(:has(button)):visible"
 _SUB_TABS = "main nav:not(.pages) > button:not([aria-current]):visible"
 _ROWS = "main li > button[aria-current=false]:visible"
 
@@ -99,9 +105,9 @@ class _Window:
 
     def pages(self) -> Iterator[str]:
         """Open one page of each kind that links lead to, and yield its name while it is open."""
-        # `/desk` is another name of a desk's first tab.
+        # `/` and `/desk` are other names of a desk's first tab.
         first = self.page.locator("nav a").first.get_attribute("href") or "/"
-        waiting, known = [first], {first, "/desk"}
+        waiting, known = [first], {first, "/", "/desk"}
         while waiting:
             address = waiting.pop(0)
             self.page.evaluate(_FOLLOW, address)
@@ -116,7 +122,7 @@ class _Window:
     def take_faults(self) -> list[str]:
         """Return the open page's empty lists, and what has gone wrong since the last call."""
         faults, self._faults = self._faults, []
-        return faults + [f"{EMPTY}: {text}" for text in self.page.locator(_EMPTY_LIST).all_inner_texts()]
+        return faults + [f"empty list: {text}" for text in self.page.locator(_EMPTY_LIST).all_inner_texts()]
 
     def _views(self, name: str) -> Iterator[str]:
         """Show a page as it opens, then with a row chosen, then each of its other tabs."""
@@ -151,7 +157,7 @@ class _Window:
 
     def _answered(self, response: Response) -> None:
         if response.status >= 400:
-            self._faults.append(f"failed request: {response.status} {response.url}")
+            self._faults.append(f"failed request: {response.status} {_kind_of(response.url)}")
 
     def _ended(self, request: Request) -> None:
         self._pending.discard(request)
@@ -165,7 +171,7 @@ def _kind_of(address: str) -> str:
 
 
 def main() -> int:
-    """Print every page with its faults; return 1 if there are any."""
+    """Print every page with its faults; return 1 if any is unexpected."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("address", help="such as http://127.0.0.1:8480")
     parser.add_argument("roles", nargs="*", help="such as grid_worker; all by default")
@@ -178,7 +184,7 @@ def main() -> int:
         crawler = Crawler(browser, base, width=given.width, language=given.language, shots=given.shots)
         for visit in crawler.visits(*given.roles):
             sys.stdout.write("\n    ".join([f"{visit.role} {visit.page}", *visit.faults]) + "\n")
-            faults += len(visit.faults)
+            faults += visit.faults != EXPECTED.get((visit.role, visit.page), [])
     return int(faults > 0)
 
 

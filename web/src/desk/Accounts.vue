@@ -73,7 +73,7 @@ void load()
       </div>
       <div v-if="loading.fault" class="aside"><p class="fault" role="alert">{{ loading.fault }}</p><button type="button" class="button" @click="load">{{ words.tryAgain }}</button></div>
       <p v-else-if="!staff" class="aside">{{ words.loading }}</p>
-      <p v-else-if="!shown.length" class="aside">{{ t.nobodyFound }}</p>
+      <p v-else-if="!shown.length" class="aside" data-empty>{{ t.nobodyFound }}</p>
       <Rows v-else :rows="rows" :chosen="chosenId" @choose="choose" />
       <Sheet v-model="inviting" :title="t.invite">
         <Invite @invited="load" @done="inviting = false" />

@@ -25,7 +25,7 @@ const refusal = computed(() => (reading.problem.value instanceof Problem ? expla
     </template>
     <p v-else>{{ words.loading }}</p>
   </div>
-  <p v-else-if="empty" class="aside">{{ nothing }}</p>
+  <p v-else-if="empty" class="aside" data-empty>{{ nothing }}</p>
   <p v-else-if="reading.hasMore?.()" class="aside more"><button type="button" class="button" @click="reading.more?.()">{{ words.showMore }}</button></p>
 </template>
 

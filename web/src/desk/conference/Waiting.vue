@@ -24,7 +24,7 @@ const finish = (receipt: unknown) => emit('convened', (receipt as MeetingReceipt
         <p class="soft">{{ t.conveneHow }}</p>
       </template>
     </template>
-    <p v-if="!items.length && !problems.length" class="soft">{{ t.none }}</p>
+    <p v-if="!items.length && !problems.length" class="soft" data-empty>{{ t.none }}</p>
     <Agenda v-else :items="items" />
     <Referred v-if="problems.length" :problems="problems" />
   </Work>

@@ -35,7 +35,7 @@ const drop = (id: string) =>
       <button v-if="each.editable" type="button" class="button plain" :aria-label="t.remove(each.text)" @click="drop(each.reply_id)">×</button>
     </li>
   </ul>
-  <p v-if="!items.length" class="soft">{{ t.noReplies }}</p>
+  <p v-if="!items.length" class="soft" data-empty>{{ t.noReplies }}</p>
   <!-- No form: it may stand in one. -->
   <div v-if="isNew" class="keep">
     <p class="new">{{ text }}</p>

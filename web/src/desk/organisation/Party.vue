@@ -66,7 +66,7 @@ const record = ({ offer_id }: OfferView) =>
       <template v-if="found">
         <section class="card">
           <h3>{{ t.offers(found.used, found.offers.length) }}</h3>
-          <p v-if="!found.offers.length" class="soft">{{ t.noOffers }}</p>
+          <p v-if="!found.offers.length" class="soft" data-empty>{{ t.noOffers }}</p>
           <ul class="rows">
             <li v-for="each in found.offers" :key="each.offer_id" class="wrap apart">
               <div>

@@ -142,7 +142,7 @@ useKeys([
         <p class="soft">{{ keeps ? t.findHow : t.masked }}</p>
       </div>
       <p v-if="loading.fault && !isPerson" class="aside fault" role="alert">{{ loading.fault }}</p>
-      <p v-else-if="!rows.length" class="aside" role="status">{{ keeps ? t.nobody : t.noBuildings }}</p>
+      <p v-else-if="!rows.length" class="aside" role="status" data-empty>{{ keeps ? t.nobody : t.noBuildings }}</p>
       <div v-else class="found">
         <div v-for="group in groups" :key="group.name">
           <h2>{{ group.name }} <span class="soft">{{ group.rows.length }}{{ group.name === t.addresses && found?.hasMore ? '+' : '' }}</span></h2>

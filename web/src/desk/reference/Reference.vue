@@ -132,7 +132,7 @@ watch(chosen, key => (kind.value = kindOf(key) ?? kind.value))
       </div>
       <div v-if="loading.fault" class="aside"><p class="fault" role="alert">{{ loading.fault }}</p><button type="button" class="button" @click="load">{{ words.tryAgain }}</button></div>
       <p v-else-if="!items" class="aside">{{ words.loading }}</p>
-      <p v-else-if="!rows.length" class="aside">{{ t.nothingFound }}</p>
+      <p v-else-if="!rows.length" class="aside" data-empty>{{ t.nothingFound }}</p>
       <Rows v-else :rows="rows" :chosen="chosen" @choose="choose" />
     </template>
 

@@ -7,6 +7,6 @@ import { t } from './words'
 <template>
   <Frame back="/">
     <h1>{{ t.watch }}</h1>
-    <Watches><p class="soft">{{ t.noWatch }}</p></Watches>
+    <Watches><p class="soft" data-empty>{{ t.noWatch }}</p></Watches>
   </Frame>
 </template>
