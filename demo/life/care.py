@@ -1,6 +1,6 @@
 """The grid worker's visits, diary and errands, a watch, and the resident's volunteer team."""
 
-from demo.life.actors import Actors
+from demo.actors import Actors
 from demo.life.setting import Days, elder, head, home
 from services.registry.demo import CLERK, RESIDENT, WORKER, account_id_of
 

@@ -6,8 +6,8 @@ from datetime import date, timedelta
 from itertools import cycle
 
 from contracts.registry.views.people import Relation
+from demo.actors import Actors
 from demo.district.people import person_id_of
-from demo.life.actors import Actors
 from demo.plans.slots import Slot
 from demo.users import Users
 from ops.cell import Cell

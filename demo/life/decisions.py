@@ -1,6 +1,6 @@
 """Topics, hearings, a consultation, the representatives and an assembly."""
 
-from demo.life.actors import Actors
+from demo.actors import Actors
 from demo.life.setting import BUILDING, Days, head, home
 from services.registry.demo import CLERK, COMMITTEE, RESIDENT, WORKER
 

@@ -1,6 +1,6 @@
 """The community's money, tasks, agreements and Party work, and a planned reorganisation."""
 
-from demo.life.actors import Actors
+from demo.actors import Actors
 from demo.life.setting import BUILDING, DISPATCHER, OFFICER, Days
 from services.registry.demo import CLERK, COMMITTEE, HOME_GRID, RESIDENT, SETTLED, account_id_of
 

@@ -4,8 +4,8 @@ from collections.abc import Callable
 from datetime import datetime
 from functools import partial
 
+from demo.actors import Actors
 from demo.life import care, decisions, organisation, service, votes
-from demo.life.actors import Actors
 from demo.life.setting import Days
 from demo.users import Users
 

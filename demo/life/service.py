@@ -1,6 +1,6 @@
 """Offices and their numbers, the directory, announcements and ready-made replies."""
 
-from demo.life.actors import Actors
+from demo.actors import Actors
 from demo.life.community_life import CommunityLife
 from demo.life.setting import BUILDING, DISPATCHER, OFFICER, Days
 from services.registry.demo import CLERK, HOME_GRID, OPERATOR, SETTLED

@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from typing import Any
 
-from demo.life.actors import Actors
+from demo.actors import Actors
 from demo.life.setting import BUILDING, Days
 from services.registry.demo import CLERK, COMMITTEE, HOME_GRID, SETTLED
 

@@ -21,7 +21,7 @@ from tests.e2e.phone import SIZE, WAIT_MS, Handset, check_by_axe, handset, launc
 EXPECTED = {
     # Only a community's Party secretary may look, and the page says so. The demo's is the committee.
     ("clerk", "/desk/organisation#party"): ["failed request: 403 /api/v1/party"],
-    # An operator has no part in cases or decisions, so no news is good news.
+    # Messages are about cases and decisions, in which an operator has no part.
     ("operator", "/messages"): ["empty list: 还没有消息。办理有进展，会在这里告诉您。"],
 }
 _ON_PHONES = ("resident", "grid_worker")

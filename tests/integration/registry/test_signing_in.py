@@ -240,15 +240,9 @@ def test_an_error_of_the_database_names_no_login(district: Database) -> None:
             connection.execute(sa.text("ALTER TABLE away RENAME TO credential"))
 
 
-def test_a_demo_offers_an_account_for_each_part_of_a_case(district: Database) -> None:
+def test_a_demo_offers_an_account_for_each_role(district: Database) -> None:
     offered = queries.demo_logins(district, ListDemoLogins()).items
-    assert [each.role for each in offered] == [
-        "resident",
-        "grid_worker",
-        "dispatcher",
-        "department",
-        "archivist",
-    ]
+    assert sorted(each.role for each in offered) == sorted(Role)
     assert all(isinstance(sign_in(district, each.login, each.password), AccountView) for each in offered)
 
 
