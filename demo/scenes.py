@@ -93,7 +93,7 @@ def _rubbish(c: Canvas) -> None:
         c.box(_DARK, x - 2, 126, 34, 5)
         c.shape("#ffffffc0", x + 15, 142, x + 22, 154, x + 8, 154)
     for y in range(162, 0 if c.done else 196, 2):
-        x, colour = c.rng.uniform(90, 235), c.rng.choice((_DARK, "#474c55", "#e8e4da", "#b8564a"))
+        x, colour = c.rng.randint(90, 235), c.rng.choice((_DARK, "#474c55", "#e8e4da", "#b8564a"))
         c.box("#b98f5c", c.rng.uniform(80, 235), y, 15, 10)
         c.blot(colour, x, y, 14, 11)
         c.shape(colour, x, y - 8, x - 5, y - 16, x + 5, y - 15)

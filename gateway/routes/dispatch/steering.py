@@ -6,8 +6,7 @@ from uuid import UUID
 from flask import Response
 from msgspec.structs import replace
 
-from chassis.lifecycle import IllegalTransition
-from chassis.refusal import Invalid
+from chassis.refusal import IllegalTransition, Invalid
 from contracts.dispatch import steering
 from contracts.dispatch.views import OrderReceipt
 from contracts.intake.queries import GetCase, ListExcerpts

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, defineAsyncComponent, ref } from 'vue'
+import { computed, ref } from 'vue'
 import { readList } from '../../api/answers'
 import { filteredUrl, type Filter } from '../../api/routes'
 import { account } from '../../shell/session'
