@@ -17,7 +17,7 @@ from contracts.topology import department_user
 from demo.http_client import RefusedError
 from demo.life.schedule import life_before
 from demo.plans.last_days import last_days
-from demo.samples import hotline
+from demo.samples import hotline, messages
 from demo.samples.journal import Journal
 from demo.samples.sessions import PATIENCE_S, demo_users
 from demo.samples.steps import TurnTaker
@@ -27,6 +27,7 @@ from ops.cell import Cell
 from ops.department_list import DepartmentList
 from ops.runtime import auto_replies
 from ops.servers.servers import Servers
+from services.registry.demo import OFFERED
 from services.registry.places import reference_data
 
 _THREADS = 8
@@ -82,6 +83,7 @@ def _load(cell: Cell, journal: Journal) -> None:
         ) as intake:
             # Intake would take a minute to find the recurring problems.
             grouping.result()(intake)
+        list(pool.map(lambda login: messages.read_older(users.client, users.token(login)), OFFERED))
         list(pool.map(partial(_empty_queue, cell), DepartmentList(cell).codes()))
 
 

@@ -162,6 +162,14 @@ def test_a_newcomer_can_vote_as_the_resident(started: tuple[Path, float, str]) -
     assert not own["participated"]
 
 
+def test_the_resident_has_read_the_older_messages(started: tuple[Path, float, str]) -> None:
+    api = f"{_status(started[0])['api']}/api/v1"
+    token = requests.post(f"{api}/sessions", json=RESIDENT, timeout=60).json()["token"]
+    address = f"{api}/messages?everything=true&limit=100"
+    page = requests.get(address, headers={"Authorization": f"Bearer {token}"}, timeout=60).json()
+    assert 0 < page["unread"] < len(page["items"]) / 2
+
+
 def test_a_newcomer_gets_the_tour_and_departments_that_answer(started: tuple[Path, float, str]) -> None:
     assert "<html data-demo" in requests.get(_status(started[0])["api"], timeout=60).text
     commands = [" ".join(each.info["cmdline"] or ()) for each in psutil.process_iter(["cmdline"])]
