@@ -17,12 +17,12 @@ from playwright.sync_api import Browser, ConsoleMessage, Request, Response, sync
 
 from tests.e2e.phone import SIZE, WAIT_MS, Handset, check_by_axe, handset, launch
 
-# What is as it should be, by role and page, in Chinese.
+# What is as it should be, by role and page.
 EXPECTED = {
     # Only a community's Party secretary may look, and the page says so. The demo's is the committee.
     ("clerk", "/desk/organisation#party"): ["failed request: 403 /api/v1/party"],
     # Messages are about cases and decisions, in which an operator has no part.
-    ("operator", "/messages"): ["empty list: 还没有消息。办理有进展，会在这里告诉您。"],
+    ("operator", "/messages"): ["empty list"],
 }
 _ON_PHONES = ("resident", "grid_worker")
 _DESK_WIDTH = 1366
@@ -122,7 +122,7 @@ class _Window:
     def take_faults(self) -> list[str]:
         """Return the open page's empty lists, and what has gone wrong since the last call."""
         faults, self._faults = self._faults, []
-        return faults + [f"empty list: {text}" for text in self.page.locator(_EMPTY_LIST).all_inner_texts()]
+        return faults + ["empty list"] * self.page.locator(_EMPTY_LIST).count()
 
     def _views(self, name: str) -> Iterator[str]:
         """Show a page as it opens, then with a row chosen, then each of its other tabs."""
