@@ -15,7 +15,7 @@ register: { zh: "登记内容", en: "On the register" }
 homes: { zh: "住址", en: "Homes" }
 property: { zh: "房屋", en: "Property" }
 corrections: { zh: "更正记录", en: "Corrections" }
-seen: { zh: "谁看过原文", en: "Who has seen it without masks" }
+seen: { zh: "谁看过原文", en: "Who has seen your full details" }
 seen_how: { zh: "查看时必须写明原因。平时工作人员只看到一部分，例如张*、138****0001。", en: "They have to give a reason. Otherwise, staff see only a part, such as 张* and 138****0001." }
 requests: { zh: "您的申请", en: "What you asked about your data" }
 correction: { zh: "更正", en: "Correction" }

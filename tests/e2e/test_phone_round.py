@@ -532,7 +532,7 @@ def test_the_pages_have_no_barriers_in_english_and_large_letters(phone, sit_down
     show_as(page, "zh-CN", elder=False)
     desk = sit_down("clerk-c02", "/desk")
     show_as(desk, "en", elder=False)
-    for address, text in (("/desk/window", "Who has come"), ("/desk/community", "Within ten minutes")):
+    for address, text in (("/desk/window", "Contact method"), ("/desk/community", "Within ten minutes")):
         desk.goto(phone.base + address)
         desk.get_by_text(text).wait_for()
         check(desk)

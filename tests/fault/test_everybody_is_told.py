@@ -216,7 +216,7 @@ def announce_at_the_desk(district, playwright):
         phone.get_by_role("button", name=BURST).wait_for()
         show_as(desk, "en", elder=False)
         desk.reload()
-        desk.get_by_role("button", name="Say that it is over").wait_for()
+        desk.get_by_role("button", name="Announce the end").wait_for()
         check(desk)
 
 

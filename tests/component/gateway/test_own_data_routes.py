@@ -62,7 +62,7 @@ def test_somebody_sees_all_that_the_services_know_of_them_and_who_has_looked(kno
 def test_the_file_can_be_read_by_people_and_by_programs(known: Cell) -> None:
     token = known.token("resident")
     data = known.get("/me/data", token=token).get_json()
-    for language, heading in (("zh-CN", "谁看过原文"), ("en", "Who has seen it without masks")):
+    for language, heading in (("zh-CN", "谁看过原文"), ("en", "Who has seen your full details")):
         response = known.get("/me/data/file", token=token, headers={"Accept-Language": language})
         assert response.headers["Content-Disposition"] == 'attachment; filename="qiaotou-2026-03-02.html"'
         html = response.get_data(as_text=True)

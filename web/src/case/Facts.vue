@@ -70,6 +70,9 @@ dt {
   min-width: 4em;
   color: var(--ink-soft);
 }
+dt:lang(en) {
+  min-width: 5.5em;
+}
 dd {
   overflow-wrap: anywhere;
 }

@@ -546,7 +546,7 @@ const en: typeof zh = {
   handOver: 'Hand over',
   handedTo: name => `handed over to ${name}`,
   left: 'somebody who has left',
-  earlierHere: 'Earlier near by',
+  earlierHere: 'Earlier cases nearby',
   earlierOfReporter: 'Earlier from this reporter',
 
   seal: 'Seal',

@@ -50,7 +50,7 @@ const busiest = computed(() => most(overview.value?.communities ?? [], 'open', R
           <section v-if="hasNone" class="card wide">
             <h2>{{ t.grids }}</h2>
             <Grids :overview="overview" :communities="busiest" />
-            <p class="soft">{{ t.busiest(busiest.length) }} · {{ t.gridsHow }} · {{ t.completionHow }}</p>
+            <p class="soft">{{ t.busiest }} · {{ t.gridsHow }} · {{ t.completionHow }}</p>
           </section>
           <section v-else class="card wide map">
             <h2>{{ t.grids }}</h2>

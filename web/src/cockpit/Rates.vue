@@ -118,4 +118,14 @@ tbody .name {
   color: var(--lantern);
   font-size: var(--size-s);
 }
+@media (max-width: 30rem) {
+  th:lang(en),
+  td:lang(en) {
+    padding-left: var(--gap-1);
+    font-size: var(--size-s);
+  }
+  thead th:lang(en) {
+    white-space: normal;
+  }
+}
 </style>

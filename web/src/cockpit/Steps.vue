@@ -56,6 +56,9 @@ li {
   gap: 0 var(--gap-3);
   grid-template-columns: 2.5rem 3.5rem minmax(0, 1fr);
 }
+li:lang(en) {
+  grid-template-columns: 4rem 3.5rem minmax(0, 1fr);
+}
 .how {
   grid-column: 2 / -1;
 }

@@ -41,7 +41,7 @@ onUnmounted(() => delete document.documentElement.dataset.room)
     <Needs :overview="overview" :late="late" :today="today" :most="HOLDERS" class="needs" />
     <template v-if="hasNone">
       <section class="grids">
-        <h2>{{ t.busiest(busiest.length) }}</h2>
+        <h2>{{ t.busiest }}</h2>
         <Grids :overview="overview" :communities="busiest" />
         <p class="soft">{{ t.gridsHow }}</p>
       </section>
@@ -50,7 +50,7 @@ onUnmounted(() => delete document.documentElement.dataset.room)
     <template v-else>
       <District v-if="outlines" :overview="overview" :outlines="outlines" :named="busiest" class="map" />
       <section class="grids">
-        <h2>{{ t.busiest(busiest.length) }}</h2>
+        <h2>{{ t.busiest }}</h2>
         <Busiest :overview="overview" :communities="busiest" />
         <p class="soft">{{ t.gridsHow }}<template v-if="isInvented"> · {{ t.invented }}</template></p>
       </section>

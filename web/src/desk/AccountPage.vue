@@ -75,7 +75,7 @@ function done() {
         <h3>{{ t.history }}</h3>
         <ol>
           <li v-for="(each, index) in entries" :key="index">
-            <span>{{ t.actions[each.action] }}<template v-if="nameOf(each.other)">：{{ nameOf(each.other) }}</template></span>
+            <span>{{ t.actions[each.action] }}<template v-if="nameOf(each.other)">{{ words.colon }}{{ nameOf(each.other) }}</template></span>
             <span class="soft">{{ nameOf(each.by) }}</span>
             <time class="soft" :datetime="each.at">{{ moment(each.at) }}</time>
           </li>

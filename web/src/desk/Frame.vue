@@ -169,6 +169,17 @@ nav [aria-current] {
 main {
   min-height: 0;
 }
+/* On a phone the tabs need a row of their own. */
+@media (max-width: 40rem) {
+  .bar {
+    flex-wrap: wrap;
+    row-gap: 0;
+  }
+  nav {
+    flex-basis: 100%;
+    order: 1;
+  }
+}
 @media (min-width: 60rem) {
   .desk {
     height: calc(100vh - var(--above));

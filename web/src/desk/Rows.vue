@@ -70,4 +70,7 @@ button:hover {
     overflow: auto;
   }
 }
+ul:empty {
+  display: none;
+}
 </style>

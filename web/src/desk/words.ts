@@ -245,7 +245,7 @@ const en: typeof zh = {
   setPassword: 'Set your password',
   newPassword: 'New password',
   passwordHow: least => `At least ${least} characters. A sentence is fine.`,
-  presentPassword: 'Present password',
+  presentPassword: 'Current password',
   showPassword: 'Show password',
   changePassword: 'Change password',
   passwordChanged: 'Your password was changed, and your other devices were signed out.',

@@ -83,7 +83,7 @@ const en: typeof zh = {
   nothing: 'There have been no public matters here lately.',
   nothingFits: 'No matter fits your choice.',
   unknownPlace: 'This place is not known. Please choose a community.',
-  report: 'Report something',
+  report: 'Report a problem',
   here: 'This building',
   states: {
     classified: 'Accepted; waiting for the department',
@@ -105,8 +105,7 @@ const en: typeof zh = {
   gone: 'This matter is not public, or no longer is.',
   others: 'See other matters nearby',
   follow: 'Follow',
-  followHow:
-    'If you have this problem too, you are counted. If you only want to know how it ends, follow it. Either way you hear of its progress.',
+  followHow: 'Tap “Me too” if this affects you, or “Follow” just to see how it ends. Either way, you will get updates.',
   signInFirst: 'Please sign in first. You will then come back to this matter.',
   isMine: 'You reported this.',
   isAffected: 'You are counted, and will hear of its progress.',

@@ -90,6 +90,9 @@ function tabsOf(): (keyof typeof ICONS)[] {
   min-height: 1.75rem;
   margin-bottom: var(--gap-3);
 }
+main > :deep(h1) {
+  margin-bottom: var(--gap-3);
+}
 .back {
   margin: -0.625rem 0 -0.625rem -0.5rem;
   padding: 0.625rem 0.5rem;

@@ -1,5 +1,5 @@
 import { now } from '../api/time'
-import { inChinese } from './words'
+import { inChinese, words } from './words'
 
 const MINUTE = 60_000
 const UNITS = [
@@ -24,7 +24,9 @@ export function formatter<Format extends object>(kind: string, make: (language: 
 /** `3小时前`, `in 2 days`, by the system's clock. */
 export function since(ms: number): string {
   const apart = ms - now()
-  const [unit, length] = UNITS.find(([, each]) => Math.abs(apart) >= each) ?? UNITS[2]
+  if (apart <= 0 && apart > -MINUTE) return words.justNow
+  // Zero seconds read as "now".
+  const [unit, length] = UNITS.find(([, each]) => Math.abs(apart) >= each) ?? (['second', MINUTE] as const)
   return formatter('since', of => new Intl.RelativeTimeFormat(of, { numeric: 'auto' })).format(
     Math.trunc(apart / length),
     unit,

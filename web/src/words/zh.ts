@@ -3,6 +3,8 @@ export const zh = {
   qiaotou: '桥头',
   close: '关闭',
   back: '返回',
+  justNow: '刚刚',
+  colon: '：',
   loading: '正在读取…',
   tryAgain: '重试',
   showMore: '显示更多',
@@ -60,7 +62,7 @@ export const zh = {
   } as Record<string, string>,
 
   // Every case, for the staff
-  cases: '事件',
+  cases: '案件',
   casesFind: '编号、内容或地址',
   noCases: '这里没有事件。',
   stages: { '': '全部', reported: '待分类', in_progress: '处置中', answered: '待核查', closed: '已结案' } as Record<

@@ -55,7 +55,7 @@ function changed(id: string) {
       <button v-if="found.answer.value?.more" type="button" class="button plain" @click="offset += PAGE">{{ t.next }}</button>
     </template>
     <Problem v-if="chosen" :id="chosen" :key="chosen" @changed="changed" />
-    <p v-else class="soft">{{ t.how }}</p>
+    <p v-else class="aside">{{ t.how }}</p>
   </Panes>
 </template>
 

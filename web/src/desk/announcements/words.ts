@@ -35,14 +35,14 @@ const zh = {
 }
 
 const en: typeof zh = {
-  title: 'Announce something to residents',
+  title: 'New announcement',
   how: 'No water, no power, a closed road: everybody who lives there gets one message, and one more when it is over.',
   places: 'Buildings, grids or communities',
   text: 'What to say',
   textHow: 'Begin with what matters most: what has happened, until when, and what to do.',
   danger: 'There is danger',
   dangerHow: 'It is sent at once, also at night.',
-  public: 'Show it to anybody',
+  public: 'Make it public',
   publicHow:
     'Until it ends, it is on the doorway’s page and the public site, for those on no register too. Name no person or flat.',
   isPublic: 'public',
@@ -64,9 +64,9 @@ const en: typeof zh = {
   sent: persons => `${persons} people were told.`,
   earlier: 'Announced',
   none: 'Nothing has been announced yet.',
-  running: 'Going on',
+  running: 'Ongoing',
   over: 'Over',
-  end: 'Say that it is over',
+  end: 'Announce the end',
   ending: 'What to say at the end',
 }
 

@@ -11,7 +11,7 @@ const zh = {
   name: '怎么称呼',
   nameHow: '例如：王女士。称呼和电话只用于办理和回访，180天后删除。不存在这台电脑上，刷新页面后要重填。',
   nameOfSeveral: '这个号码有几位居民共用。请写登记的姓名，这样本人可以查看进展。',
-  channel: '怎样来的',
+  channel: '受理渠道',
   text: '反映什么问题',
   textHow: '请勿写姓名和电话。',
   danger: '有人有生命危险',
@@ -60,7 +60,7 @@ const en: typeof zh = {
   nameHow:
     'As they give it. Name and phone serve only to handle the case and for the return visit, and are deleted after 180 days. They are not stored on this computer, so a reload clears them.',
   nameOfSeveral: 'Several residents share this phone. With the name on record, the case becomes their own.',
-  channel: 'How they came',
+  channel: 'Contact method',
   text: 'What is the problem?',
   textHow: 'Leave out names and phone numbers.',
   danger: 'Somebody’s life is in danger',

@@ -54,7 +54,7 @@ const addressOf = ({ case_id: id, order_id: order }: TableRow): string =>
             <p v-if="refused.has(row.case_id)" class="late">{{ refused.get(row.case_id) }}</p>
           </td>
           <td :class="{ late: dueOf(row.due_at)?.isLate }" :title="row.due_at ? moment(row.due_at) : undefined">{{ dueOf(row.due_at)?.text }}</td>
-          <td>{{ stateInList(row) }}</td>
+          <td class="state">{{ stateInList(row) }}</td>
           <td class="name">{{ nameOfCode(row.lead) }}</td>
           <td class="name">{{ nameOfCode(row.category) }}</td>
           <td class="name">{{ nameOfCode(row.grid) }}<small class="soft">{{ row.address }}</small></td>
@@ -113,6 +113,10 @@ input {
   width: 40%;
   min-width: 16rem;
   max-width: 0;
+}
+.state:lang(en) {
+  min-width: 10rem;
+  white-space: normal;
 }
 .name {
   max-width: 12rem;

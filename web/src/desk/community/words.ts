@@ -58,7 +58,7 @@ const en: typeof zh = {
   figures: {
     settled_at_once: 'Settled at the first contact',
     minutes_to_door: 'Watches: mean minutes to the door',
-    promises_kept: 'Promises kept by their day',
+    promises_kept: 'Promises kept on time',
     papers_returned: 'Errands whose papers are back',
     requests_met: 'Requests for help met',
     all_in_reach: 'Households near all seven kinds',

@@ -46,7 +46,7 @@ const en: typeof zh = {
   none: 'No case waits for a meeting. Cases come here when their reporter is dissatisfied for the third time.',
   why: 'For cases whose reporter was dissatisfied three times, and for recurring problems sent here, the meeting decides who does the work and by when, or that nothing more is done.',
   convene: 'Convene a meeting',
-  conveneHow: 'The waiting cases and recurring problems come on its agenda.',
+  conveneHow: 'The waiting cases and recurring problems go on its agenda.',
   held: day => `Held on ${day}`,
   decided: (done, all) => `${done}/${all} decided`,
   attendance: 'Record attendance',

@@ -37,15 +37,16 @@ watchEffect(() => void (chosen.value && !isNew.value && !matter.value && reading
       </div>
       <Listing :reading="reading" :empty="!rows.length" :nothing="shared.nothing"><Rows v-if="rows.length" :rows="rows" :chosen="chosen" @choose="choose" /></Listing>
     </template>
-    <Begin v-if="isNew" :key="`new ${chosen}`" class="page" :is-hearing="chosen === 'announce'" @done="id => refresh().then(() => choose(id))" />
-    <Detail v-else-if="matter" :id="matter.id" :key="matter.id" class="page" :matter="matter.view" @changed="refresh" />
+    <Begin v-if="isNew" :key="`new ${chosen}`" class="courtyard" :is-hearing="chosen === 'announce'" @done="id => refresh().then(() => choose(id))" />
+    <Detail v-else-if="matter" :id="matter.id" :key="matter.id" class="courtyard" :matter="matter.view" @changed="refresh" />
     <p v-else class="aside">{{ t.choose }}</p>
   </Panes>
 </template>
 
 <style scoped>
-.page {
+.courtyard {
   max-width: 44rem;
+  margin: 0 auto;
   padding: var(--gap-6);
 }
 </style>

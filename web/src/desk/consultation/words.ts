@@ -32,7 +32,7 @@ const zh = {
 }
 
 const en: typeof zh = {
-  ask: 'Begin a consultation',
+  ask: 'Start a consultation',
   announce: 'Announce a small hearing',
   choose: 'A small matter needs no formal procedure: ask a building, or talk it over in the courtyard.',
   about: 'What it is about',

@@ -33,7 +33,7 @@ const en: typeof zh = {
   title: 'Grids',
   find: 'Grid, community or name',
   every: 'Every community',
-  onlyVacant: 'Only those without anybody',
+  onlyVacant: 'Unstaffed grids only',
   count: n => (n === 1 ? '1 grid' : `${n} grids`),
   vacant: n => `${n} without anybody`,
   nothing: 'No grid matches.',

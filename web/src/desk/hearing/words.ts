@@ -166,7 +166,7 @@ const en: typeof zh = {
   registration: 'Registration',
   registered: (n, seats) => `${n} registered for ${seats} seats`,
   atWindow: 'Hearings and objections',
-  whoRegisters: 'Name of the person who registers',
+  whoRegisters: 'Applicant’s name',
   found: (name, home, year) => `${name}, ${home}, born ${year}`,
   outsider: name => `${name} (not among the community’s residents)`,
   capacity: 'Capacity',

@@ -109,7 +109,7 @@ const en: typeof zh = {
   file: 'File',
   fileHow:
     'A workbook (.xlsx, .xls, .et, .ods) or text (.csv) with up to 50,000 rows. Titles, totals and further columns may stay.',
-  sample: 'Download an empty table',
+  sample: 'Download a template',
   needed: {
     persons:
       'It needs names and addresses (estate, building, doorway and flat, in columns or in one cell), and for each person an identity number, or a date of birth and a phone. A new building needs its community and grid.',

@@ -153,10 +153,10 @@ const zh = {
 
 const en: typeof zh = {
   title: 'Operation',
-  well: 'Everything is well',
+  well: 'Everything is working',
   wrong: n => (n === 1 ? '1 thing needs you' : `${n} things need you`),
   early: n => (n === 1 ? '1 thing to watch' : `${n} things to watch`),
-  asOf: time => `As of ${time}, updated by itself`,
+  asOf: time => `As of ${time}, updated automatically`,
   old: time => `This is from ${time}; nothing newer can be read now.`,
   urgencies: { urgent: 'Urgent', open: 'To do', early: 'Watch' },
   since: (time, long) => (long ? `since ${time}, for ${long}` : `since ${time}`),
@@ -172,7 +172,7 @@ const en: typeof zh = {
       'The web pages and the API do not answer. They are restarted by themselves; if they stay away, run ./qiaotou status on the server.',
   },
 
-  departments: 'Software of departments',
+  departments: 'Departments’ software',
   inBrowser: n => `Departments that have never connected software, and work in the browser: ${n}`,
   connected: n => (n === 1 ? '1 department is connected' : `${n} departments are connected`),
   unconnected: n =>
@@ -188,7 +188,7 @@ const en: typeof zh = {
   processes: 'Processes',
   process: 'Process',
   state: 'State',
-  up: 'well',
+  up: 'OK',
   down: 'does not answer',
   failing: {
     database: 'cannot reach the database',

@@ -419,7 +419,7 @@ const en: typeof zh = {
   noLines: 'Nothing was received or paid in this year.',
 
   propose: 'Give a task to a community',
-  proposeHow: 'Only what is on the entry list can be asked of a community, and its money goes with it.',
+  proposeHow: 'A community can only be given tasks from the approved list, and each comes with funding.',
   item: 'Kind of task',
   text: 'What is to be done',
   dueOn: 'By when',

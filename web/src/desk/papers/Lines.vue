@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { VoteView } from '../../api/types'
+import { words } from '../../words/words'
 import { choiceName } from './choices'
 import type { Envelope } from './envelopes'
 import type { Line } from './slipEntry'
@@ -17,7 +18,7 @@ const shown = computed(() => props.lines.filter(({ state }, index) => index < LA
     <li v-for="line in shown" :key="line.key" :class="line.state">
       <span>{{ envelopes?.[line.number - 1]?.name ?? t.number(line.number) }}</span>
       <span>{{ choiceName(vote, line.choice) }}</span>
-      <span v-if="line.state === 'refused'" class="why">{{ t.refused }}：{{ line.why }}</span>
+      <span v-if="line.state === 'refused'" class="why">{{ t.refused }}{{ words.colon }}{{ line.why }}</span>
       <span v-else class="why">{{ line.state === 'sent' ? '✓' : t.sending }}</span>
     </li>
   </ol>

@@ -80,7 +80,7 @@ const en: typeof zh = {
   atLeast: n => `Not fewer than the ${n} that have come back.`,
   returned: 'Returned',
   settled: 'Settled',
-  invalid: 'Invalid among them',
+  invalid: 'Of which invalid',
   differing: 'Read differently',
 
   handIn: 'Register an envelope',

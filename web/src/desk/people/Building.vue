@@ -28,7 +28,8 @@ const doorways = computed(() =>
 </script>
 
 <template>
-  <div class="building">
+  <p v-if="!doorways.length" class="aside">{{ t.noHomes }}</p>
+  <div v-else class="building">
     <section v-for="{ doorway, name, households } in doorways" :key="doorway.code">
       <h3>{{ name }}</h3>
       <ul>

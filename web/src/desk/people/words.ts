@@ -35,6 +35,7 @@ const zh = {
   // A home
   tiers: { building: '楼栋', doorway: '单元' } as Record<string, string>,
   homes: (households: number, residents: number): string => `${households}户 · ${residents}人`,
+  noHomes: '这栋楼还没有登记住户。社区服务中心可以在“导入”里上传居民名册。',
   nobodyHome: '无人',
   residents: '居民',
   empty: '这一户没有登记居民。',
@@ -196,6 +197,7 @@ const en: typeof zh = {
 
   tiers: { building: 'Building', doorway: 'Doorway' },
   homes: (households, residents) => `${households} households · ${residents} people`,
+  noHomes: 'No households are registered in this building yet. The service centre can add them under Imports.',
   nobodyHome: 'nobody',
   residents: 'Residents',
   empty: 'Nobody is on record in this household.',

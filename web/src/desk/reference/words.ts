@@ -240,7 +240,7 @@ const en: typeof zh = {
   saved: day => `Saved. In force from ${day}.`,
   unchanged: 'There is nothing to save.',
 
-  touches: 'This touches',
+  touches: 'This affects',
   noCases: 'No open cases.',
   cases: n => (n === 1 ? '1 open case' : `${n} open cases`),
   casesStay: {

@@ -116,4 +116,17 @@ a:hover {
 tr {
   break-inside: avoid;
 }
+@media screen and (max-width: 30rem) {
+  th,
+  td {
+    padding-inline: var(--gap-1);
+  }
+  tbody th {
+    overflow-wrap: anywhere;
+    white-space: normal;
+  }
+  .wide {
+    width: auto;
+  }
+}
 </style>

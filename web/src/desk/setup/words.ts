@@ -33,7 +33,7 @@ const zh = {
   files: ['社区和网格名单', '居民花名册', '工作人员名单', '网格边界（可以以后再补）'],
   ready: '可以请同事登录了',
   readyHow:
-    '把邀请单发给工作人员。等他们设好密码，请一位热线或服务中心的同事在“来电登记”里登记第一件事，看它走完上报、分类、处置、反馈、结案、归档六步。运维账号本身不能上报。',
+    '把邀请单发给工作人员。等他们设好密码，请一位热线或服务中心的同事在“一口受理”里登记第一件事，看它走完上报、分类、处置、反馈、结案、归档六步。运维账号本身不能上报。',
   live: '已经开通',
   liveHow: '第一件事已经上报，系统在使用中。',
   localSlips: (site: string): string =>
@@ -147,7 +147,7 @@ const en: typeof zh = {
   ],
   ready: 'Ready for your colleagues',
   readyHow:
-    'Hand out the invitation slips. Once people have chosen their passwords, ask somebody at the hotline or a service centre to enter a first report under Calls, and watch it go through all six steps. An operator’s account cannot report.',
+    'Hand out the invitation slips. Once people have chosen their passwords, ask somebody at the hotline or a service centre to enter a first report under Window, and watch it go through all six steps. An operator’s account cannot report.',
   live: 'The district is live',
   liveHow: 'The first report has been made.',
   localSlips: site =>

@@ -47,7 +47,7 @@ const zh = {
 }
 
 const en: typeof zh = {
-  start: 'Begin a matter',
+  start: 'Start a decision',
   title: 'What is it about?',
   text: 'Details',
   subject: 'Subject',

@@ -51,13 +51,17 @@ li {
   gap: 0 var(--gap-4);
   padding: var(--gap-2) 0;
   border-top: 1px solid var(--line);
-  grid-template-columns: minmax(0, 1fr) auto;
   overflow-wrap: anywhere;
-}
-li > :nth-child(even) {
-  text-align: right;
 }
 .late {
   color: var(--seal);
+}
+@media (min-width: 40rem) {
+  li {
+    grid-template-columns: minmax(0, 1fr) auto;
+  }
+  li > :nth-child(even) {
+    text-align: right;
+  }
 }
 </style>

@@ -91,7 +91,9 @@ small {
   }
 }
 @media (max-width: 47.99rem) {
+  /* On a phone it would cover the report. */
   footer {
+    position: static;
     padding-inline: var(--gap-4);
   }
 }

@@ -37,7 +37,7 @@ const en: typeof zh = {
   call: 'Show the number',
   callHow: 'This stays on record',
   calling: name => `Call ${name}`,
-  solved: 'Solved. What score?',
+  solved: 'If solved, how do they rate it?',
   scores: ['Very bad', 'Bad', 'Fair', 'Good', 'Very good'],
   scoreKey: 'Solved, with this score',
   notSolved: 'Not solved',

@@ -56,7 +56,7 @@ const en: typeof zh = {
   title: 'The one window',
   how: 'Every matter begins here, whether somebody calls or comes.',
   noHousehold: 'Not on the register: enter a phone instead',
-  who: 'Who has come',
+  who: 'Visitor',
   kind: 'What it is',
   kinds: {
     question: 'A question',

@@ -58,6 +58,9 @@ td {
   border-bottom: 1px solid var(--line);
   text-align: left;
 }
+th:nth-child(3) {
+  overflow-wrap: normal;
+}
 .seal {
   margin-top: var(--gap-8);
 }

@@ -260,7 +260,7 @@ const en: typeof zh = {
   seal: 'Issued by (seal):',
   print: 'Print',
 
-  near: 'What is near',
+  near: 'Shops and services',
   ownReports: 'My reports',
   repairs: 'Repairs nearby',
   kinds: {
@@ -285,7 +285,7 @@ const en: typeof zh = {
   cards: 'Service cards',
   cardsHow: 'For doorways, never for the door of a home. They stay valid when the worker changes.',
   scan: 'Scan to find your grid worker or report something',
-  reportHere: 'Report something',
+  reportHere: 'Report a problem',
   fromDiary: 'From the diary',
 }
 

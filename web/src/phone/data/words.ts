@@ -68,11 +68,11 @@ const zh = {
 
 const en: typeof zh = {
   how: 'This is what the system has stored about you.',
-  save: 'Save all of it',
+  save: 'Download my data',
   saveHow: 'One file to read, to print, or to open with a program. Do not save it on a phone that others use.',
   saved: 'Saved.',
 
-  seen: 'Who has seen it without masks',
+  seen: 'Who has seen your full details',
   seenHow: 'Staff usually see only a part, such as 张*. To see the original they must give a reason.',
   unseen: 'Nobody has.',
   notesHow:
@@ -100,7 +100,7 @@ const en: typeof zh = {
   since: day => `since ${day}`,
   between: (since, until) => `${since} to ${until}`,
 
-  votes: 'Rolls of votes',
+  votes: 'Voter rolls',
   votesHow: 'The system does not know what anybody chose in a secret vote.',
   noVotes: 'You are not on the roll of any vote yet.',
   used: 'voted',

@@ -109,7 +109,4 @@ ul {
 .button {
   width: 100%;
 }
-h1 {
-  margin-bottom: var(--gap-3);
-}
 </style>

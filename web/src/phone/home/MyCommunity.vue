@@ -34,11 +34,11 @@ const hasErrands = computed(() => categories.value.some(each => each.code === ER
   <Frame>
     <div class="stack">
       <h1>{{ words.home }}</h1>
+      <a class="button main" href="/report">{{ t.report }}</a>
       <Announced v-if="isRegistered" />
       <Announced v-else-if="area" :place="area" />
       <Questions />
       <template v-if="isRegistered"><Waiting /><Watches /></template>
-      <a class="button main" href="/report">{{ t.report }}</a>
       <section class="services" :aria-label="t.services">
         <a class="button" href="/nearby">{{ t.nearby }}</a>
         <a class="button" href="/near">{{ t.near }}</a>
@@ -61,8 +61,6 @@ const hasErrands = computed(() => categories.value.some(each => each.code === ER
 .main {
   min-height: 4rem;
   font-size: var(--size-xl);
-  line-height: 1.3;
-  text-align: center;
 }
 .services {
   display: flex;
@@ -72,8 +70,6 @@ const hasErrands = computed(() => categories.value.some(each => each.code === ER
 .services .button {
   flex: 1 1 9rem;
   padding: var(--gap-2);
-  line-height: 1.3;
-  text-align: center;
 }
 a.button:not(.main) {
   color: inherit;

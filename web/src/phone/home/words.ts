@@ -32,7 +32,7 @@ const en: typeof zh = {
   waits: 'Waiting for you',
   question: 'There is a question for you',
   answer: 'Answer',
-  rating: 'The work is done. Is it solved?',
+  rating: 'Has the problem been fixed?',
   rate: 'Rate it',
   report: 'Report a problem',
   services: 'Services',

@@ -40,8 +40,8 @@ const zh = {
 }
 
 const en: typeof zh = {
-  how: 'All messages are in Qiaotou. If you have not opened it, we also tell you what matters in another way.',
-  channels: 'How we tell you',
+  how: 'All your messages are here. If you miss an important one, we also send it another way.',
+  channels: 'How we contact you',
   order: 'The first one is used. If it fails, the next.',
   names: {
     wecom: 'WeCom',

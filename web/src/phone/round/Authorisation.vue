@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { Letterhead } from '../../district/lazyLetterhead'
 import { dayOf } from '../../words/time'
+import { words } from '../../words/words'
 import { linesOf, type Terms } from './errand'
 import { t } from './words'
 
@@ -14,11 +15,11 @@ const BLANK = '＿＿＿＿'
     <Letterhead />
     <h1>{{ t.authorisation }}</h1>
     <p>{{ t.authorise(agent || BLANK, terms.deputy || BLANK) }}</p>
-    <p>{{ t.matter }}：{{ terms.about || BLANK }}</p>
-    <p>{{ t.scope }}：{{ terms.scope || BLANK }}</p>
-    <p>{{ t.until }}：{{ terms.until ? dayOf(terms.until) : BLANK }}</p>
-    <p v-for="each in linesOf(terms.originals)" :key="each">{{ t.originals }}：{{ each }}</p>
-    <p>{{ t.principal }}：{{ address || BLANK }}</p>
+    <p>{{ t.matter }}{{ words.colon }}{{ terms.about || BLANK }}</p>
+    <p>{{ t.scope }}{{ words.colon }}{{ terms.scope || BLANK }}</p>
+    <p>{{ t.until }}{{ words.colon }}{{ terms.until ? dayOf(terms.until) : BLANK }}</p>
+    <p v-for="each in linesOf(terms.originals)" :key="each">{{ t.originals }}{{ words.colon }}{{ each }}</p>
+    <p>{{ t.principal }}{{ words.colon }}{{ address || BLANK }}</p>
     <p class="sign">{{ t.signature }}＿＿＿＿＿＿　{{ t.signedOn }}＿＿＿＿＿＿</p>
   </section>
 </template>

@@ -3,7 +3,7 @@ import type { DiaryEntryView, EntryVersionView } from '../../api/types'
 import { goWith } from '../../shell/prefill'
 import { may } from '../../shell/session'
 import { dayOf, moment } from '../../words/time'
-import { inWords } from '../../words/words'
+import { inWords, words } from '../../words/words'
 import { nameOfDweller } from '../care/dwellers'
 import { t } from './words'
 
@@ -11,7 +11,7 @@ import { t } from './words'
 defineProps<{ items: DiaryEntryView[]; places?: boolean }>()
 const speakerOf = ({ speaker }: DiaryEntryView | EntryVersionView) => speaker && t.saidBy(nameOfDweller(speaker))
 const promiseOf = ({ promise, promise_by: day }: DiaryEntryView | EntryVersionView) =>
-  `${t.promised}：${promise}（${t.untilDay(dayOf(day!))}）`
+  t.promisedBy(promise!, t.untilDay(dayOf(day!)))
 /** The report form would keep a confidence on the phone, unfolded. */
 const mayReport = ({ correctable, confidential, keeps, heard }: DiaryEntryView) =>
   may('grid_worker') && correctable && !!heard && !confidential && !keeps
@@ -28,10 +28,10 @@ const report = ({ entry_id: id, heard, address }: DiaryEntryView) =>
         <summary v-if="each.confidential">{{ t.confidentialEntry }}</summary>
         <div class="said">
           <p v-if="places && each.address" class="label">{{ inWords(each.address) }}</p>
-          <p :class="{ withdrawn: each.withdrawn_at }">{{ [each.met && t.metHow[each.met], each.heard].filter(Boolean).join('：') }}</p>
+          <p :class="{ withdrawn: each.withdrawn_at }">{{ [each.met && t.metHow[each.met], each.heard].filter(Boolean).join(words.colon) }}</p>
           <p v-if="each.speaker" class="soft">{{ speakerOf(each) }}</p>
           <p v-if="each.promise" class="soft">{{ promiseOf(each) }}<strong v-if="each.promise_state"> · {{ t.promiseStates[each.promise_state] }}</strong></p>
-          <p v-if="each.keeps" class="soft" :class="{ withdrawn: each.withdrawn_at }"><strong>{{ t.promiseStates.kept }}</strong><template v-if="each.kept_promise">：{{ each.kept_promise }}</template></p>
+          <p v-if="each.keeps" class="soft" :class="{ withdrawn: each.withdrawn_at }"><strong>{{ t.promiseStates.kept }}</strong><template v-if="each.kept_promise">{{ words.colon }}{{ each.kept_promise }}</template></p>
           <p v-if="each.withdrawn_at">{{ t.withdrawnAt(moment(each.withdrawn_at), each.withdrawal_reason!) }}</p>
           <a v-if="each.case_id" :href="`/cases/${each.case_id}`">{{ t.itsCase }}</a>
           <button v-else-if="mayReport(each)" type="button" class="button plain" @click="report(each)">{{ t.reportIt }}</button>
@@ -39,7 +39,7 @@ const report = ({ entry_id: id, heard, address }: DiaryEntryView) =>
             <summary>{{ t.versions(each.earlier.length) }}</summary>
             <div v-for="(version, at) in each.earlier" :key="at" class="version">
               <p v-if="version.address" class="soft">{{ t.writtenAt(inWords(version.address)) }}</p>
-              <p>{{ [version.met && t.metHow[version.met], version.heard].filter(Boolean).join('：') }}</p>
+              <p>{{ [version.met && t.metHow[version.met], version.heard].filter(Boolean).join(words.colon) }}</p>
               <p v-if="version.promise" class="soft">{{ promiseOf(version) }}</p>
               <p class="soft">{{ [version.keeps && t.wasKept, speakerOf(version), version.confidential && t.confidential, t.correctedBy(version.corrected_by, moment(version.corrected_at))].filter(Boolean).join(' · ') }}</p>
             </div>

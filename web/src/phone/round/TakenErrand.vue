@@ -58,7 +58,7 @@ const print = () => window.print()
         <h1>{{ errand.about }}</h1>
         <p class="soft">{{ inWords(errand.address) }}</p>
         <p v-if="errand.taken_at" class="soft">{{ t.takenBy(errand.agent!, moment(errand.taken_at)) }}</p>
-        <p class="label">{{ [stateOf(errand), errand.reason].filter(Boolean).join('：') }}</p>
+        <p class="label">{{ [stateOf(errand), errand.reason].filter(Boolean).join(words.colon) }}</p>
       </header>
       <ErrandTerms :of="errand" />
       <p v-if="errand.principal === null" class="soft">{{ t.principalMissing }}</p>

@@ -127,7 +127,7 @@ const en: typeof zh = {
   nothing: 'Nothing to decide yet. You can propose a topic.',
   supporters: n => `${n} in support`,
   topicStates: {
-    raised: 'Waits for the committee',
+    raised: 'Waiting for the committee',
     admitted: 'Admitted',
     declined: 'Declined',
     withdrawn: 'Withdrawn',
@@ -201,7 +201,7 @@ const en: typeof zh = {
   nameIsSeen: 'The committee and the service centre see your name. The public sees only your seat number.',
   capacity: 'You are',
   capacities: {
-    interested: 'Concerned yourself',
+    interested: 'Directly affected',
     public: 'From the public',
     specialist: 'A specialist',
     organisation: 'From an organisation',

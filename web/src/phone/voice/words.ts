@@ -30,9 +30,9 @@ const en: typeof zh = {
   recorded: 'Recorded. It may not be heard at once: if a life is in danger, ring 119, 120 or 110 first.',
   tooShort: 'Nothing was recorded. Hold the button and say it again.',
   noMicrophone:
-    'The microphone cannot be used. Allow this page to use it, or use your phone’s recorder and tap “Attach a sound file”.',
+    'The microphone cannot be used. Allow this page to use it, or use your phone’s recorder and tap “Attach a recording”.',
   cannotRecord: 'This browser cannot record. Use your phone’s recorder and attach the file.',
-  attach: 'Attach a sound file',
+  attach: 'Attach a recording',
   recording: n => `Recording ${n}`,
   remove: 'Remove',
   removeRecording: n => `Remove recording ${n}`,

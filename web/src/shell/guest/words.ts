@@ -42,7 +42,7 @@ const en: typeof zh = {
   follow: 'Follow a report',
   code: 'Lookup code',
   whereIsCode: 'A report without a phone number gets its code when it is sent.',
-  signsOut: 'This signs you out of your present account.',
+  signsOut: 'This signs you out of your current account.',
   otherRecords: 'Other records on this phone',
   remembered: 'Records on this phone',
   recordsSince: (day, end) => `Since ${day} (code ending in ${end})`,
