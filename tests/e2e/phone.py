@@ -93,7 +93,7 @@ class Handset:
 
     def signed_in(self, page: Page) -> None:
         """Wait until the page works without a network."""
-        page.evaluate("() => navigator.serviceWorker.ready.then(() => true)")
+        page.wait_for_function("() => !!navigator.serviceWorker.controller")
         page.reload()
         page.wait_for_function("() => !!navigator.serviceWorker.controller")
         # Categories and places are stored soon after signing in.

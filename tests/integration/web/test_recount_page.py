@@ -48,7 +48,7 @@ def test_a_vote_is_recounted_without_a_network(page: Page) -> None:
 
 
 def test_a_page_that_was_opened_once_opens_without_a_network(page: Page) -> None:
-    page.evaluate("() => navigator.serviceWorker.ready.then(() => true)")
+    page.wait_for_function("() => !!navigator.serviceWorker.controller")
     page.reload()
     page.wait_for_function("() => !!navigator.serviceWorker.controller")
     page.get_by_role("heading", name="自己算一遍").wait_for()
