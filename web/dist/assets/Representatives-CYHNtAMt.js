@@ -1,1 +1,0 @@
-import{$t as e,An as t,Nn as n,Xt as r,qt as i,tn as a,un as o}from"./index-kJBJ5lmW.js";import{t as s}from"./Register-DIjFAsEw.js";import{t as c}from"./words-Dc2EHrNi.js";var l={class:`stack`},u={class:`soft`},d=a({__name:`Representatives`,setup(a){return(a,d)=>(o(),r(`article`,l,[i(`h2`,null,n(t(c).register),1),i(`p`,u,n(t(c).registerHow),1),e(s)]))}});export{d as default};

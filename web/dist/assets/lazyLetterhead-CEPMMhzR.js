@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/Letterhead-DdTNEZ-h.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index-kJBJ5lmW.js","assets/index-08s5-Pk1.css","assets/district-CKaDyIG3.js","assets/_plugin-vue_export-helper-BDNMzG2s.js","assets/Letterhead-BHU7IHaI.css"])))=>i.map(i=>d[i]);
-import{Nt as e,en as t}from"./index-kJBJ5lmW.js";var n=t(()=>e(()=>import(`./Letterhead-DdTNEZ-h.js`).then(e=>e.n),__vite__mapDeps([0,1,2,3,4,5,6])));export{n as t};

@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/PlaceMap-Dd30J8AL.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index-kJBJ5lmW.js","assets/index-08s5-Pk1.css","assets/tiles-9GEZ8_Gh.js","assets/tiles-ltrEmLwk.css","assets/shapes-J2UzirAO.js","assets/_plugin-vue_export-helper-BDNMzG2s.js","assets/PlaceMap-CwMFREQZ.css"])))=>i.map(i=>d[i]);
-import{Mt as e,Nt as t,en as n}from"./index-kJBJ5lmW.js";var r=n({loader:()=>t(()=>import(`./PlaceMap-Dd30J8AL.js`),__vite__mapDeps([0,1,2,3,4,5,6,7,8])),errorComponent:()=>e.noMapNow});export{r as t};
