@@ -21,6 +21,8 @@ async function goToWork() {
   ])
   if (setup && !setup.ready) return go('/desk/setup', 'replaceState')
   const busy = new Set<string>(counted?.items.filter(({ waiting }) => waiting).map(({ desk }) => desk))
+  // A committee begins at its own page: the community's orders are mainly its clerks' work.
+  if (may('committee')) busy.add('decisions')
   go((mine.find(({ name }) => busy.has(name)) ?? mine[0]!).to, 'replaceState')
 }
 if (!page && mine.length) void goToWork()
