@@ -10,6 +10,7 @@ import { draft } from '../../outbox/draft'
 import { uuid } from '../../outbox/ids'
 import { account } from '../../shell/session'
 import { minuteOf, thisMinute } from '../forms/form'
+import { withBackground } from '../start/matter'
 import { bodyOf, isUnfit, NOTHING_TYPED, useRegistered, type Who } from './entitled'
 import EntitledFields from './EntitledFields.vue'
 import { RESIDENTS_NOTICE_DAYS, ruleOf } from './quorum'
@@ -17,7 +18,7 @@ import Register from './Register.vue'
 import { t } from './words'
 
 /** 召集: the one form that gives notice of an assembly, with its agenda. */
-const props = defineProps<{ matter?: { title: string; subject: string; topic_id?: string } }>()
+const props = defineProps<{ matter?: { title: string; text: string; subject: string; topic_id?: string } }>()
 const emit = defineEmits<{ done: [id: string] }>()
 
 const DAY_MS = 86_400_000
@@ -30,7 +31,9 @@ const form = draft(
     heldAt: `${minuteOf(now() + (RESIDENTS_NOTICE_DAYS + 1) * DAY_MS).slice(0, 10)}T09:00`,
     venue: '',
     typed: NOTHING_TYPED,
-    agenda: [{ question: props.matter?.title ?? '', topic: props.matter?.topic_id ?? '' }],
+    agenda: [
+      { question: withBackground(props.matter?.title ?? '', props.matter?.text), topic: props.matter?.topic_id ?? '' },
+    ],
   },
   [],
 )

@@ -52,3 +52,7 @@ export function obstacle(
   if (['vote', 'assembly'].includes(procedure) && subject.hearing && !isHeard) return 'hearingFirst'
   return undefined
 }
+
+/** Return a question followed by its background, for a ballot or an agenda item, which have only one text. */
+export const withBackground = (question: string, background = ''): string =>
+  [...new Set([question.trim(), background.trim()])].filter(Boolean).join('\n')

@@ -8,6 +8,7 @@ import { now } from '../../api/time'
 import type { VoteView } from '../../api/types'
 import { account } from '../../shell/session'
 import { minuteOf } from '../forms/form'
+import { withBackground } from '../start/matter'
 import { announcer } from './announcing'
 import { t } from './words'
 
@@ -44,7 +45,8 @@ const before = (Object.keys(ELECTORATES) as Electorate[]).find(
 )
 const form = reactive({
   title: props.matter.title,
-  text: props.matter.text || props.matter.title,
+  question: props.repeats ? props.matter.text : props.matter.title,
+  background: props.repeats || props.matter.text === props.matter.title ? '' : props.matter.text,
   electorate: before ?? 'households',
   isSecret: props.repeats?.mode !== 'open',
   important: !!props.repeats?.important,
@@ -81,12 +83,13 @@ const sending = attempt()
 const announce = announcer()
 const submit = () =>
   sending.run(async () => {
-    const { title, text, important, study, opens, closes } = form
+    const { title, question, background, important, study, opens, closes } = form
     const draft = {
       place: community,
       places: places.value,
       title,
-      text,
+      // The title heads every ballot and notice, so it is not repeated.
+      text: withBackground(question === title ? '' : question, background) || title,
       important,
       roll_kind: chosen.value.kind,
       mode: isSecret.value ? ('secret' as const) : ('open' as const),
@@ -101,7 +104,8 @@ const submit = () =>
 <template>
   <form class="stack" @submit.prevent="submit">
     <label class="field"><span class="label">{{ t.title }}</span><input v-model="form.title" class="input" required v-bind="DraftVoteLimits.title"></label>
-    <label class="field"><span class="label">{{ t.text }}</span><textarea v-model="form.text" class="input" rows="3" required v-bind="DraftVoteLimits.text" /></label>
+    <label class="field"><span class="label">{{ t.text }}</span><textarea v-model="form.question" class="input" rows="2" required v-bind="DraftVoteLimits.text" /></label>
+    <label v-if="!repeats" class="field"><span class="label">{{ t.background }}</span><textarea v-model="form.background" class="input" rows="3" v-bind="DraftVoteLimits.text" /></label>
     <label class="field"><span class="label">{{ t.who }}</span>
       <select v-model="form.electorate" class="input"><option v-for="each in offered" :key="each" :value="each">{{ t.electorates[each] }}</option></select>
     </label>

@@ -3,6 +3,7 @@ import { bilingual } from '../../words/words'
 const zh = {
   title: '表决事项',
   text: '选票上的问题',
+  background: '情况说明（印在问题后面，可不填）',
   who: '由谁表决',
   electorates: {
     households: '每户一票，过半数同意',
@@ -59,6 +60,7 @@ const zh = {
 const en: typeof zh = {
   title: 'Matter',
   text: 'The question on the ballot',
+  background: 'Background (optional, printed after the question)',
   who: 'Who votes',
   electorates: {
     households: 'Each household; more than half must agree',
