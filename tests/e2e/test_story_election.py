@@ -49,6 +49,20 @@ def pick(within: Page | Locator, label: str, name: str) -> None:
     expect(within.get_by_role("button", name="年生")).to_have_count(0)
 
 
+def nominate(page: Page, candidates: list[str]) -> None:
+    page.get_by_role("button", name="公布候选人").click()
+    expect(page.get_by_role("alert")).to_contain_text("请至少提名3人")
+    for name in candidates:
+        pick(page, "添加候选人", name)
+    page.get_by_role("button", name="公布候选人").click()
+    expect(page.get_by_role("alert")).to_contain_text("是由谁提名的")
+    for each in page.get_by_label("社区党组织提名").all():
+        each.check()
+    check(page)
+    assert_plain(page)
+    page.get_by_role("button", name="公布候选人").click()
+
+
 def cast_all(voters: list[Person], vote: str, choice: str) -> None:
     for voter in voters:
         for each in voter.get(f"{vote}/entitlements").json()["items"]:
@@ -128,13 +142,7 @@ def test_a_director_holds_an_election_by_names_alone(
     come_later(people, page, 5.1)
     take(page, "锁定名册")
 
-    page.get_by_role("button", name="公布候选人").click()
-    expect(page.get_by_role("alert")).to_contain_text("请至少提名3人")
-    for name in candidates:
-        pick(page, "添加候选人", name)
-    check(page)
-    assert_plain(page)
-    page.get_by_role("button", name="公布候选人").click()
+    nominate(page, candidates)
     take(page, "发布公告")
     standing = page.get_by_role("region", name="候选人")
     standing.get_by_role("listitem").filter(has_text=candidates[-1]).get_by_role("button").click()

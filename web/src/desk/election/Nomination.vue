@@ -17,7 +17,7 @@ const props = defineProps<{ vote: VoteView }>()
 const emit = defineEmits<{ done: [] }>()
 
 interface Nominee extends Elector {
-  by: 'party' | 'electors'
+  by?: 'party' | 'electors'
   nominators: Elector[]
   /** What the committee has typed to tell namesakes apart. */
   mark?: string
@@ -53,7 +53,7 @@ const candidates = () =>
     code: codeOf(place),
     name: labelOf(each),
     account: each.account,
-    nominated_by: each.by,
+    nominated_by: each.by!,
     nominators: each.by === 'electors' ? each.nominators.map(({ account }) => account) : [],
   }))
 
@@ -61,6 +61,8 @@ function lack(): string {
   if (nominees.value.length <= props.vote.seats) return t.tooFew(props.vote.seats)
   const alike = nominees.value.find((one, at, all) => all.findIndex(each => labelOf(each) === labelOf(one)) < at)
   if (alike) return t.alike(alike.name)
+  const open = nominees.value.find(({ by }) => !by)
+  if (open) return t.whoNominated(labelOf(open))
   const short = nominees.value.find(({ by, nominators }) => by === 'electors' && nominators.length < FEWEST_NOMINATORS)
   return short ? t.tooFewNominators(short.name, FEWEST_NOMINATORS - short.nominators.length) : ''
 }
@@ -123,7 +125,7 @@ function submit() {
           </template>
         </li>
       </ol>
-      <ElectorField :roll-id="vote.roll!.roll_id" :label="t.addCandidate" :reason="t.reasons.candidate" @pick="add(nominees, { ...$event, by: 'party', nominators: [] })" />
+      <ElectorField :roll-id="vote.roll!.roll_id" :label="t.addCandidate" :reason="t.reasons.candidate" @pick="add(nominees, { ...$event, nominators: [] })" />
       <p v-if="twice" role="status">{{ twice }}</p>
     </template>
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
