@@ -207,9 +207,7 @@ SENTENCES = {
         "已经开始表决，实到人数请在“更正票数”中更正"
     ),
     "the register is full; remove former representatives first": ("名册已满，请先移出已卸任的代表"),
-    "only a certified election of representatives adds to the register": (
-        "只有已确认结果的居民代表选举才能登记到名册"
-    ),
+    "only a certified election adds to the register": ("只有已确认结果的居民代表或居委会选举才能登记到名册"),
     "this rule is not for that electorate": ("这种会议不能由这些人参加，请重新选择"),
     "choose doorways, buildings or grids of your own community": "请选择本社区的单元、楼栋或网格",
     "give at least two options, all of them different": "请写至少两个选项，不要重复",

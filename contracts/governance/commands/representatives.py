@@ -32,7 +32,10 @@ class RemoveRepresentative(RegisterCommand):
 
 
 class AddElectedRepresentatives(RegisterCommand):
-    """登记当选代表: add those elected in a certified election of representatives and its earlier rounds."""
+    """登记当选代表: add those elected in a certified election and its earlier rounds.
+
+    Those elected to the committee are added as committee members, unless they are representatives already.
+    """
 
     method: ClassVar[str] = "add_elected_representatives"
     vote_id: UUID

@@ -1,4 +1,4 @@
-"""The command handler that adds elected representatives to their community's register."""
+"""The command handler that adds those elected to their community's register."""
 
 from uuid import UUID
 
@@ -26,10 +26,14 @@ def add_elected(message: AddElectedRepresentatives, uow: UnitOfWork) -> Represen
     last = Votes.find(uow.connection, [message.vote_id]).get(message.vote_id)
     if last is None or last.community not in uow.principal.communities:
         raise NotFound
-    if last.office is not Office.REPRESENTATIVES or last.state not in _FINAL:
-        raise Conflict("only a certified election of representatives adds to the register")
+    if last.office is None or last.state not in _FINAL:
+        raise Conflict("only a certified election adds to the register")
     register, people = register_of(by.community, uow), _elected_up_to(last, uow)
-    added = add(register, people, Seat.REPRESENTATIVE, now=uow.now, vote_id=last.id)
+    seat = Seat.COMMITTEE if last.office is Office.COMMITTEE else Seat.REPRESENTATIVE
+    # A representative who joins the committee still counts as a representative.
+    representatives = {each.person_id for each in register.members if each.seat is Seat.REPRESENTATIVE}
+    new = [each for each in people if each not in representatives]
+    added = add(register, new, seat, now=uow.now, vote_id=last.id)
     return save_register(added, uow, step="add_elected", by=by)
 
 

@@ -217,3 +217,15 @@ def test_those_elected_in_every_round_are_added_once_the_result_is_certified(dat
         a_vote.elector(each).subject for each in (0, 2)
     ]
     assert again == first
+
+
+def test_an_elected_committee_is_added_and_a_representative_in_it_stays_one(database: Database) -> None:
+    electing.freeze(database, seats=2, office=Office.COMMITTEE)
+    electing.name(database, 0, 1, 2)
+    electing.open_vote(database)
+    electing.cast_all(database, *[("c0", "c1")] * 10)
+    electing.count(database)
+    electing.make_final(database)
+    keep(database, keeps.AddRepresentative, a_vote.COMMITTEE, **adult(UUID(a_vote.elector(0).subject)))
+    added = keep(database, keeps.AddElectedRepresentatives, a_vote.COMMITTEE, vote_id=a_vote.VOTE)
+    assert [each["seat"] for each in added["members"]] == ["representative", "committee"]

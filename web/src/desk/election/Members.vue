@@ -37,6 +37,6 @@ void loading.run(async () => {
         <div class="beside"><strong>{{ each.name }}</strong><span v-if="each.withdrawn" class="soft">{{ t.withdrawn }}</span><span class="last">{{ t.ballots(each.ballots) }}</span></div>
       </li>
     </ol>
-    <AddElected v-if="vote.office === 'representatives' && may('committee')" :vote-id="vote.vote_id" />
+    <AddElected v-if="vote.office && may('committee')" :is-committee="vote.office === 'committee'" :vote-id="vote.vote_id" />
   </section>
 </template>
