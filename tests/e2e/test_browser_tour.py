@@ -33,10 +33,17 @@ def confirm(page: Page) -> None:
     page.locator("form.asked button.main").click()
 
 
+def decline_restart(page: Page) -> None:
+    page.once("dialog", lambda dialog: dialog.dismiss())
+    with page.expect_event("dialog"):
+        press(page, "重新开始")
+
+
 def test_the_tour_takes_a_report_through_all_six_steps(district: District, browser: Browser) -> None:
     with handset(browser, district.base, script=AS_DEMO, permissions=[], service_workers="block") as device:
         page = device.open()
         expect(page.locator(".demo button")).to_have_count(10, timeout=60_000)
+        expect(page.get_by_text("桥头是社区治理平台")).to_be_in_viewport()
         switch(page, "开始导览")
         fill_example(page)
         expect(page.locator("#text")).not_to_be_empty()
@@ -53,6 +60,8 @@ def test_the_tour_takes_a_report_through_all_six_steps(district: District, brows
         assert page.evaluate("() => document.querySelector('.desk').getBoundingClientRect().bottom") < 770
         confirm(page)
         page.get_by_text("工单派到了承办单位").wait_for()
+
+        decline_restart(page)
 
         # The tour goes on after a break, and from a role that has nothing to do with the case.
         press(page, "退出导览")

@@ -10,6 +10,7 @@ import RoleList from './RoleList.vue'
 import { offeredLogins, switchTo } from './roles'
 import { FIRST_STAGE, isActor, loginOf, type Stage } from './stage'
 import TourGuide from './TourGuide.vue'
+import { isAtSignIn } from './welcome'
 import { t } from './words'
 
 /** Pages for a wall or a projector have no controls. */
@@ -35,12 +36,16 @@ function start() {
   <aside v-if="!DISPLAYS.includes(path)" class="unprinted" :aria-label="t.demo">
     <div class="controls">
       <p><strong>{{ t.demo }}</strong><span class="soft">{{ t.invented }}</span></p>
-      <button v-if="!tour" type="button" class="button main" :disabled="switching.busy" @click="start">{{ t.begin }}</button>
-      <button v-else-if="tour.isPaused" type="button" class="button main" @click="resume">{{ t.resume }}</button>
-      <button v-else type="button" class="button plain" @click="leave">{{ t.leave }}</button>
+      <button v-if="!tour && !isAtSignIn" type="button" class="button main" :disabled="switching.busy" @click="start">{{ t.begin }}</button>
+      <button v-else-if="tour?.isPaused" type="button" class="button main" @click="resume">{{ t.resume }}</button>
+      <button v-else-if="tour" type="button" class="button plain" @click="leave">{{ t.leave }}</button>
       <button type="button" class="button" :aria-expanded="!!people" @click="toggleRoles">{{ t.switchRole }}</button>
     </div>
     <RoleList v-if="people" :people="people" :busy="switching.busy" @chosen="choose" />
+    <div v-if="isAtSignIn && !tour" class="welcome">
+      <p>{{ t.about }}</p>
+      <button type="button" class="button main" :disabled="switching.busy" @click="start">{{ t.begin }}</button>
+    </div>
     <TourGuide v-if="tour && !tour.isPaused" :busy="switching.busy" @open="open" @restart="start" />
     <p v-if="switching.fault" class="fault" role="alert">{{ switching.fault }}</p>
   </aside>
@@ -70,6 +75,16 @@ aside {
   min-height: 2.25rem;
   padding: 0 var(--gap-3);
   font-size: inherit;
+}
+.welcome {
+  display: grid;
+  justify-items: center;
+  gap: var(--gap-3);
+  padding: var(--gap-2) 0 var(--gap-4);
+  font-size: 1.0625rem;
+}
+.welcome .button {
+  width: min(100%, 22rem);
 }
 @media (max-width: 40rem) {
   .controls span {

@@ -41,6 +41,7 @@ watch(task, (_next, last) => {
   if (last) scrollTo(0, 0)
 })
 
+const restart = () => (['done', 'left'].includes(task.value) || confirm(t.reallyAgain)) && emit('restart')
 const fill = async () => (lacksForm.value = !(await fillExample(t.examples[task.value]!, task.value !== 'report')))
 </script>
 
@@ -56,7 +57,7 @@ const fill = async () => (lacksForm.value = !(await fillExample(t.examples[task.
     <div class="buttons">
       <button v-if="stage && instruction && !isOnPage" type="button" class="button main" :disabled="busy" @click="emit('open', stage)">{{ isInRole ? t.openPage : t.continueAs(words.roles[stage.role]!) }}</button>
       <button v-else-if="t.examples[task]" type="button" class="button main" @click="fill">{{ t.fill }}</button>
-      <button v-if="task !== 'report'" type="button" class="button plain" :disabled="busy" @click="emit('restart')">{{ t.again }}</button>
+      <button v-if="task !== 'report'" type="button" class="button plain" :disabled="busy" @click="restart">{{ t.again }}</button>
     </div>
   </div>
 </template>

@@ -1,11 +1,16 @@
 <script setup lang="ts">
+import { onScopeDispose } from 'vue'
 import type { DemoLogin } from '../api/types'
 import RoleList from './RoleList.vue'
+import { isAtSignIn } from './welcome'
 import { t } from './words'
 
 /** The demo's part of the sign-in page. */
 defineProps<{ people: DemoLogin[]; busy: boolean }>()
 const emit = defineEmits<{ chosen: [person: DemoLogin] }>()
+
+isAtSignIn.value = true
+onScopeDispose(() => (isAtSignIn.value = false))
 </script>
 
 <template>
