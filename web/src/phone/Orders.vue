@@ -79,7 +79,7 @@ const stateOf = (order: Order) =>
   <Frame>
     <h1>{{ words.orders }}</h1>
     <Kept :entries="entries.filter(({ state }) => state !== 'arrived')" />
-    <LastCompletion />
+    <LastCompletion v-if="!search" :orders="orders" />
     <SearchField v-model="search" :label="words.casesFind" />
     <Listing :reading="first" :empty="!orders.length" :nothing="search ? words.nothingFound : words.nothingToDo">
       <section v-for="group in groups" :key="group.name ?? ''" :aria-label="group.name">
