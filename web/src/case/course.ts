@@ -22,7 +22,9 @@ export function courseOf(entries: TimelineEntry[], step: number): (TimelineEntry
   let before = 0
   for (const entry of entries) {
     const at = STEP_OF[entry.state] ?? before
-    if (at !== before) entered.set(at, entry)
+    // A case that is sent back to a department keeps its classification.
+    const isSentBack = entry.state === 'classified' && before > at && entered.has(at)
+    if (at !== before && !isSentBack) entered.set(at, entry)
     before = at
   }
   return [1, 2, 3, 4, 5, 6].map(each => (each <= step ? entered.get(each) : undefined))
