@@ -51,6 +51,7 @@ const Orders = defineAsyncComponent(() => import('./Orders.vue'))
 const Merged = defineAsyncComponent(() => import('./Merged.vue'))
 const Parts = defineAsyncComponent(() => import('./Parts.vue'))
 const AtCentre = defineAsyncComponent(() => import('./steering/AtCentre.vue'))
+const CrewNotes = defineAsyncComponent(() => import('./steering/CrewNotes.vue'))
 const Demands = defineAsyncComponent(() => import('./steering/Demands.vue'))
 const Inside = defineAsyncComponent(() => import('./steering/Inside.vue'))
 const Steer = defineAsyncComponent(() => import('./steering/Steer.vue'))
@@ -201,6 +202,7 @@ const print = () => window.print()
       <Standing v-if="view" :view="view" :lines="lines" @done="recorded" />
       <p v-else class="soft">{{ t.handedOn }}</p>
       <template v-if="isPhone">
+        <CrewNotes v-if="order" :order="order" />
         <Parts v-if="order" :order="order" :names="names" />
         <ReporterForm v-if="view?.mine" :case="view" :lines="lines" />
       </template>
