@@ -238,7 +238,7 @@ const zh = {
   sandbox: '演练工单',
   openOrder: '打开工单',
   completePart: '协办办结',
-  addressWithheld: '（为保护上报人，楼栋和门牌仅经办人员可见）',
+  addressWithheld: '（本栏的详细地址仅经办人员可见；上报内容、办理经过和照片中仍可能有楼栋和门牌，请勿外传）',
   noAddress: '没有具体地址。找不到地点时，签收后可以给上报人打电话，或点“询问上报人”。',
   noAddressNorReporter: '没有具体地址。找不到地点时，请联系区指导中心。',
   needsResultPhoto: '请拍一张处理后的照片，或拍下书面材料。',
@@ -516,7 +516,8 @@ const en: typeof zh = {
   sandbox: 'Sandbox order',
   openOrder: 'Open the order',
   completePart: 'Complete our part',
-  addressWithheld: '(to protect the reporter, only those who handle the case see the building and address)',
+  addressWithheld:
+    '(only those who handle the case see the full address here; texts and photos may still reveal the building and flat, so keep them private)',
   noAddress:
     'There is no address. If you cannot find the place, ring the reporter or send them a question once you have signed.',
   noAddressNorReporter: 'There is no address. If you cannot find the place, ask the guidance centre.',
