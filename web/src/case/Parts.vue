@@ -1,5 +1,7 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent } from 'vue'
+import { allows } from '../api/actions'
+import { now } from '../api/time'
 import type { OrderView } from '../api/types'
 import { dayOf } from '../words/time'
 import type { Names } from './names'
@@ -22,6 +24,11 @@ const waitsFor = computed(() => {
   const areOpen = parts.value.some(each => each.part !== 'lead' && each.state === 'open')
   return state === 'signed' && areOpen ? t.partsFirst : ''
 })
+/** Only the lead, with no request pending, would look for an extension; it can still ask for a suspension. */
+const isTooLateToExtend = computed(() => {
+  const { order } = props
+  return allows(order, 'ask_suspension') && !allows(order, 'ask_extension') && Date.parse(order.due_at ?? '') < now()
+})
 /** The story tells a result, unless it was handed in under an order that has been redirected since. */
 const isTold = (department: string): boolean => !!props.order.history?.some(each => each.department === department)
 </script>
@@ -36,6 +43,7 @@ const isTold = (department: string): boolean => !!props.order.history?.some(each
   </ul>
   <Designation v-if="order.designated || order.designates || order.state === 'returned'" :order="order" />
   <p v-if="waitsFor" class="waits">{{ waitsFor }}</p>
+  <p v-if="isTooLateToExtend" class="soft">{{ t.tooLateToExtend }}</p>
 </template>
 
 <style scoped>

@@ -229,6 +229,7 @@ const zh = {
   parts: { open: '待办', done: '已办', excused: '免办' } as Record<string, string>,
   youCoHandle: (lead: string): string => `本部门是协办，由${lead}主办。`,
   leadSignsFirst: '主办部门签收后，本部门就可以办结协办事项。',
+  tooLateToExtend: '工单已超期，不能再申请延期，请尽快办结。因季节、第三方等原因暂时无法办理的，可以申请挂起。',
   partsFirst: '协办部门办结后，主办部门才能办结。',
   asks: {
     extension: (days: number): string => `申请延期${days}天，等待区指导中心决定。`,
@@ -508,6 +509,8 @@ const en: typeof zh = {
   youCoHandle: lead => `Your department is a co-handler. The lead is: ${lead}.`,
   leadSignsFirst: 'You can complete your part once the lead has signed.',
   partsFirst: 'The lead can complete the order once the co-handlers are done.',
+  tooLateToExtend:
+    'This order is overdue and can no longer be extended. Complete it as soon as you can, or ask for a suspension if the season or a third party prevents the work.',
   asks: {
     extension: days => `Extension of ${days} days requested. The guidance centre decides.`,
     suspension: day => `Suspension until ${day} requested. The guidance centre decides.`,
