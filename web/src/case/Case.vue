@@ -196,7 +196,7 @@ const print = () => window.print()
       <p v-if="laterOrder"><a class="button" :href="`/orders/${laterOrder.order_id}`">{{ t.laterOrder(laterOrder.cycle) }}</a></p>
       <Redirected v-if="order?.history?.length" :order="order" :orders="orders" :names="names" />
       <p v-if="view?.urged_at && view.due_at" class="urged">{{ t.urged(view.times_urged ?? 1, moment(view.urged_at)) }}</p>
-      <Demands v-if="steered && hasDemands" :order="steered" :names="names" :own="!!order" />
+      <Demands v-if="steered && hasDemands" :order="steered" :orders="orders" :names="names" :own="!!order" />
       <AtCentre v-if="steers" :of="caseId" :shown="!!steered?.supervision" />
       <p v-if="nextStep" class="unprinted" role="status"><strong>{{ nextStep }}</strong></p>
       <Standing v-if="view" :view="view" :lines="lines" @done="recorded" />

@@ -16,7 +16,7 @@ import { supervisorOf } from './supervision'
 import { t } from './words'
 
 /** What the guidance centre demands of an order, and what was answered. The department answers here if it is its `own`. */
-const props = defineProps<{ order: OrderView; names: Names; own: boolean }>()
+const props = defineProps<{ order: OrderView; orders: OrderView[]; names: Names; own: boolean }>()
 
 const parts = computed(() => (props.order.parts ?? []).filter(each => each.urged_at || each.progress))
 const isLate = computed(
@@ -46,7 +46,7 @@ async function report() {
     <template v-if="order.supervision">
       <strong>{{ (isLate ? t.supervisedLate : t.supervised)(dayOf(order.supervision.due_on)) }}</strong>
       <p>{{ order.supervision.text }}</p>
-      <p>{{ t.given(supervisorOf(order), moment(order.supervision.at)) }}</p>
+      <p>{{ t.given(supervisorOf(orders), moment(order.supervision.at)) }}</p>
     </template>
     <template v-for="each in parts" :key="each.department">
       <strong v-if="each.urged_at">{{ t.urged(names.department(each.department, each.urged_at), moment(each.urged_at)) }}</strong>

@@ -7,9 +7,11 @@ import { t } from '../words'
 export const authorOf = ({ role = '', name }: { role?: string; name?: string }): string =>
   withName(t.roles[role] ?? '', name)
 
-/** Return who gave the latest instruction on an order. */
-export const supervisorOf = ({ history = [] }: OrderView): string =>
-  authorOf(history.filter(({ step }) => step === 'supervise').pop()?.detail ?? {})
+/** Return who gave the latest instruction on any of a case's orders: a later round inherits it. */
+export function supervisorOf(orders: readonly OrderView[]): string {
+  const given = orders.flatMap(({ history = [] }) => history).filter(({ step }) => step === 'supervise')
+  return authorOf(given.sort((one, other) => Date.parse(one.at) - Date.parse(other.at)).pop()?.detail ?? {})
+}
 
 /** Return a story with the instructions to the guidance centre and its reports, each at its time. */
 export function withSupervision(story: readonly Line[], entries: readonly SupervisionEntry[]): Line[] {

@@ -6,7 +6,7 @@ const zh = {
   urgedCentre: '已催办，区指导中心会收到消息。',
   atCentre: '区指导中心的督办记录',
   centreAnswers: '还没有承办部门，先由区指导中心负责。派遣后，督办要求随工单转给部门。',
-  given: (who: string, when: string): string => `${who}于${when}提出`,
+  given: (who: string, when: string): string => (who ? `${who}于${when}提出` : `提出时间：${when}`),
   earlier: (who: string, when: string, day: string): string => `此前的督办要求（${who}，${when}，限${day}前）：`,
   urgedNow: '已催办，承办部门会收到消息。',
   urged: (who: string, when: string): string => `${when}催办，等待${who}反馈`,
