@@ -50,7 +50,7 @@ def assign(page: Page, account_id: str, *, note: str) -> None:
 def complete_my_order(phone: Page, photo: Path, *, note: str) -> None:
     """Open the only order of "my orders", read the note, sign the order and complete it."""
     phone.get_by_role("region", name="我的工单").get_by_role("link").click()
-    expect(phone.get_by_text(note)).to_be_visible(timeout=WAIT_MS)
+    expect(phone.get_by_role("region", name="同事留言").get_by_text(note)).to_be_visible(timeout=WAIT_MS)
     phone.get_by_role("button", name="签收").click()
     phone.locator("#result").fill("已修复，恢复正常。")
     add_photos(phone, photo)
