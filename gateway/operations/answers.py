@@ -42,9 +42,13 @@ class Problem(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Watched(msgspec.Struct, frozen=True, kw_only=True):
-    """An alert rule that is monitored, whether or not it is firing."""
+    """An alert rule that is monitored, whether or not it is firing.
+
+    `subject` names what is checked; `title` says what is wrong when it fires.
+    """
 
     alert: str
+    subject: Name
     title: Name
     page: str
     fires: bool

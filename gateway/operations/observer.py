@@ -102,7 +102,11 @@ class Observer:
             problems=tuple(sorted(problems, key=lambda each: _ORDER.index(each.urgency))),
             alerts=tuple(
                 Watched(
-                    alert=each.name, title=ALERTS[each.name].title, page=each.page, fires=each.name in fires
+                    alert=each.name,
+                    subject=ALERTS[each.name].subject,
+                    title=ALERTS[each.name].title,
+                    page=each.page,
+                    fires=each.name in fires,
                 )
                 for each in self._rules
             ),

@@ -14,8 +14,9 @@ Figure = Callable[[float], Name]
 
 
 class AlertText(msgspec.Struct, frozen=True, kw_only=True):
-    """An alert's description, its advice, and the name of the function that formats its value."""
+    """An alert's subject, description and advice, and the name of the function that formats its value."""
 
+    subject: Name
     title: Name
     advice: Name
     figure: str = "none"

@@ -1,7 +1,11 @@
 # What each alert says to people who know neither RabbitMQ nor PostgreSQL: what is wrong, and what to do.
+# `subject` names what is checked, and is also shown while nothing is wrong.
 # `figure` is how its value is read: gateway/operations/words.py.
 
 ProcessDown:
+  subject:
+    zh: "程序响应"
+    en: "Responses of processes"
   title:
     zh: "有程序没有响应"
     en: "A process does not answer"
@@ -10,6 +14,9 @@ ProcessDown:
     en: "It is restarted by itself, which takes seconds. If it stays away, run ./qiaotou doctor on the server and follow its advice."
 
 BrokerDisconnected:
+  subject:
+    zh: "与消息总线的连接"
+    en: "Connections to the message bus"
   title:
     zh: "有程序与消息总线断开"
     en: "A process has lost the message bus"
@@ -18,6 +25,9 @@ BrokerDisconnected:
     en: "One process: it connects again by itself, or has to be restarted. All of them: the message bus is down, so repair that first."
 
 BrokerAlarm:
+  subject:
+    zh: "消息总线的内存和磁盘"
+    en: "Memory and disk of the message bus"
   title:
     zh: "消息总线停止接收消息"
     en: "The message bus takes no messages"
@@ -26,6 +36,9 @@ BrokerAlarm:
     en: "It has run out of memory, disk or files, so nobody can send anything now. Free some; it then goes on by itself."
 
 BrokerQueuesStopped:
+  subject:
+    zh: "消息总线的队列"
+    en: "Queues of the message bus"
   title:
     zh: "消息总线的队列停了"
     en: "The queues of the message bus have stopped"
@@ -34,6 +47,9 @@ BrokerQueuesStopped:
     en: "It seems to run, but no order and no notice goes out. Nothing stored is lost. See whether the disk is full, then restart it as the runbook says."
 
 RelayWithoutLeader:
+  subject:
+    zh: "消息发送程序"
+    en: "The process that sends messages"
   title:
     zh: "没有程序在发送消息"
     en: "Nobody sends the messages"
@@ -42,6 +58,9 @@ RelayWithoutLeader:
     en: "Nothing stored is lost, but orders and notices do not go out. Run ./qiaotou status on the server and look at “relay”."
 
 OutboxLag:
+  subject:
+    zh: "消息发送速度"
+    en: "Speed of sending messages"
   figure: lasting
   title:
     zh: "消息发送变慢，工单和通知会迟到"
@@ -51,6 +70,9 @@ OutboxLag:
     en: "See whether the message bus and the sending of messages are well; what waits then goes out by itself."
 
 DestinationHeld:
+  subject:
+    zh: "接收方的队列"
+    en: "Queues of receivers"
   title:
     zh: "有一个接收方收不了消息"
     en: "A receiver takes no messages"
@@ -59,6 +81,9 @@ DestinationHeld:
     en: "Its queue is full or missing; the others are not affected. The runbook says how to find out which."
 
 MessagesParked:
+  subject:
+    zh: "消息处理结果"
+    en: "Results of handling messages"
   figure: messages
   title:
     zh: "有消息处理失败，已经搁置"
@@ -68,6 +93,9 @@ MessagesParked:
     en: "Each holds up its own case only. Repair the cause, then have them handled again."
 
 ParkedHoldsAggregate:
+  subject:
+    zh: "案件等待消息的时间"
+    en: "Time that cases wait for messages"
   figure: lasting
   title:
     zh: "有案件因搁置的消息停了半小时以上"
@@ -77,6 +105,9 @@ ParkedHoldsAggregate:
     en: "Have the message handled again, or give it up."
 
 InboxWaiting:
+  subject:
+    zh: "消息的先后顺序"
+    en: "Order of messages"
   figure: messages
   title:
     zh: "有消息在等前一条消息"
@@ -86,6 +117,9 @@ InboxWaiting:
     en: "The earlier one may be parked: see to those first. If there are none, follow the runbook."
 
 FiguresHeld:
+  subject:
+    zh: "统计数据更新"
+    en: "Updates of the figures"
   figure: lasting
   title:
     zh: "统计数据停止更新"
@@ -95,6 +129,9 @@ FiguresHeld:
     en: "A transaction on the database server does not end. Find and end it as the runbook says."
 
 QueueBacklog:
+  subject:
+    zh: "待处理的消息量"
+    en: "Number of queued messages"
   figure: messages
   title:
     zh: "有程序处理不过来"
@@ -104,6 +141,9 @@ QueueBacklog:
     en: "See whether the process is well. If so, it will catch up; if the number does not fall, follow the runbook."
 
 DepartmentIsNotKeptUpWith:
+  subject:
+    zh: "部门发来的消息量"
+    en: "Number of messages from departments"
   title:
     zh: "有部门发来的消息太多"
     en: "A department sends more than is taken"
@@ -112,6 +152,9 @@ DepartmentIsNotKeptUpWith:
     en: "Other departments are not affected. Call the department and ask what its software is doing."
 
 DepartmentDoesNotTakeItsOrders:
+  subject:
+    zh: "部门接收工单的速度"
+    en: "Time that departments take to fetch orders"
   figure: orders
   title:
     zh: "有部门四小时没有接收完工单"
@@ -121,6 +164,9 @@ DepartmentDoesNotTakeItsOrders:
     en: "Call the department and have its software restarted. No order is lost; they can be worked at the desk meanwhile."
 
 DeadLetters:
+  subject:
+    zh: "工单送达情况"
+    en: "Delivery of orders"
   figure: orders
   title:
     zh: "有部门的软件拒收工单"
@@ -130,6 +176,9 @@ DeadLetters:
     en: "The department does not know of them. Have its software repaired, then send them again."
 
 DeadLettersLie:
+  subject:
+    zh: "拒收工单的跟进"
+    en: "Follow-up of refused orders"
   figure: orders
   title:
     zh: "被拒收的工单半小时没有人处理"
@@ -139,6 +188,9 @@ DeadLettersLie:
     en: "Call the department now and tell it of them, then send them again."
 
 RequestsFail:
+  subject:
+    zh: "请求成功率"
+    en: "Success rate of requests"
   figure: share
   title:
     zh: "二十个请求中有一个以上失败"
@@ -148,6 +200,9 @@ RequestsFail:
     en: "Most likely another process or the database is down: see to the other problems on this page first."
 
 UrgentDeliveryFails:
+  subject:
+    zh: "紧急消息的发送"
+    en: "Delivery of urgent messages"
   figure: messages
   title:
     zh: "有紧急消息没发出去"
@@ -157,6 +212,9 @@ UrgentDeliveryFails:
     en: "The recipient’s next channel is tried, but they may have none. Phone the dispatcher first, then see the reason among the undelivered messages on this page."
 
 DeliveriesFail:
+  subject:
+    zh: "短信、微信等渠道"
+    en: "Text messages, WeChat and other channels"
   figure: messages
   title:
     zh: "有渠道发不出消息"
@@ -166,6 +224,9 @@ DeliveriesFail:
     en: "This page lists the vendor’s reason. Run ./qiaotou doctor on the server, and check the account, its balance and its list of allowed addresses."
 
 DatabaseAway:
+  subject:
+    zh: "数据库响应"
+    en: "Responses of the database"
   title:
     zh: "数据库没有响应"
     en: "The database does not answer"
@@ -174,6 +235,9 @@ DatabaseAway:
     en: "Nothing can be stored now. It is restarted by itself; if it stays away, run ./qiaotou doctor on the server."
 
 DepartmentReadsNothing:
+  subject:
+    zh: "部门软件的连接"
+    en: "Connections of departments’ software"
   figure: orders
   title:
     zh: "有部门的软件停止接收工单"
@@ -183,6 +247,9 @@ DepartmentReadsNothing:
     en: "Call the department and have its software started. No order is lost: they arrive once it is back. Urgent ones can be worked at the desk meanwhile."
 
 DiskLow:
+  subject:
+    zh: "磁盘剩余空间"
+    en: "Free disk space"
   figure: free
   title:
     zh: "磁盘快满了"
@@ -192,6 +259,9 @@ DiskLow:
     en: "Delete old logs, backups or exports, never files of the database. Once it is full, nothing can be stored."
 
 CertificateEnds:
+  subject:
+    zh: "网站证书有效期"
+    en: "Validity of the website’s certificate"
   figure: days
   title:
     zh: "网站证书快到期了"
@@ -201,6 +271,9 @@ CertificateEnds:
     en: "After that, browsers warn everybody and phones open nothing. Renew it now and reload the proxy."
 
 AlertsNotMailed:
+  subject:
+    zh: "告警邮件的发送"
+    en: "Delivery of alerts by e-mail"
   title:
     zh: "告警邮件发不出去"
     en: "Alerts cannot be sent by e-mail"
@@ -209,6 +282,9 @@ AlertsNotMailed:
     en: "Only people with this page open see alerts now. Run ./qiaotou doctor on the server to see why the mail server refuses."
 
 BackupOld:
+  subject:
+    zh: "备份间隔"
+    en: "Time since the last backup"
   figure: days
   title:
     zh: "两天没有备份了"
@@ -218,6 +294,9 @@ BackupOld:
     en: "If the machine breaks, everything since the last one is lost. Find out why the nightly backup did not run, and make one now: ./qiaotou backup."
 
 HolidaysMissing:
+  subject:
+    zh: "放假安排"
+    en: "Notice of holidays"
   title:
     zh: "还没有录入放假安排"
     en: "The notice of holidays has not been entered"

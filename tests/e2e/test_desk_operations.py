@@ -116,3 +116,9 @@ def test_a_parked_message_is_handled_again(parked: UnhandledMessages, sit_down: 
     row.get_by_text("程序读不懂它").wait_for()
     row.get_by_role("button", name="重新处理").wait_for()
     assert parked.history()[-1].because == "已升级程序"
+
+
+def test_a_check_without_an_alert_does_not_claim_a_fault(sit_down: SitDown) -> None:
+    page = sit_down("operator", "/desk/operations")
+    page.get_by_role("listitem").filter(has_text="网站证书有效期").get_by_text("没有告警").wait_for()
+    expect(page.get_by_text("网站证书快到期了")).to_have_count(0)

@@ -81,7 +81,7 @@ const stateOf = ({ up, failing }: ProcessView) =>
       <p class="soft">{{ t.alertsHow }}</p>
       <ul>
         <li v-for="each in state.alerts" :key="each.alert">
-          <button type="button" class="button plain" @click="emit('open', each.page)">{{ spoken(each.title) }}</button>
+          <button type="button" class="button plain" @click="emit('open', each.page)">{{ spoken(each.fires ? each.title : each.subject) }}</button>
           <span :class="each.fires ? 'bad' : 'soft'">{{ each.fires ? t.fires : t.quiet }}</span>
         </li>
       </ul>

@@ -145,10 +145,10 @@ const zh = {
   certificate: '网站证书有效期至',
   free: (gb: string): string => `剩余${gb} GB`,
 
-  alerts: '全部告警',
-  alertsHow: '系统一直在检查这些情况。',
+  alerts: '全部检查项',
+  alertsHow: '系统一直在检查这些项目。',
   fires: '正在告警',
-  quiet: '正常',
+  quiet: '没有告警',
 }
 
 const en: typeof zh = {
@@ -302,10 +302,10 @@ const en: typeof zh = {
   certificate: 'The website’s certificate ends on',
   free: gb => `${gb} GB free`,
 
-  alerts: 'All alerts',
+  alerts: 'All checks',
   alertsHow: 'These are checked all the time.',
   fires: 'fires now',
-  quiet: 'well',
+  quiet: 'no alert',
 }
 
 /** What the system says in both languages, in the reader's. */
