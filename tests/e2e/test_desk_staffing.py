@@ -41,6 +41,9 @@ def test_a_department_added_in_the_browser_works_without_a_queue(
         file = {"name": "名单.csv", "mimeType": "text/csv", "buffer": STAFF.encode("gbk")}
         page.get_by_label("工作人员名单").set_input_files(file)
         page.get_by_text("不认识岗位“保安”").wait_for()
+        summary, details = page.locator(".staff-file").inner_text().split("导入1人")
+        assert "欧阳清波（第2、4行）" in summary
+        assert LOGIN in details
         check(page)
         page.get_by_role("button", name="导入1人").click()
         page.get_by_role("button", name="打印1张邀请单").wait_for()

@@ -30,6 +30,11 @@ const count = (outcome: ListedPerson['outcome']) =>
 const fresh = computed(() => count('new'))
 const extended = computed(() => count('extended'))
 const known = computed(() => count('known'))
+const merged = computed(() =>
+  (found.value?.people ?? [])
+    .filter(each => each.rows.length > 1 && each.outcome !== 'known')
+    .map(each => t.inRows(each.display_name, each.rows)),
+)
 const changing = computed(() => (isLoaded.value ? 0 : fresh.value + extended.value))
 const ended = computed(() => found.value?.people.flatMap(each => each.unlisted ?? []).filter(each => each.ended).length)
 const mailed = computed(() => found.value?.people.filter(each => each.mailed).length)
@@ -103,7 +108,8 @@ void reading.run(() => Promise.all([readStaff(), readPlaces(true)]))
       <template v-if="found">
         <p v-if="isLoaded" role="status">{{ t.loaded(fresh, extended) }} {{ ended ? t.endedPosts(ended) : '' }} {{ mailed ? t.mailed(mailed) : '' }}</p>
         <p v-else role="status">{{ t.preview(fresh, extended, known) }}</p>
-        <Listed :list="found" />
+        <p v-if="found.faults.length" class="fault">{{ t.faultsBelow(found.faults.length) }}</p>
+        <p v-if="merged.length && !isLoaded" class="fault" role="status">{{ t.namesakes(merged) }}</p>
         <Unlisted v-model="ending" :people="found.people" :is-loaded="isLoaded" :disabled="sending.busy" />
         <button v-if="changing || ending.length" type="button" class="button main" :disabled="sending.busy || issuing.busy" @click="send(false)">{{ ending.length ? t.loadAndEnd(changing, ending.length) : t.load(changing) }}</button>
       </template>
@@ -128,6 +134,7 @@ void reading.run(() => Promise.all([readStaff(), readPlaces(true)]))
         </template>
       </template>
     </section>
+    <Listed v-if="found" :list="found" />
   </article>
 </template>
 

@@ -34,6 +34,10 @@ const zh = {
   outcomes: { new: '新开通', extended: '增加任职', known: '已有账号' },
   byMail: '用邮件邀请',
   merged: '这几行按同一个人处理。如果是同名的几个人，请分别填上手机号或登录名（没有这一列就加一列）。',
+  inRows: (name: string, rows: readonly number[]): string => `${name}（第${rows.join('、')}行）`,
+  namesakes: (people: string[]): string =>
+    `${people.length}个姓名出现在多行，将各按同一个人处理：${people.join('、')}。如果是同名的不同人，请先分别填上手机号或登录名，再重新选择文件。`,
+  faultsBelow: (n: number): string => `另有${n}行无法导入，原因见下方。`,
   slips: '邀请单',
   slipsHow: '每人一张，扫码设置密码。可以先做别的，再回到这里打印；刷新、关闭网页或退出登录后，就只能重新生成。',
   printed: '已全部打印好，不再保留',
@@ -84,6 +88,10 @@ const en: typeof zh = {
   outcomes: { new: 'New account', extended: 'Further appointment', known: 'Has an account' },
   byMail: 'invited by e-mail',
   merged: 'These rows count as one person. For namesakes, give each a phone or a login, in a new column if need be.',
+  inRows: (name, rows) => `${name} (rows ${rows.join(', ')})`,
+  namesakes: people =>
+    `Rows with the same name count as one person: ${people.join('; ')}. If they are different people, give each a phone or a login and choose the file again.`,
+  faultsBelow: n => `${n === 1 ? '1 row' : `${n} rows`} cannot be imported; see below for why.`,
   slips: 'Invitation slips',
   slipsHow: 'One for each person, to set a password. They wait here until you reload or close the page, or sign out.',
   printed: 'All are printed: remove them',
