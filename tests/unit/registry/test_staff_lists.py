@@ -143,6 +143,7 @@ FAULTS = {
     "unknown_department": "张三,部门经办人,,,林业局",
     "unknown_unit": "张三,科长,,,,,,,,区环卫所",
     "title_at_centre": "张三,主任,,,,,,,,区指导中心",
+    "title_without_unit": "张三,主任",
     "unfit_login": "张三,调度员,,,,,张三",
     "login_taken": "张三,调度员,,,,,wangwu",
     "unfit_email": "张三,调度员,,,,,,zhangsan",
@@ -274,3 +275,12 @@ def test_the_examples_of_the_template_are_right():
     book.save(stream := io.BytesIO())
     plan = planned(stream.getvalue())
     assert ([each.login for each in plan.people], plan.faults) == (["zhangsan", "li.si"], [])
+
+
+@pytest.mark.parametrize("column", ["单位", "部门"])
+@pytest.mark.parametrize("unit", ["", "区网格化服务管理中心", "区综治中心", "武侯区社会治理中心"])
+def test_the_advice_for_the_head_of_the_centre_works_whatever_the_centre_is_called(column, unit):
+    plan = planned(f"姓名,{column},岗位\n张三,{unit},主任\n李四,{unit},主任兼督查员\n")
+    [fault], [person] = plan.faults, plan.people
+    assert "主任兼督查员" in fault.zh
+    assert [each.roles for each in person.appointments] == [(Role.INSPECTOR,)]

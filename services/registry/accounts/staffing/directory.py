@@ -13,7 +13,7 @@ from services.registry.places.organisation.names import PlaceNames
 from services.registry.places.organisation.place import Place
 
 _OF_THE_SERVICE_CENTRE = re.compile(r"(党群|便民)?服务(中心|站)$")
-_CENTRE = re.compile(r"(指导|指挥|调度|^区)中心$")
+_CENTRE = re.compile(r"(指导|指挥|调度|^区)中心$|^(?!.*(社区|街道)).*(网格|综治|治理|城运|城市运行).*中心$")
 
 
 class Directory:

@@ -58,15 +58,21 @@ REASONS = {
     ),
     "unknown_unit": Text(
         "There is no department or community “{given}”; write its name as on record, such as {like}, "
-        "or first add it as a department or as a community.",
+        "or first add it as a department or as a community. For the district's centre, write 区中心.",
         "没有“{given}”这个部门或社区；请按登记的名称填写，如{like}。"
-        "如果还没有登记：是部门，请先添加这个部门；是社区，请先添加这个社区。",
+        "如果还没有登记：是部门，请先添加这个部门；是社区，请先添加这个社区。区中心的人员，单位请写“区中心”。",
     ),
     "title_at_centre": Text(
         "At the district's centre, “{given}” does not say what somebody may do; add one or more of {posts}, "
         "as in {given}兼督查员. If this unit carries out orders, add it as a department first.",
         "在区中心，只写“{given}”看不出要用哪些功能；请在岗位里加上{posts}中的一个或几个，如“{given}兼督查员”。"
         "如果这个单位是承办部门，请先添加这个部门。",
+    ),
+    "title_without_unit": Text(
+        "“{given}” alone does not say where somebody works; fill in the community or department. "
+        "At the district's centre, add one or more of {posts} instead, as in {given}兼督查员.",
+        "只写“{given}”看不出在哪里任职。在社区或部门的，请填上社区或部门名称；"
+        "在区中心的，请在岗位里加上{posts}中的一个或几个，如“{given}兼督查员”。",
     ),
     "unfit_login": Text(
         "A login has 3 to 64 letters, digits, dots, dashes or underscores; leave it empty to have one made.",

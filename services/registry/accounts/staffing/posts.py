@@ -36,6 +36,7 @@ WORDS: dict[Role, tuple[str, ...]] = {
 }
 RECOMMENDED = "、".join(words[0] for words in WORDS.values())
 _AT_THE_CENTRE = (Role.DISPATCHER, Role.HOTLINE, Role.ARCHIVIST, Role.INSPECTOR, Role.OPERATOR)
+_CENTRE_POSTS = "、".join(WORDS[role][0] for role in _AT_THE_CENTRE)
 _ROLES = {word: role for role, words in WORDS.items() for word in (*words, role.replace("_", ""))}
 # Titles that say what somebody does only together with where they work.
 _LEADERS = frozenset({"主任", "书记", "党委书记", "党支部书记", "党总支书记", "委员", "负责人"})
@@ -59,8 +60,17 @@ def roles_at_centre(text: str) -> tuple[Role, ...]:
     posts = _posts(text)
     if plain := [post for post in posts if post not in _LEADERS | _STAFF]:
         return tuple(dict.fromkeys(_role_of(post, in_department=False) for post in plain))
-    offered = "、".join(WORDS[role][0] for role in _AT_THE_CENTRE)
-    raise RowError("title_at_centre", given=posts[0], posts=offered)
+    raise RowError("title_at_centre", given=posts[0], posts=_CENTRE_POSTS)
+
+
+def roles_without_unit(text: str) -> tuple[Role, ...]:
+    """Return the roles in a row that does not say where somebody works. Raises: RowError."""
+    posts = _posts(text)
+    if any(_named_role(post) in _AT_THE_CENTRE for post in posts):
+        return roles_at_centre(text)
+    if all(post in _LEADERS | _STAFF for post in posts):
+        raise RowError("title_without_unit", given=posts[0], posts=_CENTRE_POSTS)
+    return roles_of(text, in_department=False)
 
 
 def has_title(text: str) -> bool:

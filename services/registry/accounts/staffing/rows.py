@@ -15,7 +15,7 @@ from contracts.vocabulary import Role
 from services.registry.accounts.account import LONGEST_NAME, is_login
 from services.registry.accounts.staffing.directory import Directory
 from services.registry.accounts.staffing.faults import RowError
-from services.registry.accounts.staffing.posts import has_title, roles_at_centre, roles_of
+from services.registry.accounts.staffing.posts import has_title, roles_at_centre, roles_of, roles_without_unit
 from services.wording import is_words
 
 LAYOUT = Layout(
@@ -132,6 +132,8 @@ def _roles(
     """Return the roles of a post; those of a title depend on where it is held. Raises: RowError."""
     if community:
         return roles_of(post, in_department=False)
+    if not (department or unit):
+        return roles_without_unit(post)
     if directory.is_centre(department or unit):
         return roles_at_centre(post)
     in_department = bool(department or (unit and directory.find_department(unit)))
