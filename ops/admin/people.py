@@ -30,13 +30,16 @@ _UNDER_WAY = (ImportState.QUEUED, ImportState.CHECKING, ImportState.WRITING)
 
 
 class PeopleAdmin:
-    """Imports files for one community. Raises: OperatorError."""
+    """Imports files for one community, or else for the whole district. Raises: OperatorError."""
 
-    def __init__(self, cell: Cell, community: str) -> None:
+    def __init__(self, cell: Cell, community: str | None) -> None:
         # Registry's functions find the keys where its process does.
         os.environ.update(keys_for_persons(cell) | {"QIAOTOU_MODE": cell.mode})
         person_settings.cache_clear()
         self._databases = Servers(cell).databases
+        if community is None:
+            self._principal = Principal(subject=SYSTEM, roles=frozenset({SYSTEM, Role.OPERATOR}))
+            return
         self._principal = Principal(
             subject=SYSTEM, roles=frozenset({SYSTEM, Role.CLERK}), scope={"community": community}
         )

@@ -15,6 +15,7 @@ from contracts.registry.views.people import ImportKind
 from contracts.row_faults import row_fault
 from ops.admin.people import PeopleAdmin
 from ops.cell import Cell
+from ops.errors import OperatorError
 from ops.runtime.display import Display
 from services.registry.residents.imports.sample import sample
 
@@ -32,7 +33,7 @@ _ENDS = {
 
 @click.command("import")
 @click.argument("path", metavar="FILE", type=_FILE)
-@click.option("--community", required=True, help="The community whose residents they are, such as c02.")
+@click.option("--community", help="Import for one community, such as c02.  [default: the whole district]")
 @_KIND
 @click.option("--correct", is_flag=True, help="Put persons on record right where the file differs.")
 @click.option("--skip-faulty", is_flag=True, help="Import the right rows although others have errors.")
@@ -42,9 +43,11 @@ _ENDS = {
 @click.option("--json", "as_json", is_flag=True, help="Print JSON.")
 @click.pass_obj
 def import_(
-    cell: Cell, /, path: Path, community: str, result: Path | None, *, as_json: bool, **terms: Any
+    cell: Cell, /, path: Path, community: str | None, result: Path | None, *, as_json: bool, **terms: Any
 ) -> None:
     """Import the persons or units in FILE (Excel or CSV, up to 50,000 rows): all of its rows, or none."""
+    if terms["correct"] and community is None:
+        raise OperatorError("Records are corrected for one community at a time: add --community CODE.")
     admin = PeopleAdmin(cell, community)
     import_id = admin.start(path.read_bytes(), **terms)
     display = Display(quiet=as_json)

@@ -64,3 +64,11 @@ def test_a_community_that_does_not_exist_is_named(run: Run, tmp_path: Path) -> N
     path = tmp_path / "residents.csv"
     path.write_bytes(a_csv(PERSONS, *COUPLE))
     assert "There is no community c99" in run(str(path), "--community", "c99").output
+
+
+def test_only_corrections_need_a_community(run: Run, estate: Database, tmp_path: Path) -> None:
+    path = tmp_path / "residents.csv"
+    path.write_bytes(a_csv(PERSONS, *COUPLE))
+    assert "add --community" in run(str(path), "--correct").output
+    done = run(str(path))
+    assert (done.exit_code, counts(estate)[0]) == (0, 2), done.output
