@@ -5,6 +5,7 @@ from pathlib import Path
 
 import click
 
+from chassis.local_time import SHANGHAI
 from ops.cell import Cell
 from ops.commands.common import cell_option, existing_cell, interrupt_on_sigterm
 from ops.errors import OperatorError
@@ -128,7 +129,12 @@ def restore(
         nameless.warn(found, keys_file, display)
         _show_ballots(found, keys_file, display)
         if not yes:
-            click.confirm(f"All data in {cell.folder} will be deleted. Continue?", abort=True)
+            click.confirm(
+                f"All data in {cell.folder} will be deleted and replaced by the backup of "
+                f"{found.began_at.astimezone(SHANGHAI):%Y-%m-%d %H:%M} (Beijing time). "
+                "Everything entered since then will be lost. Continue?",
+                abort=True,
+            )
     with cell.locked("cell"):
         if replace:
             # Who was deleted must not come back with the backup.

@@ -1,6 +1,7 @@
 """A cell's databases are backed up and come back, with what their broker held sent again. No broker runs."""
 
 import json
+import re
 import shutil
 import stat
 from collections.abc import Callable, Iterator
@@ -327,7 +328,9 @@ def test_a_cell_that_holds_something_is_not_restored_into(made: Made, elsewhere:
 def test_what_a_cell_holds_is_thrown_away_where_that_is_meant_alone(made: Made, elsewhere: Cell) -> None:
     elsewhere.secret("anything")
     asked = ["--cell", str(elsewhere.folder), str(made.out), "--keys", str(made.keys), "--replace"]
-    assert CliRunner().invoke(restore, asked, input="n\n").exit_code == 1
+    declined = CliRunner().invoke(restore, asked, input="n\n")
+    assert declined.exit_code == 1
+    assert re.search(r"backup of \d{4}-\d\d-\d\d \d\d:\d\d .* Continue", declined.output)
     assert "anything" in elsewhere.secrets()
     ran = CliRunner().invoke(restore, [*asked, "--yes"])
     assert ran.exit_code == 0, ran.output
