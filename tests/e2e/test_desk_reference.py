@@ -94,7 +94,7 @@ def test_outlines_are_seen_on_a_map_before_they_are_saved(district: District, de
     grid = next(each["name_zh"] for each in places if each["code"] == "c38-g06")
     features = [
         ({"SQMC": "c38", "WGMC": name}, [projected(box((113.54, 37.82), n), UNZONED_114)])
-        for n, name in enumerate((grid, "第九十网格"))
+        for n, name in enumerate((grid, "第九十网格", "WG-A"))
     ]
     file = {
         "name": "边界.zip",
@@ -109,10 +109,14 @@ def test_outlines_are_seen_on_a_map_before_they_are_saved(district: District, de
     )
     expect(desk.get_by_role("listitem").filter(has_text="第九十网格")).to_contain_text("不是已登记的")
     expect(desk.get_by_role("button", name="保存边界")).to_be_disabled()
+    desk.get_by_role("listitem").filter(has_text="WG-A").get_by_role("button", name="指定网格").click()
+    desk.get_by_label("WG-A对应的网格或社区").select_option("c38-g05")
+    desk.get_by_text("对应上2个网格").wait_for()
+    expect(desk.get_by_role("group", name="边界预览").locator("path.unmatched")).to_have_count(1)
     check(desk)
-    desk.get_by_label("不导入这些图形").check()
+    desk.get_by_label("不导入没有对应上的图形").check()
     desk.get_by_role("button", name="保存边界").click()
-    desk.get_by_text("已保存1个边界").wait_for()
+    desk.get_by_text("已保存2个边界").wait_for()
 
 
 def test_a_community_comes_from_a_list_by_name_and_is_renamed_and_removed(

@@ -1,5 +1,6 @@
 """The command that imports outlines of communities and grids."""
 
+from collections.abc import Mapping
 from typing import ClassVar
 from uuid import UUID
 
@@ -13,7 +14,8 @@ class LoadOutlines(RegistryCommand[ReferenceChanges]):
 
     `coordinates` are those of degrees, and `meridian_deg` is the central meridian of metres without a zone.
     Features of no known place, and positions far outside the district, refuse the file unless
-    `leave_unmatched` or `allow_far` is set.
+    `leave_unmatched` or `allow_far` is set. `assigned` gives unmatched features a place: its code, by
+    their label in the preview.
     """
 
     method: ClassVar[str] = "load_outlines"
@@ -23,3 +25,4 @@ class LoadOutlines(RegistryCommand[ReferenceChanges]):
     meridian_deg: int | None = None
     leave_unmatched: bool = False
     allow_far: bool = False
+    assigned: Mapping[str, str] = {}

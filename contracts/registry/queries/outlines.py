@@ -1,5 +1,6 @@
 """The query that previews a file of outlines."""
 
+from collections.abc import Mapping
 from typing import ClassVar
 
 from contracts.registry.queries.base import RegistryQuery
@@ -13,3 +14,4 @@ class CheckOutlines(RegistryQuery[OutlinePreview]):
     content: bytes
     coordinates: Coordinates = Coordinates.WGS_84
     meridian_deg: int | None = None
+    assigned: Mapping[str, str] = {}

@@ -62,7 +62,8 @@ class Unmatched(StrEnum):
 class PreviewedOutline(msgspec.Struct, frozen=True, kw_only=True):
     """An outline in a file, in WGS-84: that of the place `code`, or else `unmatched`.
 
-    `label` is what the file calls it, or else `feature 3`, after the name of its layer.
+    `label` is what the file calls it, or else `feature 3`, after the name of its layer. Unmatched features
+    of one name are numbered from the second on: `第一网格 (2)`.
     """
 
     label: str

@@ -2,6 +2,7 @@
 
 from typing import Any
 
+import msgspec
 from flask import Response, request
 
 from contracts.registry.commands.outlines import LoadOutlines
@@ -13,9 +14,10 @@ from gateway.app_services import principal, send_command, send_query
 from gateway.auth.access import only
 from gateway.http.headers import command_id
 from gateway.http.parsing import only_file
+from gateway.http.refusals import invalid
 from gateway.http.responses import answer
 from gateway.routing.routes import Routes
-from gateway.schemas.fields import OneOf, QueryFlag, Strict
+from gateway.schemas.fields import OneOf, QueryFlag, Strict, Text
 
 routes = Routes("outlines", "Files with the outlines of communities and grids.")
 
@@ -25,7 +27,7 @@ _TIMEOUT_S = 30.0
 
 
 class OutlinePreviewForm(Strict):
-    """The coordinate system of a file of outlines, as far as the file does not state it."""
+    """What a file of outlines does not state: its coordinate system, and the places of some features."""
 
     coordinates = OneOf(
         Coordinates,
@@ -36,6 +38,10 @@ class OutlinePreviewForm(Strict):
         map(str, MERIDIANS_DEG),
         load_default=None,
         metadata={"description": "The central meridian of Gauss-Krüger metres that do not name their zone."},
+    )
+    assigned = Text(
+        load_default="{}",
+        metadata={"description": "A JSON object that maps labels of unmatched features to codes of places."},
     )
 
 
@@ -82,4 +88,9 @@ def load_outlines(form: dict[str, Any]) -> Response:
 
 def _fields_of(form: dict[str, Any]) -> dict[str, Any]:
     meridian_deg = form["meridian_deg"] and int(form["meridian_deg"])
-    return form | {"meridian_deg": meridian_deg, "content": only_file(request).stream.read()}
+    try:
+        assigned = msgspec.json.decode(form["assigned"], type=dict[str, str])
+    except msgspec.DecodeError as error:
+        raise invalid("", {"assigned": "not_an_object"}) from error
+    content = only_file(request).stream.read()
+    return form | {"meridian_deg": meridian_deg, "assigned": assigned, "content": content}

@@ -86,3 +86,11 @@ def test_a_table_is_a_file_that_spreadsheets_open(cell: Cell, operator: str) -> 
 def test_only_operators_change_reference_data(cell: Cell) -> None:
     assert code_of(hand_in(cell, cell.token("clerk", community="c02"))) == "forbidden"
     assert cell.rpc.asked == []
+
+
+@pytest.mark.parametrize("unfit", ["", "[]", '{"a": 1}'])
+def test_outlines_are_assigned_by_a_json_object(cell, operator, unfit):
+    cell.rpc.tell("registry", "load_outlines", ReferenceChanges(version=7, items=()))
+    assert hand_in(cell, operator, "/reference/outlines", assigned=unfit).status_code == 422
+    hand_in(cell, operator, "/reference/outlines", assigned='{"东片": "c01-g01"}')
+    assert cell.rpc.last().command.assigned == {"东片": "c01-g01"}

@@ -301,3 +301,20 @@ def test_positions_of_chinese_maps_are_those_of_satellites(
 
 def point(position: tuple[float, float]) -> Point:
     return Point(longitude_deg=position[0], latitude_deg=position[1])
+
+
+@pytest.mark.parametrize("name", ["第一网格", "WG-07"])
+def test_unmatched_features_of_one_name_are_assigned_separately(name):
+    content = geojson(*(({"WGMC": name}, area(box(CHENGDU, n))) for n in range(3)))
+    first, second, third = read(content).outlines
+    found = read(content, assigned={first.label: "c01-g01", third.label: "c02-g01"}).outlines
+    assert [(each.code, each.polygons) for each in found] == [
+        ("c01-g01", first.polygons),
+        (None, second.polygons),
+        ("c02-g01", third.polygons),
+    ]
+
+
+def test_a_feature_is_not_assigned_to_a_place_that_does_not_exist():
+    with pytest.raises(ReferenceDataError, match="WG-07"):
+        read(geojson(({"WGMC": "WG-07"}, area(SQUARE))), assigned={"WG-07": "c99"})

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import L from 'leaflet'
 import 'leaflet/dist/leaflet.css'
-import { onMounted, onUnmounted, ref } from 'vue'
+import { onMounted, onUnmounted, ref, watch } from 'vue'
 import { words } from '../words/words'
 import { middleOf } from './shapes'
 import { readTiles, type Tiles } from './source'
@@ -21,11 +21,22 @@ const CHARACTER_PX = 14
 
 const frame = ref<HTMLElement>()
 let map: L.Map | undefined
+let tiles: Tiles | undefined
 
 onMounted(async () => {
-  const tiles = await readTiles().catch(() => undefined)
+  tiles = await readTiles().catch(() => undefined)
   if (frame.value) map = drawn(frame.value, tiles)
 })
+watch(
+  () => props.outlines,
+  () => {
+    if (!map || !frame.value) return
+    const centre = map.getCenter()
+    const zoom = map.getZoom()
+    map.remove()
+    map = drawn(frame.value, tiles).setView(centre, zoom, { animate: false })
+  },
+)
 onUnmounted(() => map?.remove())
 
 function drawn(element: HTMLElement, source: Tiles | undefined): L.Map {

@@ -39,6 +39,7 @@ def read_file(
         known=known,
         coordinates=asked.coordinates,
         meridian_deg=asked.meridian_deg,
+        assigned=asked.assigned,
     )
     return read_outlines(job)
 

@@ -29,6 +29,7 @@ class ReadOutlines(msgspec.Struct, frozen=True, kw_only=True, tag=True):
     known: tuple[Position, ...] = ()
     coordinates: Coordinates = Coordinates.WGS_84
     meridian_deg: int | None = None
+    assigned: Mapping[str, str] = {}
 
 
 class OutlinesRead(msgspec.Struct, frozen=True, kw_only=True, tag=True):

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, defineAsyncComponent, ref, shallowRef } from 'vue'
+import { computed, defineAsyncComponent, nextTick, reactive, ref, shallowRef } from 'vue'
 import { attempt } from '../../api/attempt'
 import { api } from '../../api/client'
 import { href } from '../../api/routes'
@@ -30,7 +30,15 @@ const previews = ref(0)
 const sending = attempt()
 const done = ref('')
 
-const outlines = computed(() => preview.value?.outlines ?? [])
+/** The codes of the places that are chosen by hand, by the labels of their features. */
+const assigned = reactive(new Map<string, string>())
+/** One feature at a time has the list of places, as both can number a thousand. */
+const assigning = ref<string>()
+const far = shallowRef<OutlinePreview['far']>(null)
+
+const outlines = computed(() => (preview.value?.outlines ?? []).map(withAssignment))
+const assignable = computed(() => preview.value?.outlines.filter(each => each.unmatched) ?? [])
+const taken = computed(() => new Set(outlines.value.map(each => each.code)))
 const unmatched = computed(() => outlines.value.filter(each => each.unmatched))
 const places = computed(() => new Map(preview.value?.places.map(each => [each.code, each])))
 const drawn = computed(() =>
@@ -44,15 +52,15 @@ const canSave = computed(
   () =>
     outlines.value.length > unmatched.value.length &&
     (leavesUnmatched.value || !unmatched.value.length) &&
-    (allowsFar.value || !preview.value?.far),
+    (allowsFar.value || !far.value),
 )
 
-const countOf = (tier: string) => outlines.value.filter(each => each.tier === tier).length
+const countOf = (tier: string) => new Set(outlines.value.filter(each => each.tier === tier).map(each => each.code)).size
 const matched = computed(() => t.found(countOf('community'), countOf('grid')))
-/** Only grids need an outline; a grid is a place whose parent is in the list too. */
-const missing = computed(() =>
-  (preview.value?.missing ?? []).filter(code => places.value.has(places.value.get(code)?.parent ?? '')),
-)
+/** A grid is a place whose parent is in the list too. */
+const isGrid = (code: string) => places.value.has(places.value.get(code)?.parent ?? '')
+/** Only grids need an outline. */
+const missing = computed(() => (preview.value?.missing ?? []).filter(code => isGrid(code) && !taken.value.has(code)))
 const labelOf = (label: string) => label.replace(/^(.*)feature (\d+)$/, (_, layer, n) => t.feature(layer, n))
 const shownName = ({ code, label }: PreviewedOutline) => (code ? nameOf(places.value.get(code)) : labelOf(label))
 function fullName(code: string) {
@@ -60,8 +68,42 @@ function fullName(code: string) {
   return [places.value.get(place?.parent ?? ''), place].flatMap(each => (each ? [nameOf(each)] : [])).join(' ')
 }
 
-function form(): FormData {
+function withAssignment(outline: PreviewedOutline): PreviewedOutline {
+  const code = outline.unmatched && assigned.get(outline.label)
+  return code ? { ...outline, code, tier: isGrid(code) ? 'grid' : 'community', unmatched: null } : outline
+}
+
+const choices = computed(() => {
+  const codes = [...places.value.keys()].sort()
+  const others = new Set(outlines.value.filter(each => each.label !== assigning.value).map(each => each.code))
+  const isFree = (code: string) => !others.has(code)
+  return [
+    { name: t.freeGrids, codes: codes.filter(code => isFree(code) && isGrid(code)) },
+    { name: t.freeCommunities, codes: codes.filter(code => isFree(code) && !isGrid(code)) },
+    { name: t.takenPlaces, codes: codes.filter(code => !isFree(code)) },
+  ].filter(each => each.codes.length)
+})
+
+async function offerPlaces(label: string) {
+  assigning.value = label
+  await nextTick()
+  document.getElementById('outline-place')?.focus()
+}
+
+function assign(label: string, event: Event) {
+  const code = (event.target as HTMLSelectElement).value
+  if (code) assigned.set(label, code)
+  else assigned.delete(label)
+  far.value = preview.value?.far ?? null
+  allowsFar.value = false
+}
+
+const readPreview = (body: FormData) =>
+  api.post('/reference/outlines/preview', { key: uuid(), body, timeoutS: TIMEOUT_S })
+
+function form(chosen = new Map<string, string>()): FormData {
   const body = new FormData()
+  if (chosen.size) body.append('assigned', JSON.stringify(Object.fromEntries(chosen)))
   body.append('coordinates', coordinates.value)
   if (meridian.value) body.append('meridian_deg', String(meridian.value))
   body.append('file', file.value!)
@@ -73,6 +115,8 @@ async function choose() {
   preview.value = undefined
   meridian.value = sending.fault = done.value = ''
   leavesUnmatched.value = false
+  assigned.clear()
+  assigning.value = undefined
   if (!file.value) return
   if (file.value.size > LARGEST_BYTES) sending.fault = t.tooLarge
   else await check()
@@ -82,7 +126,8 @@ async function check() {
   allowsFar.value = false
   await sending.run(
     async () => {
-      preview.value = await api.post('/reference/outlines/preview', { key: uuid(), body: form(), timeoutS: TIMEOUT_S })
+      preview.value = await readPreview(form())
+      far.value = preview.value.far
       meridian.value = preview.value.meridian_deg ?? ''
       previews.value += 1
     },
@@ -91,10 +136,15 @@ async function check() {
 }
 
 async function save() {
-  const body = form()
+  const body = form(assigned)
   body.append('leave_unmatched', String(leavesUnmatched.value))
   body.append('allow_far', String(allowsFar.value))
   await sending.run(async () => {
+    if (assigned.size && !allowsFar.value) {
+      // The preview has checked the distances of matched features only.
+      far.value = (await readPreview(form(assigned))).far
+      if (far.value) return
+    }
     const { items } = await api.post('/reference/outlines', { key: uuid(), body, timeoutS: TIMEOUT_S })
     done.value = t.saved(items.length)
     preview.value = file.value = undefined
@@ -144,16 +194,26 @@ function forget() {
         <p class="soft">{{ preview.meridians.length ? '' : t.lies(whereabouts(...location)) }}{{ t.zoom }}</p>
         <OutlineMap :key="previews" :outlines="drawn" :label="t.map" />
       </template>
-      <section v-if="preview.far">
-        <p class="fault" role="alert">{{ t.far(preview.far.label, preview.far.km) }}</p>
-        <label class="tick"><input v-model="allowsFar" type="checkbox">{{ t.allowFar }}</label>
-      </section>
-      <section v-if="unmatched.length">
-        <h3>{{ t.unmatched(unmatched.length) }}</h3>
+      <section v-if="assignable.length">
+        <h3>{{ unmatched.length ? t.unmatched(unmatched.length) : t.allAssigned }}</h3>
+        <p v-if="unmatched.length" class="soft">{{ t.assignHow }}</p>
         <ul>
-          <li v-for="each in unmatched" :key="each.label"><strong>{{ labelOf(each.label) }}</strong> {{ t.whys[each.unmatched!] }}</li>
+          <li v-for="each in assignable" :key="each.label">
+            <p><strong>{{ labelOf(each.label) }}</strong> {{ assigned.has(each.label) ? t.assignedTo(fullName(assigned.get(each.label)!)) : t.whys[each.unmatched!] }}</p>
+            <select v-if="assigning === each.label" id="outline-place" class="input" :aria-label="t.placeOf(labelOf(each.label))" :value="assigned.get(each.label) ?? ''" :disabled="sending.busy" @change="assign(each.label, $event)">
+              <option value="">{{ t.unassigned }}</option>
+              <optgroup v-for="group in choices" :key="group.name" :label="group.name">
+                <option v-for="code in group.codes" :key="code" :value="code">{{ fullName(code) }}</option>
+              </optgroup>
+            </select>
+            <button v-else-if="each.polygons.length" type="button" class="button" :disabled="sending.busy" @click="offerPlaces(each.label)">{{ assigned.has(each.label) ? t.reassign : t.assign }}</button>
+          </li>
         </ul>
-        <label v-if="unmatched.length < outlines.length" class="tick"><input v-model="leavesUnmatched" type="checkbox">{{ t.leave }}</label>
+        <label v-if="unmatched.length && unmatched.length < outlines.length" class="tick"><input v-model="leavesUnmatched" type="checkbox">{{ t.leave }}</label>
+      </section>
+      <section v-if="far">
+        <p class="fault" role="alert">{{ t.far(labelOf(far.label), far.km) }}</p>
+        <label class="tick"><input v-model="allowsFar" type="checkbox">{{ t.allowFar }}</label>
       </section>
       <details v-if="missing.length" class="fold">
         <summary>{{ t.missing(missing.length) }}</summary>
@@ -176,6 +236,15 @@ form {
 .links a {
   display: inline-block;
   margin-right: var(--gap-3);
+}
+li {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  justify-content: space-between;
+  gap: var(--gap-2);
+  padding: var(--gap-2) 0;
+  border-bottom: 1px solid var(--line);
 }
 h3 {
   margin: 0;

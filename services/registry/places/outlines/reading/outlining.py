@@ -1,5 +1,6 @@
 """Turns the layers of a file into the outlines of places, in WGS-84."""
 
+from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 
@@ -74,11 +75,17 @@ def _outlines_in(
     layers: Sequence[Layer], converters: Sequence[_Convert], job: ReadOutlines
 ) -> Iterator[PreviewedOutline]:
     found: dict[str, tuple[Match, list[_Polygon]]] = {}
+    unmatched = Counter[str]()
     for layer, convert in zip(layers, converters, strict=True):
         matcher = Matcher(job.places, layer.features)
         for feature in layer.features:
             match = matcher.match(feature)
             subject = match.label or f"{layer.name} feature {feature.number}".lstrip()
+            if match.place is None:
+                # Features of one name may be grids of different communities, so each is assigned separately.
+                unmatched[subject] += 1
+                subject += f" ({unmatched[subject]})" if unmatched[subject] > 1 else ""
+                match = _assigned(subject, job) or match
             key = subject if match.place is None else f"#{match.place.code}"
             _, polygons = found.setdefault(key, (match._replace(label=subject), []))
             polygons += _converted(feature, partial(convert, subject))
@@ -93,6 +100,16 @@ def _outlines_in(
             unmatched=match.why,
             polygons=kept,
         )
+
+
+def _assigned(label: str, job: ReadOutlines) -> Match | None:
+    """Return the match that the operator has chosen for a feature, if any. Raises: ReferenceDataError."""
+    if label not in job.assigned:
+        return None
+    place = next((each for each in job.places if each.code == job.assigned[label]), None)
+    if place is None:
+        raise ReferenceDataError(label, "not_outlined")
+    return Match(label, place)
 
 
 def _converted(feature: Feature, convert: Callable[[Position], Position]) -> list[_Polygon]:
