@@ -6,7 +6,7 @@ import { now } from '../api/time'
 import type { CaseView, DepartmentOrder } from '../api/types'
 import { Letterhead } from '../district/lazyLetterhead'
 import { Origin } from '../phone/care/origin'
-import { isLiveDanger, lacksPlace } from '../phone/danger'
+import { isLiveDanger, lacksPlace, needsAdvice } from '../phone/danger'
 import { hasDesk } from '../shell/router'
 import { account, categories, may } from '../shell/session'
 import DangerNotice from '../ui/DangerNotice.vue'
@@ -89,7 +89,7 @@ const nextStep = computed(() => (props.view ? nextStepOf(props.view, props.order
 const spoken = computed(() => {
   const { view } = props
   const said = decisiveOf(lines.value, view?.state ?? '')?.quotes ?? []
-  const help = isDanger.value && view?.mine ? [words.gas, words.dangerSpoken] : []
+  const help = view && needsAdvice(view) ? [words.gas, words.dangerSpoken] : []
   const question = view?.mine && allows(view, 'answer_question') ? [words.question, view.question] : []
   return [...help, text.value, state.value, nextStep.value, ...question, ...said.map(quote => quote.text)]
     .filter(Boolean)
@@ -186,7 +186,7 @@ const print = () => window.print()
     </template>
 
     <div class="whole">
-      <Emergency v-if="isDanger && view?.mine" :reason="words.dangerHeard" />
+      <Emergency v-if="view && needsAdvice(view)" :reason="isDanger ? words.dangerHeard : words.dangerOpen" />
       <AskPlace v-if="isPhone && view && lacksPlace(view) && !allows(view, 'answer_question')" :of="caseId" />
       <Dangers v-if="may('dispatcher')" :only="caseId" @asks="isAskedAbove = $event" />
       <DangerNotice v-if="isDanger && !isAskedAbove && !view?.mine && !may('resident')" />
@@ -199,7 +199,7 @@ const print = () => window.print()
       <Demands v-if="steered && hasDemands" :order="steered" :orders="orders" :names="names" :own="!!order" />
       <AtCentre v-if="steers" :of="caseId" :shown="!!steered?.supervision" />
       <p v-if="nextStep" class="unprinted" role="status"><strong>{{ nextStep }}</strong></p>
-      <Standing v-if="view" :view="view" :lines="lines" @done="recorded" />
+      <Standing v-if="view" :view="view" :lines="lines" />
       <p v-else class="soft">{{ t.handedOn }}</p>
       <template v-if="isPhone">
         <CrewNotes v-if="order" :order="order" />

@@ -8,7 +8,7 @@ import Emergency from '../ui/Emergency.vue'
 import Listing from '../ui/Listing.vue'
 import { words } from '../words/words'
 import CaseRows from './CaseRows.vue'
-import { isLiveDanger, lacksPlace } from './danger'
+import { isLiveDanger, lacksPlace, needsAdvice } from './danger'
 import Frame from './Frame.vue'
 import Kept from './Kept.vue'
 
@@ -32,9 +32,11 @@ const kept = computed(() => {
 const DAY_MS = 86_400_000
 const hasDanger = computed(
   () =>
-    cases.answer.value?.items.some(each => each.mine && isLiveDanger(each)) ||
+    (latest.value?.mine && isLiveDanger(latest.value)) ||
     kept.value.some(({ isDanger, keptAt }) => isDanger && Date.now() - keptAt < DAY_MS),
 )
+/** Its warning has other words, so that nobody takes it for the answer to a harmless report that was just sent. */
+const hasEarlierDanger = computed(() => cases.answer.value?.items.some(needsAdvice))
 /** Without a network nobody reads a report, so nobody recognises a danger in it. */
 const isUnsent = computed(() =>
   kept.value.some(
@@ -50,7 +52,8 @@ const isTicked = computed(() => kept.value.some(({ state, body }) => state !== '
 <template>
   <Frame>
     <h1>{{ words.records }}</h1>
-    <Emergency v-if="hasDanger || isUnsent" :calm="!hasDanger && !isTicked" :reason="isUnsent ? words.dangerUnsent : words.dangerHeard" />
+    <Emergency v-if="hasDanger || isUnsent" :calm="!hasDanger && !hasEarlierDanger && !isTicked" :reason="isUnsent ? words.dangerUnsent : words.dangerHeard" />
+    <Emergency v-else-if="hasEarlierDanger" :reason="words.dangerOpen" />
     <AskPlace v-if="latest && lacksPlace(latest)" v-show="!isUnsent" :key="latest.case_id" :of="latest.case_id" />
     <Kept :entries="kept" />
     <Listing :reading="cases" :empty="!cases.answer.value?.items.length && !kept.length" :nothing="words.nothingYet">

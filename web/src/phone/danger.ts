@@ -2,10 +2,16 @@ import type { CaseSummary } from '../api/types'
 
 /** The last of the six steps in which nobody has dealt with the matter yet: 处置. */
 const HANDLING = 3
+/** 结案. */
+const CLOSED = 5
 
 /** Return whether a case is a danger to life that no department has answered. */
 export const isLiveDanger = ({ danger, step }: Pick<CaseSummary, 'danger' | 'step'>): boolean =>
   !!danger && step > 0 && step <= HANDLING
+
+/** Return whether the reader has reported a danger whose case is open. A department's answer does not prove it is over. */
+export const needsAdvice = ({ danger, step, mine }: Pick<CaseSummary, 'danger' | 'step' | 'mine'>): boolean =>
+  !!mine && !!danger && step > 0 && step < CLOSED
 
 /** Return whether help may not find a danger that the reader has reported. A chosen building is part of the address. */
 export const lacksPlace = (each: Pick<CaseSummary, 'danger' | 'step' | 'mine' | 'address'>): boolean =>
