@@ -216,8 +216,26 @@ usePageClass('has-sticky-buttons')
         <button type="button" class="button" @click="form.clear">{{ words.clearDraft }}</button>
       </div>
 
-      <Photos v-model="shots.evidence!" :label="showsBoth ? words.before : words.takePhoto" video />
+      <div class="field">
+        <label for="text">{{ words.inWords }}</label>
+        <textarea
+          id="text"
+          v-model="fields.text"
+          class="input"
+          rows="3"
+          v-bind="ReportCaseLimits.text"
+          :placeholder="words.inWordsHow"
+          :aria-describedby="fault && !lacksPlace ? 'fault' : undefined"
+          :aria-invalid="!!fault && !lacksPlace"
+          @click="uncover"
+          @input="uncover"
+        />
+        <p v-if="fault && !lacksPlace" id="fault" class="fault" role="alert">{{ fault }}</p>
+        <Warning v-if="!fields.danger" :text="fields.text" />
+      </div>
+
       <Recorder v-model="shots.sounds!" />
+      <Photos v-model="shots.evidence!" :label="showsBoth ? words.before : words.takePhoto" video compact />
 
       <fieldset v-if="!simple" class="field">
         <legend>{{ words.category }}</legend>
@@ -237,24 +255,6 @@ usePageClass('has-sticky-buttons')
           <Photos v-if="showsBoth" v-model="shots.after!" :label="words.after" />
           <label class="tick"><input v-model="fields.confirmed" type="checkbox"><span>{{ words.residentAgrees }}</span></label>
         </template>
-      </div>
-
-      <div class="field">
-        <label for="text">{{ words.inWords }}</label>
-        <textarea
-          id="text"
-          v-model="fields.text"
-          class="input"
-          rows="3"
-          v-bind="ReportCaseLimits.text"
-          :placeholder="words.inWordsHow"
-          :aria-describedby="fault && !lacksPlace ? 'fault' : undefined"
-          :aria-invalid="!!fault && !lacksPlace"
-          @click="uncover"
-          @input="uncover"
-        />
-        <p v-if="fault && !lacksPlace" id="fault" class="fault" role="alert">{{ fault }}</p>
-        <Warning v-if="!fields.danger" :text="fields.text" />
       </div>
 
       <div v-if="!isSettled" class="field">

@@ -35,6 +35,9 @@ const hasErrands = computed(() => categories.value.some(each => each.code === ER
     <div class="stack">
       <h1>{{ words.home }}</h1>
       <a class="button main" href="/report">{{ t.report }}</a>
+      <section class="numbers" :aria-label="t.emergency">
+        <a v-for="(name, number) in words.emergency" :key="number" class="button" :href="`tel:${number}`"><b>{{ number }}</b><small>{{ name }}</small></a>
+      </section>
       <Announced v-if="isRegistered" />
       <Announced v-else-if="area" :place="area" />
       <Questions />
@@ -61,6 +64,20 @@ const hasErrands = computed(() => categories.value.some(each => each.code === ER
 .main {
   min-height: 4rem;
   font-size: var(--size-xl);
+}
+.numbers {
+  display: grid;
+  gap: var(--gap-2);
+  grid-template-columns: repeat(3, minmax(0, 1fr));
+}
+.numbers .button {
+  flex-wrap: wrap;
+  gap: 0 var(--gap-1);
+  padding: var(--gap-1);
+  overflow-wrap: anywhere;
+}
+.numbers b {
+  color: var(--seal);
 }
 .services {
   display: flex;

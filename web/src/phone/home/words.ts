@@ -7,6 +7,7 @@ const zh = {
   rating: '已处理，请您看看解决了没有',
   rate: '去评价',
   report: '上报问题',
+  emergency: '紧急电话',
   services: '社区服务',
   nearby: '身边事',
   errand: '请人代办',
@@ -29,6 +30,7 @@ const zh = {
 }
 
 const en: typeof zh = {
+  emergency: 'Emergency numbers',
   waits: 'Waiting for you',
   question: 'There is a question for you',
   answer: 'Answer',
