@@ -189,8 +189,8 @@ def test_an_objection_reaches_the_checker_and_the_rework_reaches_the_crew(
     with handset(browser, trail.district.base) as own:
         page = own.sign_in(RESIDENT, f"/cases/{case_id}")
         page.get_by_role("button", name="修错了或没修好").click()
-        page.locator("form.asked textarea").fill("修错了，三单元的还黑着")
-        page.locator("form.asked button.main").click()
+        page.get_by_label("哪里没修好").fill("修错了，三单元的还黑着")
+        page.get_by_role("button", name="告诉网格员").click()
         expect(page.locator(".added")).to_contain_text("三单元的还黑着", timeout=WAIT_MS)
     page = phone.sign_in(WORKER, f"/cases/{case_id}")
     objection, form = page.get_by_text("三单元的还黑着").first, page.locator("form.card")

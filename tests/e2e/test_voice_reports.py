@@ -12,6 +12,7 @@ from tests.e2e.conftest import District
 from tests.e2e.desk import check, open_desk
 from tests.e2e.district import a_word, eventually
 from tests.e2e.phone import found, handset, has_no_barriers
+from tests.e2e.walking import RESIDENT, Trail
 from tests.support.videos import a_video
 
 pytestmark = pytest.mark.slow
@@ -74,6 +75,24 @@ def test_a_voice_report_is_recorded_offline_arrives_once_and_is_played_at_the_de
     assert dispatcher.post(f"/cases/{case_id}/danger/dismissal", {}).ok
     assert (case["text"], case["danger"]) == (line, True)
     assert found(dispatcher, line) == [case_id]
+
+
+def test_the_place_of_a_danger_can_be_spoken(district: District, browser: Browser) -> None:
+    trail = Trail(district)
+    case_id = trail.report(category=None, text="厨房漏气了", address="")
+    with handset(browser, district.base) as phone:
+        page = phone.sign_in(RESIDENT, f"/cases/{case_id}")
+        page.get_by_role("button", name="按住说话").press("Enter")
+        page.wait_for_function(
+            "() => document.querySelector('[role=timer]')?.textContent.match(/\\d+/)[0] <= 58"
+        )
+        page.get_by_role("button", name="点一下结束").press("Enter")
+        page.get_by_label("第1段录音", exact=True).wait_for()
+        page.get_by_role("button", name="告知位置").click()
+        eventually(lambda: str(trail.timeline(case_id)), lambda told: "具体位置：请听录音" in told)
+    assert case_id in district.person("dispatcher").get("/cases", unheard="true").text
+    trail.take("dispatcher", case_id, "danger/dismissal")
+    trail.take(RESIDENT, case_id, "withdrawal")
 
 
 def test_files_are_attached_where_nothing_can_be_recorded_and_none_is_spoiled_or_dropped_silently(

@@ -1,8 +1,7 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, defineAsyncComponent } from 'vue'
 import { allows } from '../api/actions'
 import type { CaseView } from '../api/types'
-import { ActionForm } from '../desk/forms/lazyForm'
 import { t as forms } from '../desk/forms/words'
 import { words } from '../words/words'
 import { addedSinceResult, decisiveOf, scoreOf, type Line } from './story'
@@ -11,7 +10,8 @@ import { t } from './words'
 
 /** Why a case stands where it does: how it ended, why it was sent back, or the result that is to be judged. */
 const props = defineProps<{ view: CaseView; lines: Line[] }>()
-const emit = defineEmits<{ done: [] }>()
+
+const Objection = defineAsyncComponent(() => import('./steps/Objection.vue'))
 
 const line = computed(() => decisiveOf(props.lines, props.view.state))
 const isSentBack = computed(() => !!line.value && line.value.step !== 'work_order.completed')
@@ -31,12 +31,6 @@ const mayObject = computed(() => {
   return view.mine && view.state === 'answered' && allows(view, 'add_text') && !allows(view, 'pass_check')
 })
 const hasObjected = computed(() => addedSinceResult(props.lines).length > 0)
-const isObjecting = ref(false)
-
-function objected() {
-  isObjecting.value = false
-  emit('done')
-}
 </script>
 
 <template>
@@ -48,8 +42,7 @@ function objected() {
     <p><strong>{{ isSentBack ? line.title : words.result }}</strong></p>
     <Told :line="line" />
     <div v-if="mayObject" class="object unprinted">
-      <ActionForm v-if="isObjecting" :view="view" step="add_text" @done="objected" @cancel="isObjecting = false" />
-      <button v-else type="button" class="button" @click="isObjecting = true">{{ hasObjected ? t.objectMore : t.objectNow }}</button>
+      <Objection :of="view.case_id" :label="hasObjected ? t.objectMore : t.objectNow" />
       <p :class="{ soft: !hasObjected }" role="status">{{ hasObjected ? t.objected : t.objectHow }}</p>
     </div>
     <p v-if="isSentBack && view.confidential && !line.quotes.length" class="soft">{{ t.reasonWithheld }}</p>

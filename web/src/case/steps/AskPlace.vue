@@ -1,36 +1,39 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, defineAsyncComponent, ref } from 'vue'
 import { read } from '../../api/answers'
 import { ReportCaseLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import { draft } from '../../outbox/draft'
 import { entries, keep } from '../../outbox/outbox'
-import { inChinese, words } from '../../words/words'
+import { unready } from '../../outbox/photo'
+import { inChinese } from '../../words/words'
 import { PLACE_LABELS, t } from '../handling/words'
 
 /** Asks where a danger is, once its report has arrived without an address. The answer is added to the report. */
 const props = defineProps<{ of: string }>()
 
+const Recorder = defineAsyncComponent(() => import('../../phone/voice/Recorder.vue'))
+
 const isPlace = (text: unknown): boolean => PLACE_LABELS.some(label => String(text).startsWith(label))
 
-const form = draft(`place ${props.of}`, { place: '' }, [])
-const { fields } = form
+const form = draft(`place ${props.of}`, { place: '' }, ['sounds'])
+const { fields, shots } = form
 const fault = ref('')
 const timeline = read(() => url('/cases/{case_id}/timeline', { case_id: props.of })).answer
 const isTold = computed(
   () =>
     timeline.value?.entries.some(({ detail }) => isPlace(detail.text)) ||
-    entries.value.some(({ caseId, body }) => caseId === props.of && isPlace(body.text)),
+    entries.value.some(({ caseId, state, body }) => caseId === props.of && state !== 'refused' && isPlace(body.text)),
 )
 
 async function submit() {
-  const place = fields.value.place.trim()
-  fault.value = place ? '' : words.needsWords
+  const evidence = shots.value.sounds!
+  const place = fields.value.place.trim() || (evidence.length ? t.inRecording : '')
+  fault.value = place ? '' : t.needsPlace
   if (!place) return
   const text = PLACE_LABELS[inChinese() ? 0 : 1] + place
   const path = url('/cases/{case_id}/additions', { case_id: props.of })
-  await keep({ kind: 'answer', path, title: text, caseId: props.of, body: { text } })
-  form.clear()
+  await keep({ kind: 'answer', path, title: text, caseId: props.of, body: { text }, shots: { evidence }, draft: form })
 }
 </script>
 
@@ -41,8 +44,9 @@ async function submit() {
       <p id="where-how" class="soft">{{ t.whereHow }}</p>
       <input id="where" v-model="fields.place" class="input" v-bind="ReportCaseLimits.address" aria-describedby="where-how">
     </div>
+    <Recorder v-model="shots.sounds!" />
     <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
-    <button class="button">{{ t.tellPlace }}</button>
+    <button class="button" :disabled="unready > 0">{{ t.tellPlace }}</button>
   </form>
 </template>
 

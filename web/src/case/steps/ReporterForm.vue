@@ -9,10 +9,13 @@ import { entries, keep, type Submission } from '../../outbox/outbox'
 import { unready } from '../../outbox/photo'
 import Photos from '../../ui/Photos.vue'
 import Speak from '../../ui/Speak.vue'
+import { moment } from '../../words/time'
 import { caseTitle } from '../../words/title'
 import { words } from '../../words/words'
+import { t as handling } from '../handling/words'
 import { addedSinceResult, type Line } from '../story'
 import { t } from '../words'
+import Phrases from './Phrases.vue'
 
 /** What whoever reported a case can say about it now: answer a question, rate the result, dispute it. */
 const props = defineProps<{ case: CaseView; lines: Line[] }>()
@@ -80,7 +83,7 @@ function submit() {
       kind: 'dissatisfied',
       body: { reason, channel: 'app' },
     })
-  fault.value = mode.value === 'answer' ? words.needsWordsOrPhoto : words.needsWords
+  fault.value = mode.value === 'answer' ? words.needsWordsOrPhoto : handling.needsPhrase
 }
 </script>
 
@@ -90,6 +93,7 @@ function submit() {
     <template v-if="mode === 'answer'">
       <h2>{{ words.question }}</h2>
       <p>{{ props.case.question }}</p>
+      <p v-if="props.case.state === 'awaiting_reporter' && props.case.due_at && !props.case.danger" class="soft">{{ handling.answerBy(moment(props.case.due_at)) }}</p>
       <Speak :text="props.case.question ?? ''" :label="words.readQuestion" />
       <Recorder v-model="shots.sounds!" />
       <Photos v-model="shots.evidence!" />
@@ -100,6 +104,7 @@ function submit() {
         <label><input v-model="fields.solved" class="unseen" type="radio" name="solved" :value="true"><span class="button">{{ words.solved }}</span></label>
         <label><input v-model="fields.solved" class="unseen" type="radio" name="solved" :value="false"><span class="button">{{ words.notSolved }}</span></label>
       </div>
+      <p v-if="fields.solved === null" class="soft">{{ handling.ifUnrated }}</p>
       <fieldset v-if="fields.solved" class="field">
         <legend>{{ words.score }}</legend>
         <div class="scores" @change="showRest">
@@ -110,6 +115,7 @@ function submit() {
     <div v-if="mode !== 'rate' || fields.solved === false" class="field">
       <label for="said">{{ mode === 'answer' ? words.answerIt : mode === 'reopen' ? words.reopenAsk : words.whyNot }}</label>
       <textarea id="said" v-model="fields.text" class="input" rows="3" v-bind="AnswerQuestionLimits.text" />
+      <Phrases v-if="mode !== 'answer'" v-model="fields.text" :phrases="mode === 'reopen' ? handling.phrasesIfBack : handling.phrases" />
       <button v-for="each in offered" :key="each.key" type="button" class="button offer" @click="take(each.text)">{{ t.useAdded(each.text) }}</button>
     </div>
     <p v-if="fault" class="fault" role="alert">{{ fault }}</p>

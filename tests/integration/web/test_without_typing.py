@@ -1,0 +1,80 @@
+"""A resident with a small screen and large type, who cannot type, is heard and warned."""
+
+import json
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+from playwright.sync_api import Browser, Page, expect
+
+from tests.support.tampering import AN_ID
+
+pytestmark = pytest.mark.slow
+ACCOUNT = {"account_id": AN_ID, "display_name": "李明", "roles": ["resident"]}
+GOLDEN = Path(__file__).parents[2] / "contract/golden/intake.case_view.json"
+CASE = json.loads(GOLDEN.read_text(encoding="utf-8")) | {"closure": None, "score": None, "actions": []}
+
+
+@pytest.fixture
+def page(browser: Browser, client: str) -> Iterator[Page]:
+    with browser.new_context(
+        base_url=client, viewport={"width": 360, "height": 780}, locale="zh-CN", service_workers="block"
+    ) as context:
+        page = context.new_page()
+        page.add_init_script(
+            "document.onreadystatechange = () => document.documentElement.dataset.elder = ''"
+        )
+        page.route("**/api/v1/me", lambda route: route.fulfill(json={"account": ACCOUNT}))
+        page.route("**/api/v1/reference/**", lambda route: route.fulfill(json={"items": []}))
+        yield page
+
+
+def open_case(page: Page, action: str, **fields: object) -> None:
+    view = CASE | {"actions": [{"step": action, "needs": []}]} | fields
+    result = {"position": 2, "step": "work_order.completed", "at": CASE["updated_at"], "cycle": 1}
+    timeline = {"entries": [result | {"role": "department", "state": "answered", "detail": {}}]}
+    path = f"/cases/{CASE['case_id']}"
+    page.route(f"**/api/v1{path}", lambda route: route.fulfill(json=view))
+    page.route(f"**/api/v1{path}/timeline*", lambda route: route.fulfill(json=timeline))
+    page.goto(path)
+
+
+def test_an_objection_opens_in_sight_and_takes_only_taps(page: Page) -> None:
+    open_case(page, "add_text", state="answered", step=4, danger=True)
+    expect(page.get_by_role("link", name="119")).to_be_visible()
+    page.get_by_role("button", name="修错了或没修好").click()
+    expect(page.get_by_label("哪里没修好")).to_be_in_viewport(ratio=1)
+    page.get_by_role("button", name="修错地方了").click()
+    page.get_by_role("button", name="请给我打电话").click()
+    with page.expect_request("**/additions") as sent:
+        page.get_by_role("button", name="告诉网格员").click()
+    assert "修错地方了。请给我打电话。" in str(sent.value.post_data_json)
+
+
+def test_a_bad_rating_takes_only_taps(page: Page) -> None:
+    open_case(page, "record_satisfied", state="checked", step=4)
+    page.get_by_text("没有解决", exact=True).click()
+    page.get_by_role("button", name="还没修好").click()
+    with page.expect_request("**/visits/dissatisfied") as sent:
+        page.get_by_role("button", name="发送").click()
+    assert "还没修好" in str(sent.value.post_data_json)
+
+
+def test_a_question_says_what_silence_leads_to(page: Page) -> None:
+    open_case(page, "answer_question", state="awaiting_reporter", step=1, question="哪一栋？")
+    expect(page.get_by_text("到时没有回答")).to_be_visible()
+
+
+def test_the_warning_of_an_earlier_danger_is_not_taken_for_the_latest_report(page: Page) -> None:
+    danger = CASE | {"case_id": AN_ID, "state": "in_progress", "step": 3, "danger": True}
+    page.route("**/api/v1/cases?*", lambda route: route.fulfill(json={"items": [CASE, danger]}))
+    page.goto("/records")
+    expect(page.locator(".emergency")).to_contain_text("此前上报的险情")
+
+
+def test_the_first_page_has_the_emergency_numbers_and_the_form_shows_its_text_box(page: Page) -> None:
+    page.goto("/")
+    expect(page.get_by_role("link", name="119")).to_be_in_viewport()
+    page.get_by_role("link", name="上报问题").click()
+    page.get_by_role("button", name="按住说话").wait_for()
+    expect(page.locator("#text")).to_be_in_viewport(ratio=1)
