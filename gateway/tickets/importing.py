@@ -23,7 +23,7 @@ from gateway.http.headers import derived_id
 from gateway.place_names import PlaceNames
 from gateway.tickets import results, rows
 from gateway.tickets.rows import SheetCause, SheetFault, TicketRow
-from gateway.tickets.sheet import Sheet
+from gateway.tickets.sheet import Sheet, columns_to_remember
 
 # A request stops after this time and says what is left, so that no proxy gives up on it.
 _WITHIN_S = 20.0
@@ -261,7 +261,8 @@ def _cases_of(numbers: Sequence[str]) -> dict[str, TicketCase]:
 
 
 def _remember(sheet: Sheet, kind: SheetKind, key: UUID) -> None:
-    send_command(RememberColumns(command_id=derived_id(key, "columns"), kind=kind, columns=sheet.columns))
+    columns = columns_to_remember(sheet, kind)
+    send_command(RememberColumns(command_id=derived_id(key, "columns"), kind=kind, columns=columns))
 
 
 def _report(sheet: Sheet, faults: Sequence[SheetFault], **counts: object) -> SheetReport:

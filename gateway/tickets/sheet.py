@@ -99,6 +99,16 @@ def read(
     )
 
 
+def columns_to_remember(sheet: Sheet, kind: SheetKind) -> dict[str, str]:
+    """Return the mapping for the next file. A field counts as left out only if this file offered it."""
+    texts = [each.heading for each in sheet.heading.columns]
+    return {
+        name: heading
+        for name, heading in sheet.columns.items()
+        if heading or _first_of(texts, _USUAL[kind][name].split(), name)
+    }
+
+
 def _first_of(texts: Sequence[str], wanted: Sequence[str], name: str = "_") -> str:
     """Return the heading among `texts` that is the most preferred of `wanted`, however it is spelled."""
     if not wanted:

@@ -13,7 +13,7 @@ from openpyxl import load_workbook
 from bench.generated.tickets import tickets, workbook
 from chassis.local_time import SHANGHAI
 from chassis.tables.errors import UnfitFile
-from contracts.intake.commands.hotline import ChangeTicketDeadline
+from contracts.intake.commands.hotline import ChangeTicketDeadline, RememberColumns
 from contracts.intake.hotline_queries import FindTickets
 from contracts.intake.views.hotline import SheetKind
 from contracts.vocabulary import RefusalReason
@@ -142,6 +142,25 @@ def test_unknown_headings_are_offered_and_what_was_chosen_serves_the_next_file()
     (line,) = read(content, chosen.columns).lines
     assert (line.text("number"), line.text("text"), line.text("phone")) == ("A1", "路灯不亮", None)
     assert read(workbook(ROWS), chosen.columns).columns["phone"] == "联系电话"
+
+
+def test_a_column_that_the_last_file_lacked_is_read_and_one_that_was_declined_is_not(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    sent: list[RememberColumns] = []
+    known = SimpleNamespace(items=[])
+    monkeypatch.setattr(
+        importing, "send_query", lambda query: known if isinstance(query, FindTickets) else ()
+    )
+    monkeypatch.setattr(importing, "send_command", sent.append)
+    wide = [
+        ["工单编号", "诉求内容", "来电人", "联系电话", "是否保密"],
+        ["A1", "路灯不亮", "王女士", "13900000001", "是"],
+    ]
+    narrow = read(text_file([row[:3] for row in wide]), name="")
+    importing.import_tickets(narrow, {}, key=uuid4(), dry_run=False)
+    columns = read(text_file(wide), sent[0].columns).columns
+    assert (columns["name"], columns["phone"], columns["confidential"]) == ("", "联系电话", "是否保密")
 
 
 def test_a_file_that_is_no_table_is_refused() -> None:

@@ -26,6 +26,9 @@ const placed = computed(() => unplaced.value.length - withoutGrid.value.length)
 const ready = computed(
   () => (isImported.value ? 0 : (report.value?.new ?? 0) + (report.value?.rescheduled ?? 0)) + placed.value,
 )
+const lacksPhones = computed(
+  () => report.value?.columns.phone === '' && (unplaced.value.length > 0 || (!isImported.value && !!report.value.new)),
+)
 const counts = computed(() => {
   const { rows, new: fresh = 0, known = 0, faulty = 0, left } = report.value!
   if (isImported.value || left) return t.imported(rows, fresh, known, faulty)
@@ -58,7 +61,7 @@ const results = () => working.run(() => downloadResults(file.value!, report.valu
     <template v-if="report">
       <h3>{{ file?.name }}</h3>
       <p v-if="report.missing.length" class="fault" role="alert">{{ t.missing(report.missing.map(each => t.fields[each]!)) }}</p>
-      <details :open="!isImported && !report.known">
+      <details :open="lacksPhones || (!isImported && !report.known)">
         <summary>{{ t.columns }}</summary>
         <div class="columns">
           <div v-for="(heading, field) in report.columns" :key="field" class="field">
@@ -97,6 +100,7 @@ const results = () => working.run(() => downloadResults(file.value!, report.valu
           </ul>
           <p v-if="faults.length > MOST_SHOWN" class="soft">{{ t.moreFaults }}</p>
         </section>
+        <p v-if="lacksPhones" class="fault" role="alert">{{ t.noPhones }}</p>
         <div class="wrap">
           <button v-if="ready" type="button" class="button main" :disabled="working.busy" @click="take">{{ t.take(ready) }}</button>
           <button v-if="kind === 'tickets' && (isImported || report.known)" type="button" class="button" :disabled="working.busy" @click="results">{{ t.results }}</button>

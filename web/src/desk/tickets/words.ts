@@ -24,6 +24,7 @@ const zh = {
     closed: '结案时间',
   } as Record<string, string>,
   notRead: '（不用）',
+  noPhones: '还没有选“电话”是哪一列。这样导入就无法回访，再导入一次也补不上电话。表里有电话的，请先在上面选好。',
   missing: (fields: string[]): string => `请在下面选出哪一列是“${fields.join('”和“')}”。`,
   checked: (rows: number, fresh: number, known: number, faulty: number): string =>
     `共${rows}行：${fresh}行可以导入${known ? `，${known}行以前导入过` : ''}${faulty ? `，${faulty}行需要处理` : ''}。`,
@@ -107,6 +108,8 @@ const en: typeof zh = {
     closed: 'Closed at',
   },
   notRead: '(not used)',
+  noPhones:
+    'No column is chosen for “Phone”. Nobody can be called back, and importing again will not add the phones. If the file has them, choose the column above first.',
   missing: fields => `Choose the column for “${fields.join('” and “')}” below.`,
   checked: (rows, fresh, known, faulty) =>
     counts(rows, [
