@@ -23,6 +23,7 @@ function print() {
       <a class="button" href="/volunteers">{{ care.volunteers }}</a>
       <a class="button" href="/desk/hearings">{{ t.hearings }}</a>
       <button type="button" class="button plain" @click="print">{{ t.printForms }}</button>
+      <a class="button plain" href="/cards">{{ t.printCards }}</a>
     </div>
     <PaperForms />
   </section>

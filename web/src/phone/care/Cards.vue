@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { read } from '../../api/answers'
 import { Letterhead } from '../../district/lazyLetterhead'
+import { may } from '../../shell/session'
 import Listing from '../../ui/Listing.vue'
 import QrCode from '../../ui/QrCode.vue'
 import { inWords } from '../../words/words'
@@ -13,7 +14,7 @@ const print = () => window.print()
 </script>
 
 <template>
-  <Frame back="/today">
+  <Frame :back="may('grid_worker') ? '/today' : '/desk/window'">
     <header class="stack unprinted">
       <h1>{{ t.cards }}</h1>
       <p class="soft">{{ t.cardsHow }}</p>
