@@ -68,6 +68,8 @@ def test_sixty_tickets_go_in_twice_make_sixty_cases_and_come_back_with_results(
         download.value.save_as(tmp_path / "back.xlsx")
         desk.locator(f'a[href="/cases/{first["case_id"]}"]').click()
         desk.get_by_text(f"{prefix}0001 · ").wait_for()
+        desk.goto(f"{district.base}/cases/{made[f'{prefix}0002']['case_id']}")
+        desk.get_by_text("咨询也由部门答复").wait_for()
 
         at_window = trail.case(trail.report(CLERK, **trail.caller(CLERK), category=None))
         desk.goto(f"{district.base}/desk/search")

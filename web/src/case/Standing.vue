@@ -3,6 +3,7 @@ import { computed, defineAsyncComponent } from 'vue'
 import { allows } from '../api/actions'
 import type { CaseView } from '../api/types'
 import { t as forms } from '../desk/forms/words'
+import { may } from '../shell/session'
 import { words } from '../words/words'
 import { addedSinceResult, decisiveOf, scoreOf, type Line } from './story'
 import Told from './Told.vue'
@@ -24,6 +25,7 @@ const ending = computed(() => {
   if (score) return [`${resolved ? words.solved : words.notSolved} · ${scoreOf(score)}`]
   return closure ? [t.closures[closure]] : []
 })
+const isTicketToTriage = computed(() => may('hotline') && !!props.view.city_ticket && props.view.state === 'reported')
 const isAsked = computed(() => !props.view.mine && !!props.view.question && props.view.answer == null)
 /** A reporter who checks the work herself says so in the check. */
 const mayObject = computed(() => {
@@ -47,6 +49,7 @@ const hasObjected = computed(() => addedSinceResult(props.lines).length > 0)
     </div>
     <p v-if="isSentBack && view.confidential && !line.quotes.length" class="soft">{{ t.reasonWithheld }}</p>
   </section>
+  <p v-if="isTicketToTriage" class="standing unprinted">{{ t.whoAnswersTicket }}</p>
   <p v-if="isAsked && !ending.length" class="standing back">{{ t.noAnswer }}</p>
 </template>
 

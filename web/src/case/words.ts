@@ -198,6 +198,8 @@ const zh = {
   // Where
   reported: '上报',
   cityTicket: '12345工单',
+  whoAnswersTicket:
+    '调度员会把这张工单转给部门，咨询也由部门答复。答复会显示在这里，并写进带办理结果的表。您知道答案的，可以写在“补充说明”里。',
   cityDueFirst: (at: string): string => `市12345的期限是${at}，早于部门期限，请按市里的期限办理。`,
   cityDeadlineChanged: (at: string, was: string | null): string =>
     was ? `${at}更新期限，原为${was}` : `${at}补上期限`,
@@ -479,6 +481,8 @@ const en: typeof zh = {
 
   reported: 'Reported',
   cityTicket: '12345 ticket',
+  whoAnswersTicket:
+    'The dispatcher passes this ticket to a department, even if it is only a question. The department’s answer appears here and in the results sheet. If you know the answer, add it to the case.',
   cityDueFirst: at => `The city’s deadline, ${at}, comes before the department’s. Work to the city’s.`,
   cityDeadlineChanged: (at, was) => (was ? `deadline changed ${at} (was ${was})` : `deadline added ${at}`),
   madeAt: when => `written ${when}`,
