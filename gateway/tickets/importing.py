@@ -239,9 +239,15 @@ def results_of(sheet: Sheet) -> bytes:
     """Return a sheet of tickets as a workbook with the result of each."""
     numbers = {line.number: rows.number_in(line) or "" for line in sheet.lines}
     known, names = _cases_of(list(numbers.values())), app_services().names.get() or {}
-    written: dict[int, Sequence[str]] = dict.fromkeys(numbers, results.NOT_IMPORTED)
+    tickets, faults = rows.parse(sheet.lines, rows.ticket_of)
+    _placed([each for each in tickets if ticket_key(each.number) not in known], {}, faults)
+    causes = {each.row: each.cause for each in faults}
+    # Of rows with one number, the case belongs to the one that an import takes, or else to the first.
+    owners = {ticket_key(each.number): each.row for each in tickets}
+    written = {row: results.not_imported(causes.get(row)) for row in numbers}
     for row, number in numbers.items():
-        if (ticket := known.get(ticket_key(number))) is not None:
+        key = ticket_key(number)
+        if (ticket := known.get(key)) is not None and owners.setdefault(key, row) == row:
             lead = ticket.lead or ""
             department = names[lead].zh if lead in names else lead
             written[row] = results.cells_of(ticket, department=department, result=_result_of(ticket))

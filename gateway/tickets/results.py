@@ -12,12 +12,23 @@ from chassis.local_time import SHANGHAI
 from chassis.tables.cells import Cell
 from contracts.intake.views.hotline import TicketCase
 from contracts.terms import TERMS
+from gateway.tickets.rows import SheetCause
 from gateway.tickets.sheet import Sheet
 
 # The file goes to the city, so it is in Chinese whatever the reader's language.
 RESULT = "办理结果"
 HEADINGS = ("区案件编号", "区办理状态", "区承办部门", RESULT, "区结案时间", "区回访评分")
-NOT_IMPORTED = ("", "未导入", "", "", "", "")
+_CAUSES = {
+    SheetCause.NO_NUMBER: "没有编号",
+    SheetCause.NUMBER: "编号太长或不完整",
+    SheetCause.REPEATED: "编号与上面的行重复",
+    SheetCause.NO_TEXT: "没有内容",
+    SheetCause.TOO_LONG: "内容或地址太长",
+    SheetCause.COLUMNS_DIFFER: "标题相同的两列内容不同",
+    SheetCause.DUE: "期限无法识别",
+    SheetCause.REPORTED: "反映时间无法识别",
+    SheetCause.PLACE: "未确定所在网格",
+}
 REFUSALS = {
     "in_court": "已进入诉讼",
     "in_arbitration": "已进入仲裁",
@@ -41,6 +52,12 @@ def cells_of(ticket: TicketCase, *, department: str, result: str) -> tuple[str, 
         f"{ticket.closed_at.astimezone(SHANGHAI):%Y-%m-%d %H:%M}" if ticket.closed_at else "",
         "" if ticket.score is None else str(ticket.score),
     )
+
+
+def not_imported(cause: SheetCause | None) -> tuple[str, ...]:
+    """Return what a row without a case says under `HEADINGS`."""
+    reason = (_CAUSES.get(cause) if cause else None) or "待热线导入或登记"
+    return ("", f"未导入：{reason}", "", "", "", "")
 
 
 def workbook_of(sheet: Sheet, results: Mapping[int, Sequence[str]]) -> bytes:

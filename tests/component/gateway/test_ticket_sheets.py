@@ -193,6 +193,25 @@ def test_results_stand_in_the_rows_of_their_tickets_as_text_and_replace_earlier_
     assert page["L6"].data_type == "s"
 
 
+def test_a_row_that_was_not_imported_says_why_and_never_shows_the_case_of_another(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    empty = dict.fromkeys(("lead", "refusal", "closed_at", "score"))
+    known = SimpleNamespace(items=[SimpleNamespace(ticket="A1", number="N1", state="reported", **empty)])
+    monkeypatch.setattr(
+        importing, "send_query", lambda query: known if isinstance(query, FindTickets) else ()
+    )
+    monkeypatch.setattr(importing, "app_services", lambda: SimpleNamespace(names=SimpleNamespace(get=dict)))
+    given = [["工单编号", "诉求内容"], ["A1", "无"], ["A1", "路灯不亮"], ["A1", "漏水"], ["A2", "噪声"]]
+    page = load_workbook(io.BytesIO(importing.results_of(read(text_file(given))))).worksheets[0]
+    assert [row[2:4] for row in page.iter_rows(min_row=2, values_only=True)] == [
+        (None, "未导入：没有内容"),
+        ("N1", "已上报"),
+        (None, "未导入：编号与上面的行重复"),
+        (None, "未导入：未确定所在网格"),
+    ]
+
+
 def test_every_reason_for_a_refusal_has_words_for_the_city() -> None:
     assert set(results.REFUSALS) == set(RefusalReason)
 
