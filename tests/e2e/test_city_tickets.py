@@ -87,6 +87,24 @@ def test_sixty_tickets_go_in_twice_make_sixty_cases_and_come_back_with_results(
     assert district.person("dispatcher").post("/cases/bulk", {"step": "refuse", "items": refusals}).ok
 
 
+def test_the_window_shows_an_earlier_question_and_leads_to_the_hotline_and_the_doorway_codes(
+    district: District, browser: Browser
+) -> None:
+    question = {"question_id": str(uuid4()), "at": "2026-03-02T01:00:00Z", "text": "几点开门", "answer": "八点"}
+    with open_desk(browser, district.base, CLERK, "/desk/window") as desk:
+        desk.route("**/questions/search", lambda route: route.fulfill(json={"items": [question]}))
+        with desk.expect_response("**/calls/search"):
+            desk.locator("#phone").fill("13903539876")
+            desk.keyboard.press("Tab")
+        desk.get_by_text("几点开门").wait_for()
+        desk.get_by_text("请向热线查询").wait_for()
+        expect(desk.get_by_text("没有查到案件")).to_have_count(0)
+        desk.get_by_role("link", name="打印服务卡").click()
+        desk.locator('a[href^="/card/"]').first.wait_for()
+        desk.get_by_role("link", name="返回").click()
+        desk.locator("#phone").wait_for()
+
+
 def test_an_operator_imports_history_which_the_hotline_finds(district: District, browser: Browser) -> None:
     word = a_word()
     heading, *cases = (list(each) for each in history(450))

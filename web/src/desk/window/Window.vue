@@ -35,6 +35,7 @@ const codes = read(() => '/sessions/code-delivery', { canWait: true })
 const holder = ref<Holder>(null)
 const taken = shallowRef<Taken | null>(null)
 const sending = attempt()
+const questions = ref<InstanceType<typeof Questions>>()
 const sendButton = ref<HTMLButtonElement>()
 
 const kinds = computed(() => Object.keys(t.kinds).filter(each => isClerk || !FOR_HOUSEHOLDS.includes(each)))
@@ -239,9 +240,10 @@ const submit = () =>
         <template v-if="known && asksPhone">
           <section>
             <h3>{{ ofCalls.earlier }}</h3>
-            <Found :search="known" :nothing="ofCalls.noneEarlier" />
+            <Found :search="known" :nothing="questions?.hasFound ? '' : ofCalls.noneEarlier" />
           </section>
-          <Questions :search="known" />
+          <Questions ref="questions" :search="known" />
+          <p v-if="isClerk" class="soft">{{ ofCalls.askHotline }}</p>
         </template>
         <Household v-if="isClerk" :household="home?.code ?? null" />
       </aside>
