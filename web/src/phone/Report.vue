@@ -326,6 +326,10 @@ form {
   padding: var(--gap-3) var(--gap-4);
   background: linear-gradient(transparent, var(--ground) 0.75rem);
 }
+/* Somebody who is not signed in has no tabs below the form. */
+main:last-child .last {
+  bottom: env(safe-area-inset-bottom);
+}
 .last .button {
   width: 100%;
   min-height: 3.25rem;
