@@ -54,8 +54,11 @@ const results = () => working.run(() => downloadResults(file.value!, report.valu
 <template>
   <section class="sheet">
     <div class="field">
-      <label for="sheet">{{ t.file[kind] }}</label>
-      <input id="sheet" class="input" type="file" accept=".xlsx,.xls,.et,.ods,.csv,.tsv,.txt" :disabled="working.busy" aria-describedby="sheet-how" @change="pick">
+      <label class="picker">
+        <span class="label">{{ t.file[kind] }}</span>
+        <input id="sheet" class="unseen" type="file" accept=".xlsx,.xls,.et,.ods,.csv,.tsv,.txt" :disabled="working.busy" aria-describedby="sheet-how" @change="pick">
+        <span class="button">{{ file ? t.chooseAgain : t.choose }}</span>
+      </label>
       <p id="sheet-how" class="soft">{{ t.fileHow[kind] }}</p>
     </div>
     <template v-if="report">
@@ -119,6 +122,12 @@ const results = () => working.run(() => downloadResults(file.value!, report.valu
   grid-column: 1 / -1;
   grid-template-columns: minmax(0, 1fr);
   overflow-wrap: anywhere;
+}
+.picker {
+  position: relative;
+  display: grid;
+  gap: var(--gap-2);
+  justify-items: start;
 }
 summary {
   padding: var(--gap-2) 0;

@@ -7,6 +7,8 @@ const zh = {
     tickets: '先核对，再导入；导入过的工单不会重复。要反馈办理结果，再选一次同一个文件。',
     history: 'Excel、WPS或CSV文件，最多10万行。先核对，再导入；导入过的编号不会重复。',
   },
+  choose: '选择文件',
+  chooseAgain: '重新选择文件',
   columns: '各列怎样对应（导入后会记住）',
   fields: {
     number: '编号',
@@ -91,6 +93,8 @@ const en: typeof zh = {
     tickets: 'It is checked first, and no ticket goes in twice. To return the results, choose the same file again.',
     history: 'Excel, WPS or CSV, up to 100,000 rows. It is checked first, and no number goes in twice.',
   },
+  choose: 'Choose a file',
+  chooseAgain: 'Choose another file',
   columns: 'Which column is which (remembered once you import)',
   fields: {
     number: 'Number',
