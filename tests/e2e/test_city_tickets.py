@@ -24,6 +24,13 @@ def hand_in(desk: Page, content: bytes) -> None:
     )
 
 
+def check_phone_warning(desk: Page, heading: str) -> None:
+    desk.get_by_label("电话", exact=True).select_option("")
+    desk.get_by_text("再导入一次也补不上电话").wait_for()
+    desk.get_by_label("电话", exact=True).select_option(heading)
+    desk.get_by_text("再导入一次也补不上电话").wait_for(state="detached")
+
+
 def test_sixty_tickets_go_in_twice_make_sixty_cases_and_come_back_with_results(
     district: District, browser: Browser, tmp_path: Path
 ) -> None:
@@ -36,10 +43,7 @@ def test_sixty_tickets_go_in_twice_make_sixty_cases_and_come_back_with_results(
         desk.get_by_text("请在下面选出哪一列是“编号”").wait_for()
         desk.get_by_label("编号", exact=True).select_option("市级单据")
         desk.get_by_text("共60行：59行可以导入，1行需要处理。").wait_for()
-        desk.get_by_label("电话", exact=True).select_option("")
-        desk.get_by_text("再导入一次也补不上电话").wait_for()
-        desk.get_by_label("电话", exact=True).select_option(str(rows[0][4]))
-        desk.get_by_text("再导入一次也补不上电话").wait_for(state="detached")
+        check_phone_warning(desk, str(rows[0][4]))
         desk.locator("#grid-4").click()
         desk.get_by_role("dialog").get_by_role("combobox").fill("桥头第一网格")
         desk.keyboard.press("Enter")
@@ -90,7 +94,12 @@ def test_sixty_tickets_go_in_twice_make_sixty_cases_and_come_back_with_results(
 def test_the_window_shows_an_earlier_question_and_leads_to_the_hotline_and_the_doorway_codes(
     district: District, browser: Browser
 ) -> None:
-    question = {"question_id": str(uuid4()), "at": "2026-03-02T01:00:00Z", "text": "几点开门", "answer": "八点"}
+    question = {
+        "question_id": str(uuid4()),
+        "at": "2026-03-02T01:00:00Z",
+        "text": "几点开门",
+        "answer": "八点",
+    }
     with open_desk(browser, district.base, CLERK, "/desk/window") as desk:
         desk.route("**/questions/search", lambda route: route.fulfill(json={"items": [question]}))
         with desk.expect_response("**/calls/search"):
