@@ -100,7 +100,7 @@ def test_the_window_shows_an_earlier_question_and_leads_to_the_hotline_and_the_d
         "text": "几点开门",
         "answer": "八点",
     }
-    with open_desk(browser, district.base, CLERK, "/desk/window") as desk:
+    with open_desk(browser, district.base, "clerk-c02", "/desk/window") as desk:
         desk.route("**/questions/search", lambda route: route.fulfill(json={"items": [question]}))
         with desk.expect_response("**/calls/search"):
             desk.locator("#phone").fill("13903539876")

@@ -20,7 +20,7 @@ const print = () => window.print()
       <p class="soft">{{ t.cardsHow }}</p>
       <button type="button" class="button main" @click="print">{{ t.print }}</button>
     </header>
-    <Listing :reading="reading" :empty="!reading.answer.value?.items.length" :nothing="t.nothingListed">
+    <Listing :reading="reading" :empty="!reading.answer.value?.items.length" :nothing="t.noCards">
       <ul>
         <li v-for="each in reading.answer.value?.items" :key="each.code" class="card">
           <a class="label" :href="`/card/${each.code}`">{{ inWords(each.doorway) }}</a>
