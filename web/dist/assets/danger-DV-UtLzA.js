@@ -1,1 +1,0 @@
-var e=({danger:e,step:t})=>!!e&&t>0&&t<=3,t=t=>!!t.mine&&e(t)&&!t.address;export{t as n,e as t};

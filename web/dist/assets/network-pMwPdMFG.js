@@ -1,0 +1,1 @@
+import{On as e}from"./index-B-Dy-sr8.js";var t=e(!navigator.onLine);for(let e of[`online`,`offline`])addEventListener(e,()=>t.value=!navigator.onLine);export{t};
