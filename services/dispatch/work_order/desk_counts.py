@@ -18,7 +18,7 @@ from contracts.dispatch.queries import (
 from contracts.vocabulary import Role
 from services.dispatch.work_order.party import Waiting
 
-# Since something was asked, or since the order ended without another.
+# Since something was asked, since the order ended without another, or since an unsigned one was offered.
 _APPROVALS = """
 SELECT count(*), min(coalesce((request ->> 'asked_at')::timestamptz, ended_at, offered_at)), count(*) FILTER (
     WHERE id IN (SELECT order_id FROM work_order_part WHERE runs_to < (SELECT cell_now()))
@@ -38,7 +38,7 @@ _OF_DEPARTMENTS = """
 SELECT p.department, count(*) FROM work_order_part p JOIN work_order o ON o.id = p.order_id
 WHERE p.open AND NOT o.sandbox GROUP BY p.department
 """
-_DECIDED_BY_THE_CENTRE = [Waiting.APPROVAL, Waiting.REDIRECT]
+_DECIDED_BY_THE_CENTRE = [Waiting.APPROVAL, Waiting.REDIRECT, Waiting.SIGNATURE]
 
 
 def desk_counts(database: Database, principal: Principal, _query: CountDesks) -> DeskCounts:

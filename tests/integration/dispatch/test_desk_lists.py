@@ -149,6 +149,7 @@ def test_the_desk_lists_what_waits_for_the_centre(database: Database) -> None:
     assert listed(database, waiting="approval") == [order_of("asked")]
     assert listed(database, waiting="redirect") == [order_of("recalled"), order_of("returned")]
     assert listed(database, waiting="signature") == [order_of("unsigned")]
+    assert desk_counts(database, DISPATCHER, CountDesks()).items[0].waiting == 4
     assert listed(database, waiting="approval", communities=("c01", "c09")) == [order_of("asked")]
     assert listed(database, communities=("c09",)) == listed(database, communities=()) == []
     assert queries.count_waiting(database) == {"approval": 1, "redirect": 2, "signature": 1}
