@@ -101,3 +101,14 @@ def test_what_was_typed_stays_while_its_writer_signs_in_again(sit_down: SitDown)
     form.get_by_role("button", name="登录").click()
     sign_in_again(page, "operator")
     expect(form.get_by_label("姓名")).to_have_value("李秀英")
+
+
+def test_a_page_whose_script_cannot_be_fetched_says_so_and_opens_on_a_retry(phone: Handset) -> None:
+    page = phone.sign_in("worker-c02-g01", "/today")
+    with phone.offline():
+        page.evaluate(
+            "() => { history.pushState(null, '', '/security'); dispatchEvent(new Event('popstate')) }"
+        )
+        expect(page.get_by_role("alert")).to_contain_text("页面没能打开")
+    page.get_by_role("button", name="重试").click()
+    page.get_by_role("heading").first.wait_for()

@@ -1,7 +1,6 @@
 <script setup lang="ts">
-import { defineAsyncComponent } from 'vue'
 import { api } from '../api/client'
-import { go, path } from '../shell/router'
+import { go, lazyPage, path } from '../shell/router'
 import { may } from '../shell/session'
 import { desksOfMine, pageAt } from './desks'
 import { tabsOf } from './frame/tabs'
@@ -9,8 +8,8 @@ import { tabsOf } from './frame/tabs'
 /** The page of the desk that the address names. Any other address is the first tab where something waits, or the checklist of a district that is not ready. */
 const address = path.value.replace(/\/$/, '')
 const load = pageAt(address)
-const page = load && defineAsyncComponent(load)
-const Home = defineAsyncComponent(() => import('../phone/Home.vue'))
+const page = load && lazyPage(load)
+const Home = lazyPage(() => import('../phone/Home.vue'))
 const mine = tabsOf(desksOfMine()).tabs
 const PATIENCE_S = 2
 

@@ -1,13 +1,13 @@
 <script setup lang="ts">
-import { defineAsyncComponent } from 'vue'
+import { lazyPage } from '../shell/router'
 import { account, may } from '../shell/session'
 import MyCommunity from './home/MyCommunity.vue'
 
 // Most who open the first page are residents.
-const Report = defineAsyncComponent(() => import('./Report.vue'))
-const Orders = defineAsyncComponent(() => import('./Orders.vue'))
-const Cases = defineAsyncComponent(() => import('./Cases.vue'))
-const FindCalls = defineAsyncComponent(() => import('../desk/calls/FindCalls.vue'))
+const Report = lazyPage(() => import('./Report.vue'))
+const Orders = lazyPage(() => import('./Orders.vue'))
+const Cases = lazyPage(() => import('./Cases.vue'))
+const FindCalls = lazyPage(() => import('../desk/calls/FindCalls.vue'))
 </script>
 
 <template>

@@ -1,12 +1,12 @@
 <script setup lang="ts">
-import { computed, defineAsyncComponent, ref } from 'vue'
+import { computed, ref } from 'vue'
 import { endReason } from '../api/call'
 import { setElder } from './elder'
-import { isForAnybody, page, path } from './router'
+import { isForAnybody, lazyPage, page, path } from './router'
 import { account, recall, renewing } from './session'
 
-const SignIn = defineAsyncComponent(() => import('./SignIn.vue'))
-const Renewal = defineAsyncComponent(() => import('./Renewal.vue'))
+const SignIn = lazyPage(() => import('./SignIn.vue'))
+const Renewal = lazyPage(() => import('./Renewal.vue'))
 
 const ready = ref(false)
 void recall().finally(() => (ready.value = true))

@@ -1,4 +1,5 @@
 import { computed, defineAsyncComponent, shallowRef, type Component } from 'vue'
+import NotLoaded from './NotLoaded.vue'
 
 type Page = () => Promise<{ default: Component }>
 
@@ -78,6 +79,9 @@ const FOR_ANYBODY = [
   'earlier',
 ]
 
+/** Return a page that is fetched when it is first shown, and says so if that fails. */
+export const lazyPage = (loader: Page): Component => defineAsyncComponent({ loader, errorComponent: NotLoaded })
+
 const components = new Map<Page, Component>()
 
 export const path = shallowRef(location.pathname)
@@ -92,7 +96,7 @@ export const page = computed(() => {
   const known = parts.value.length > 2 ? `/${parts.value[1]}/:id` : `/${parts.value[1] ?? ''}`
   const name = PAGES[known] ? known : '/'
   const load = (hasDesk.value && wide.matches && WIDE[name]) || PAGES[name]!
-  if (!components.has(load)) components.set(load, defineAsyncComponent(load))
+  if (!components.has(load)) components.set(load, lazyPage(load))
   return components.get(load)!
 })
 

@@ -7,6 +7,7 @@ export const en: typeof zh = {
   justNow: 'just now',
   colon: ': ',
   loading: 'Loading…',
+  notLoaded: 'This page could not be loaded. Try again once you are online.',
   tryAgain: 'Try again',
   showMore: 'Show more',
   unreachable: 'No connection now. Please try again later.',

@@ -6,6 +6,7 @@ export const zh = {
   justNow: '刚刚',
   colon: '：',
   loading: '正在读取…',
+  notLoaded: '页面没能打开，请联网后重试。',
   tryAgain: '重试',
   showMore: '显示更多',
   unreachable: '现在连不上，请稍后再试。',
