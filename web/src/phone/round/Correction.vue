@@ -67,7 +67,7 @@ const save = () =>
     <form v-if="isOpen" class="stack" @submit.prevent="save">
       <p v-if="isOffline" role="status"><strong>{{ t.correctionNeedsNetwork }}</strong></p>
       <label v-if="entry.keeps" class="tick"><input v-model="fields.isKept" type="checkbox" @change="reword"><span>{{ t.isKept }}<small class="soft">{{ t.untickToReopen }}</small></span></label>
-      <Household v-model="fields.household" :none="t.noHome" @update:model-value="fields.person_id = null" />
+      <Household v-model="fields.household" :label="t.whichHome" :none="t.noHome" @update:model-value="fields.person_id = null" />
       <p v-if="entry.case_id && fields.household !== entry.household" class="soft">{{ t.caseStays }}</p>
       <fieldset v-if="fields.household" class="field">
         <legend>{{ t.met }}</legend>

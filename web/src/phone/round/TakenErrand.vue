@@ -6,13 +6,13 @@ import { isTooShort } from '../../api/limits'
 import { HandInErrandLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import { draft } from '../../outbox/draft'
-import { keep } from '../../outbox/outbox'
+import { keep, waiting } from '../../outbox/outbox'
 import { go } from '../../shell/router'
 import { moment } from '../../words/time'
 import { inWords, words } from '../../words/words'
 import Authorisation from './Authorisation.vue'
 import End from './End.vue'
-import { stateOf, termsOf, type Known } from './errand'
+import { stateOf, termsOf, unsentStep, type Known } from './errand'
 import ErrandForm from './ErrandForm.vue'
 import ErrandTerms from './ErrandTerms.vue'
 import { t } from './words'
@@ -28,6 +28,7 @@ const errand = computed((): Known | undefined => {
   const listed = round.answer.value?.items.find(({ commitment_id: each }) => each === id)
   return whole.answer.value ?? (listed?.errand ? { ...listed, errand: listed.errand } : undefined)
 })
+const unsent = computed(() => unsentStep(id, waiting.value))
 
 async function handIn() {
   const path = url('/round/{commitment_id}/submission', { commitment_id: id })
@@ -58,7 +59,7 @@ const print = () => window.print()
         <h1>{{ errand.about }}</h1>
         <p class="soft">{{ inWords(errand.address) }}</p>
         <p v-if="errand.taken_at" class="soft">{{ t.takenBy(errand.agent!, moment(errand.taken_at)) }}</p>
-        <p class="label">{{ [stateOf(errand), errand.reason].filter(Boolean).join(words.colon) }}</p>
+        <p class="label">{{ [unsent?.state ?? stateOf(errand), errand.reason].filter(Boolean).join(words.colon) }}</p>
       </header>
       <ErrandTerms :of="errand" />
       <p v-if="errand.principal === null" class="soft">{{ t.principalMissing }}</p>
@@ -67,8 +68,8 @@ const print = () => window.print()
         <button type="button" class="button" @click="print">{{ t.printIt }}</button>
       </div>
       <p v-if="!whole.answer.value && whole.problem.value" class="soft">{{ t.correctLater }}</p>
-      <template v-if="!errand.ended_at">
-        <form v-if="errand.state === 'open' && !errand.lapsed" class="card" @submit.prevent="handIn">
+      <template v-if="!errand.ended_at && !unsent?.ends">
+        <form v-if="errand.state === 'open' && !errand.lapsed && !unsent" class="card" @submit.prevent="handIn">
           <label for="office" class="label">{{ t.office }}</label>
           <input id="office" v-model="fields.office" class="input" v-bind="HandInErrandLimits.office">
           <button class="button" :disabled="isTooShort(fields.office, HandInErrandLimits.office)">{{ t.handIn }}</button>

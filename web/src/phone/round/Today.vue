@@ -19,7 +19,7 @@ import Item from '../decide/Item.vue'
 import Frame from '../Frame.vue'
 import Kept from '../Kept.vue'
 import Row from '../Row.vue'
-import { stateOf } from './errand'
+import { stateOf, unsentStep } from './errand'
 import { t as courtyard } from '../courtyard/words'
 import { t } from './words'
 
@@ -140,8 +140,8 @@ const addressOf = ({ kind, commitment_id: id, household }: CommitmentView) =>
           :href="`/errands/${each.commitment_id}`"
           :title="each.about"
           :note="[named(each), each.lacks_principal && t.noPrincipal].filter(Boolean).join(' · ')"
-          :state="stateOf(each)"
-          :late="!each.errand.office && daysUntil(each) < 0"
+          :state="unsentStep(each.commitment_id, waiting)?.state ?? stateOf(each)"
+          :late="!each.errand.office && !unsentStep(each.commitment_id, waiting) && daysUntil(each) < 0"
         />
       </ul>
     </section>

@@ -2,6 +2,7 @@ import { isTooShort } from '../../api/limits'
 import { TakeErrandLimits } from '../../api/lengths'
 import { localDay } from '../../api/time'
 import type { ErrandView } from '../../api/types'
+import type { Entry } from '../../outbox/store'
 import { dayOf, moment } from '../../words/time'
 import { t } from './words'
 
@@ -84,4 +85,14 @@ export function stateOf({ state, ended_at: ended, lapsed, errand, due_on: until 
   if (ended) return state === 'kept' ? t.finishedAt(moment(ended)) : t.endedAt(moment(ended))
   if (lapsed) return t.lapsed
   return errand.office ? t.withOffice(errand.office) : t.untilDay(dayOf(until))
+}
+
+/** Return where an errand stands by its last step among those that wait on this phone, if there is one. */
+export function unsentStep(id: string, waiting: Entry[]): { state: string; ends: boolean } | undefined {
+  const steps = waiting.filter(({ path }) => path.startsWith(`/round/${id}/`))
+  const last = steps.sort((one, other) => one.keptAt - other.keptAt).pop()
+  if (!last) return undefined
+  const { office, signed } = last.body
+  const state = typeof office === 'string' ? t.withOffice(office) : signed ? t.errandFinished : t.errandEnded
+  return { state: `${state} · ${t.errandWaits}`, ends: !office }
 }

@@ -97,6 +97,8 @@ const zh = {
   untilWhen: '“委托到”请选今天起一年以内的日期。',
   papersHow: (label: string, most: number, longest: number): string =>
     `“${label}”请一行写一件，最多${most}件，每件不超过${longest}个字。`,
+  errandFinished: '已办结',
+  errandEnded: '已结束',
   errandWaits: '联网后发出',
   allErrands: '代办记录',
   errandsAtHand: '没有网络时，正在办的代办请在“今天”里查看',
@@ -122,6 +124,7 @@ const zh = {
   correct: '更正',
   leaveAsItIs: '不改了',
   writtenAt: (address: string): string => `原来记在：${address}`,
+  whichHome: '记在哪一户（记错了可以改选）',
   caseStays: '已上报的案件不会跟着改，请在案件里更正地点。',
   correctionNeedsNetwork: '更正要联网。可以先写，内容会保留，有网络时再点“保存”。',
   withdraw: '撤回这条日志',
@@ -255,6 +258,8 @@ const en: typeof zh = {
   untilWhen: '“Until when” must be a day from today to a year ahead.',
   papersHow: (label, most, longest) =>
     `“${label}” takes one paper a line: up to ${most}, of ${longest} characters each.`,
+  errandFinished: 'Finished',
+  errandEnded: 'Ended',
   errandWaits: 'goes out with a network',
   allErrands: 'All errands',
   errandsAtHand: 'Without a network, open errands are under “Today”',
@@ -280,6 +285,7 @@ const en: typeof zh = {
   correct: 'Correct',
   leaveAsItIs: 'Leave it as it is',
   writtenAt: address => `First written at ${address}`,
+  whichHome: 'Household (choose another to move the entry)',
   caseStays: 'The case that was reported does not move. Correct its place on its own page.',
   correctionNeedsNetwork: 'A correction needs a network. What you write is kept; save it once you are back online.',
   withdraw: 'Withdraw this entry',
