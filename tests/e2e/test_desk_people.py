@@ -1,5 +1,6 @@
 """A clerk works with the register of residents: homes, who lives and owns there, corrections and moves."""
 
+import re
 from collections.abc import Iterator
 from datetime import date
 from itertools import product
@@ -198,3 +199,8 @@ def test_a_clerk_and_the_committee_delete_somebody_who_asks_for_it_at_the_window
     committee.get_by_text("已删除。").wait_for()
     check(committee)
     assert district.person("clerk-c02").get(f"/people/{person_id}").status_code == 404
+
+
+def test_buildings_with_households_are_listed_first(sit_down: SitDown) -> None:
+    page = sit_down("clerk-c02", "/people")
+    expect(page.locator("main")).to_contain_text(re.compile(r"本社区的楼栋[\s\d]*四矿小区1号楼"), timeout=30_000)

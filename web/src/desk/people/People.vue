@@ -54,12 +54,25 @@ const asking = computed<Row[]>(() =>
 )
 
 const isPerson = computed(() => /^[\da-f]{8}-[\da-f]{4}-/.test(chosen.value))
+/** The community's first thousand doorways and households; their buildings are listed first. */
+const dwellings = ref<string[]>([])
+watch(
+  community,
+  async place => {
+    const homes = place ? await api.get(url('/homes', { place })).catch(() => null) : null
+    if (place === community.value)
+      dwellings.value = homes?.items.filter(({ tier }) => tier !== 'building').map(({ code }) => code) ?? []
+  },
+  { immediate: true },
+)
 const buildings = computed<Row[]>(() => {
   const grids = new Map(
     places.value.filter(each => each.tier === 'grid' && each.parent === community.value).map(each => [each.code, each]),
   )
+  const inhabited = new Set(dwellings.value.map(code => buildingOf(code)?.code))
   return places.value
     .filter(each => each.tier === 'building' && grids.has(each.parent ?? '') && isOffered(each))
+    .sort((one, other) => Number(inhabited.has(other.code)) - Number(inhabited.has(one.code)))
     .map(each => ({ key: each.code, name: nameOf(each), hint: nameOf(grids.get(each.parent!)) }))
 })
 const groups = computed(() =>
