@@ -3,6 +3,7 @@ import type { OrderView, TimelineEntry } from '../src/api/types'
 import { redirectOf } from '../src/case/handling/redirect'
 import { t } from '../src/case/handling/words'
 import { storyOf } from '../src/case/story'
+import { SENTENCES } from '../src/words/stored'
 
 const NAMES = { department: (code: string) => `${code}局`, place: String, category: String }
 const AT = '2026-03-02T01:00:00Z'
@@ -29,4 +30,9 @@ test('an order that comes back has the reason on both orders, and once in the st
   const detail: Record<string, string> = { order_id: 'o2', department: 'CGJ' }
   const offered = { at: AT, step: 'work_order.offered', detail } as TimelineEntry
   expect(storyOf([offered], orders, NAMES).map(line => line.quotes[0]?.text)).toEqual(['属市政路灯'])
+})
+
+test('the recall after a corrected category is told in one language from the start', () => {
+  const recalled = { ...order('o1', 'recalled'), ending: { at: AT, text: SENTENCES[0] } } as OrderView
+  expect(storyOf([], [recalled], NAMES)[0]!.quotes[0]!.text).toBe('区指导中心已更正类别或承办部门。')
 })

@@ -1,5 +1,6 @@
 import type { OrderView, TimelineEntry } from '../api/types'
 import { t as forms } from '../desk/forms/words'
+import { SENTENCES } from '../words/stored'
 import { inOneLanguage } from '../words/title'
 import { dayOf, moment } from '../words/time'
 import { words } from '../words/words'
@@ -145,7 +146,7 @@ function lineOf(source: Source, names: Names): Line {
     title: t.deeds[line.step] ?? t.orderDeeds[line.step] ?? line.step,
     facts: Object.entries(FACTS).flatMap(([name, tell]) => (detail[name] && tell(detail[name], source, names)) || []),
     quotes: QUOTED.flatMap(name =>
-      detail[name] ? { label: t.quotes[name] ?? '', text: inOneLanguage(detail[name]) } : [],
+      detail[name] ? { label: t.quotes[name] ?? '', text: inOneLanguage(detail[name], SENTENCES) } : [],
     ),
     link: linkOf(detail),
   }

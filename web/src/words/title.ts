@@ -6,11 +6,11 @@ import { inChinese, nameOf, words } from './words'
 const stored = shallowRef<string[]>()
 
 /** Return a sentence of the system, or a list's excerpt of one, in the reader's language. Any other text stays as it is. */
-export function inOneLanguage(text: string): string {
+export function inOneLanguage(text: string, sentences = stored.value): string {
   const end = text.indexOf('。 ') + 1
   if (!end) return text
-  if (!stored.value) void import('./stored').then(({ SENTENCES }) => (stored.value = SENTENCES))
-  const whole = stored.value?.find(each => each.startsWith(text))
+  if (!sentences) void import('./stored').then(({ SENTENCES }) => (stored.value = SENTENCES))
+  const whole = sentences?.find(each => each.startsWith(text))
   if (!whole) return text
   return inChinese() ? whole.slice(0, end) : whole.slice(end + 1)
 }

@@ -6,6 +6,7 @@ import { url, type Body, type Target } from '../../api/routes'
 import Designation from '../../case/centre/Designation.vue'
 import Listing from '../../ui/Listing.vue'
 import { moment } from '../../words/time'
+import { inOneLanguage } from '../../words/title'
 import { words } from '../../words/words'
 import Cap from '../Cap.vue'
 import Actions from '../forms/Actions.vue'
@@ -55,7 +56,9 @@ const what = computed(() => {
 })
 const why = computed(() => {
   const { asked, ending } = order.value!
-  return [asked?.reason && t.reasons[asked.reason], asked?.text, ending?.text].filter(Boolean).join('\n')
+  return [asked?.reason && t.reasons[asked.reason], asked?.text, inOneLanguage(ending?.text ?? '')]
+    .filter(Boolean)
+    .join('\n')
 })
 
 async function decide<T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>, notice: string) {
