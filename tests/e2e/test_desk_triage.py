@@ -207,3 +207,10 @@ def test_a_report_that_names_two_matters_becomes_two_cases(district: District, s
     triage.get_by_role("dialog").get_by_role("button", name="分件").click()
     triage.get_by_text("已拆为两件").wait_for()
     eventually(lambda: len(left(district)), lambda count: count == before + 1)
+
+
+def test_a_dispatcher_whom_no_alert_reaches_is_told_whom_to_ask(sit_down: SitDown) -> None:
+    desk = sit_down("dispatcher", "/desk/triage")
+    desk.get_by_text("关掉页面就收不到危险警报").click()
+    expect(desk.get_by_text("请找区里的运维人员")).to_be_visible()
+    check(desk)

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { OwnContacts } from '../src/api/types'
-import { adviceFor } from '../src/phone/notifications/advice'
+import { adviceFor, isReached } from '../src/phone/notifications/advice'
 
 const contacts = (given: Partial<OwnContacts>): OwnContacts => ({ items: [], linkable: [], connected: [], ...given })
 
@@ -14,4 +14,11 @@ test('staff learn which way is open to them until one reaches them', () => {
   expect(adviceFor(false, contacts({ connected: ['sms', 'email'] }))).toBe('askForEmail')
   expect(adviceFor(false, contacts({ connected: ['wecom'], linkable: ['wecom'] }))).toBe('noEmail')
   expect(adviceFor(false, contacts({ connected: ['email'], items: [{ channel: 'email', address: 'a' }] }))).toBeNull()
+})
+
+test('a channel reaches somebody only if it has an address and is switched on', () => {
+  const byEmail = contacts({ items: [{ channel: 'email', address: 'a' }] })
+  expect(isReached(byEmail, ['wecom', 'email'])).toBe(true)
+  expect(isReached(byEmail, ['wecom'])).toBe(false)
+  expect(isReached(contacts({}), ['email'])).toBe(false)
 })

@@ -45,6 +45,7 @@ import { t } from './words'
 const Automatic = defineAsyncComponent(() => import('../automatic/AtTriage.vue'))
 const Behind = defineAsyncComponent(() => import('../urging/Behind.vue'))
 const FindMain = defineAsyncComponent(() => import('./FindMain.vue'))
+const NoAlerts = defineAsyncComponent(() => import('./NoAlerts.vue'))
 const Unheard = defineAsyncComponent(() => import('./Unheard.vue'))
 
 const filters = useFilters()
@@ -299,6 +300,7 @@ useKeys([
           <button type="button" class="button plain" :aria-label="t.previous" @click="move(-1)">↑ <Cap of="k" /></button>
           <button type="button" class="button plain" :aria-label="t.next" @click="move(1)">↓ <Cap of="j" /></button>
         </header>
+        <NoAlerts />
         <Behind />
         <Automatic />
         <div class="narrowing">

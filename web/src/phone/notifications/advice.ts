@@ -11,3 +11,7 @@ export function adviceFor(isResident: boolean, { items, linkable, connected = []
   if (isResident) return linkable.length ? null : connected.includes('sms') ? 'registerPhone' : 'noTexts'
   return connected.includes('email') ? 'askForEmail' : linkable.length ? 'noEmail' : 'noneConnected'
 }
+
+/** Return whether one of the channels that somebody has switched on has an address for them. */
+export const isReached = ({ items }: OwnContacts, used: string[]): boolean =>
+  items.some(({ channel }) => used.includes(channel))

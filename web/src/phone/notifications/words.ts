@@ -24,6 +24,9 @@ const zh = {
     noneConnected:
       '不打开桥头，您收不到任何提醒，夜间的紧急案件也一样，值班时请一直开着桥头。工作账号不收短信，本区也还没有接通电子邮件、企业微信或微信；请找区里的运维人员接通。',
   },
+  noAlerts: '关掉页面就收不到危险警报，怎么办？',
+  allOff: '您关闭了所有提醒方式，夜间的紧急案件也通知不到您。请至少打开一种。',
+  setUp: '设置提醒方式',
   what: '提醒什么',
   optional: '我的事有了进展',
   optionalHow: '处理好了、结案了、需要延期。',
@@ -69,6 +72,9 @@ const en: typeof zh = {
     noneConnected:
       'Nothing reaches you while Qiaotou is closed, not even an emergency at night, so keep it open while on duty. Staff accounts get no text messages, and the district has not connected e-mail, WeCom or WeChat. Ask its operator to do so.',
   },
+  noAlerts: 'No alerts reach you with this page closed',
+  allOff: 'All your channels are switched off, even for an emergency at night. Switch at least one on.',
+  setUp: 'Set up notifications',
   what: 'What we tell you',
   optional: 'Progress of my reports and topics',
   optionalHow: 'Dealt with, closed, or delayed.',

@@ -1,0 +1,33 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { read } from '../../api/answers'
+import { adviceFor, isReached } from '../../phone/notifications/advice'
+import { t } from '../../phone/notifications/words'
+
+/** Warns a dispatcher whom no channel reaches. Changes of cases do not concern it, so it asks once. */
+const ONCE = { canWait: true, isPushed: true }
+const contacts = read(() => '/me/contacts', ONCE).answer
+const settings = read(() => '/me/notifications', ONCE).answer
+const advice = computed(() => contacts.value && adviceFor(false, contacts.value))
+</script>
+
+<template>
+  <details v-if="contacts && settings && !isReached(contacts, settings.channels)">
+    <summary>{{ t.noAlerts }}</summary>
+    <p>{{ advice ? t.advice[advice] : t.allOff }}</p>
+    <a class="button plain" href="/notifications">{{ t.setUp }}</a>
+  </details>
+</template>
+
+<style scoped>
+details {
+  margin-bottom: var(--gap-2);
+  padding: 0 var(--gap-4);
+  background: var(--lantern-pale);
+  font-size: var(--size-s);
+}
+summary {
+  padding: var(--gap-2) 0;
+  cursor: pointer;
+}
+</style>
