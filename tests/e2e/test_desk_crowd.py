@@ -121,3 +121,18 @@ def test_a_danger_shows_on_any_desk_page_and_its_reporter_can_be_rung(
     expect(page.get_by_role("button", name="确认危险")).to_have_count(1)
     page.get_by_role("button", name="确认危险").click()
     expect(page.get_by_text("请立即处置")).to_be_visible(timeout=WAIT_MS)
+
+
+def test_a_call_without_a_number_is_not_called_anonymous_and_offers_no_number(
+    trail: Trail, sit_down: SitDown
+) -> None:
+    case_id = trail.report(
+        CLERK, anonymous=True, channel="hotline", text="楼道里有很浓的煤气味", category=None
+    )
+    desk = sit_down(DISPATCHER, f"/cases/{case_id}")
+    desk.get_by_text("没有上报人的电话").wait_for()
+    expect(desk.get_by_text("未留联系方式")).to_be_visible()
+    expect(desk.get_by_role("button", name="查看上报人电话")).to_have_count(0)
+    dangers = trail.person(DISPATCHER).get("/desks/dangers").json()["items"]
+    assert [each["anonymous"] for each in dangers if each["case_id"] == case_id] == [True]
+    trail.take(DISPATCHER, case_id, "danger/dismissal")

@@ -25,6 +25,9 @@ from contracts.vocabulary import ChosenPlace, Evidence, LawfulChannel, Point, Re
 _PersonsChannel = Annotated[Channel, one_of(*(each for each in Channel if each is not Channel.MEETING))]
 _Words = Annotated[str, words(1, LONGEST_TEXT)]
 _Address = Annotated[str, words(0, LONGEST_PLACE)]
+_PassReason = Annotated[
+    str, words(1, LONGEST_TEXT, more=", shown on the timeline: why the work passes despite an objection")
+]
 _AfarReason = Annotated[
     str, words(1, LONGEST_TEXT, more=", shown on the timeline: why you check from afar or without a position")
 ]
@@ -326,6 +329,7 @@ class PassCheck(CaseCommand):
     expected_version: Version | None = None
     done_at: DoneAt | UnsetType | None = UNSET
     afar_reason: _AfarReason | UnsetType | None = UNSET
+    reason: _PassReason | UnsetType | None = UNSET
 
 
 class FailCheck(CaseCommand):

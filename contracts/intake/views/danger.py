@@ -33,7 +33,7 @@ class OpenDanger(msgspec.Struct, frozen=True, kw_only=True):
     is classified, the department that would get it. If `withheld` is true, the report is confidential, and
     the department cannot read it until it is redacted. `moves_to` is the department that a confirmation would
     take a classified case to. One that is `beyond_limit` came from a guest after the day's limit, and is
-    never confirmed automatically.
+    never confirmed automatically. An `anonymous` one has no reporter to ring.
     """
 
     case_id: UUID
@@ -53,6 +53,7 @@ class OpenDanger(msgspec.Struct, frozen=True, kw_only=True):
     lead: str | None
     moves_to: str | None = None
     beyond_limit: bool = False
+    anonymous: bool = False
 
 
 class OpenDangers(msgspec.Struct, frozen=True, kw_only=True):

@@ -131,6 +131,7 @@ def _danger_view(case: Case, recogniser: Recogniser, categories: dict[str, Categ
         lead=destination.department if destination and danger.can_be_dispatched(case) else case.lead,
         moves_to=None if elsewhere is None else elsewhere.department,
         beyond_limit=case.beyond_limit,
+        anonymous=case.anonymous,
     )
 
 

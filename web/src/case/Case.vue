@@ -1,9 +1,10 @@
 <script setup lang="ts">
-import { computed, defineAsyncComponent, ref } from 'vue'
+import { computed, defineAsyncComponent, provide, ref } from 'vue'
 import { allows } from '../api/actions'
 import { refreshAll } from '../api/answers'
 import { now } from '../api/time'
 import type { CaseView, DepartmentOrder } from '../api/types'
+import { IS_DISPUTED } from '../desk/forms/disputed'
 import { Letterhead } from '../district/lazyLetterhead'
 import { Origin } from '../phone/care/origin'
 import { isLiveDanger, lacksPlace, needsAdvice } from '../phone/danger'
@@ -154,6 +155,10 @@ function recorded() {
 const canCopy = !!navigator.clipboard
 const copyLink = () => navigator.clipboard.writeText(location.origin + location.pathname).then(() => tell(t.copied))
 const print = () => window.print()
+provide(
+  IS_DISPUTED,
+  computed(() => addedSinceResult(lines.value).length > 0),
+)
 </script>
 
 <template>
@@ -176,7 +181,7 @@ const print = () => window.print()
         <Due v-if="span" :span="span" :provisional="!!about.provisional" :is-decided="!!view?.decision?.due_on" :category="category" />
         <div class="now unprinted">
           <Parts v-if="atHand" :order="atHand" :names="names" />
-          <CallReporter v-if="order" :order="order" />
+          <CallReporter v-if="order" :order="order" :anonymous="!!view?.anonymous" />
           <AddedSince v-if="view && allows(view, 'pass_check')" :added="addedSinceResult(lines)" />
           <Steer v-if="steers && view" :view="view" :order="steered" :names="names" @done="recorded" />
           <slot name="now"><DeskSteps v-model="step" :view="withSteps" :order="atHand" @done="recorded" /></slot>
@@ -190,7 +195,7 @@ const print = () => window.print()
       <AskPlace v-if="isPhone && view && lacksPlace(view) && !allows(view, 'answer_question')" :of="caseId" />
       <Dangers v-if="may('dispatcher')" :only="caseId" @asks="isAskedAbove = $event" />
       <DangerNotice v-if="isDanger && !isAskedAbove && !view?.mine && !may('resident')" />
-      <CallInDanger v-if="isDanger && view && !view.mine && !order" :of="caseId" :confidential="!!view.confidential" />
+      <CallInDanger v-if="isDanger && view && !view.mine && !order" :of="caseId" :confidential="!!view.confidential" :anonymous="view.anonymous" />
       <Course v-if="layout === 'desk' && view && !order?.sandbox" :view="view" :entries="entries" :late="!!span && span.due < now()" :who="entry => whoOf(entry, names)" />
       <Origin v-if="!order || order.urgency === 'U'" :case-id="caseId" :urgent="!!order || !!view?.danger" />
       <p v-if="laterOrder"><a class="button" :href="`/orders/${laterOrder.order_id}`">{{ t.laterOrder(laterOrder.cycle) }}</a></p>
@@ -220,14 +225,14 @@ const print = () => window.print()
       </div>
       <template v-if="isPhone">
         <CheckForm v-if="view && allows(view, 'pass_check')" :case="view" :lines="lines" />
-        <CallReporter v-if="order" :order="order" />
+        <CallReporter v-if="order" :order="order" :anonymous="!!view?.anonymous" />
         <Steer v-if="steers && view" :view="view" :order="steered" :names="names" @done="recorded" />
         <PhoneSteps v-model="step" :view="withSteps" :order="order" :title="text" @done="recorded" />
       </template>
       <Offices v-if="isPhone && view && !order && may('resident')" :place="view.confidential ? '' : (view.grid ?? '')" />
       <Inside v-if="order" :order="order" :class="{ card: isPhone }" />
       <slot :lines="lines" />
-      <Orders v-if="otherOrders.length" :orders="otherOrders" :at-hand="atHand" :redirects="redirectsIn(entries)" :ledger="ledger" :names="names" :class="{ card: isPhone }" @done="recorded" />
+      <Orders v-if="otherOrders.length" :orders="otherOrders" :anonymous="!!view?.anonymous" :at-hand="atHand" :redirects="redirectsIn(entries)" :ledger="ledger" :names="names" :class="{ card: isPhone }" @done="recorded" />
       <Story v-if="lines.length" :lines="lines" :class="{ card: isPhone }" />
       <Merged v-if="view?.merged_count" :view="view" :names="names" :class="{ card: isPhone }" />
       <Notes v-if="hasNotes" :of="caseId" :class="{ card: isPhone }" />

@@ -25,7 +25,9 @@ const facts = computed(() => {
     t.cityDeadlineChanged(moment(each.at), each.was_due_at && moment(each.was_due_at)),
   )
   const made = waited && t.madeAt(moment(view.occurred_at))
-  const how = view && [moment(at), t.channels[view.channel], made, view.anonymous && t.anonymous]
+  // Whoever chooses to be anonymous gets a confidential report; other callers just left no number.
+  const nameless = view?.anonymous && (view.confidential ? t.anonymous : t.noContact)
+  const how = view && [moment(at), t.channels[view.channel], made, nameless]
   const address = view?.address === null && (may('inspector') || may('archivist')) ? t.addressWithheld : view?.address
   return [
     [words.where, [names.place(about.grid, at), address].filter(Boolean).join(' ')],

@@ -19,6 +19,7 @@ const props = defineProps<{
   redirects: Map<string, number>
   ledger: DeadlineView[]
   names: Names
+  anonymous: boolean
 }>()
 const emit = defineEmits<{ done: [] }>()
 
@@ -46,7 +47,7 @@ const isOwn = (order: OrderView): boolean => ['sign', 'complete', 'complete_part
         <span class="soft">{{ roundOf(order) }} · {{ date(order.offered_at) }} {{ clock(order.offered_at) }}</span>
       </header>
       <Parts v-if="order !== atHand" :order="order" :names="names" />
-      <CallReporter :order="order" />
+      <CallReporter :order="order" :anonymous="anonymous" />
       <table v-if="deadlines.get(order.order_id)?.length">
         <caption class="unseen">{{ t.deadlines }}</caption>
         <tbody>

@@ -36,6 +36,8 @@ class ValidatedCheck(NamedTuple):
 def pass_check(case: Case, command: PassCheck, principal: Principal, *, now: datetime) -> Outcome:
     """核查通过: pass the check. The return visit follows; an anonymous case closes at once."""
     row, actor, evidence, detail = _validate_check(case, command, principal, Step.PASS_CHECK, now=now)
+    if reason := validation.cleaned(command.reason or "", "reason"):
+        detail |= {"reason": reason}
     changes: dict[str, object] = {"documents": with_documents(case, evidence, Stage.CHECK)}
     event_fields: dict[str, object] = {"checked_by": actor.account}
     if row.target is State.CLOSED:

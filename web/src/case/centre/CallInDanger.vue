@@ -10,7 +10,7 @@ import { t as ofCalls } from '../handling/words'
 import { t } from './words'
 
 /** The reporter's number, for those who send or bring help to a danger. It is fetched on request, and never stored. */
-const props = defineProps<{ of: string; confidential?: boolean }>()
+const props = defineProps<{ of: string; confidential?: boolean; anonymous?: boolean }>()
 
 const UNKNOWN = ['reporter_unknown', 'no_phone']
 const found = ref<PhoneRevealed>()
@@ -23,7 +23,8 @@ const show = () =>
 </script>
 
 <template>
-  <div v-if="may('dispatcher') || (may('grid_worker') && !confidential)" class="call unprinted">
+  <p v-if="anonymous && (may('dispatcher') || may('grid_worker'))" class="soft unprinted">{{ t.noNumber }}</p>
+  <div v-else-if="may('dispatcher') || (may('grid_worker') && !confidential)" class="call unprinted">
     <p v-if="found?.name">{{ ofCalls.name(found.name) }}</p>
     <a v-if="found" class="button" :href="`tel:${found.phone}`">{{ ofCalls.call(found.phone) }}</a>
     <button v-else type="button" class="button" :disabled="asking.busy" @click="show">{{ ofCalls.show }}</button>

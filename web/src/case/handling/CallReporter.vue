@@ -9,7 +9,7 @@ import { account, may } from '../../shell/session'
 import { t } from './words'
 
 /** The reporter's number, for those who are at work on an order. It is fetched on request, and never stored. */
-const props = defineProps<{ order: OrderView }>()
+const props = defineProps<{ order: OrderView; anonymous?: boolean }>()
 
 const COMMUNITY = 'COM'
 const department = computed(() => {
@@ -37,7 +37,8 @@ watch(
 </script>
 
 <template>
-  <div v-if="isAtWork" class="call unprinted">
+  <p v-if="isAtWork && anonymous" class="soft unprinted">{{ t.anonymous }}</p>
+  <div v-else-if="isAtWork" class="call unprinted">
     <template v-if="found">
       <p v-if="found.name">{{ t.name(found.name) }}</p>
       <a class="button" :href="`tel:${found.phone}`">{{ t.call(found.phone) }}</a>

@@ -4,6 +4,7 @@ import { computed, onMounted, ref } from 'vue'
 import { FailCheckLimits, PassCheckLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { CaseView, Point } from '../../api/types'
+import { t as forms } from '../../desk/forms/words'
 import { draft } from '../../outbox/draft'
 import { keep, waiting } from '../../outbox/outbox'
 import { unready } from '../../outbox/photo'
@@ -21,7 +22,13 @@ const props = defineProps<{ case: CaseView; lines: Line[] }>()
 
 const form = draft(
   `check ${props.case.case_id}`,
-  { passes: null as boolean | null, reason: '', afar: null as string | null, madeAt: null as Point | null },
+  {
+    passes: null as boolean | null,
+    reason: '',
+    whyPass: '',
+    afar: null as string | null,
+    madeAt: null as Point | null,
+  },
   ['evidence'],
 )
 const { fields, shots } = form
@@ -31,6 +38,7 @@ const isKept = computed(() =>
   waiting.value.some(({ caseId, kind }) => caseId === props.case.case_id && ['check', 'failCheck'].includes(kind)),
 )
 const addedSince = computed(() => addedSinceResult(props.lines))
+const isOverruling = computed(() => !!fields.value.passes && addedSince.value.length > 0)
 const way = computed(() => here.value && props.case.point && wayTo(here.value, props.case.point))
 const map = computed(() => {
   const point = props.case.point
@@ -53,11 +61,12 @@ async function isAtThePlace(): Promise<boolean> {
 }
 
 async function submit() {
-  const { passes, reason, afar } = fields.value
+  const { passes, reason, whyPass, afar } = fields.value
   fault.value = ''
   if (passes === null) return
-  if (!shots.value.evidence!.length) fault.value = words.needsPhoto
+  if (!shots.value.evidence!.length) fault.value = t.needsPhoto
   else if (!passes && !reason.trim()) fault.value = words.needsWords
+  else if (isOverruling.value && !whyPass.trim()) fault.value = t.needsWhyPass
   if (fault.value) return
   // A check that is edited before it is sent was still made where it was first kept.
   here.value = fields.value.madeAt ?? here.value
@@ -75,6 +84,7 @@ async function submit() {
     body: {
       ...(here.value && { point: here.value }),
       ...(!passes && { reason: reason.trim() }),
+      ...(isOverruling.value && { reason: whyPass.trim() }),
       ...(afar?.trim() && { afar_reason: afar.trim() }),
     },
     times: { done_at: Date.now() },
@@ -87,25 +97,29 @@ async function submit() {
 
 <template>
   <form v-if="!isKept" class="card" novalidate @submit.prevent="submit">
-    <h2>{{ words.checkAsk }}</h2>
+    <h2>{{ t.checkAsk }}</h2>
     <p v-if="way || map" class="way">
       <span v-if="way">{{ way }}</span>
-      <a v-if="map" :href="map" target="_blank" rel="noreferrer">{{ words.openMap }}</a>
+      <a v-if="map" :href="map" target="_blank" rel="noreferrer">{{ t.openMap }}</a>
     </p>
-    <Photos v-model="shots.evidence!" :label="words.checkHow" />
+    <Photos v-model="shots.evidence!" :label="t.checkHow" />
     <AddedSince :added="addedSince" />
-    <div class="choice" role="radiogroup" :aria-label="words.checkAsk">
-      <label><input v-model="fields.passes" class="unseen" type="radio" name="passes" :value="true"><span class="button">{{ words.passes }}</span></label>
-      <label><input v-model="fields.passes" class="unseen" type="radio" name="passes" :value="false"><span class="button">{{ words.fails }}</span></label>
+    <div class="choice" role="radiogroup" :aria-label="t.checkAsk">
+      <label><input v-model="fields.passes" class="unseen" type="radio" name="passes" :value="true"><span class="button">{{ t.passes }}</span></label>
+      <label><input v-model="fields.passes" class="unseen" type="radio" name="passes" :value="false"><span class="button">{{ t.fails }}</span></label>
     </div>
-    <p v-if="fields.passes && addedSince.length" class="fault" role="alert">{{ t.passDespite }}</p>
+    <div v-if="isOverruling" class="field">
+      <p class="fault" role="alert">{{ t.passDespite }}</p>
+      <label for="why-pass">{{ forms.fields['pass_check.reason'] }}</label>
+      <textarea id="why-pass" v-model="fields.whyPass" class="input" rows="2" v-bind="PassCheckLimits.reason" />
+    </div>
     <div v-if="fields.passes === false" class="field">
-      <label for="reason">{{ words.whatIsLeft }}</label>
+      <label for="reason">{{ t.whatIsLeft }}</label>
       <textarea id="reason" v-model="fields.reason" class="input" rows="3" v-bind="FailCheckLimits.reason" />
     </div>
-    <button v-if="fields.afar === null" type="button" class="button plain" @click="fields.afar = ''">{{ words.notThere }}</button>
+    <button v-if="fields.afar === null" type="button" class="button plain" @click="fields.afar = ''">{{ t.notThere }}</button>
     <div v-else class="field">
-      <label for="afar">{{ here ? words.whyAfar : t.whyNoPosition }}</label>
+      <label for="afar">{{ here ? t.whyAfar : t.whyNoPosition }}</label>
       <textarea id="afar" v-model="fields.afar" class="input" rows="2" v-bind="PassCheckLimits.afar_reason" />
     </div>
     <p v-if="fault" class="fault" role="alert">{{ fault }}</p>

@@ -48,15 +48,15 @@ async function complete() {
 
 <template>
   <form class="card" novalidate @submit.prevent="complete">
-    <h2>{{ words.completeAsk }}</h2>
+    <h2>{{ t.completeAsk }}</h2>
     <Photos v-model="shots.evidence!" />
     <RepeatedPhotos v-if="order.cycle > 1" :shots="shots.evidence!" :order-id="order.order_id" :cycle="order.cycle" />
     <div class="field">
-      <label for="result">{{ words.completeHow }}</label>
+      <label for="result">{{ t.completeHow }}</label>
       <textarea id="result" v-model="fields.text" class="input" rows="3" v-bind="CompletionLimits.text" />
     </div>
     <fieldset class="field">
-      <legend>{{ words.contacted }}</legend>
+      <legend>{{ t.contacted }}</legend>
       <div class="choice pairs">
         <label v-for="(channel, key) in words.contactChannels" :key="key"><input v-model="fields.contact" class="unseen" type="radio" name="contact" :value="key"><span class="button">{{ channel }}</span></label>
       </div>

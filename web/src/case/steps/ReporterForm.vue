@@ -83,24 +83,24 @@ function submit() {
       kind: 'dissatisfied',
       body: { reason, channel: 'app' },
     })
-  fault.value = mode.value === 'answer' ? words.needsWordsOrPhoto : handling.needsPhrase
+  fault.value = mode.value === 'answer' ? t.needsWordsOrPhoto : handling.needsPhrase
 }
 </script>
 
 <template>
-  <p v-if="mode === 'reopen' && !isBack && !fields.text"><button type="button" class="button again" @click="isBack = true">{{ words.isBack }}</button></p>
+  <p v-if="mode === 'reopen' && !isBack && !fields.text"><button type="button" class="button again" @click="isBack = true">{{ t.isBack }}</button></p>
   <form v-else-if="mode" class="card" novalidate @submit.prevent="submit">
     <template v-if="mode === 'answer'">
       <h2>{{ words.question }}</h2>
       <p>{{ props.case.question }}</p>
       <p v-if="props.case.state === 'awaiting_reporter' && props.case.due_at && !props.case.danger" class="soft">{{ handling.answerBy(moment(props.case.due_at)) }}</p>
-      <Speak :text="props.case.question ?? ''" :label="words.readQuestion" />
+      <Speak :text="props.case.question ?? ''" :label="t.readQuestion" />
       <Recorder v-model="shots.sounds!" />
       <Photos v-model="shots.evidence!" />
     </template>
     <template v-else-if="mode === 'rate'">
-      <h2>{{ words.solvedAsk }}</h2>
-      <div class="choice" role="radiogroup" :aria-label="words.solvedAsk" @change="showRest">
+      <h2>{{ t.solvedAsk }}</h2>
+      <div class="choice" role="radiogroup" :aria-label="t.solvedAsk" @change="showRest">
         <label><input v-model="fields.solved" class="unseen" type="radio" name="solved" :value="true"><span class="button">{{ words.solved }}</span></label>
         <label><input v-model="fields.solved" class="unseen" type="radio" name="solved" :value="false"><span class="button">{{ words.notSolved }}</span></label>
       </div>
@@ -113,7 +113,7 @@ function submit() {
       </fieldset>
     </template>
     <div v-if="mode !== 'rate' || fields.solved === false" class="field">
-      <label for="said">{{ mode === 'answer' ? words.answerIt : mode === 'reopen' ? words.reopenAsk : words.whyNot }}</label>
+      <label for="said">{{ mode === 'answer' ? t.answerIt : mode === 'reopen' ? t.reopenAsk : t.whyNot }}</label>
       <textarea id="said" v-model="fields.text" class="input" rows="3" v-bind="AnswerQuestionLimits.text" />
       <Phrases v-if="mode !== 'answer'" v-model="fields.text" :phrases="mode === 'reopen' ? handling.phrasesIfBack : handling.phrases" />
       <button v-for="each in offered" :key="each.key" type="button" class="button offer" @click="take(each.text)">{{ t.useAdded(each.text) }}</button>

@@ -144,7 +144,7 @@ if (!props.only) {
           <p>{{ [first.number, nameOf(first.community), nameOf(first.grid), first.address, since(Date.parse(first.reported_at))].filter(Boolean).join(' · ') }} · <a :href="`/cases/${first.case_id}`">{{ t.openCase }}</a></p>
         </template>
         <p>{{ standing }} <b v-if="first.withheld">{{ t.withheld }}</b></p>
-        <CallInDanger v-if="!only" :key="first.case_id" :of="first.case_id" />
+        <CallInDanger v-if="!only" :key="first.case_id" :of="first.case_id" :anonymous="!!first.anonymous" />
       </div>
       <div class="answers">
         <button type="button" class="button main" :disabled="sending.busy" @click="confirm">{{ t.confirm }} <Cap v-if="!only" of="y" /></button>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, nextTick, onMounted, ref, useId } from 'vue'
+import { computed, inject, nextTick, onMounted, ref, useId } from 'vue'
 import { attempt } from '../../api/attempt'
 import { call, signedOut, type Faults } from '../../api/call'
 import { isOffline } from '../../api/network'
@@ -9,6 +9,7 @@ import { draft } from '../../outbox/draft'
 import { uuid } from '../../outbox/ids'
 import { unready } from '../../outbox/photo'
 import { telltales } from '../confidential/redaction'
+import { IS_DISPUTED } from './disputed'
 import FormField from './FormField.vue'
 import {
   addressOf,
@@ -47,8 +48,14 @@ const form = {
   fixed: { ...described.fixed, ...fixed },
   fields: described.fields.filter(({ name }) => !(name in fixed)),
 }
+const isDisputed = inject(IS_DISPUTED, ref(false))
+const isPass = props.step === 'pass_check'
 /** The object that the page is about is not asked for again. Its other fields are: a step can change them. */
-const visibleFields = form.fields.filter(({ name }) => !(name.endsWith('_id') && name in props.view))
+const visibleFields = computed(() =>
+  form.fields.filter(({ name }) =>
+    isPass && name === 'reason' ? isDisputed.value : !(name.endsWith('_id') && name in props.view),
+  ),
+)
 const filesIn = form.fields.filter(({ kind }) => kind === 'files').map(({ name }) => name)
 const formDraft = draft<Answers>(
   `step ${props.step} ${props.view.order_id ?? props.view.case_id ?? props.view.item_id ?? props.view.meeting_id ?? props.view.objection_id ?? props.view.opinion_id ?? props.view.point_id ?? props.view.assembly_id ?? props.view.vote_id ?? props.view.hearing_id ?? props.view.topic_id ?? ''}`,
@@ -68,7 +75,10 @@ const sending = attempt()
 const confirmed = ref<boolean | null>(null)
 let pending: PendingRequest | null = null
 
-const needs = computed(() => props.view.actions?.find(({ step }) => step === props.step)?.needs ?? [])
+const needs = computed(() => [
+  ...(props.view.actions?.find(({ step }) => step === props.step)?.needs ?? []),
+  ...(isPass && isDisputed.value ? ['reason'] : []),
+])
 const needed = computed(() => new Set(neededIn(form, needs.value).map(([first]) => first)))
 
 const CONTROLS = ['input', 'textarea', 'button', 'select']

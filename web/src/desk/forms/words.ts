@@ -115,7 +115,7 @@ const zh = {
     confirm_danger: '立即通知网格员和部门，夜里也通知。',
     dismiss_danger: '按普通案件继续办理。',
     correct_category: '不选主办时，由新类别的责任部门办理。部门变了，工单收回重派；部门不变，改用新类别的时限。',
-    unmerge: '本件回到待分类，单独办理。',
+    unmerge: '本件回到待分类，单独办理。上报人能看到您写的理由。',
     restore: '案件回到待分类，上报人会收到消息。',
     resume_triage: '案件回到待分类，上报人以后仍可答复。',
     add_text: '正在办理的人会看到这段说明。保密的上报除外：补充的内容只给区指导中心。',
@@ -252,6 +252,7 @@ const zh = {
     with_place: '附上具体位置吗（可能是上报人的住处）',
     with_files: '附上上报人的照片和文件吗',
     'split.text': '第二件事是什么',
+    'pass_check.reason': '为什么仍然通过（上报人能看到）',
     'fail_check.reason': '还有什么问题',
     'record_dissatisfied.reason': '还有什么没解决',
     'reopen.reason': '现在是什么情况',
@@ -499,7 +500,7 @@ const en: typeof zh = {
     dismiss_danger: 'It goes on as an ordinary case.',
     correct_category:
       'Without a lead, the new category’s own department leads. Another department gets a new order; the same one gets the new limit.',
-    unmerge: 'The report goes back to triage as a case of its own.',
+    unmerge: 'The report goes back to triage as a case of its own. The reporter can read your reason.',
     restore: 'The case goes back to triage, and its reporter is told.',
     resume_triage: 'The case goes back to triage. The reporter can still answer.',
     add_text:
@@ -639,6 +640,7 @@ const en: typeof zh = {
     'adopt_resolution.text': 'Resolution',
     'certify_resolution.text': 'Resolution',
     'split.text': 'What the second matter is',
+    'pass_check.reason': 'Why it still passes (the reporter can read this)',
     'fail_check.reason': 'What is still wrong',
     'record_dissatisfied.reason': 'What is still wrong',
     'reopen.reason': 'What it is like now',

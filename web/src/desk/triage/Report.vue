@@ -39,7 +39,7 @@ const place = computed(() => [props.item.community, props.item.grid].map(code =>
       <time :datetime="item.reported_at" :title="moment(item.reported_at)">{{ t.reported }} {{ since(Date.parse(item.reported_at)) }}</time>
       <template v-if="opened">
         <span class="channel">{{ t.channels[opened.view.channel] ?? opened.view.channel }}</span>
-        <span v-if="opened.view.anonymous">{{ t.anonymous }}</span>
+        <span v-if="opened.view.anonymous">{{ opened.view.confidential ? t.anonymous : t.noContact }}</span>
         <span v-if="opened.view.supporters">{{ t.supporters(opened.view.supporters) }}</span>
         <a v-if="opened.view.merged_count" :href="`/cases/${item.case_id}`">{{ t.merged(opened.view.merged_count) }}</a>
       </template>
