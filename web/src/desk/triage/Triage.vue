@@ -323,7 +323,7 @@ useKeys([
         <a class="button plain rules" href="/desk/danger-rules">{{ t.dangerRules }}</a>
       </section>
 
-      <section class="detail" :aria-label="current?.number ?? t.title">
+      <section class="detail" :aria-label="current?.number">
         <div v-if="current" class="open" :class="{ compared: similar.length }">
           <p v-if="refusal" class="notice late" role="alert"><strong>{{ t.returned }}</strong> {{ explain(refusal.problem) }}</p>
           <p v-if="isGone" class="notice" role="status">{{ t.gone(current.number) }}</p>
