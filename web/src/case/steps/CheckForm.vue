@@ -39,6 +39,7 @@ const isKept = computed(() =>
 )
 const addedSince = computed(() => addedSinceResult(props.lines))
 const isOverruling = computed(() => !!fields.value.passes && addedSince.value.length > 0)
+const whyPassLabel = computed(() => forms.fields['pass_check.reason'])
 const way = computed(() => here.value && props.case.point && wayTo(here.value, props.case.point))
 const map = computed(() => {
   const point = props.case.point
@@ -110,7 +111,7 @@ async function submit() {
     </div>
     <div v-if="isOverruling" class="field">
       <p class="fault" role="alert">{{ t.passDespite }}</p>
-      <label for="why-pass">{{ forms.fields['pass_check.reason'] }}</label>
+      <label for="why-pass">{{ whyPassLabel }}</label>
       <textarea id="why-pass" v-model="fields.whyPass" class="input" rows="2" v-bind="PassCheckLimits.reason" />
     </div>
     <div v-if="fields.passes === false" class="field">
