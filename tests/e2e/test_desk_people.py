@@ -203,4 +203,6 @@ def test_a_clerk_and_the_committee_delete_somebody_who_asks_for_it_at_the_window
 
 def test_buildings_with_households_are_listed_first(sit_down: SitDown) -> None:
     page = sit_down("clerk-c02", "/people")
-    expect(page.locator("main")).to_contain_text(re.compile(r"本社区的楼栋[\s\d]*四矿小区1号楼"), timeout=30_000)
+    expect(page.locator("main")).to_contain_text(
+        re.compile(r"本社区的楼栋[\s\d]*四矿小区1号楼"), timeout=30_000
+    )
