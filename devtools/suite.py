@@ -15,7 +15,8 @@ from ops.runtime.startup import Startup, delete_data
 from ops.runtime.supervision import Supervisor
 from ops.servers import debian
 
-PYTEST = (*checks.PYTHON, "pytest", "-q", "--tb=short", "--no-showlocals", "--durations=10")
+# A test that hangs fails by name after a quarter of an hour, and the run goes on.
+PYTEST = (*checks.PYTHON, "pytest", "-q", "--tb=short", "--no-showlocals", "--durations=10", "--timeout=900")
 _INTEGRATION, _FAULT = ("tests/contract", "tests/integration"), ("tests/fault", "tests/fresh")
 _COUNT = re.compile(r"(\d+) (passed|failed|skipped|error)")
 
