@@ -1,1 +1,0 @@
-import{Xt as e,lt as t,tn as n,un as r}from"./index-B-Dy-sr8.js";var i=n({__name:`Moved`,setup(n){return t(`/desk/window`,`replaceState`),(t,n)=>(r(),e(`div`))}});export{i as default};

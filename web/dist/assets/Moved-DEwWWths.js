@@ -1,1 +1,0 @@
-import{Xt as e,ft as t,lt as n,tn as r,un as i}from"./index-B-Dy-sr8.js";import{i as a}from"./address-BqTP18Ta.js";var o=r({__name:`Moved`,setup(r){return n(a(t.value.includes(`handed`)?{handed_over:!0,sort:`due`}:{}),`replaceState`),(t,n)=>(i(),e(`div`))}});export{o as default};

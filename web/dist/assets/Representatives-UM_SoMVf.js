@@ -1,1 +1,0 @@
-import{$t as e,An as t,Nn as n,Xt as r,qt as i,tn as a,un as o}from"./index-B-Dy-sr8.js";import{t as s}from"./Register-CaKBxwlO.js";import{t as c}from"./words-DciDlTWd.js";var l={class:`stack`},u={class:`soft`},d=a({__name:`Representatives`,setup(a){return(a,d)=>(o(),r(`article`,l,[i(`h2`,null,n(t(c).register),1),i(`p`,u,n(t(c).registerHow),1),e(s)]))}});export{d as default};

@@ -1,1 +1,0 @@
-import{An as e,K as t,Nn as n,Xt as r,tn as i,un as a}from"./index-B-Dy-sr8.js";import{t as o}from"./words-u1DMTwCy.js";var s={class:`soft`},c=i({__name:`WindowLimits`,setup(i){let c=t(()=>`/sessions/code-delivery`);return(t,i)=>{var l;return a(),r(`p`,s,n((l=e(c).answer.value)!=null&&l.by_phone?e(o).limits:e(o).limitsWithoutCodes),1)}}});export{c as default};

@@ -1,1 +1,0 @@
-import{Kt as e,On as t,i as n}from"./index-B-Dy-sr8.js";var r=t(localStorage.neighbourhood??``),i=e(()=>{var e,t;return((e=n.value)==null?void 0:e.grid)??((t=n.value)==null?void 0:t.community)??r.value});function a(e){r.value=localStorage.neighbourhood=e}export{i as n,a as t};

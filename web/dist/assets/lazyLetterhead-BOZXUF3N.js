@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/Letterhead-CiuVp1nw.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index-B-Dy-sr8.js","assets/index-q8qsVHLL.css","assets/district-SSp-pp5v.js","assets/_plugin-vue_export-helper-BDNMzG2s.js","assets/Letterhead-BHU7IHaI.css"])))=>i.map(i=>d[i]);
-import{Nt as e,en as t}from"./index-B-Dy-sr8.js";var n=t(()=>e(()=>import(`./Letterhead-CiuVp1nw.js`).then(e=>e.n),__vite__mapDeps([0,1,2,3,4,5,6])));export{n as t};

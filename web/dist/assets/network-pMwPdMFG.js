@@ -1,1 +1,0 @@
-import{On as e}from"./index-B-Dy-sr8.js";var t=e(!navigator.onLine);for(let e of[`online`,`offline`])addEventListener(e,()=>t.value=!navigator.onLine);export{t};

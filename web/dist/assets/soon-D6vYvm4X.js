@@ -1,1 +1,0 @@
-import{On as e,en as t}from"./index-B-Dy-sr8.js";function n(n){let r=e(t(n));return n().then(e=>r.value=e.default,()=>{}),r}export{n as t};

@@ -1,1 +1,0 @@
-import{On as e,i as t,vn as n}from"./index-B-Dy-sr8.js";var r=e(0);n(()=>{var e;return(e=t.value)==null?void 0:e.account_id},()=>r.value=0);export{r as t};
