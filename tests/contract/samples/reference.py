@@ -58,6 +58,7 @@ COMMANDS = (
         meridian_deg=114,
         leave_unmatched=True,
         allow_far=True,
+        assigned={"WG1": "c01-g01"},
     ),
     reference.LoadYear(command_id=COMMAND, content=b"date,works\n2027-01-01,no\n"),
     reference.LoadReference(**_IT, content=b"code,dept\n0101,CGJ\n", coordinates=Coordinates.GCJ_02),
@@ -67,7 +68,9 @@ QUERIES = (
     registry.ExportReference(kind=ReferenceKind.CATEGORY),
     registry.ExportCommunities(),
     registry.GetReferenceJob(job_id=COMMAND),
-    CheckOutlines(content=b"{}", coordinates=Coordinates.GCJ_02, meridian_deg=114),
+    CheckOutlines(
+        content=b"{}", coordinates=Coordinates.GCJ_02, meridian_deg=114, assigned={"WG1": "c01-g01"}
+    ),
     registry.CheckYear(content=b"date,works\n2027-01-01,no\n"),
     registry.CheckReference(content=b"code,dept\n0101,CGJ\n", on=DAY, coordinates=Coordinates.GCJ_02),
 )
