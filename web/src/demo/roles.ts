@@ -1,9 +1,8 @@
 import { api } from '../api/client'
 import type { DemoLogin } from '../api/types'
 import { send } from '../outbox/outbox'
-import { learn } from '../outbox/store'
 import { deviceName } from '../shell/device'
-import { may } from '../shell/session'
+import { leaveAccount, may } from '../shell/session'
 
 const PAUSE_MS = 100
 const MOST_PAUSES = 50
@@ -30,7 +29,7 @@ export async function switchTo(login: string, address = '/'): Promise<void> {
   // A department answers by itself only while none of its officers is signed in.
   if (may('department')) await api.delete('/sessions/current').catch(() => {})
   const { account } = await api.post('/sessions', { body: { login, password, device: deviceName() } })
-  await learn('account', account)
+  await leaveAccount(account)
   // A new page drops what the last role has in memory.
   scrollTo(0, 0)
   history.pushState(null, '', address)

@@ -84,12 +84,20 @@ export async function signInByCode(sent: SentCode, who?: string, idNumberEnd?: s
   await enter((await api.post('/sessions/residents', { body })).account)
 }
 
+let hasLeft = false
+
+/** Store whom the next page starts with, if anybody. Late answers to this page no longer replace it. */
+export function leaveAccount(next?: Account): Promise<void> {
+  hasLeft = true
+  return learn('account', next)
+}
+
 /** End the session. Throws: Unreachable, since only the system can end it. */
 export async function signOut(): Promise<void> {
   await api.delete('/sessions/current').catch(error => {
     if (!(error instanceof Problem && error.status === 401)) throw error
   })
-  await learn('account', undefined)
+  await leaveAccount()
   await eraseLookupCodes()
   // WeChat would sign them in again at once.
   sessionStorage.wechat = '{}'
@@ -123,7 +131,7 @@ watch(endReason, async reason => {
   account.value = null
   await eraseCopies(owner)
   const farewell: Farewell = { reason, lost: reason === 'closed' ? await eraseAll(owner) : 0 }
-  await learn('account', undefined)
+  await leaveAccount()
   sessionStorage.farewell = JSON.stringify(farewell)
   if (reason === 'closed') localStorage.removeItem('login')
   // The answer has the browser clear its cache of photos.
@@ -175,7 +183,7 @@ async function refreshAccount(): Promise<void> {
   const me = await api.get('/me').catch(() => null)
   if (!me || !account.value || JSON.stringify(me.account) === JSON.stringify(account.value)) return
   account.value = me.account
-  await learn('account', me.account)
+  if (!hasLeft) await learn('account', me.account)
 }
 
 /** Whether a category or a place is still offered. Ended ones name what was there. */
@@ -207,7 +215,7 @@ export async function refreshFacts(): Promise<void> {
     categories.value = kinds.items
     places.value = units.flatMap(({ items }) => items)
     const learnt = {
-      ...(me && { account: me.account }),
+      ...(me && !hasLeft && { account: me.account }),
       categories: kinds.items,
       places: places.value,
       learntAt: Date.now(),

@@ -1,0 +1,22 @@
+import { expect, test, vi } from 'vitest'
+import { api } from '../src/api/client'
+import type { Account } from '../src/api/types'
+import { fact } from '../src/outbox/store'
+import { account, refreshFacts, signOut } from '../src/shell/session'
+
+test('an answer that arrives after signing out does not store the account again', async () => {
+  account.value = { account_id: 'a1', roles: ['resident'] } as Account
+  let arrive = () => {}
+  const late = new Promise(done => (arrive = () => done({ account: account.value, items: [] })))
+  vi.spyOn(api, 'get').mockReturnValue(late as never)
+  vi.spyOn(api, 'delete').mockResolvedValue(undefined as never)
+  vi.spyOn(location, 'assign').mockReturnValue()
+
+  const refreshing = refreshFacts()
+  await signOut()
+  arrive()
+  await refreshing
+
+  expect(await fact('learntAt')).toBeDefined()
+  expect(await fact('account')).toBeUndefined()
+})
