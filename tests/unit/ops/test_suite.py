@@ -28,6 +28,7 @@ def run(tmp_path, monkeypatch):
     monkeypatch.setattr(jobs, "REPOSITORY", tmp_path)
     monkeypatch.setattr(suite, "_install_packages", lambda _display: None)
     monkeypatch.setenv("PYTEST_DISABLE_PLUGIN_AUTOLOAD", "1")
+    monkeypatch.setenv("PYTEST_PLUGINS", "pytest_timeout")
 
     def whole(*parts, static=(), timed=()):
         monkeypatch.setattr(checks, "STATIC", static)
