@@ -18,7 +18,7 @@ def test_a_grid_worker_at_a_wide_screen_checks_at_the_desk_and_returns_to_report
     expect(tabs.get_by_role("link")).to_contain_text(["核查", "上报", "案件"])
     tabs.get_by_role("link", name="上报").click()
     page.get_by_role("navigation", name="桥头").get_by_role("link", name="今天").click()
-    page.get_by_role("link", name="核查").click()
+    page.get_by_role("heading").get_by_role("link", name="核查").click()
     page.wait_for_url("**/desk/checks")
     expect(tabs.locator("[aria-current=page]")).to_contain_text("核查")
     check(page)

@@ -39,6 +39,8 @@ def test_the_sticky_button_hides_no_error_in_elder_mode(phone: Handset, login: s
     page = phone.sign_in(login, address)
     for _ in ("when it appears", "when it is the same again"):
         page.evaluate("() => scrollTo(0, 0)")
+        if page.evaluate(IS_READABLE):  # The error of a form's first field is out of sight at its end.
+            page.evaluate("() => scrollTo(0, document.documentElement.scrollHeight)")
         assert not page.evaluate(IS_READABLE)
         send(page)
         page.wait_for_function(IS_READABLE)
