@@ -2,9 +2,11 @@
 import { ref } from 'vue'
 import { attempt } from '../api/attempt'
 import { Problem } from '../api/call'
+import { api } from '../api/client'
 import { ProviderAnswerLimits } from '../api/lengths'
+import { deviceName } from '../shell/device'
 import { go, path } from '../shell/router'
-import { signInByProvider } from '../shell/session'
+import { enter } from '../shell/session'
 import { words } from '../words/words'
 import Alone from './Alone.vue'
 import { t } from './words'
@@ -21,7 +23,8 @@ const sending = attempt()
 async function finish() {
   await sending.run(
     async () => {
-      await signInByProvider(answer, code.value)
+      const body = { ...answer, code: code.value || null, device: deviceName() }
+      await enter((await api.post('/sessions/provider/accept', { body })).account)
       if (path.value === '/signed-in') go('/')
     },
     error => {

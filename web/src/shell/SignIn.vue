@@ -10,7 +10,7 @@ import { isFinal } from '../outbox/delivery'
 import { inChinese, words } from '../words/words'
 import Comfort from './Comfort.vue'
 import PhoneSignIn from './PhoneSignIn.vue'
-import { account, leaveForProvider, signIn, TRIED_AGAIN_AFTER_MS, type Farewell } from './session'
+import { account, signIn, TRIED_AGAIN_AFTER_MS, type Farewell } from './session'
 import { isInsideWechat } from './wechat/inside'
 
 let isOpen = true
@@ -57,6 +57,12 @@ const action = computed(() => (asStaff.value || atWindow.value || requested.valu
 /** Ask until the system answers. */
 function ask<Answer>(request: () => Promise<Answer>, use: (answer: Answer) => void) {
   request().then(use, error => isFinal(error) || setTimeout(() => isOpen && ask(request, use), TRIED_AGAIN_AFTER_MS))
+}
+
+/** Go to the district's identity provider, which sends the browser back to `/signed-in`. */
+async function leaveForProvider(): Promise<void> {
+  localStorage.signedInAs = 'staff'
+  location.assign((await api.post('/sessions/provider')).url)
 }
 
 const enterAs = (person: DemoLogin) => run(() => signIn(person.login, person.password))

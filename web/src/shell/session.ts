@@ -56,23 +56,6 @@ export async function signIn(login: string, password: string, code = ''): Promis
   }
 }
 
-/** Go to the district's identity provider, which sends the browser back to `/signed-in`. */
-export async function leaveForProvider(): Promise<void> {
-  localStorage.signedInAs = 'staff'
-  location.assign((await api.post('/sessions/provider')).url)
-}
-
-/** What the identity provider has added to the address. */
-export interface ProviderAnswer {
-  authorization_code: string
-  state: string
-}
-
-export async function signInByProvider(answer: ProviderAnswer, code = ''): Promise<void> {
-  const body = { ...answer, code: code || null, device: deviceName() }
-  await enter((await api.post('/sessions/provider/accept', { body })).account)
-}
-
 export interface SentCode {
   request_id: string
   code: string
