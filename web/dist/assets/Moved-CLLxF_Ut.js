@@ -1,1 +1,0 @@
-import{Qt as e,fn as t,lt as n,pt as r,rn as i}from"./index-B5RtaIoS.js";import{i as a}from"./address-BqTP18Ta.js";var o=i({__name:`Moved`,setup(i){return n(a(r.value.includes(`handed`)?{handed_over:!0,sort:`due`}:{}),`replaceState`),(n,r)=>(t(),e(`div`))}});export{o as default};

@@ -1,1 +1,0 @@
-import{Qt as e,fn as t,lt as n,rn as r}from"./index-B5RtaIoS.js";var i=r({__name:`Moved`,setup(r){return n(`/cockpit/review`,`replaceState`),(n,r)=>(t(),e(`div`))}});export{i as default};

@@ -1,1 +1,0 @@
-import{Fn as e,Mn as t,Qt as n,Yt as r,fn as i,rn as a,tn as o}from"./index-B5RtaIoS.js";import{t as s}from"./Register-q13ayWe1.js";import{t as c}from"./words-DnUhqBvx.js";var l={class:`stack`},u={class:`soft`},d=a({__name:`Representatives`,setup(a){return(a,d)=>(i(),n(`article`,l,[r(`h2`,null,e(t(c).register),1),r(`p`,u,e(t(c).registerHow),1),o(s)]))}});export{d as default};

@@ -1,1 +1,0 @@
-import{Fn as e,K as t,Mn as n,Qt as r,fn as i,rn as a}from"./index-B5RtaIoS.js";import{t as o}from"./words-C-nBxaix.js";var s={class:`soft`},c=a({__name:`WindowLimits`,setup(a){let c=t(()=>`/sessions/code-delivery`);return(t,a)=>{var l;return i(),r(`p`,s,e((l=n(c).answer.value)!=null&&l.by_phone?n(o).limits:n(o).limitsWithoutCodes),1)}}});export{c as default};

@@ -1,1 +1,0 @@
-import{An as e,V as t,z as n}from"./index-B5RtaIoS.js";var r=e(null),i;function a(){return i??=t.get(`/district`).then(e=>r.value=e).finally(()=>i=void 0)}var o=e=>e!=null&&e.emblem?`${n(`/district/emblem`)}?v=${e.emblem}`:``;export{o as n,a as r,r as t};

@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/Letterhead-BjwTesVC.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index-B5RtaIoS.js","assets/index-q8qsVHLL.css","assets/district-uQUnw2Lc.js","assets/_plugin-vue_export-helper-BDNMzG2s.js","assets/Letterhead-BHU7IHaI.css"])))=>i.map(i=>d[i]);
-import{Ft as e,nn as t}from"./index-B5RtaIoS.js";var n=t(()=>e(()=>import(`./Letterhead-BjwTesVC.js`).then(e=>e.n),__vite__mapDeps([0,1,2,3,4,5,6])));export{n as t};

@@ -1,1 +1,0 @@
-import{An as e,Ft as t}from"./index-B5RtaIoS.js";var n=e();t(()=>import(`./everyday-DMPSwAFb.js`).then(e=>n.value=e.likely,()=>{}),[]);var r=(e,t)=>{var r;return((r=n.value)==null?void 0:r.call(n,e,t))??[]};export{r as t};

@@ -1,1 +1,0 @@
-import{dn as e,un as t}from"./index-B5RtaIoS.js";var n=new Map;function r(e,t){let r=(n.get(e)??0)+t;n.set(e,r),document.documentElement.classList.toggle(e,r>0)}function i(n){t(()=>r(n,1)),e(()=>r(n,-1))}export{i as t};

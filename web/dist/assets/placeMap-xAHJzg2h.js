@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/PlaceMap-B35tD_h9.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index-B5RtaIoS.js","assets/index-q8qsVHLL.css","assets/tiles-DMPF0GDq.js","assets/tiles-ltrEmLwk.css","assets/shapes-J2UzirAO.js","assets/_plugin-vue_export-helper-BDNMzG2s.js","assets/PlaceMap-CwMFREQZ.css"])))=>i.map(i=>d[i]);
-import{Ft as e,Pt as t,nn as n}from"./index-B5RtaIoS.js";var r=n({loader:()=>e(()=>import(`./PlaceMap-B35tD_h9.js`),__vite__mapDeps([0,1,2,3,4,5,6,7,8])),errorComponent:()=>t.noMapNow});export{r as t};

@@ -1,1 +1,0 @@
-import{An as e,nn as t}from"./index-B5RtaIoS.js";function n(n){let r=e(t(n));return n().then(e=>r.value=e.default,()=>{}),r}export{n as t};

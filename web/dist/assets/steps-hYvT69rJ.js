@@ -1,1 +1,0 @@
-import{t as e}from"./attempt-DDLRMiqK.js";import{I as t,bt as n,vt as r}from"./index-B5RtaIoS.js";function i(i){let a=e({concurrent:!0});async function o(e,o){let s;return await a.run(()=>n(e,{body:o,key:t()}),e=>s=e instanceof r?e.code:`unreachable`),i(),s}return{act:o,sending:a}}export{i as t};

@@ -1,1 +1,0 @@
-import{An as e,bn as t,i as n}from"./index-B5RtaIoS.js";var r=e(0);t(()=>{var e;return(e=n.value)==null?void 0:e.account_id},()=>r.value=0);export{r as t};
