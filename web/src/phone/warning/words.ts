@@ -23,7 +23,7 @@ export const t = bilingual(zh, en)
 
 /** The plainest signs of each danger, in both languages whichever the page is in. Intake's rules judge the report. */
 export const SIGNS = {
-  gas: /臭鸡蛋味|(厨房|屋里|家里|管道|阀门)[^，。,胎球车暖垫锅没不]{0,4}[漏跑][气汽]|^漏气|(屋|家里|厨房|房间).{0,6}[气怪]味.{0,12}头.{0,3}[晕昏]|头.{0,3}[晕昏].{0,12}(屋|家里|厨房|房间).{0,6}[气怪]味|(灶|炉|气罐|钢瓶)[^，。,]{0,4}[漏跑][气汽]|((煤|燃|天然|液化)[气汽]|瓦斯)[^，。,]{0,5}(味|漏(?!水)|泄|关不[上严紧])|(闻|漏|一股)[^，。,]{0,6}((煤|燃|天然|液化)[气汽]|瓦斯)|\bgas\b.{0,15}(leak|smell)|(smel|leak).{0,15}\bgas\b/i,
+  gas: /臭鸡蛋味|味[^不]{0,8}(像|是)(煤|燃|天然|液化)[气汽]|(厨房|屋里|家里|管道|阀门)[^，。,胎球车暖垫锅没不]{0,4}[漏跑][气汽]|^漏气|(屋|家里|厨房|房间).{0,6}[气怪]味.{0,12}头.{0,3}[晕昏]|头.{0,3}[晕昏].{0,12}(屋|家里|厨房|房间).{0,6}[气怪]味|(灶|炉|气罐|钢瓶)[^，。,]{0,4}[漏跑][气汽]|((煤|燃|天然|液化)[气汽]|瓦斯)[^，。,]{0,5}(味|漏(?!水)|泄|关不[上严紧])|(闻|漏|一股)[^，。,]{0,6}((煤|燃|天然|液化)[气汽]|瓦斯)|\bgas\b.{0,15}(leak|smell)|(smel|leak).{0,15}\bgas\b/i,
   fire: /(着|起|失)火(?!车|锅)|火灾(?!隐患)|大火|烧起来|浓烟|冒黑?烟|爆炸|\b(on|caught|a) fire\b(?! (door|exit|hydrant|lane|ext|hazard))|^fire\W*$|\bfire (in|at|on)\b|flames|thick smoke|explosion/i,
   trapped: /被困(?!扰)|困在|困住|困人|[困关卡]在?电梯|\btrapped\b|stuck in.{0,8}(lift|elevator)/i,
   collapse: /晕倒|昏倒|昏迷|叫不醒|没有?呼吸|unconscious|not breathing/i,
