@@ -45,10 +45,10 @@ def test_an_objection_opens_in_sight_and_takes_only_taps(page: Page) -> None:
     page.get_by_role("button", name="修错了或没修好").click()
     expect(page.get_by_label("哪里没修好")).to_be_in_viewport(ratio=1)
     page.get_by_role("button", name="修错地方了").click()
-    page.get_by_role("button", name="请给我打电话").click()
+    page.get_by_role("button", name="请再来看看").click()
     with page.expect_request("**/additions") as sent:
         page.get_by_role("button", name="告诉网格员").click()
-    assert "修错地方了。请给我打电话。" in str(sent.value.post_data_json)
+    assert "修错地方了。请再来看看。" in str(sent.value.post_data_json)
 
 
 def test_a_bad_rating_takes_only_taps(page: Page) -> None:
