@@ -193,7 +193,7 @@ class ListNearbyCases(IntakeQuery[NearbyCases]):
     """Open cases of the last 30 days that may duplicate the one you are about to report.
 
     They are events and components within 300 m (in the same grid if either position is unknown), with the
-    same category or one that the text suggests. Other people's confidential cases are left out.
+    same category or one that the text suggests. Of other people's cases, a resident gets public matters only.
     """
 
     method: ClassVar[str] = "nearby_cases"

@@ -20,12 +20,13 @@ from services.intake.case.disclosure import (
     is_kept_from_window,
     visible_copy,
 )
-from services.intake.case.guards import VISIBLE_KINDS
 from services.intake.case.lifecycle import Step, roles_of
 from services.intake.case.reads import Support
 from services.intake.case.search.similarity import LATELY, DraftReport, Match, best_matches
 from services.intake.case.search.wording import Rarity, TextComparer
+from services.intake.case.steps.publicity import is_public
 from services.intake.case.views import excerpt_of
+from services.intake.reference.public_categories import public_codes
 from services.intake.suggestion.suggesting import suggester_of
 
 MOST = 5
@@ -38,7 +39,8 @@ def nearby_cases(database: Database, principal: Principal, query: ListNearbyCase
     """Return open cases that may duplicate a new report. Raises: Forbidden, Invalid.
 
     Only text that the caller may read is compared; otherwise a match could confirm a guessed name. Those
-    who take calls also get the unclassified cases, and those of other kinds, that they may see.
+    who take calls also get the unclassified cases, and those of other kinds, that they may see. A neighbour
+    gets public matters only: a category and a distance would tell somebody of a complaint about them.
     """
     if not principal.has(*roles_of(Step.REPORT, None)):
         raise Forbidden
@@ -54,10 +56,11 @@ def nearby_cases(database: Database, principal: Principal, query: ListNearbyCase
                 code for code, share in suggester.by_sample_words(query.text) if share >= _LEAST_SHARE
             )
             draft = draft._replace(suggested=frozenset(suggested))
+        public = public_codes(connection)
         cases = (
             _as_visible(each, principal)
             for each in reads.open_near(connection, draft, since=now - LATELY, of_any_kind=takes_calls)
-            if each.kind in VISIBLE_KINDS or disclosure_for(principal, each) is not None
+            if is_public(each, public) or disclosure_for(principal, each) is not None
             if not each.confidential or each.is_reported_by(principal.account)
             if not is_kept_from_window(principal, each)
         )

@@ -68,21 +68,25 @@ COMMITTEE = somebody("committee", community="c01")
 LOCAL_AND_DEPARTMENTS = (WORKER, CLERK, COMMITTEE, ARCHIVIST, somebody("operator"), OFFICER, FOREIGN_OFFICER)
 
 
-@pytest.fixture(autouse=True)
-def _wrongdoing(intake: Intake) -> None:
+def define(intake: Intake, code: str, name: str, kind: Kind) -> None:
     defined = CategoryDefined(
-        code=WRONGDOING,
-        parent="07",
-        name_zh="检举控告",
-        name_en="report of wrongdoing",
-        kind=Kind.SERVICE,
+        code=code,
+        parent=code[:2],
+        name_zh=name,
+        name_en=name,
+        kind=kind,
         department="CGJ",
         urgency=Urgency.NORMAL,
         limit="15d",
         small=False,
         valid_from=date(2012, 1, 1),
     )
-    intake.tell("registry", (f"category:{WRONGDOING}", defined))
+    intake.tell("registry", (f"category:{code}", defined))
+
+
+@pytest.fixture(autouse=True)
+def _wrongdoing(intake: Intake) -> None:
+    define(intake, WRONGDOING, "检举控告", Kind.SERVICE)
 
 
 def do(intake: Intake, kind: type[Any], case: CaseReceipt, by: Principal, **fields: Any) -> Any:
@@ -178,6 +182,18 @@ def test_the_nearby_list_confirms_neither_a_guessed_name_nor_the_reporters_door(
     guess = f"{NAME}垃圾"
     assert (distances(NEIGHBOUR, text=guess), distances(WORKER, text=guess)) == ([], [0])
     assert distances(NEIGHBOUR, text="路灯不亮了") == [43]
+
+
+def test_the_nearby_list_tells_a_neighbour_of_public_matters_only(intake: Intake) -> None:
+    define(intake, "0104", "私搭乱建", Kind.EVENT)
+    lamp, complaint = reported(intake), reported(intake, category="0104")
+
+    def listed(who: Principal) -> set[UUID]:
+        queries = (q.ListNearbyCases(grid="c01-g01", category=each) for each in ("0202", "0104"))
+        return {each.case_id for query in queries for each in nearby_cases(intake.database, who, query).items}
+
+    assert listed(NEIGHBOUR) == {lamp.case_id}
+    assert listed(RESIDENT) == listed(WORKER) == {lamp.case_id, complaint.case_id}
 
 
 @pytest.mark.parametrize("department", [OFFICER, FOREIGN_OFFICER], ids=["lead", "co-handler"])
