@@ -104,15 +104,18 @@ class AnnounceSmallHearing(SmallHearingCommand):
 
 
 class CorrectSmallHearing(SmallHearingCommand):
-    """更正通知: correct the notice of a small hearing. What it said stays public."""
+    """更正通知: correct the notice; without `places`, they stay. What it said stays public."""
 
     method: ClassVar[str] = "correct_small_hearing"
+    worked_out: ClassVar[tuple[str, ...]] = ("found_places",)
     title: _Line
     held_at: datetime
     venue: _Line
     reason: _Reason
     text: _Text = ""
     erase_earlier: _Erasure = False
+    places: _Places | None = None
+    found_places: tuple[PlacePath, ...] = ()
 
 
 class RecordSmallHearing(SmallHearingCommand):

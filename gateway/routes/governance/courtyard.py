@@ -24,7 +24,7 @@ _NOTICE = {"title": "院里养鸡的事", "held_at": "2026-03-20T15:00:00+08:00"
 
 def _locate(given: Mapping[str, Any]) -> dict[str, Any]:
     """Look up the places or the household that a command names, or else the caller's home."""
-    codes = (given["household"],) if "household" in given else tuple(given.get("places", ()))
+    codes = (given["household"],) if "household" in given else tuple(given.get("places") or ())
     return {"found_places": send_query(LocatePlaces(codes=codes))}
 
 
@@ -95,6 +95,7 @@ routes.command(
     f"{_HEARING}/corrections",
     courtyard.CorrectSmallHearing,
     COMMITTEE,
+    work_out=_locate,
     problems=_PROBLEMS,
     example={**_NOTICE, "reason": "有雨，推迟一天。"},
 )

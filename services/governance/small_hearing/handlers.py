@@ -46,8 +46,8 @@ def correct(message: commands.CorrectSmallHearing, uow: UnitOfWork) -> SmallHear
     """更正通知. Raises: NotFound, Forbidden, Conflict, Invalid, TextTooShort, TextTooLong."""
     found, by = _load(message.small_hearing_id, uow)
     corrected = steps.correct(found, message, now=uow.now)
-    if (corrected.held_at, corrected.venue) != (found.held_at, found.venue) and corrected.held_at > uow.now:
-        _tell_households(corrected, CourtyardNews.MOVED, uow)
+    if corrected.held_at > uow.now:
+        _tell_of_correction(found, corrected, uow)
     return _save(corrected, uow, step="correct", by=by)
 
 
@@ -70,6 +70,16 @@ def cancel(message: commands.CancelSmallHearing, uow: UnitOfWork) -> SmallHearin
         _tell_households(found, CourtyardNews.CANCELLED, uow)
     tell(found.topic_id, TopicNews.HEARING_CANCELLED, uow, by=by.account_id)
     return _save(cancelled, uow, step="cancel", by=by)
+
+
+def _tell_of_correction(before: SmallHearing, after: SmallHearing, uow: UnitOfWork) -> None:
+    """Ask those who were invited to look again, and invite the places that were added."""
+    invited = set(codes_of(before.places))
+    is_moved = (after.held_at, after.venue) != (before.held_at, before.venue)
+    if is_moved or not invited <= set(codes_of(after.places)):
+        _tell_households(before, CourtyardNews.MOVED, uow)
+    if added := tuple(each for each in after.places if invited.isdisjoint(codes_of([each]))):
+        _tell_households(replace(after, places=added), CourtyardNews.INVITED, uow)
 
 
 def _tell_households(hearing: SmallHearing, news: CourtyardNews, uow: UnitOfWork) -> None:

@@ -58,8 +58,12 @@ def announce(command: AnnounceSmallHearing, *, community: str, now: datetime) ->
 def correct(hearing: SmallHearing, command: CorrectSmallHearing, *, now: datetime) -> SmallHearing:
     """更正通知: correct the notice. Raises: Conflict, Invalid, TextTooShort, TextTooLong."""
     _refuse_if_cancelled(hearing)
-    amended = _amend(hearing, command, (hearing.title, hearing.text, hearing.venue), now=now)
-    return replace(amended, **_notice_fields(command, announced_at=hearing.announced_at))
+    places, earlier = hearing.places, [hearing.title, hearing.text, hearing.venue]
+    if command.places is not None:
+        places = concerned(command.places, command.found_places, hearing.community)
+        earlier.append("、".join(each.name_zh for each in hearing.places))
+    amended = _amend(hearing, command, tuple(earlier), now=now)
+    return replace(amended, places=places, **_notice_fields(command, announced_at=hearing.announced_at))
 
 
 def record(hearing: SmallHearing, command: RecordSmallHearing, *, now: datetime) -> SmallHearing:

@@ -93,7 +93,8 @@ MATTER_TEXTS: dict[MatterTemplate, Text] = {
         "The committee invites you to a small hearing with your neighbours. See when and where.",
     ),
     MatterTemplate.COURTYARD_MOVED: Text(
-        "楼院听证的时间或地点改了，请重新查看。", "The time or place of the small hearing has changed."
+        "楼院听证的时间、地点或范围有变，请重新查看。",
+        "The time or venue of the small hearing has changed, or who is invited.",
     ),
     MatterTemplate.COURTYARD_CANCELLED: Text("原定的楼院听证已取消。", "The small hearing was cancelled."),
     MatterTemplate.TASK_GIVEN: Text(

@@ -178,6 +178,23 @@ def answer_from(database: Database, grid: str) -> str:
     return send(database, courtyard.AnswerConsultation, STRANGER, option=0, **home)
 
 
+def test_a_small_hearing_for_the_wrong_building_is_corrected_and_both_are_told(database: Database) -> None:
+    know_places(database)
+    notice = {"title": "院里养鸡", "venue": "楼前", "held_at": now(database) + DAY}
+    send(database, courtyard.AnnounceSmallHearing, COMMITTEE, **notice, **BUILDING)
+
+    def correct(**places: Any) -> str:
+        return send(database, courtyard.CorrectSmallHearing, COMMITTEE, **notice, reason="选错了楼", **places)
+
+    assert correct(**place("b9", "building", "c02")) == "invalid"
+    assert (correct(**place("b2", "building", "c01")), correct()) == ("ok", "ok")
+    found = get_small_hearing(database, reads.GetSmallHearing(small_hearing_id=IT))
+    assert [each.code for each in found.places] == ["b2"]
+    assert "1号楼" in found.amendments[0].earlier
+    told = [(each["news"], each["places"]) for each in sent_of(database, CourtyardChanged)]
+    assert told == [("invited", ["b1"]), ("moved", ["b1"]), ("invited", ["b2"])]
+
+
 def test_both_kinds_go_with_their_grid_to_its_successor(database: Database) -> None:
     grid = place("c01-g01", "grid", "c01", grid="c01-g01")
     consult(database, **grid)

@@ -1,15 +1,12 @@
 <script setup lang="ts">
-import { computed, reactive } from 'vue'
+import { reactive } from 'vue'
 import { attempt } from '../../api/attempt'
 import { AnnounceSmallHearingLimits as limits } from '../../api/lengths'
 import { take } from '../../desk/queue/step'
-import { readOwnPlaces } from '../../phone/courtyard/buildings'
 import { t as shared } from '../../phone/courtyard/words'
-import { account, places } from '../../shell/session'
-import { nameOf } from '../../words/words'
-import PickField from '../forms/PickField.vue'
 import { daysAhead, momentOf } from './days'
 import NumberWarning from './NumberWarning.vue'
+import PlacesField from './PlacesField.vue'
 import { t } from './words'
 
 /** The one form that begins a consultation or announces a small hearing, filled in from a matter if there is one. */
@@ -26,12 +23,6 @@ const form = reactive({
   at: daysAhead(3, props.isHearing ? 15 : 20),
   venue: '',
 })
-const { grids, buildings } = readOwnPlaces()
-const offered = computed(() =>
-  [...buildings.value, ...grids.value, ...places.value.filter(({ code }) => code === account.value?.community)].map(
-    each => ({ key: each.code, name: nameOf(each), hint: '' }),
-  ),
-)
 const sending = attempt()
 
 async function send() {
@@ -50,7 +41,7 @@ async function send() {
     <p class="soft">{{ isHearing ? shared.notFormal : shared.notAVote }} {{ t.isPublic }}</p>
     <label class="field"><span class="label">{{ t.about }}</span><input v-model="form.title" class="input" required v-bind="limits.title"></label>
     <label class="field"><span class="label">{{ t.text }}</span><textarea v-model="form.text" class="input" v-bind="limits.text" /></label>
-    <div v-if="!matter" class="field"><label for="concerned">{{ shared.concerned }}</label><PickField id="concerned" v-model="form.places" :items="offered" :label="shared.concerned" several /></div>
+    <PlacesField v-if="!matter" v-model="form.places" />
     <label v-if="isHearing" class="field"><span class="label">{{ t.venue }}</span><input v-model="form.venue" class="input" required v-bind="limits.venue"></label>
     <label v-else class="field"><span class="label">{{ t.options }}</span><textarea v-model="form.options" class="input" rows="4" required /></label>
     <label class="field"><span class="label">{{ isHearing ? t.when : t.until }}</span><input v-model="form.at" class="input" type="datetime-local" required></label>

@@ -9,6 +9,7 @@ import { minuteOf, thisMinute } from '../forms/form'
 import { momentOf } from './days'
 import { isConsultation } from '../../phone/courtyard/matters'
 import NumberWarning from './NumberWarning.vue'
+import PlacesField from './PlacesField.vue'
 import { t } from './words'
 
 /** Correct, end or cancel a consultation or a small hearing, with a reason that everybody reads. */
@@ -20,20 +21,24 @@ const emit = defineEmits<{ done: [] }>()
 const form = reactive({ title: matter.title, text: matter.text, reason: '', erase_earlier: false })
 const at = ref(minuteOf(Date.parse(isConsultation(matter) ? matter.closes_at : matter.held_at)))
 const venue = ref(!isConsultation(matter) ? matter.venue : '')
+const invited = matter.places.map(({ code }) => code)
+const places = ref(invited)
 const sending = attempt()
 
-function change(): Promise<unknown> {
+async function change(): Promise<unknown> {
   const [why, moment] = [{ reason: form.reason }, momentOf(step === 'end' ? thisMinute() : at.value)]
   if (isConsultation(matter))
     return step === 'cancel'
       ? take(url('/consultations/{consultation_id}/cancellation', matter), why)
       : take(url('/consultations/{consultation_id}/corrections', matter), { ...form, closes_at: moment })
+  if (!places.value.length) throw new Error(t.needsPlaces)
   return step === 'cancel'
     ? take(url('/small-hearings/{small_hearing_id}/cancellation', matter), why)
     : take(url('/small-hearings/{small_hearing_id}/corrections', matter), {
         ...form,
         held_at: moment,
         venue: venue.value,
+        ...(places.value.join() !== invited.join() && { places: places.value }),
       })
 }
 </script>
@@ -43,6 +48,8 @@ function change(): Promise<unknown> {
     <template v-if="step === 'correct'">
       <label class="field"><span class="label">{{ t.about }}</span><input v-model="form.title" class="input" required v-bind="limits.title"></label>
       <label class="field"><span class="label">{{ t.text }}</span><textarea v-model="form.text" class="input" v-bind="limits.text" /></label>
+      <p v-if="isConsultation(matter)" class="soft">{{ t.fixedOnceAsked }}</p>
+      <PlacesField v-else v-model="places" :earlier="matter.places" />
       <label v-if="!isConsultation(matter)" class="field"><span class="label">{{ t.venue }}</span><input v-model="venue" class="input" required v-bind="limits.venue"></label>
       <label class="field"><span class="label">{{ !isConsultation(matter) ? t.when : t.until }}</span><input v-model="at" class="input" type="datetime-local" required></label>
     </template>
