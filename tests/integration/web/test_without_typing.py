@@ -1,6 +1,7 @@
 """A resident with a small screen and large type, who cannot type, is heard and warned."""
 
 import json
+import re
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -63,6 +64,15 @@ def test_a_bad_rating_takes_only_taps(page: Page) -> None:
 def test_a_question_says_what_silence_leads_to(page: Page) -> None:
     open_case(page, "answer_question", state="awaiting_reporter", step=1, question="哪一栋？")
     expect(page.get_by_text("到时没有回答")).to_be_visible()
+
+
+def test_a_spoken_answer_brings_its_button_into_sight(page: Page) -> None:
+    open_case(page, "answer_question", state="awaiting_reporter", step=1, question="哪一栋？")
+    page.get_by_role("button", name="按住说话").press("Enter")
+    expect(page.get_by_role("timer")).not_to_contain_text(re.compile("60|59"))
+    page.keyboard.press("Enter")
+    expect(page.locator("audio")).to_be_attached()
+    expect(page.get_by_role("button", name="发送")).to_be_in_viewport(ratio=1)
 
 
 def test_the_warning_of_an_earlier_danger_is_not_taken_for_the_latest_report(page: Page) -> None:

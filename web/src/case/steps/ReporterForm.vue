@@ -48,7 +48,7 @@ const offered = computed(() =>
 )
 const take = (text: string) => (fields.value.text = `${fields.value.text}\n${text}`.trim())
 
-/** A choice opens more of the form, which may lie below the screen. */
+/** After a choice or a recording, the rest of the form may lie below the screen. */
 const button = ref<HTMLElement>()
 const showRest = () => nextTick(() => button.value?.scrollIntoView({ block: 'center' }))
 
@@ -95,7 +95,7 @@ function submit() {
       <p>{{ props.case.question }}</p>
       <p v-if="props.case.state === 'awaiting_reporter' && props.case.due_at && !props.case.danger" class="soft">{{ handling.answerBy(moment(props.case.due_at)) }}</p>
       <Speak :text="props.case.question ?? ''" :label="t.readQuestion" />
-      <Recorder v-model="shots.sounds!" />
+      <Recorder v-model="shots.sounds!" @update:model-value="showRest" />
       <Photos v-model="shots.evidence!" />
     </template>
     <template v-else-if="mode === 'rate'">
