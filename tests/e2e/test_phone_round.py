@@ -517,7 +517,10 @@ def test_the_card_at_a_doorway_leads_anybody_to_what_is_near_and_to_a_complaint(
     desk.get_by_role("heading", name="段南沟社区").scroll_into_view_if_needed()
     check(desk)
 
-    card = phone.open("/cards").get_by_role("link", name="四矿小区1号楼1单元").get_attribute("href")
+    cards = phone.open("/cards")
+    cards.get_by_role("searchbox").fill("四矿1-1")
+    expect(cards.locator("li.card")).to_have_text([re.compile("^四矿小区1号楼1单元")])
+    card = cards.get_by_role("link", name="四矿小区1号楼1单元").get_attribute("href")
     page = another_phone.open(card)
     page.get_by_text(district.person(WORKER).get("/me").json()["account"]["display_name"]).wait_for()
     has_no_barriers(page)

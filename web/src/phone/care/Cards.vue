@@ -1,15 +1,22 @@
 <script setup lang="ts">
+import { computed, ref } from 'vue'
 import { read } from '../../api/answers'
 import { Letterhead } from '../../district/lazyLetterhead'
+import { isAddress } from '../../place/address'
 import { may } from '../../shell/session'
 import Listing from '../../ui/Listing.vue'
 import QrCode from '../../ui/QrCode.vue'
-import { inWords } from '../../words/words'
+import SearchField from '../../ui/SearchField.vue'
+import { inWords, words } from '../../words/words'
 import Frame from '../Frame.vue'
 import { t } from './words'
 
 /** 服务卡, to be printed and cut out. */
 const reading = read(() => '/round/cards')
+const wanted = ref('')
+const cards = computed(() =>
+  (reading.answer.value?.items ?? []).filter(({ doorway }) => !wanted.value || isAddress(inWords(doorway), wanted.value)),
+)
 const print = () => window.print()
 </script>
 
@@ -18,11 +25,12 @@ const print = () => window.print()
     <header class="stack unprinted">
       <h1>{{ t.cards }}</h1>
       <p class="soft">{{ t.cardsHow }}</p>
+      <SearchField v-model="wanted" :label="t.cardsOf" is-local />
       <button type="button" class="button main" @click="print">{{ t.print }}</button>
     </header>
-    <Listing :reading="reading" :empty="!reading.answer.value?.items.length" :nothing="t.noCards">
+    <Listing :reading="reading" :empty="!cards.length" :nothing="wanted ? words.nothingFound : t.noCards">
       <ul>
-        <li v-for="each in reading.answer.value?.items" :key="each.code" class="card">
+        <li v-for="each in cards" :key="each.code" class="card">
           <a class="label" :href="`/card/${each.code}`">{{ inWords(each.doorway) }}</a>
           <QrCode :to="`/card/${each.code}`" />
           <p>{{ t.scan }}</p>

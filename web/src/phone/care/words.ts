@@ -136,6 +136,7 @@ const zh = {
 
   cards: '服务卡',
   cardsHow: '贴在单元门口，不贴在住户门上。换了网格员也不用重印。',
+  cardsOf: '只印某栋楼或某个单元',
   noCards: '还没有登记单元，所以没有服务卡。请联系管理员登记楼栋和单元。',
   scan: '扫一扫，找网格员、报问题',
   reportHere: '反映问题',
@@ -285,6 +286,7 @@ const en: typeof zh = {
 
   cards: 'Service cards',
   cardsHow: 'For doorways, never for the door of a home. They stay valid when the worker changes.',
+  cardsOf: 'Only one building or doorway',
   noCards: 'There are no cards because no doorways are on record. Ask the operator to add them.',
   scan: 'Scan to find your grid worker or report something',
   reportHere: 'Report a problem',
