@@ -165,6 +165,9 @@ def test_a_director_holds_an_election_by_names_alone(
     members = page.get_by_role("region", name="当选名单").get_by_role("listitem")
     expect(members).to_have_count(1)
     expect(members).to_contain_text(candidates[0])
+    page.get_by_role("button", name="把当选人加入居民代表名册").click()
+    page.get_by_text("已加入").wait_for()
+    assert candidates[0] in people.committee.get("/representatives").text
     check(page)
     assert_plain(page)
     post_result(people, page, vote, candidates[0], tmp_path / "result.pdf")
