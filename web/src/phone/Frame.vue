@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, defineAsyncComponent } from 'vue'
 import { connection, entries, refused, release, send, waiting } from '../outbox/outbox'
 import { isAtRisk } from '../outbox/store'
 import { path } from '../shell/router'
@@ -10,6 +10,8 @@ import UnreadBadge from './home/UnreadBadge.vue'
 
 /** What surrounds every page of the phone: the place, the state of the connection, the tabs. */
 defineProps<{ back?: string }>()
+
+const PendingDangers = defineAsyncComponent(() => import('../desk/frame/PendingDangers.vue'))
 
 const unfinished = computed(() => entries.value.filter(({ state }) => state !== 'arrived').length)
 /** What was waiting to be sent, if this page was opened to change it. */
@@ -64,6 +66,7 @@ function tabsOf(): (keyof typeof ICONS)[] {
       <p>{{ words.held }}</p>
       <button class="button" type="button" @click="keepOriginal">{{ words.sendUnchanged }}</button>
     </div>
+    <PendingDangers v-if="may('dispatcher')" />
     <main><slot /></main>
     <nav v-if="account" class="unprinted" :aria-label="words.qiaotou">
       <a v-for="tab in tabs" :key="tab.to" :href="tab.to" :aria-current="path === tab.to ? 'page' : undefined">

@@ -18,7 +18,7 @@ const zh = {
   takeOutSeveral: (n: number): string => `撤销所选${n}件的并案`,
   takesAlong: (n: number): string => `此前并入这一件的${n}件上报会随它一起移出。`,
   recordedInDanger: '仅用于处置这次危险，每次查看都有记录。',
-  noNumber: '没有上报人的电话，请按上报的地点查找。',
+  noNumber: '没有上报人的电话，请按案件里的地点查找。',
   centreRings: '这是保密件。需要联系上报人时，请致电区指导中心。',
   designates: '本案已被退回两次。改派后，新部门即为指定主办，不能再退回。',
   designated: '指定主办，不能退回。',
@@ -46,7 +46,7 @@ const en: typeof zh = {
   takesAlong: n =>
     n === 1 ? 'The report merged into this one goes with it.' : `The ${n} reports merged into this one go with it.`,
   recordedInDanger: 'For this danger only. Every look-up is recorded.',
-  noNumber: 'There is no number for this reporter. Search from the reported place.',
+  noNumber: 'There is no number for this reporter. The case says where to look.',
   centreRings: 'This report is confidential. To reach the reporter, call the guidance centre.',
   designates:
     'This case has been returned twice. The next department becomes the designated lead and cannot return it.',

@@ -9,6 +9,7 @@ import type { OpenDanger } from '../../api/types'
 import { uuid } from '../../outbox/ids'
 import Sheet from '../../ui/Sheet.vue'
 import { since } from '../../words/time'
+import { inOneLanguage } from '../../words/title'
 import { named } from '../../words/words'
 import Cap from '../Cap.vue'
 import { useKeys } from '../keys'
@@ -49,7 +50,7 @@ const alike = computed(() =>
 /** Those that were alike when the dialog opened: one that arrives later must not be answered unread. */
 const group = shallowRef<OpenDanger[]>()
 const isOfAnother = computed(() => !!props.chosen?.length && !props.chosen.includes(first.value?.case_id ?? ''))
-/** A dismissal may have been meant for the chosen case, and waits to be repeated. A confirmation never waits. */
+/** A dismissal that may be a slip of the finger, or meant for the chosen case, waits to be repeated. A confirmation never waits. */
 const isDoubted = ref(false)
 watch([() => first.value?.case_id, () => props.chosen?.join()], () => (isDoubted.value = false))
 const quote = ({ text }: OpenDanger): string => (text.length > QUOTED ? `${text.slice(0, QUOTED)}…` : text || t.noWords)
@@ -85,7 +86,7 @@ const standing = computed(() => {
 
 /** The text, split around the words by which it was recognised. */
 const pieces = computed(() => {
-  const { text, words } = first.value!
+  const [text, words] = [inOneLanguage(first.value!.text), first.value!.words]
   const at = words ? text.indexOf(words) : -1
   return at < 0 ? [text, '', ''] : [text.slice(0, at), words!, text.slice(at + words!.length)]
 })
@@ -120,7 +121,7 @@ function answer(danger: OpenDanger, isConfirmed: boolean, isChange = false) {
 const confirm = () => answer(first.value!, true)
 
 function dismiss() {
-  if (!isOfAnother.value || isDoubted.value) return answer(first.value!, false)
+  if (!(isOfAnother.value || props.only) || isDoubted.value) return answer(first.value!, false)
   isDoubted.value = true
   shownAt = Date.now()
 }
@@ -152,8 +153,8 @@ if (!props.only) {
         <button v-if="alike.length > 1" type="button" class="button" @click="group = alike">{{ t.together(alike.length) }}</button>
       </div>
       <p v-if="isDoubted" class="which" role="alert">
-        {{ t.whichOne(quote(first)) }}
-        <button type="button" class="button" :disabled="sending.busy" @click="dismiss">{{ t.thisOne }} <Cap of="f" /></button>
+        {{ only ? t.areYouSure : t.whichOne(quote(first)) }}
+        <button type="button" class="button" :disabled="sending.busy" @click="dismiss">{{ t.thisOne }} <Cap v-if="!only" of="f" /></button>
         <button type="button" class="button plain" @click="isDoubted = false">{{ t.leaveIt }}</button>
       </p>
       <p v-else-if="chosen?.length" class="which">{{ isOfAnother ? t.ofAnother : t.ofChosen }}</p>

@@ -15,7 +15,7 @@ const advice = computed(() => contacts.value && adviceFor(false, contacts.value)
   <details v-if="contacts && settings && !isReached(contacts, settings.channels)">
     <summary>{{ t.noAlerts }}</summary>
     <p>{{ advice ? t.advice[advice] : t.allOff }}</p>
-    <a class="button plain" href="/notifications">{{ t.setUp }}</a>
+    <a v-if="!advice || contacts.linkable.length" class="button plain" href="/notifications">{{ t.setUp }}</a>
   </details>
 </template>
 

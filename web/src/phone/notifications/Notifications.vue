@@ -99,7 +99,7 @@ void comeBack()
 <template>
   <Frame back="/me">
     <h1>{{ words.notifications }}</h1>
-    <p class="how">{{ t.how }}</p>
+    <p class="how">{{ t.how }}{{ channels.length ? t.howElse : '' }}</p>
     <p v-if="!now || !contacts.answer.value" class="soft" role="status">{{ problem ? explain(problem) : words.loading }}</p>
     <template v-else>
       <p v-if="mustFollow" class="fault" role="alert">{{ t.mustFollow }}</p>

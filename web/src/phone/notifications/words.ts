@@ -1,7 +1,8 @@
 import { bilingual } from '../../words/words'
 
 const zh = {
-  how: '打开桥头就能看到全部消息。没打开时，重要的会另外提醒您。',
+  how: '打开桥头就能看到全部消息。',
+  howElse: '没打开时，重要的会另外提醒您。',
   channels: '怎么提醒',
   order: '先用排在前面的，发不到再用下一个。',
   names: { wecom: '企业微信', wechat: '微信', sms: '短信', email: '电子邮件', webhook: '区里的其他渠道' } as Record<
@@ -43,7 +44,8 @@ const zh = {
 }
 
 const en: typeof zh = {
-  how: 'All your messages are here. If you miss an important one, we also send it another way.',
+  how: 'All your messages are here.',
+  howElse: ' If you miss an important one, we also send it another way.',
   channels: 'How we contact you',
   order: 'The first one is used. If it fails, the next.',
   names: {
