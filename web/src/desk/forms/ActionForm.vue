@@ -18,6 +18,7 @@ import {
   faultsOf,
   fieldOf,
   formOf,
+  keepsDepartments,
   lackOfWork,
   neededIn,
   type Answers,
@@ -43,10 +44,13 @@ interface PendingRequest {
 const id = useId()
 const described = formOf(props.step)!
 const { fixed = {} } = props.view
+const isAnswered = keepsDepartments(props.step, props.view)
+const unasked = [...Object.keys(fixed), ...(isAnswered ? ['lead', 'co_handlers'] : [])]
+const outcome = computed(() => (isAnswered ? t.departmentsStay : t.outcomes[props.step]))
 const form = {
   ...described,
   fixed: { ...described.fixed, ...fixed },
-  fields: described.fields.filter(({ name }) => !(name in fixed)),
+  fields: described.fields.filter(({ name }) => !unasked.includes(name)),
 }
 const isDisputed = inject(IS_DISPUTED, ref(false))
 const isPass = props.step === 'pass_check'
@@ -169,7 +173,7 @@ const showFaults = () => void nextTick(() => focusFirst('.faulty'))
   <form ref="whole" class="asked" novalidate @submit.prevent="submit" @keydown.esc="leave">
     <template v-if="!isFixed">
       <h3>{{ t.steps[step] }}</h3>
-      <p v-if="t.outcomes[step]" class="soft">{{ t.outcomes[step] }}</p>
+      <p v-if="outcome" class="soft">{{ outcome }}</p>
     </template>
     <p v-if="isOffline && !sending.fault" role="status"><strong>{{ t.needsNetwork }}</strong></p>
     <FormField

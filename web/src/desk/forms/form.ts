@@ -54,7 +54,10 @@ type ViewFields = Pick<CaseView, 'version' | 'case_id'> &
   Pick<OrderView, 'order_id' | 'parts' | 'cycle'> &
   Pick<AgendaItem, 'meeting_id' | 'item_id'> &
   Pick<Evidence, 'media_id'> &
-  OfVote & { actions: { step: string; needs?: string[]; most_days?: number | null; working_days?: boolean }[] }
+  OfVote & {
+    state: string
+    actions: { step: string; needs?: string[]; most_days?: number | null; working_days?: boolean }[]
+  }
 
 interface OfVote {
   vote_id: string
@@ -76,6 +79,10 @@ interface OfVote {
 
 export type Answer = string | string[] | number | boolean | Point | WorkItem[] | null
 export type Answers = Record<string, Answer>
+
+/** Return whether a category is being corrected after the department has answered: the departments then stay. */
+export const keepsDepartments = (step: string, { state = '' }: View): boolean =>
+  step === 'correct_category' && ['answered', 'checked', 'awaiting_conference'].includes(state)
 
 export const formOf = (step: string): Form | undefined => (forms as Record<string, Form>)[step]
 

@@ -13,13 +13,9 @@ export function leadsOf(
   departments: readonly Department[],
   likely: readonly string[],
 ): { key: string; name: string; hint: string }[] {
-  const all = departments
-    .filter(each => !each.removed)
-    .map(each => ({ key: each.code, name: nameOf(each), hint: each.code }))
+  const all = departments.filter(each => !each.removed).map(each => ({ key: each.code, name: nameOf(each), hint: '' }))
   return [
-    ...likely
-      .flatMap(code => all.filter(({ key }) => key === code))
-      .map(each => ({ ...each, hint: `${t.likelyLead} · ${each.hint}` })),
+    ...likely.flatMap(code => all.filter(({ key }) => key === code)).map(each => ({ ...each, hint: t.likelyLead })),
     { key: '', name: t.usualLead, hint: '' },
     ...all.filter(({ key }) => !likely.includes(key)),
   ]

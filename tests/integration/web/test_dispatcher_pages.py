@@ -1,0 +1,53 @@
+"""What a dispatcher is shown and asked away from the triage desk."""
+
+import json
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+from playwright.sync_api import Browser, Page, expect
+
+from tests.e2e.phone import SIZE
+from tests.integration.web.test_without_typing import CASE, open_case
+from tests.support.tampering import AN_ID
+
+pytestmark = pytest.mark.slow
+ACCOUNT = {"account_id": AN_ID, "display_name": "李明", "roles": ["dispatcher"]}
+GOLDEN = Path(__file__).parents[2] / "contract/golden/intake.open_dangers.json"
+DANGER = json.loads(GOLDEN.read_text(encoding="utf-8"))["items"][0] | {"case_id": CASE["case_id"]}
+
+
+@pytest.fixture
+def page(browser: Browser, client: str) -> Iterator[Page]:
+    with browser.new_context(base_url=client, locale="zh-CN", service_workers="block") as context:
+        page = context.new_page()
+        page.route("**/api/v1/me", lambda route: route.fulfill(json={"account": ACCOUNT}))
+        page.route("**/api/v1/reference/**", lambda route: route.fulfill(json={"items": []}))
+        yield page
+
+
+def test_a_phone_shows_a_waiting_danger_and_one_tap_does_not_dismiss_it(page: Page) -> None:
+    sent: list[str] = []
+    page.on("request", lambda request: sent.append(request.url) if request.method == "POST" else None)
+    page.route("**/api/v1/desks/dangers", lambda route: route.fulfill(json={"items": [DANGER]}))
+    page.set_viewport_size(SIZE)
+    page.goto("/")
+    expect(page.get_by_role("link", name="1件生命危险待确认")).to_be_in_viewport()
+    open_case(page, "add_text", state="reported", step=1, danger=True)
+    page.get_by_role("button", name="不是危险").click()
+    expect(page.get_by_text("确定不是危险吗")).to_be_visible()
+    assert sent == []
+    with page.expect_request("**/danger/dismissal"):
+        page.get_by_role("button", name="是，排除这一件").click()
+
+
+@pytest.mark.parametrize(
+    ("state", "said", "fields"), [("in_progress", "收回重派", 1), ("answered", "不再改派", 0)]
+)
+def test_a_correction_offers_another_department_only_until_the_answer(
+    page: Page, state: str, said: str, fields: int
+) -> None:
+    open_case(page, "correct_category", state=state)
+    page.get_by_role("button", name="更正类别").click()
+    expect(page.locator("form.asked")).to_contain_text(said)
+    expect(page.locator("[data-field=lead]")).to_have_count(fields)
