@@ -213,6 +213,7 @@ _LIFE_CYCLES: Mapping[str, tuple[_Words, _Words]] = {
             "end_speech": ("发言结束", "End a speech"),
             "submit_evidence": ("提交材料", "Hand in evidence"),
             "record_opinion": ("记录意见", "Record an opinion"),
+            "correct_opinion": ("更正意见", "Correct an opinion"),
             "close": ("闭会", "Close"),
             "write_minutes": ("制作笔录", "Write the minutes"),
             "sign_minutes": ("签署笔录", "Sign the minutes"),

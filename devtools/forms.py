@@ -29,6 +29,7 @@ _NAMED = {
     "lock_seats": "hearing.lock_seats",
     "write_minutes": "hearing.write_minutes",
     "record_opinion": "hearing.record_opinion",
+    "correct_opinion": "hearing.correct_opinion",
     "answer_opinion": "hearing.answer_opinion",
     "publish_report": "hearing.publish_report",
     "dispatch_hearing": "hearing.dispatch",

@@ -7,12 +7,14 @@ from playwright.sync_api import Page, expect
 
 from tests.e2e.committee import assert_plain, printed
 from tests.e2e.desk import check
-from tests.e2e.district import Person
+from tests.e2e.district import Person, eventually
 from tests.e2e.neighbours import seeded
+from tests.e2e.phone import HAS_FACT
 from tests.e2e.test_kindergarten import GRID, Neighbourhood, made
 
 SPECIALIST, ORGANISER = "欧阳园长", "司马经理"
 OPINION, ADDED = "赞成兴办，但须保证居民通行。", "接送车辆不得占用消防通道。"
+MISHEARD = "接送车辆不得占用小房通道。"
 MINUTES, REPORT = "到会代表四人，多数赞成在锅炉房旧址办园。", "多数代表赞成兴办，建议提交居民代表会议。"
 
 
@@ -123,7 +125,11 @@ def _speak(page: Page, neighbour: str) -> None:
 
 def _sign(page: Page, neighbour: str, folder: Path, *, resident: Person, hearing: str, own: str) -> None:
     """One signs by phone, two on paper, and one has left."""
-    _take(page, "制作笔录", 笔录=MINUTES)
+    page.get_by_label("笔录", exact=True).fill(MINUTES)
+    eventually(lambda: page.evaluate(HAS_FACT, hearing.rpartition("/")[2]), bool)
+    page.reload()
+    expect(page.get_by_label("笔录", exact=True)).to_have_value(MINUTES)
+    _take(page, "制作笔录")
     on_paper = printed(page, "打印笔录", folder / "hearing-minutes.pdf")
     assert all(each in on_paper for each in (MINUTES, OPINION, neighbour))
     shown = resident.get(f"{hearing}/registrations").json()
@@ -136,7 +142,12 @@ def _sign(page: Page, neighbour: str, folder: Path, *, resident: Person, hearing
     check(page)
     _take(page, "笔录签署完毕")
     page.get_by_role("heading", name="公布报告").wait_for()
-    _record(page, ADDED)
+    _record(page, MISHEARD)
+    line = page.get_by_role("listitem").filter(has=page.get_by_text(MISHEARD))
+    line.get_by_role("button", name="更正意见").click()
+    line.get_by_label("意见", exact=True).fill(ADDED)
+    line.get_by_role("button", name="更正意见").click()
+    expect(line).to_contain_text(f"{ADDED}（更正前：{MISHEARD}）")
 
 
 def _report(page: Page, folder: Path) -> None:

@@ -37,7 +37,7 @@ _WHOLE = shutil.which(CHROMIUM)
 # The same engine without the browser's own windows; the tests take a third less CPU in it.
 _SHELL = shutil.which(HEADLESS_SHELL) or _WHOLE
 
-_HAS_FACT = """async name => {
+HAS_FACT = """async name => {
   const result = request => new Promise(done => (request.onsuccess = () => done(request.result)))
   const database = await result(indexedDB.open('qiaotou'))
   const names = await result(database.transaction('facts').objectStore('facts').getAllKeys())
@@ -97,11 +97,11 @@ class Handset:
         page.reload()
         page.wait_for_function("() => !!navigator.serviceWorker.controller")
         # Categories and places are stored soon after signing in.
-        eventually(lambda: page.evaluate(_HAS_FACT, "learntAt"), bool)
+        eventually(lambda: page.evaluate(HAS_FACT, "learntAt"), bool)
 
     def has_stored(self, address: str = "day") -> None:
         """Wait until the copy of an address is on the phone; by default, until all of the day's work is."""
-        eventually(lambda: self.context.pages[0].evaluate(_HAS_FACT, address), bool)
+        eventually(lambda: self.context.pages[0].evaluate(HAS_FACT, address), bool)
 
     @contextmanager
     def offline(self) -> Iterator[None]:

@@ -198,6 +198,17 @@ class RecordOpinion(HearingCommand):
     text: Annotated[str, words(2, 5_000)]
 
 
+class CorrectOpinion(HearingCommand):
+    """更正意见: correct the wording of an opinion, before the report is published.
+
+    Once signing has begun, it is marked as `after_signing`, and its earlier wording stays public.
+    """
+
+    method: ClassVar[str] = "correct_opinion"
+    opinion_id: UUID
+    text: Annotated[str, words(2, 5_000)]
+
+
 class WriteMinutes(HearingCommand):
     """制作笔录: write the minutes of a hearing. They can be replaced until the first participant signs.
 

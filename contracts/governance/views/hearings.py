@@ -89,7 +89,11 @@ class SpeechView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class OpinionView(msgspec.Struct, frozen=True, kw_only=True):
-    """A panel member's opinion, and its answer. `after_signing`: it was added after signing had begun."""
+    """A panel member's opinion, and its answer.
+
+    `after_signing`: it was added or corrected after signing had begun. `earlier` has the wordings that
+    were replaced after signing had begun.
+    """
 
     opinion_id: UUID
     seat: int
@@ -98,6 +102,7 @@ class OpinionView(msgspec.Struct, frozen=True, kw_only=True):
     answer: Answered | None
     reason: str | None
     after_signing: bool = False
+    earlier: tuple[str, ...] = ()
 
 
 class FollowUpNote(msgspec.Struct, frozen=True, kw_only=True):

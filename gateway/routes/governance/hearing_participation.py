@@ -69,6 +69,13 @@ routes.command(
     example={**_REGISTRATION, "text": "赞成兴办, 但须保证居民通行。"},
 )
 routes.command(
+    f"{HEARING}/opinions/<uuid:opinion_id>/corrections",
+    hearings.CorrectOpinion,
+    ORGANISERS,
+    problems=(*STEP, *WORDS),
+    example={"text": "赞成兴办, 但须保证居民和消防车通行。"},
+)
+routes.command(
     f"{HEARING}/minutes",
     hearings.WriteMinutes,
     ORGANISERS,

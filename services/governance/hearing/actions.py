@@ -51,6 +51,7 @@ _OF_ONE_PERSON = frozenset(
         Step.END_SPEECH,
         Step.SUBMIT_EVIDENCE,
         Step.RECORD_OPINION,
+        Step.CORRECT_OPINION,
         Step.SIGN_MINUTES,
         Step.ANSWER_OPINION,
     }

@@ -69,7 +69,7 @@ class Speech(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Opinion(msgspec.Struct, frozen=True, kw_only=True):
-    """An opinion and the answer to it."""
+    """An opinion and the answer to it. `recorded_at` is the time of its present wording."""
 
     id: UUID
     registration_id: UUID
@@ -78,6 +78,7 @@ class Opinion(msgspec.Struct, frozen=True, kw_only=True):
     recorded_at: datetime
     answer: Answered | None = None
     reason: str | None = None
+    earlier: tuple[str, ...] = ()
 
 
 class Note(msgspec.Struct, frozen=True, kw_only=True):

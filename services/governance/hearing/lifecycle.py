@@ -39,6 +39,7 @@ class Step(StrEnum):
     END_SPEECH = "end_speech"  # 发言结束
     SUBMIT_EVIDENCE = "submit_evidence"  # 提交材料
     RECORD_OPINION = "record_opinion"  # 记录意见
+    CORRECT_OPINION = "correct_opinion"  # 更正意见
     CLOSE = "close"  # 闭会
     WRITE_MINUTES = "write_minutes"  # 制作笔录
     SIGN_MINUTES = "sign_minutes"  # 签署笔录
@@ -103,6 +104,8 @@ TABLE: tuple[Row, ...] = (
     # The minutes and the report 笔录与报告
     *list[Row](command(state, Step.RECORD_OPINION, state, _STAFF, guard=(guards.present,))
                for state in (State.CLOSED, State.MINUTES_SIGNED)),
+    *list[Row](command(state, Step.CORRECT_OPINION, state, _STAFF)
+               for state in (State.OPEN, State.CLOSED, State.MINUTES_SIGNED)),
     command(State.CLOSED, Step.WRITE_MINUTES, State.CLOSED, _STAFF, guard=(guards.minutes_may_change,)),
     command(State.CLOSED, Step.SIGN_MINUTES, State.CLOSED, _ANYBODY,
             guard=(guards.present, guards.signs_themselves, guards.minutes_written,

@@ -122,6 +122,16 @@ def record_opinion(message: commands.RecordOpinion, uow: UnitOfWork) -> HearingR
     return save(recorded, uow, step=Step.RECORD_OPINION, by=by)
 
 
+def correct_opinion(message: commands.CorrectOpinion, uow: UnitOfWork) -> HearingReceipt:
+    """更正意见: correct an opinion.
+
+    Raises: Forbidden, UnknownHearing, UnknownOpinion, IllegalTransition, Invalid, TextTooShort, TextTooLong.
+    """
+    hearing, by = load_for_step(message.hearing_id, Step.CORRECT_OPINION, uow)
+    corrected = taking_part.correct_opinion(hearing, message, guard_input(hearing, by, uow))
+    return save(corrected, uow, step=Step.CORRECT_OPINION, by=by)
+
+
 def sign_minutes(message: commands.SignMinutes, uow: UnitOfWork) -> HearingReceipt:
     """签署笔录: sign the minutes, or refuse to.
 
@@ -160,5 +170,6 @@ COMMANDS: tuple[CommandRoute, ...] = (
     command(commands.GiveFloor, give_floor, loads=(HEARING, _REGISTRATION)),
     command(commands.SubmitEvidence, submit_evidence, loads=(HEARING,)),
     command(commands.RecordOpinion, record_opinion, loads=(HEARING, _REGISTRATION)),
+    command(commands.CorrectOpinion, correct_opinion, loads=(HEARING,)),
     command(commands.SignMinutes, sign_minutes, loads=(HEARING, _REGISTRATION)),
 )

@@ -123,6 +123,7 @@ def view(connection: Connection, hearing: Hearing) -> views.HearingView:
                 answer=each.answer,
                 reason=each.reason,
                 after_signing=signing_began is not None and each.recorded_at > signing_began,
+                earlier=each.earlier,
             )
             for each in hearing.opinions
         ),

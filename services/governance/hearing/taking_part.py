@@ -6,11 +6,17 @@ from uuid import UUID
 import msgspec
 
 from chassis.refusal import Invalid
-from contracts.governance.commands.hearings import RecordOpinion, RegisterForHearing, SignMinutes
+from contracts.governance.commands.hearings import (
+    CorrectOpinion,
+    RecordOpinion,
+    RegisterForHearing,
+    SignMinutes,
+)
 from contracts.vocabulary import Evidence, Role
-from services.governance.hearing.errors import RegisteredBefore
+from services.governance.hearing.errors import RegisteredBefore, UnknownOpinion
 from services.governance.hearing.guards import GuardInput
 from services.governance.hearing.hearing import (
+    MOST_CORRECTIONS,
     MOST_EVIDENCE,
     MOST_OPINIONS,
     Hearing,
@@ -145,6 +151,27 @@ def record_opinion(hearing: Hearing, command: RecordOpinion, facts: GuardInput) 
         recorded_at=facts.now,
     )
     return apply_row(hearing, row, opinions=(*hearing.opinions, opinion))
+
+
+def correct_opinion(hearing: Hearing, command: CorrectOpinion, facts: GuardInput) -> Hearing:
+    """更正意见: replace an opinion's wording. A wording that somebody may have signed stays on record.
+
+    Raises: IllegalTransition, UnknownOpinion, Invalid, TextTooShort, TextTooLong.
+    """
+    row = transition(hearing.state, Step.CORRECT_OPINION, facts)
+    found = next((each for each in hearing.opinions if each.id == command.opinion_id), None)
+    if found is None:
+        raise UnknownOpinion
+    text = fit_text(command.text, "text", SHORTEST_OPINION, LONGEST_OPINION)
+    if text == found.text:
+        return apply_row(hearing, row)
+    has_signing_begun = any(each.signed_at for each in facts.registrations)
+    earlier = (*found.earlier, found.text) if has_signing_begun else found.earlier
+    if len(earlier) > MOST_CORRECTIONS:
+        raise Invalid("this opinion was corrected too often; record another", field="text")
+    corrected = msgspec.structs.replace(found, text=text, recorded_at=facts.now, earlier=earlier)
+    opinions = tuple(corrected if each is found else each for each in hearing.opinions)
+    return apply_row(hearing, row, opinions=opinions)
 
 
 def sign(hearing: Hearing, command: SignMinutes, facts: GuardInput) -> ParticipantOutcome:

@@ -41,6 +41,7 @@ NOTICE = {
         ("committee", "floor", "give_floor", {"registration_id": ONE}),
         ("clerk", "opinions", "record_opinion", {"registration_id": ONE, "text": "赞成"}),
         ("committee", f"opinions/{ONE}/answer", "answer_opinion", {"answer": "no", "reason": "理由"}),
+        ("clerk", f"opinions/{ONE}/corrections", "correct_opinion", {"text": "反对"}),
         ("clerk", "minutes", "write_minutes", {"text": "笔录"}),
         (
             "resident",

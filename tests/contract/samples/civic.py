@@ -58,6 +58,7 @@ COMMANDS = (
     hearings.RecordOpinion(
         **_IT, opinion_id=OPINION, registration_id=REGISTRATION, text="赞成兴办, 但须保证居民通行"
     ),
+    hearings.CorrectOpinion(**_IT, opinion_id=OPINION, text="赞成兴办, 但须保证消防车通行"),
     hearings.WriteMinutes(**_IT, text="听证会笔录"),
     hearings.SignMinutes(**_IT, registration_id=REGISTRATION, signs=False, reason="笔录不全"),
     hearings.AnswerOpinion(**_IT, opinion_id=OPINION, answer=Answered.PARTLY, reason="接送时段另行安排"),

@@ -186,3 +186,17 @@ def test_an_opinion_added_after_signing_is_marked_until_all_sign_again(room: Roo
     room.ask(asks.WriteMinutes, text="改过的笔录")
     room.record(OWN, RESIDENT, signs=True)
     assert [each.after_signing for each in room.view().opinions] == [False, False]
+
+
+def test_a_corrected_opinion_keeps_its_earlier_wording_once_signing_has_begun(room: Room) -> None:
+    def correct(text: str) -> tuple[str, bool, tuple[str, ...]]:
+        room.ask(asks.CorrectOpinion, opinion_id=an_id("opinion"), text=text)
+        (opinion,) = room.view().opinions
+        return opinion.text, opinion.after_signing, opinion.earlier
+
+    room.write()
+    room.ask(asks.RecordOpinion, opinion_id=an_id("opinion"), registration_id=OWN, text="小区大们太窄")
+    assert correct("小区大门太窄") == ("小区大门太窄", False, ())
+    room.record(OWN, RESIDENT, signs=True)
+    assert correct("小区大门太窄") == ("小区大门太窄", False, ())
+    assert correct("小区东门太窄") == ("小区东门太窄", True, ("小区大门太窄",))

@@ -56,6 +56,7 @@ ROUTES: dict[type[Any], str] = {
     hearings.GiveFloor: f"{_HEARING}/floor",
     hearings.SubmitEvidence: f"{_HEARING}/evidence",
     hearings.RecordOpinion: f"{_HEARING}/opinions",
+    hearings.CorrectOpinion: f"{_HEARING}/opinions/<uuid:opinion_id>/corrections",
     hearings.AnswerOpinion: f"{_HEARING}/opinions/<uuid:opinion_id>/answer",
     hearings.WriteMinutes: f"{_HEARING}/minutes",
     hearings.SignMinutes: f"{_HEARING}/signatures",

@@ -45,6 +45,7 @@ COMMANDS: dict[Step, Any] = {
     Step.GIVE_FLOOR: asks.GiveFloor(**OF_PERSON),
     Step.SUBMIT_EVIDENCE: asks.SubmitEvidence(**IT, evidence=()),
     Step.RECORD_OPINION: asks.RecordOpinion(**OF_PERSON, opinion_id=an_id("new"), text="反对"),
+    Step.CORRECT_OPINION: asks.CorrectOpinion(**IT, opinion_id=OPINION.id, text="反对"),
     Step.WRITE_MINUTES: asks.WriteMinutes(**IT, text="听证会笔录"),
     Step.SIGN_MINUTES: asks.SignMinutes(**OF_PERSON, signs=True),
     Step.ANSWER_OPINION: asks.AnswerOpinion(

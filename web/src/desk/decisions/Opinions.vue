@@ -6,11 +6,12 @@ import { t as ofForms } from '../forms/words'
 import { t as ofHearings } from '../hearing/words'
 import { t } from './words'
 
-/** What was said at a hearing, seat by seat, each with its answer. Opinions are recorded and answered until the report. */
+/** What was said at a hearing, seat by seat, each with its answer. Opinions are recorded, corrected and answered until the report. */
 const props = defineProps<{ hearing: HearingView; people: RegistrationView[] }>()
 const emit = defineEmits<{ answered: [] }>()
 const ANSWER = 'hearing.answer_opinion'
 const RECORD = 'hearing.record_opinion'
+const CORRECT = 'hearing.correct_opinion'
 const isRecorded = computed(() => ['open', 'closed', 'minutes_signed'].includes(props.hearing.state))
 const seats = computed(() =>
   props.people
@@ -38,10 +39,14 @@ function finish() {
     <h3>{{ t.opinions }}</h3>
     <ul>
       <li v-for="each in hearing.opinions" :key="each.opinion_id">
-        <p><span class="soft">{{ ofHearings.opinionOf(each.seat, !!each.after_signing) }}</span>{{ each.text }}</p>
+        <p><span class="soft">{{ ofHearings.opinionOf(each.seat, !!each.after_signing) }}</span>{{ ofHearings.wording(each.text, each.earlier) }}</p>
         <p v-if="each.answer">{{ ofForms.values.answer![each.answer] }} · {{ each.reason }}</p>
         <ActionForm v-if="open === each.opinion_id" :view="{ hearing_id: hearing.hearing_id, opinion_id: each.opinion_id }" :step="ANSWER" @done="finish" @cancel="open = ''" />
-        <button v-else-if="hearing.state === 'minutes_signed'" type="button" class="button" @click="open = each.opinion_id">{{ each.answer ? ofHearings.changeAnswer : ofForms.steps[ANSWER] }}</button>
+        <ActionForm v-else-if="open === CORRECT + each.opinion_id" :view="{ hearing_id: hearing.hearing_id, opinion_id: each.opinion_id, given: { text: each.text } }" :step="CORRECT" @done="finish" @cancel="open = ''" />
+        <div v-else-if="isRecorded" class="wrap">
+          <button v-if="hearing.state === 'minutes_signed'" type="button" class="button" @click="open = each.opinion_id">{{ each.answer ? ofHearings.changeAnswer : ofForms.steps[ANSWER] }}</button>
+          <button type="button" class="button plain" @click="open = CORRECT + each.opinion_id">{{ ofForms.steps[CORRECT] }}</button>
+        </div>
       </li>
     </ul>
     <template v-if="isRecorded">

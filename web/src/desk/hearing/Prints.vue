@@ -54,7 +54,7 @@ const present = computed(() => props.people.panel.filter(each => each.present))
         <h1>{{ t.minutesOf(hearing.title) }}</h1>
         <p>{{ meeting }} {{ t.attendance(hearing.present, hearing.panel) }}</p>
         <p>{{ people.minutes.text }}</p>
-        <p v-for="each in hearing.opinions" :key="each.opinion_id"><strong>{{ t.opinionOf(each.seat, !!each.after_signing) }}</strong>{{ each.text }}</p>
+        <p v-for="each in hearing.opinions" :key="each.opinion_id"><strong>{{ t.opinionOf(each.seat, !!each.after_signing) }}</strong>{{ t.wording(each.text, each.earlier) }}</p>
         <p>{{ t.readFirst }}</p>
         <table>
           <thead><tr><th class="seat">{{ t.askHow }}</th><th>{{ t.name }}</th><th class="signature">{{ t.signature }}</th></tr></thead>
@@ -71,7 +71,7 @@ const present = computed(() => props.people.panel.filter(each => each.present))
         <p>{{ hearing.report }}</p>
         <table v-if="hearing.opinions.length">
           <thead><tr><th>{{ t.opinion }}</th><th class="signature">{{ t.answer }}</th></tr></thead>
-          <tbody><tr v-for="each in hearing.opinions" :key="each.opinion_id"><td><strong>{{ t.opinionOf(each.seat, !!each.after_signing) }}</strong>{{ each.text }}</td><td><strong>{{ ofPhones.answers[each.answer!] }}</strong> {{ each.reason }}</td></tr></tbody>
+          <tbody><tr v-for="each in hearing.opinions" :key="each.opinion_id"><td><strong>{{ t.opinionOf(each.seat, !!each.after_signing) }}</strong>{{ t.wording(each.text, each.earlier) }}</td><td><strong>{{ ofPhones.answers[each.answer!] }}</strong> {{ each.reason }}</td></tr></tbody>
         </table>
         <Closing :to="`/public/hearings/${hearing.hearing_id}`" :community="hearing.community">{{ t.scan }}</Closing>
       </section>

@@ -102,6 +102,7 @@ const zh = {
   signature: '签名',
   attendance: (n: number, panel: number): string => `代表${panel}人，到会${n}人。`,
   opinionOf: (seat: number, isAdded: boolean): string => `${seat}号代表${isAdded ? '（签署笔录后补记）' : ''}：`,
+  wording: (text: string, earlier: string[] = []): string => text + earlier.map(each => `（更正前：${each}）`).join(''),
   readFirst: '请看过以上笔录再签名。认为有错漏的，可以不签，并说明原因。',
   signedBy: (signed: number, refused: number, left: number): string =>
     `笔录${signed}人签署，${refused}人拒签，${left}人签署时不在场。`,
@@ -214,6 +215,7 @@ const en: typeof zh = {
   signature: 'Signature',
   attendance: (n, panel) => `${n} of a panel of ${panel} were present.`,
   opinionOf: (seat, isAdded) => `Seat ${seat}${isAdded ? ' (added after the minutes were signed)' : ''}: `,
+  wording: (text, earlier = []) => text + earlier.map(each => ` (before the correction: ${each})`).join(''),
   readFirst: 'Read the minutes before you sign. If something is wrong or missing, you may refuse and say why.',
   signedBy: (signed, refused, left) => `${signed} signed the minutes, ${refused} refused, and ${left} had left.`,
   opinion: 'Opinion',

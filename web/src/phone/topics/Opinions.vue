@@ -14,6 +14,7 @@ defineProps<{ opinions: OpinionView[]; seat: number | null }>()
         <p class="soft">{{ t.opinionOf(each.seat, t.sides[each.side]) }}<strong v-if="each.seat === seat"> · {{ t.own }}</strong></p>
         <p class="text">{{ each.text }}</p>
         <p v-if="each.after_signing" class="soft">{{ t.added }}</p>
+        <p v-for="(text, at) in each.earlier" :key="at" class="soft text">{{ t.earlierWording(text) }}</p>
         <p class="answer"><strong>{{ each.answer ? t.answers[each.answer] : t.unanswered }}</strong> {{ each.reason }}</p>
       </li>
     </ul>

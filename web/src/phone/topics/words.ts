@@ -105,6 +105,7 @@ const zh = {
   noMinutes: '笔录还在整理，写好后在这里看过再签。',
   signedOnPaper: '工作人员已登记：您在纸上签了名',
   added: '签署笔录后补记',
+  earlierWording: (text: string): string => `更正前：${text}`,
   signedBy: (signed: number, refused: number, left: number): string =>
     `${signed}人签署，${refused}人拒签，${left}人签署时不在场。`,
   sign: '属实，签署',
@@ -230,6 +231,7 @@ const en: typeof zh = {
   noMinutes: 'The minutes are being written. You will read and sign them here.',
   signedOnPaper: 'Staff have recorded that you signed on paper',
   added: 'Added after the minutes were signed',
+  earlierWording: text => `Before the correction: ${text}`,
   signedBy: (signed, refused, left) => `${signed} signed, ${refused} refused, ${left} had left.`,
   sign: 'It is true, I sign',
   refuse: 'I do not sign, because',
