@@ -15,7 +15,7 @@ class RegisterCommand(GovernanceCommand[RepresentativeRegister]):
 
 
 class AddRepresentative(RegisterCommand):
-    """登记居民代表: add an adult resident of your community to its register, or change their seat."""
+    """登记居民代表: add an adult resident of your community to its register; any other seat stays."""
 
     method: ClassVar[str] = "add_representative"
     worked_out: ClassVar[tuple[str, ...]] = ("found_adults",)
@@ -34,7 +34,7 @@ class RemoveRepresentative(RegisterCommand):
 class AddElectedRepresentatives(RegisterCommand):
     """登记当选代表: add those elected in a certified election and its earlier rounds.
 
-    Those elected to the committee are added as committee members, unless they are representatives already.
+    Those elected to the committee are added as committee members; a representative stays one too.
     """
 
     method: ClassVar[str] = "add_elected_representatives"

@@ -36,11 +36,15 @@ class AssemblyMember(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class RegisterEntry(AssemblyMember, frozen=True, kw_only=True):
-    """A member's time in the register. `vote_id` is the election from which they were added."""
+    """A member's time in the register. `vote_id` is the latest election that gave them a seat.
+
+    A representative who is `on_committee` too counts once, as a representative.
+    """
 
     added_at: datetime
     removed_at: datetime | None = None
     vote_id: UUID | None = None
+    on_committee: bool = False
 
 
 class RepresentativeRegister(msgspec.Struct, frozen=True, kw_only=True):

@@ -34,14 +34,28 @@ class Register(msgspec.Struct, frozen=True, kw_only=True):
 def add(
     register: Register, people: Iterable[UUID], seat: Seat, *, now: datetime, vote_id: UUID | None = None
 ) -> Register:
-    """Add those who do not have this seat yet. Raises: Invalid."""
+    """Give people a seat, beside any that they have. Raises: Invalid."""
     for person_id in people:
-        if not any((each.person_id, each.seat) == (person_id, seat) for each in register.members):
-            entry = RegisterEntry(person_id=person_id, seat=seat, added_at=now, vote_id=vote_id)
-            register = replace(register, entries=(*remove(register, person_id, now=now).entries, entry))
+        known = next((each for each in register.members if each.person_id == person_id), None)
+        if known is None:
+            entries = (
+                *register.entries,
+                RegisterEntry(person_id=person_id, seat=seat, added_at=now, vote_id=vote_id),
+            )
+        else:
+            entries = tuple(
+                _with_seat(each, seat, vote_id) if each is known else each for each in register.entries
+            )
+        register = replace(register, entries=entries)
     if len(register.members) > MOST_MEMBERS:
         raise Invalid("the register is full; remove former representatives first")
     return register
+
+
+def _with_seat(entry: RegisterEntry, seat: Seat, vote_id: UUID | None) -> RegisterEntry:
+    if entry.seat is not seat:
+        entry = replace(entry, seat=Seat.REPRESENTATIVE, on_committee=True)
+    return replace(entry, vote_id=vote_id or entry.vote_id)
 
 
 def remove(register: Register, person_id: UUID, *, now: datetime) -> Register:

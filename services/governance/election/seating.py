@@ -30,10 +30,7 @@ def add_elected(message: AddElectedRepresentatives, uow: UnitOfWork) -> Represen
         raise Conflict("only a certified election adds to the register")
     register, people = register_of(by.community, uow), _elected_up_to(last, uow)
     seat = Seat.COMMITTEE if last.office is Office.COMMITTEE else Seat.REPRESENTATIVE
-    # A representative who joins the committee still counts as a representative.
-    representatives = {each.person_id for each in register.members if each.seat is Seat.REPRESENTATIVE}
-    new = [each for each in people if each not in representatives]
-    added = add(register, new, seat, now=uow.now, vote_id=last.id)
+    added = add(register, people, seat, now=uow.now, vote_id=last.id)
     return save_register(added, uow, step="add_elected", by=by)
 
 

@@ -228,4 +228,11 @@ def test_an_elected_committee_is_added_and_a_representative_in_it_stays_one(data
     electing.make_final(database)
     keep(database, keeps.AddRepresentative, a_vote.COMMITTEE, **adult(UUID(a_vote.elector(0).subject)))
     added = keep(database, keeps.AddElectedRepresentatives, a_vote.COMMITTEE, vote_id=a_vote.VOTE)
-    assert [each["seat"] for each in added["members"]] == ["representative", "committee"]
+    seats = [(each["seat"], each["on_committee"], each["vote_id"]) for each in added["members"]]
+    assert seats == [("representative", True, str(a_vote.VOTE)), ("committee", False, str(a_vote.VOTE))]
+
+
+def test_a_representative_who_is_added_to_the_committee_by_hand_stays_one(database: Database) -> None:
+    keep(database, keeps.AddRepresentative, **adult(PEOPLE[0]))
+    added = keep(database, keeps.AddRepresentative, seat=Seat.COMMITTEE, **adult(PEOPLE[0]))
+    assert [(each["seat"], each["on_committee"]) for each in added["members"]] == [("representative", True)]

@@ -2,7 +2,7 @@
 import { computed, ref } from 'vue'
 import { refreshAll } from '../../api/answers'
 import { attempt } from '../../api/attempt'
-import type { RepresentativeRegister } from '../../api/types'
+import type { RegisterEntry, RepresentativeRegister } from '../../api/types'
 import Listing from '../../ui/Listing.vue'
 import { take } from '../queue/step'
 import { date } from '../times'
@@ -20,6 +20,7 @@ const isOfficer = ref(false)
 const showsFormer = ref(false)
 const former = computed(() => (showsFormer.value ? [...(register.value?.former ?? [])].reverse() : []))
 const names = useNames(() => [...(register.value?.members ?? []), ...former.value].map(each => each.person_id))
+const seatOf = ({ seat, on_committee: isBoth }: RegisterEntry): string => (isBoth ? t.bothSeats : t.seats[seat])
 const sending = attempt()
 
 /** Forms beside the register show its numbers. */
@@ -43,13 +44,13 @@ const remove = (person_id: string) =>
     <p v-if="sending.fault || names.fault()" class="fault" role="alert">{{ sending.fault || names.fault() }}</p>
     <ol class="attendees">
       <li v-for="each in register.members" :key="each.person_id">
-        <span><strong>{{ names.name(each.person_id) }}</strong><small class="soft">{{ t.seats[each.seat] }} · {{ names.home(each.person_id) }}</small></span>
+        <span><strong>{{ names.name(each.person_id) }}</strong><small class="soft">{{ seatOf(each) }} · {{ names.home(each.person_id) }}</small></span>
         <button type="button" class="button plain" :aria-label="t.removeNamed(names.name(each.person_id))" :disabled="sending.busy" @click="remove(each.person_id)">{{ t.remove }}</button>
       </li>
     </ol>
     <details v-if="register.former.length" @toggle="showsFormer = true">
       <summary>{{ t.former }}</summary>
-      <p v-for="(each, at) in former" :key="at">{{ t.served(names.name(each.person_id), t.seats[each.seat], date(each.added_at), date(each.removed_at!)) }}</p>
+      <p v-for="(each, at) in former" :key="at">{{ t.served(names.name(each.person_id), seatOf(each), date(each.added_at), date(each.removed_at!)) }}</p>
     </details>
   </section>
 </template>
