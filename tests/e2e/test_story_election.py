@@ -81,6 +81,23 @@ def record_mandate(window: Page, giver: str, holder: str, file: Path) -> None:
     check(window)
 
 
+def correct_the_seats(people: Neighbourhood, page: Page, vote: str) -> None:
+    """Four were typed for two; the day and all else stay."""
+    before = people.committee.get(vote).json()
+    page.get_by_text("应选4人").wait_for()
+    page.get_by_role("button", name="更正应选人数").click()
+    page.get_by_role("spinbutton", name="应选人数").fill("2")
+    check(page)
+    page.get_by_role("button", name="更正并重新公布名册").click()
+    page.get_by_role("button", name="更正应选人数").wait_for()
+    page.get_by_text("应选2人").wait_for()
+    state_when(people, vote, "roll_published")
+    after = people.committee.get(vote).json()
+    kept = ("title", "text", "place", "office", "roll_kind", "automatic")
+    assert [after[each] for each in kept] == [before[each] for each in kept]
+    assert after["roll"]["as_of"] == before["roll"]["as_of"]
+
+
 def uphold_an_objection_to_the_roll(people: Neighbourhood, page: Page, vote: str, *, window: Page) -> None:
     """The roll is made again, for the same day of the election."""
     before = people.committee.get(vote).json()["roll"]
@@ -130,13 +147,14 @@ def test_a_director_holds_an_election_by_names_alone(
     begin(page, TITLE, "election")
     page.get_by_label("居民代表", exact=True).check()
     page.get_by_label("居民小组").select_option(GRID)
-    page.get_by_label("应选人数").fill("2")
+    page.get_by_label("应选人数").fill("4")
     page.get_by_label("每户一票").check()
     expect(page.get_by_role("list", name="日程")).to_contain_text("最早确认结果")
     check(page)
     page.get_by_role("button", name="发起选举并公布名册").click()
     page.get_by_role("region", name="下一步").get_by_role("heading", name="锁定名册").wait_for()
     vote = f"/votes/{page.evaluate('() => location.hash.slice(1)')}"
+    correct_the_seats(people, page, vote)
     uphold_an_objection_to_the_roll(people, page, vote, window=sit_down(CLERK, "/desk/hearings"))
     assert giver in printed(page, "打印名册", tmp_path / "roll.pdf")
     come_later(people, page, 5.1)
@@ -165,9 +183,7 @@ def test_a_director_holds_an_election_by_names_alone(
     members = page.get_by_role("region", name="当选名单").get_by_role("listitem")
     expect(members).to_have_count(1)
     expect(members).to_contain_text(candidates[0])
-    page.get_by_role("button", name="把当选人加入居民代表名册").click()
-    page.get_by_text("已加入").wait_for()
-    assert candidates[0] in people.committee.get("/representatives").text
+    add_to_the_register(page, candidates[0])
     check(page)
     assert_plain(page)
     post_result(people, page, vote, candidates[0], tmp_path / "result.pdf")
@@ -176,9 +192,21 @@ def test_a_director_holds_an_election_by_names_alone(
     find_on_the_front_page(page, f"{candidates[0]}当选")
 
 
+def add_to_the_register(page: Page, winner: str) -> None:
+    page.get_by_role("button", name="把当选人加入居民代表名册").click()
+    page.get_by_text("已加入").wait_for()
+    page.reload()
+    page.get_by_role("link", name="打开名册").click()
+    page.get_by_role("region", name="居民代表名册").get_by_text(winner).wait_for()
+    page.go_back()
+    page.get_by_role("region", name="当选名单").wait_for()
+
+
 def begin_run_off(page: Page) -> None:
     page.get_by_role("button", name="发起另行选举").click()
     page.get_by_role("heading", name=f"{TITLE}（另行选举）").wait_for()
+    page.go_back()
+    page.get_by_role("link", name="已发起下一轮投票").click()
     page.get_by_role("region", name="下一步").get_by_role("heading", name="锁定名册").wait_for()
 
 

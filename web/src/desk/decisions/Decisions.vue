@@ -17,7 +17,7 @@ import { readNames } from '../queue/names'
 import Rows, { type Row } from '../Rows.vue'
 import type { Procedure } from '../start/matter'
 import { date } from '../times'
-import { kindOf, t } from './words'
+import { kindOf, stateOf, t } from './words'
 
 const Assembly = defineAsyncComponent(() => import('../assembly/Assembly.vue'))
 const Representatives = defineAsyncComponent(() => import('../assembly/Representatives.vue'))
@@ -95,7 +95,7 @@ const rows = computed<Row[]>(() =>
         each.title,
         each.drafted_at,
         each.state,
-        t.states[each.state],
+        stateOf(each),
         RUNNING.has(each.state),
       ),
     ),
@@ -160,8 +160,9 @@ async function openHearing(receipt: unknown) {
 const PREFIXES: Partial<Record<Procedure, string>> = { assembly: ASSEMBLY, hearing: TOPIC, topic: TOPIC }
 async function open(procedure: Procedure, id: string) {
   if (procedure === 'consultation' || procedure === 'small_hearing') return go(`/desk/courtyard#${id}`)
-  await refresh()
+  // An empty form in the meantime would invite a second one.
   choose((PREFIXES[procedure] ?? '') + id)
+  await refresh()
 }
 </script>
 

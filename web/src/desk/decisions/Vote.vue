@@ -19,8 +19,9 @@ import Papers from './Papers.vue'
 import Path from './Path.vue'
 import Result from './Result.vue'
 import Roll from './Roll.vue'
+import RowLink from './RowLink.vue'
 import TakeObjection from './TakeObjection.vue'
-import { kindOf, t } from './words'
+import { isElection, kindOf, stateOf, t } from './words'
 
 /** One vote as a path: what is done, and the next step with its day by law, what it lacks, and its form. */
 const props = defineProps<{ voteId: string }>()
@@ -99,11 +100,12 @@ async function refresh() {
   <Listing v-if="!vote" :reading="found" :empty="false" nothing="" />
   <article v-else class="decision">
     <header>
-      <p class="soft">{{ kindOf(vote) }} · {{ t.states[vote.state] }}</p>
+      <p class="soft">{{ kindOf(vote) }} · {{ stateOf(vote) }}</p>
       <h2>{{ vote.title }}</h2>
       <p v-if="vote.text !== vote.title">{{ vote.text }}</p>
       <Concerns :vote="vote" />
       <p v-if="vote.subject !== 'question' && vote.roll && !vote.opens_at">{{ t.electionDay(dayOf(vote.roll.as_of)) }}</p>
+      <p v-if="isElection(vote) && !count">{{ t.seats(vote.seats) }}</p>
       <p v-if="vote.void_reason && !count" class="fault">{{ vote.void_reason }}</p>
       <DoubtedSubjects v-if="vote.doubted_subjects?.length" :codes="vote.doubted_subjects" />
     </header>
@@ -118,13 +120,13 @@ async function refresh() {
       </template>
       <Next v-else-if="action && formOf(action.step)" :action="action" :form="action.step" :view="view" @done="refresh" />
       <section v-else-if="action?.step !== 'name_candidates' && !(isOver && count)" class="next" :aria-label="t.next">
-        <h3>{{ t.waiting[vote.state] ?? t.states[vote.state] }}</h3>
+        <h3>{{ t.waiting[vote.state] ?? stateOf(vote) }}</h3>
         <p v-if="until" class="day">{{ t.until(moment(until)) }}</p>
         <p v-if="vote.roll?.count && vote.opens_at" class="tally"><strong>{{ vote.participated }}</strong>/{{ vote.roll.count }} {{ t.participated }}</p>
       </section>
       <Prints v-if="vote.roll?.count && !count && !isOver" :vote="vote" />
       <p v-if="vote.opens_at && !count && !isOver" class="soft">{{ t.papersHow }}</p>
-      <p v-if="vote.followed_by"><a :href="`#${vote.followed_by}`">{{ t.openNextRound }}</a></p>
+      <p v-if="vote.followed_by"><RowLink :to="vote.followed_by">{{ t.openNextRound }}</RowLink></p>
       <Again v-if="vote.state === 'failed_quorum' && vote.subject === 'question' && may('committee')" :vote="vote" @begun="emit('changed')" />
       <Papers v-if="vote.participated" :vote-id="voteId" />
       <Result v-if="count" :vote="vote" :count="count" />

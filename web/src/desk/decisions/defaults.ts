@@ -1,6 +1,8 @@
 import { now } from '../../api/time'
 import type { DecisionAction, VoteView } from '../../api/types'
+import { dayIn, USUAL_DAYS } from '../election/begin'
 import { minuteOf, thisMinute, type Answers } from '../forms/form'
+import { isElection } from './words'
 
 const DAY_MS = 86_400_000
 const DAYS_OPEN = 2
@@ -10,7 +12,8 @@ const DATE = 10
 export function givenFor({ step, not_before, rules = [] }: DecisionAction, vote?: VoteView | null): Answers {
   const today = thisMinute().slice(0, DATE)
   if (step === 'record_study') return { studied_on: today }
-  if (step === 'request_roll') return { as_of: (vote?.subject !== 'question' && vote?.roll?.as_of) || today }
+  if (step === 'request_roll' && vote && isElection(vote)) return { as_of: vote.roll?.as_of ?? dayIn(USUAL_DAYS) }
+  if (step === 'request_roll') return { as_of: (vote?.subject === 'recall' && vote.roll?.as_of) || today }
   if (step === 'bind_rule' && rules.length === 1) return { rule: rules[0]! }
   if (step !== 'give_notice') return {}
   const earliest = Math.max(not_before ? Date.parse(not_before) : 0, now())

@@ -130,6 +130,9 @@ const zh = {
   others: '其他操作',
   correctRegister: '对名册的异议成立。名册来自居民档案：请先在档案里补登或更正这个人，再回来重新编制名册。',
   openRegister: '打开居民档案',
+  electionStates: { certified: '结果已确认', rejected: '无人当选' } as Record<string, string>,
+  seats: (n: number): string => `应选${n}人`,
+  putOn: (title: string): string => `已提交“${title}”议决。`,
   electionDay: (day: string): string => `选举日：${day}`,
   nameSubject: '请先选明事项类别。都不符合的，选“其他公共事务”。',
   result: '结果',
@@ -309,6 +312,9 @@ const en: typeof zh = {
   correctRegister:
     'The objection is upheld. Add or correct the person in the register first, then make the roll again.',
   openRegister: 'Open the register',
+  electionStates: { certified: 'Certified', rejected: 'Nobody elected' },
+  seats: n => `Seats: ${n}`,
+  putOn: title => `Put to “${title}” for a decision.`,
   electionDay: day => `Day of the election: ${day}`,
   nameSubject: 'Say first what it is about. Choose “Other public matters” if no subject fits.',
   result: 'Result',
@@ -360,5 +366,7 @@ const en: typeof zh = {
 /** The texts of the committee's decisions. */
 export const t = bilingual(zh, en)
 
-export const kindOf = ({ subject }: { subject: string }): string =>
-  ['election', 'run_off'].includes(subject) ? t.election : t.vote
+export const isElection = ({ subject }: { subject: string }): boolean => ['election', 'run_off'].includes(subject)
+export const kindOf = (vote: { subject: string }): string => (isElection(vote) ? t.election : t.vote)
+export const stateOf = (vote: { subject: string; state: string }): string | undefined =>
+  (isElection(vote) && t.electionStates[vote.state]) || t.states[vote.state]

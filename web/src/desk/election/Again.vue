@@ -3,13 +3,13 @@ import { ref } from 'vue'
 import { attempt } from '../../api/attempt'
 import type { VoteView } from '../../api/types'
 import { repeatTitle, withEnding } from '../vote/titles'
-import { begin, dayIn } from './begin'
+import { begin, dayIn, MOST_DAYS } from './begin'
 import { t } from './words'
 
 /** Begins the run-off for the seats that an election has left, or else holds the election again. */
 const props = defineProps<{ vote: VoteView }>()
 const emit = defineEmits<{ begun: [] }>()
-const [SOONEST_DAYS, MOST_DAYS] = [props.vote.rule_data!.roll_days + 1, 90]
+const SOONEST_DAYS = props.vote.rule_data!.roll_days + 1
 const day = ref(dayIn(SOONEST_DAYS))
 const sending = attempt()
 

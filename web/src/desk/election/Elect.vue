@@ -7,7 +7,7 @@ import { account, isOffered, places } from '../../shell/session'
 import { nameOf } from '../../words/words'
 import Concerned from '../start/Concerned.vue'
 import { date } from '../times'
-import { begin, DAY_MS, dayIn, ELECTION_RULE } from './begin'
+import { begin, DAY_MS, dayIn, ELECTION_RULE, MOST_DAYS, MOST_SEATS, USUAL_DAYS } from './begin'
 import './election.css'
 import { t } from './words'
 
@@ -15,8 +15,7 @@ import { t } from './words'
 const props = defineProps<{ matter?: { title: string; text: string; places: string[] } }>()
 const emit = defineEmits<{ done: [id: string] }>()
 
-const [USUAL_SEATS, USUAL_DAYS, MOST_DAYS] = [5, 30, 90]
-const MOST_SEATS = { committee: 9, representatives: 40 }
+const USUAL_SEATS = 5
 const community = account.value!.community!
 const groups = computed(() => places.value.filter(each => each.parent === community && isOffered(each)))
 const office = ref<keyof typeof MOST_SEATS>(

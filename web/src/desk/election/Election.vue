@@ -5,11 +5,13 @@ import { url } from '../../api/routes'
 import type { CandidateView, DecisionAction, VoteView } from '../../api/types'
 import { may } from '../../shell/session'
 import Again from './Again.vue'
+import Correct from './Correct.vue'
 import './election.css'
 import Mandates from './Mandates.vue'
 import Members from './Members.vue'
 import Nomination from './Nomination.vue'
 import { take } from '../queue/step'
+import { BEFORE_NOTICE } from '../vote/announcing'
 import { t } from './words'
 
 /** What an election adds to the page of a vote: candidates, mandates, the members, and the run-off. */
@@ -21,6 +23,10 @@ const isFinal = computed(() => ['certified', 'rejected'].includes(props.vote.sta
 const goesOn = computed(() =>
   isFinal.value ? !!props.vote.run_off : props.vote.state === 'failed_quorum' && props.vote.subject !== 'recall',
 )
+const isCorrectable = computed(
+  () => may('committee') && props.vote.subject === 'election' && ['draft', ...BEFORE_NOTICE].includes(props.vote.state),
+)
+const correctsDraft = ref(false)
 const isCorrecting = ref(false)
 const sending = attempt()
 
@@ -43,6 +49,10 @@ const withdraw = ({ code, name }: CandidateView) =>
       <h3>{{ t.nominate }}</h3>
       <Nomination :vote="vote" @done="named" />
     </section>
+    <template v-if="isCorrectable">
+      <Correct v-if="correctsDraft" :vote="vote" @changed="emit('changed')" @done="correctsDraft = false" />
+      <div v-else><button type="button" class="button" @click="correctsDraft = true">{{ t.correctElection }}</button></div>
+    </template>
     <Members v-if="isFinal" :vote="vote" />
     <Again v-if="goesOn && may('committee')" :vote="vote" @begun="emit('changed')" />
     <section v-if="vote.candidates.length && !isFinal" class="election" :aria-label="t.candidates">

@@ -3,6 +3,7 @@ import { now } from '../../api/time'
 import type { VoteView } from '../../api/types'
 import { minuteOf } from '../forms/form'
 import { take } from '../queue/step'
+import { backToDraft } from '../vote/announcing'
 
 export type ElectionDraft = Pick<VoteView, 'place' | 'roll_kind' | 'title' | 'text'> &
   (
@@ -17,6 +18,8 @@ export type ElectionDraft = Pick<VoteView, 'place' | 'roll_kind' | 'title' | 'te
   )
 
 export const ELECTION_RULE = 'CN-2026.election'
+export const MOST_SEATS = { committee: 9, representatives: 40 }
+export const [USUAL_DAYS, MOST_DAYS] = [30, 90]
 export const DAY_MS = 86_400_000
 const DATE = 10
 
@@ -28,8 +31,24 @@ export const dayIn = (days: number): string => minuteOf(now() + days * DAY_MS).s
  */
 export async function begin(draft: ElectionDraft, rule: string, day: string): Promise<string> {
   const vote = await take('/votes', { ...draft, mode: 'secret', automatic: true })
-  await take(url('/votes/{vote_id}/rule', vote), { rule })
-    .then(() => take(url('/votes/{vote_id}/roll', vote), { as_of: day }))
-    .catch(() => undefined)
+  await askForRoll(vote.vote_id, rule, day).catch(() => undefined)
   return vote.vote_id
+}
+
+async function askForRoll(vote_id: string, rule: string, day: string): Promise<void> {
+  await take(url('/votes/{vote_id}/rule', { vote_id }), { rule })
+  await take(url('/votes/{vote_id}/roll', { vote_id }), { as_of: day })
+}
+
+/** Replace the seats, the day or the words of an election before its notice. Its roll is made and published anew. */
+export async function correct(
+  vote: VoteView,
+  changed: Pick<VoteView, 'title' | 'text' | 'seats'>,
+  day: string,
+): Promise<void> {
+  const { vote_id, place, places = [], roll_kind, mode, important, automatic = false, office, repeats } = vote
+  const kept = { place, places, roll_kind, mode, important, automatic, repeats, ...(office && { office }) }
+  await backToDraft(vote_id)
+  await take(url('/votes/{vote_id}/draft', { vote_id }), { ...kept, ...changed, subject: 'election' })
+  await askForRoll(vote_id, vote.rule_data?.code ?? ELECTION_RULE, day)
 }

@@ -24,6 +24,11 @@ const zh = {
   timetable: '日程',
   dates: { roll: '公布选民名册', candidates: '可以锁定名册、提名候选人', voting: '投票', final: '最早确认结果' },
   begin: '发起选举并公布名册',
+  correctElection: '更正应选人数、选举日或名称',
+  correctionHow: (days: number): string =>
+    `更正后名册重新公布，异议期重新计算，候选人须重新提名。选举日须在重新公布${days}天之后。`,
+  correctAndPublish: '更正并重新公布名册',
+  leaveAsItIs: '不改了',
   notOnRoll: '选民名册上没有这个人。请核对姓名。',
   namesake: (name: string, mark: string): string => `${name}（${mark}）`,
   born: (year: number): string => `${year}年生`,
@@ -114,6 +119,11 @@ const en: typeof zh = {
     final: 'The result is final, at the earliest',
   },
   begin: 'Begin and publish the roll',
+  correctElection: 'Correct the seats, the day or the title',
+  correctionHow: days =>
+    `The roll is published again, its days for objections begin anew, and candidates are named again. The election must be more than ${days} days from now.`,
+  correctAndPublish: 'Correct and publish the roll again',
+  leaveAsItIs: 'Leave it as it is',
   notOnRoll: 'Nobody of this name is on the roll. Check the spelling.',
   namesake: (name, mark) => `${name} (${mark})`,
   born: year => `born ${year}`,

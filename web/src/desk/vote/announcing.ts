@@ -21,7 +21,7 @@ export interface Plan {
 const DATE = 10
 const POLL_MS = 500
 const ROLL_WITHIN_MS = 60_000
-const BEFORE_NOTICE = ['studied', 'rule_bound', 'roll_requested', 'roll_published', 'roll_frozen']
+export const BEFORE_NOTICE = ['studied', 'rule_bound', 'roll_requested', 'roll_published', 'roll_frozen']
 
 const look = (vote_id: string): Promise<VoteView> => api.get(url('/votes/{vote_id}', { vote_id }))
 
@@ -33,8 +33,8 @@ async function awaitRoll(voteId: string): Promise<void> {
   throw new Error(t.rollIsLate)
 }
 
-/** Take back what an earlier attempt has done; return false if it had in fact given notice. */
-async function backToDraft(vote_id: string): Promise<boolean> {
+/** Take back every step after the draft; return false if notice has been given. */
+export async function backToDraft(vote_id: string): Promise<boolean> {
   let { state } = await look(vote_id)
   while (BEFORE_NOTICE.includes(state))
     ({ state } = await api.post(url('/votes/{vote_id}/taking-back', { vote_id }), { key: uuid(), body: {} }))
