@@ -1,7 +1,9 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, ref, shallowRef, watch } from 'vue'
 import { read } from '../../api/answers'
+import { api } from '../../api/client'
 import { url } from '../../api/routes'
+import type { TopicCourse } from '../../api/types'
 import { moment } from '../../words/time'
 import Listing from '../../ui/Listing.vue'
 import Actions from '../forms/Actions.vue'
@@ -34,7 +36,19 @@ const hearing = published.answer
 const { people, reveal, refresh: readPeople } = readParticipants(props.hearingId, () => hearing.value?.state)
 const other = ref('')
 
-const action = computed(() => offered.value?.actions.find(({ step }) => step === offered.value!.next))
+const course = shallowRef<TopicCourse | null>(null)
+watch(hearing, async shown => {
+  if (shown?.state === 'report_published')
+    course.value = await api.get(url('/topics/{topic_id}/course', shown)).catch(() => null)
+})
+/** Once an assembly or a vote has the topic, handing work on from here would order it twice. */
+const deciding = computed(() =>
+  course.value?.proceedings.find(({ kind, cancelled }) => ['assembly', 'vote'].includes(kind) && !cancelled),
+)
+const next = computed(() =>
+  offered.value?.next === 'dispatch' && deciding.value ? 'to_assembly' : offered.value?.next,
+)
+const action = computed(() => offered.value?.actions.find(({ step }) => step === next.value))
 /** What comes next happens by itself, unless lots have to be drawn. */
 const waiting = computed(() => {
   if (!hearing.value?.automatic || !action.value) return null
@@ -56,6 +70,7 @@ const waiting = computed(() => {
 function written(step: string): Answers {
   if (step === 'hearing.edit') return { title: offered.value!.title, ...offered.value!.draft }
   if (step === 'hearing.write_minutes') return { text: people.value.minutes?.text ?? '' }
+  if (step === 'hearing.to_assembly' && deciding.value) return { reason: t.putOn(deciding.value.title) }
   const { venue = '', draw_source = '' } = hearing.value ?? {}
   if (step === 'hearing.correct_venue') return { venue }
   return step === 'hearing.notice' ? { venue, draw_source } : {}
@@ -68,7 +83,7 @@ const others = computed<View>(() => ({
   hearing_id: props.hearingId,
   given: written(other.value),
   actions: offered.value?.actions
-    .filter(({ step, lacks, not_before }) => step !== offered.value!.next && !lacks?.length && !not_before)
+    .filter(({ step, lacks, not_before }) => step !== next.value && !lacks?.length && !not_before)
     .map(({ step }) => ({ step: `hearing.${step}` })),
 }))
 
