@@ -16,7 +16,7 @@ const chosen = defineModel<string[]>({ required: true })
 const choosing = ref(false)
 
 const nameOf = (key: string): string => props.items.find(each => each.key === key)?.name ?? key
-const left = computed(() => props.items.filter(({ key }) => !chosen.value.includes(key)))
+const left = computed(() => props.items.filter(({ key }) => !props.several || !chosen.value.includes(key)))
 
 function choose({ key }: { key: string }) {
   chosen.value = props.several ? [...chosen.value, key] : [key]

@@ -53,7 +53,7 @@ async function register(entry: OnRoll) {
       })
     } catch (error) {
       last.value = error instanceof Problem && error.code === 'participated' ? entry : null
-      throw error
+      throw last.value ? new Error(t.hasVoted(labelOf(entry))) : error
     }
     last.value = entry
     pending.id = ''

@@ -27,6 +27,8 @@ const zh = {
   how: '交票方式',
   register: '登记信封',
   registered: (name: string): string => `已登记：${name}`,
+  hasVoted: (name: string): string =>
+    `${name}已经在手机上投过票，或已登记过信封。请不要拆开，把信封退还本人；如果先前那个信封登记错了，可在下面取消。`,
   wrong: (name: string): string => `信封不是${name}的？`,
   why: '原因，例如信封属于302室',
   undo: '取消登记',
@@ -90,6 +92,8 @@ const en: typeof zh = {
   how: 'Handed in by',
   register: 'Register the envelope',
   registered: name => `Registered: ${name}`,
+  hasVoted: name =>
+    `${name} has voted by phone or handed in an envelope already. Give this one back unopened, or undo the earlier one below if it was a mistake.`,
   wrong: name => `Is the envelope not from ${name}?`,
   why: 'Why, such as: it belongs to flat 302',
   undo: 'Undo it',

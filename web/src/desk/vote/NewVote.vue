@@ -89,7 +89,7 @@ const submit = () =>
       places: places.value,
       title,
       // The title heads every ballot and notice, so it is not repeated.
-      text: withBackground(question === title ? '' : question, background) || title,
+      text: withBackground(question === title && background.trim().length > 1 ? '' : question, background),
       important,
       roll_kind: chosen.value.kind,
       mode: isSecret.value ? ('secret' as const) : ('open' as const),
@@ -115,7 +115,7 @@ const submit = () =>
       <label class="field"><span class="label">{{ t.studiedOn }}</span><input v-model="form.study.studied_on" class="input" type="date" required :max="dayIn(0)"></label>
       <label class="field"><span class="label">{{ t.study }}</span><textarea v-model="form.study.text" class="input" rows="2" required v-bind="RecordStudyLimits.text" /></label>
     </template>
-    <label class="field"><span class="label">{{ t.opens }}</span><input v-model="form.opens" class="input" type="datetime-local" required></label>
+    <label class="field"><span class="label">{{ t.opens }}</span><input v-model="form.opens" class="input" type="datetime-local" required :min="minuteOf(now() + (rule?.notice_days ?? 0) * DAY_MS)"></label>
     <label class="field"><span class="label">{{ t.closes }}</span><input v-model="form.closes" class="input" type="datetime-local" required :min="form.opens"></label>
     <section class="card" :aria-label="t.preview" aria-live="polite">
       <p v-if="size !== undefined"><strong>{{ t[chosen.kind](size) }}</strong></p>

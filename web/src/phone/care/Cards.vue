@@ -15,7 +15,9 @@ import { t } from './words'
 const reading = read(() => '/round/cards')
 const wanted = ref('')
 const cards = computed(() =>
-  (reading.answer.value?.items ?? []).filter(({ doorway }) => !wanted.value || isAddress(inWords(doorway), wanted.value)),
+  (reading.answer.value?.items ?? []).filter(
+    ({ doorway }) => !wanted.value || isAddress(inWords(doorway), wanted.value),
+  ),
 )
 const print = () => window.print()
 </script>
