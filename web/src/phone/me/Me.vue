@@ -1,0 +1,83 @@
+<script setup lang="ts">
+import { defineAsyncComponent, ref } from 'vue'
+import { waiting } from '../../outbox/outbox'
+import { isElder, setElder } from '../../shell/elder'
+import { account, may, signOut } from '../../shell/session'
+import Switch from '../../ui/Switch.vue'
+import { inChinese, speak, words } from '../../words/words'
+import Frame from '../Frame.vue'
+import Sessions from './Sessions.vue'
+import { t } from './words'
+
+const WindowLimits = defineAsyncComponent(() => import('../../shell/window/WindowLimits.vue'))
+
+const GuestStanding = defineAsyncComponent(() => import('../../shell/guest/Standing.vue'))
+
+const safe = ref(false)
+const isStaff = !may('resident')
+const isLimited = !!account.value?.by_window_code
+const startsOffline = 'serviceWorker' in navigator
+void navigator.storage?.persisted?.().then(answer => (safe.value = answer))
+
+/** Only the system can end a session. */
+const end = () => signOut().catch(() => alert(words.unreachable))
+</script>
+
+<template>
+  <Frame>
+    <h1>{{ account?.display_name }}</h1>
+    <WindowLimits v-if="isLimited" />
+    <GuestStanding v-if="account?.guest" />
+    <ul>
+      <li>
+        <div><p class="label">{{ words.elderMode }}</p><p class="soft">{{ t.elderModeHow }}</p></div>
+        <Switch :on="isElder" :label="words.elderMode" @toggle="setElder(!isElder)" />
+      </li>
+      <li>
+        <p class="label">{{ t.language }}</p>
+        <button type="button" class="button" :lang="inChinese() ? 'en' : 'zh-CN'" @click="speak(inChinese() ? 'en' : 'zh-CN')">{{ words.otherLanguage }}</button>
+      </li>
+      <li>
+        <div><p class="label">{{ t.storage }}</p><p class="soft">{{ safe ? t.storageSafe : t.storageAtRisk }}</p><p v-if="!startsOffline" class="soft">{{ t.noOfflineStart }}</p></div>
+      </li>
+      <li v-if="!isLimited && account?.guest !== 'lookup_code'"><div><a href="/notifications">{{ words.notifications }}</a><p class="soft">{{ t.notificationsHow }}</p></div></li>
+      <li v-if="!isStaff && !isLimited && !account?.guest"><div><a href="/data">{{ words.ownData }}</a><p class="soft">{{ t.ownDataHow }}</p></div></li>
+      <li v-if="isStaff"><a href="/security">{{ t.security }}</a></li>
+      <li v-if="may('operator')"><a href="/accounts">{{ t.staffAccounts }}</a></li>
+      <li v-if="may('operator')"><a href="/reference">{{ t.referenceData }}</a></li>
+      <li v-if="may('hotline') || may('clerk')"><a href="/desk/window">{{ t.calls }}</a></li>
+      <li v-if="may('clerk') || may('committee')"><a href="/people">{{ t.residents }}</a><a href="/people#file">{{ t.importFile }}</a></li>
+    </ul>
+    <Sessions v-if="!isLimited" />
+    <p v-if="waiting.length" class="soft">{{ t.signOutWaits(waiting.length) }}</p>
+    <button type="button" class="button" @click="end">{{ words.signOut }}</button>
+  </Frame>
+</template>
+
+<style scoped>
+ul {
+  display: grid;
+  gap: 1px;
+  margin: var(--gap-4) 0;
+  overflow: hidden;
+  border-radius: var(--rounder);
+  background: var(--line);
+}
+li {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  justify-content: space-between;
+  gap: var(--gap-4);
+  min-height: 4rem;
+  padding: var(--gap-3) var(--gap-4);
+  background: var(--paper);
+}
+li > div {
+  flex: 1 1 8rem;
+  min-width: 0;
+}
+li .button {
+  flex: none;
+}
+</style>

@@ -1,0 +1,44 @@
+<script setup lang="ts">
+import { read } from '../../api/answers'
+import { api } from '../../api/client'
+import { url } from '../../api/routes'
+import { since } from '../../words/time'
+import { words } from '../../words/words'
+import { t } from './words'
+
+/** Where I am signed in: a lost phone is signed out here. */
+const sessions = read(() => '/me/sessions')
+
+async function end(id = '') {
+  await api.delete(id ? url('/me/sessions/{session_id}', { session_id: id }) : '/me/sessions').catch(() => {})
+  await sessions.refresh()
+}
+</script>
+
+<template>
+  <section v-if="sessions.answer.value">
+    <h2>{{ t.devices }}</h2>
+    <ul>
+      <li v-for="session in sessions.answer.value.items" :key="session.session_id">
+        <div><p>{{ session.device ?? t.unnamedDevice }}</p><p class="soft">{{ session.current ? t.thisDevice : t.lastUsed(since(Date.parse(session.used_at))) }}</p></div>
+        <button v-if="!session.current" type="button" class="button" :aria-label="t.signOutOf(session.device ?? t.unnamedDevice)" @click="end(session.session_id)">{{ words.signOut }}</button>
+      </li>
+    </ul>
+    <button v-if="sessions.answer.value.items.length > 2" type="button" class="button" @click="end()">{{ t.signOutOthers }}</button>
+  </section>
+</template>
+
+<style scoped>
+section {
+  display: grid;
+  gap: var(--gap-3);
+  margin: var(--gap-6) 0;
+}
+li {
+  display: flex;
+  align-items: center;
+  justify-content: space-between;
+  gap: var(--gap-4);
+  min-height: 4rem;
+}
+</style>
