@@ -20,9 +20,9 @@ def test_a_grid_worker_at_a_wide_screen_checks_at_the_desk_and_returns_to_report
     expect(tabs.get_by_role("link")).to_contain_text(["核查", "上报", "案件"])
     tabs.get_by_role("link", name="上报").click()
     page.get_by_role("navigation", name="桥头").get_by_role("link", name="今天").click()
-    # By keyboard: the link moves while the watches above it load, and a click can miss it.
     page.get_by_role("heading").get_by_role("link", name="核查").press("Enter")
-    expect(page).to_have_url(re.compile("/desk/checks$"))
+    # The desk opens the first check, if an earlier test has left one.
+    expect(page).to_have_url(re.compile("/desk/checks(#|$)"))
     expect(tabs.locator("[aria-current=page]")).to_contain_text("核查")
     check(page)
 
