@@ -26,6 +26,8 @@ _NAMED = {
     "edit_hearing": "hearing.edit",
     "notice_hearing": "hearing.notice",
     "correct_hearing_venue": "hearing.correct_venue",
+    "correct_hearing_title": "hearing.correct_title",
+    "correct_topic_title": "topic.correct_title",
     "lock_seats": "hearing.lock_seats",
     "write_minutes": "hearing.write_minutes",
     "record_opinion": "hearing.record_opinion",

@@ -85,7 +85,7 @@ hearing: { zh: "听证会", en: "Hearing" }
 assembly: { zh: "会议", en: "Assembly" }
 of_residents: { zh: "居民会议", en: "Residents’ meeting" }
 of_representatives: { zh: "居民代表会议", en: "Representative assembly" }
-venue_before: { zh: "更正前：{earlier}", en: "Before the correction: {earlier}" }
+corrected_from: { zh: "更正前：{earlier}", en: "Before the correction: {earlier}" }
 vote: { zh: "投票", en: "Vote" }
 work: { zh: "交办的事", en: "Work that was assigned" }
 supporters: { zh: "{count}人附议", en: "{count} in support" }
@@ -102,7 +102,6 @@ hearing_register: { zh: "用手机报名，也可到社区服务中心或居委�
 hearing_all_seated: { zh: "报名的人都是代表，没有抽签。", en: "Everybody who registered has a seat; there was no draw." }
 hearing_drawn: { zh: "代表由抽签确定，依据：{source}", en: "The panel is drawn by lot, using: {source}" }
 hearing_draw_if: { zh: "报名人数超过席位时才抽签，依据：{source}", en: "Lots are drawn only if more register than there are seats, using: {source}" }
-hearing_earlier: { zh: "更正前：", en: "Before the correction: " }
 hearing_added: { zh: "签署笔录后补记", en: "Added after the minutes were signed" }
 hearing_answer_adopted: { zh: "采纳", en: "Adopted" }
 hearing_answer_partly: { zh: "部分采纳", en: "Partly adopted" }

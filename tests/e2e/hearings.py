@@ -41,6 +41,17 @@ def hear(people: Neighbourhood, page: Page, folder: Path, *, window: Page | None
     return hearing
 
 
+def correct_title(page: Page, title: str) -> None:
+    """Correct the title of the topic or the hearing that is open, and fold the other steps away again."""
+    page.get_by_text("其他操作", exact=True).click()
+    page.get_by_role("button", name="更正标题").click()
+    others = page.locator("details[open]")
+    others.get_by_label("标题", exact=True).fill(title)
+    others.get_by_role("button", name="更正标题").click()
+    expect(page.locator("article header h2")).to_have_text(title)
+    page.get_by_text("其他操作", exact=True).click()
+
+
 def _a_neighbour() -> str:
     """Return the name of somebody old who heads no household; a long one finds nobody else."""
     others = [
@@ -66,6 +77,7 @@ def _announce(page: Page, folder: Path) -> str:
     assert_plain(page)
     form.get_by_role("button", name="发布听证公告").click()
     page.get_by_role("heading", name="正在报名").wait_for()
+    correct_title(page, "锅炉房旧址办园听证会")
     page.get_by_text("其他操作", exact=True).click()
     page.get_by_role("button", name="更正地点").click()
     page.get_by_label("地点", exact=True).fill("社区活动室")

@@ -14,7 +14,7 @@ from tests.e2e.committee import FOR_PROGRAMS, assert_plain, begin, printed
 from tests.e2e.conftest import SitDown
 from tests.e2e.desk import check
 from tests.e2e.district import eventually
-from tests.e2e.hearings import REPORT, SPECIALIST, hear
+from tests.e2e.hearings import REPORT, SPECIALIST, correct_title, hear
 from tests.e2e.neighbours import heads_of, seeded, signed_in
 from tests.e2e.test_kindergarten import CLERK, COMMITTEE, GRID, Neighbourhood
 from tests.support import clock
@@ -135,7 +135,7 @@ def read_the_public_pages(page: Page, base: str, hearing: str, assembly: str, na
 
     page.goto(f"{base}/public{hearing}")
     page.locator("main summary").click()
-    for each in (REPORT, "没有抽签", "签署笔录后补记", "0人拒签，1人签署时不在场"):
+    for each in (REPORT, "更正前：在锅炉房", "没有抽签", "签署笔录后补记", "0人拒签，1人签署时不在场"):
         expect(page.locator("main")).to_contain_text(each)
     expect(page.locator("main")).not_to_contain_text(SPECIALIST)
     assert_plain(page)
@@ -145,7 +145,8 @@ def test_the_kindergarten_is_heard_and_decided_on_screen_and_reaches_the_bureau(
     people: Neighbourhood, sit_down: SitDown, tmp_path: Path
 ) -> None:
     page = sit_down(COMMITTEE, "/desk/decisions")
-    begin(page, "在锅炉房旧址兴办幼儿园", "public_facility")
+    begin(page, "在锅炉房旧址兴办幼儿圆", "public_facility")
+    correct_title(page, "在锅炉房旧址兴办幼儿园")
     window = sit_down(CLERK, "/desk/window")
     hearing = hear(people, page, tmp_path, window=window)
     expect(page.get_by_role("radio", name="居民会议或代表会议")).to_be_checked()

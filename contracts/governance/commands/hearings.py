@@ -92,6 +92,13 @@ class CorrectHearingVenue(HearingCommand):
     venue: Annotated[str, words(2, 200)]
 
 
+class CorrectHearingTitle(HearingCommand):
+    """更正标题: correct the title, from the notice until the outcome. The earlier one stays public."""
+
+    method: ClassVar[str] = "correct_hearing_title"
+    title: Annotated[str, words(2, 200)]
+
+
 class AnnounceHearing(HearingCommand):
     """发布听证公告: draft and announce a hearing on an admitted topic at once.
 

@@ -57,6 +57,13 @@ class AdmitTopic(TopicCommand):
     subject: Code | None = None
 
 
+class CorrectTopicTitle(TopicCommand):
+    """更正标题: correct the title of an admitted topic. The earlier one stays public."""
+
+    method: ClassVar[str] = "correct_topic_title"
+    title: Annotated[str, words(2, 200)]
+
+
 class DeclineTopic(TopicCommand):
     """不予受理: decline a topic, with the reason."""
 

@@ -149,7 +149,7 @@ class HearingView(HearingSummary, frozen=True, kw_only=True):
 
     `signed_at_window` counts those whose signature staff recorded, and `absent_at_signing` those who had
     left. `automatic`: it was begun by `announce_hearing`. `without_draw`: all who registered were seated.
-    `earlier_venues` is what the notice said before its venue was corrected.
+    `earlier_venues` and `earlier_titles` are what the notice said before it was corrected.
     """
 
     speech_minutes: int
@@ -161,6 +161,7 @@ class HearingView(HearingSummary, frozen=True, kw_only=True):
     absent_at_signing: int = 0
     automatic: bool = False
     earlier_venues: tuple[str, ...] = ()
+    earlier_titles: tuple[str, ...] = ()
     without_draw: bool = False
     speeches: tuple[SpeechView, ...]
     opinions: tuple[OpinionView, ...]

@@ -51,6 +51,7 @@ class TopicView(msgspec.Struct, frozen=True, kw_only=True):
     hearing_id: UUID | None = None
     case_id: UUID | None = None
     reason: str | None = None
+    earlier_titles: tuple[str, ...] = ()
 
 
 class TopicActions(msgspec.Struct, frozen=True, kw_only=True):

@@ -88,6 +88,13 @@ routes.command(
     example={"venue": "社区活动室"},
 )
 routes.command(
+    f"{HEARING}/title",
+    hearings.CorrectHearingTitle,
+    COMMITTEE,
+    problems=(*STEP, *WORDS),
+    example={"title": "兴办幼儿园听证会"},
+)
+routes.command(
     f"{HEARING}/notice",
     hearings.NoticeHearing,
     COMMITTEE,

@@ -98,5 +98,12 @@ routes.command(
     problems=(*_STEP, *WORDS),
     example={"reason": "不属于居民自治范围, 已告知提出人。"},
 )
+routes.command(
+    f"{_TOPIC}/title",
+    topics.CorrectTopicTitle,
+    COMMITTEE,
+    problems=(*_STEP, *WORDS),
+    example={"title": "在小区内兴办幼儿园"},
+)
 routes.query("/decided-work", ListDecidedWork, PUBLIC, problems=("malformed_cursor",))
 csv_route(routes, "/decided-work/csv", ListDecidedWork, _WORK, name="work")

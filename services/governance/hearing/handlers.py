@@ -96,6 +96,13 @@ def correct_venue(message: commands.CorrectHearingVenue, uow: UnitOfWork) -> Hea
     return save(corrected, uow, step=Step.CORRECT_VENUE, by=by)
 
 
+def correct_title(message: commands.CorrectHearingTitle, uow: UnitOfWork) -> HearingReceipt:
+    """更正标题. Raises: Forbidden, UnknownHearing, IllegalTransition, Invalid, TextTooShort, TextTooLong."""
+    hearing, by = load_for_step(message.hearing_id, Step.CORRECT_TITLE, uow)
+    corrected = stages.correct_title(hearing, message.title, guard_input(hearing, by, uow))
+    return save(corrected, uow, step=Step.CORRECT_TITLE, by=by)
+
+
 def lock_seats(message: commands.LockSeats, uow: UnitOfWork) -> HearingReceipt:
     """确定代表: draw the panel.
 
@@ -262,6 +269,7 @@ COMMANDS: tuple[CommandRoute, ...] = (
     command(commands.EditHearing, edit_hearing, loads=(HEARING,)),
     command(commands.NoticeHearing, notice_hearing, loads=(HEARING,)),
     command(commands.CorrectHearingVenue, correct_venue, loads=(HEARING,)),
+    command(commands.CorrectHearingTitle, correct_title, loads=(HEARING,)),
     command(commands.LockSeats, lock_seats, loads=(HEARING,)),
     command(commands.MoveHearing, move_hearing, loads=(HEARING,)),
     command(commands.WriteMinutes, write_minutes, loads=(HEARING,)),

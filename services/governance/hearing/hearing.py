@@ -128,6 +128,7 @@ class Hearing(msgspec.Struct, frozen=True, kw_only=True):
     notes: tuple[Note, ...] = ()
     automatic: bool = False
     earlier_venues: tuple[str, ...] = ()
+    earlier_titles: tuple[str, ...] = ()
     version: int = 1
 
     @property

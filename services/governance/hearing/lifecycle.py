@@ -22,6 +22,7 @@ class Step(StrEnum):
     DRAFT = "draft"  # 拟定
     EDIT = "edit"  # 修改草案
     NOTICE = "notice"  # 公告
+    CORRECT_TITLE = "correct_title"  # 更正标题
     CORRECT_VENUE = "correct_venue"  # 更正地点
     OPEN_REGISTRATION = "open_registration"  # 开始报名
     REGISTER = "register"  # 报名
@@ -89,6 +90,10 @@ TABLE: tuple[Row, ...] = (
                for state in (State.REGISTRATION, State.SEATS_LOCKED)),
     *list[Row](command(state, Step.CORRECT_VENUE, state, _COMMITTEE)
                for state in (State.NOTICED, State.REGISTRATION, State.SEATS_LOCKED, State.CHECK_IN)),
+    *list[Row](command(state, Step.CORRECT_TITLE, state, _COMMITTEE)
+               for state in (State.NOTICED, State.REGISTRATION, State.SEATS_LOCKED, State.CHECK_IN,
+                             State.ADJOURNED, State.OPEN, State.CLOSED, State.MINUTES_SIGNED,
+                             State.REPORT_PUBLISHED)),
     # The hearing 会中
     command(State.CHECK_IN, Step.OPEN, State.OPEN, _COMMITTEE,
             guard=(guards.not_before_its_time, guards.quorum)),

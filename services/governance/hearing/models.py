@@ -40,6 +40,7 @@ hearing = sa.Table(
     sa.Column("evidence", JSONB, nullable=False),
     sa.Column("notes", JSONB, nullable=False),
     sa.Column("automatic", sa.Boolean, nullable=False, server_default=sa.false()),
+    sa.Column("earlier_titles", ARRAY(sa.Text), nullable=False, server_default="{}"),
     sa.Column("earlier_venues", ARRAY(sa.Text), nullable=False, server_default="{}"),
     sa.Column("version", sa.BigInteger, nullable=False),
     # A topic has at most one open hearing.

@@ -47,6 +47,7 @@ _ALIKE = (
     "led_to",
     "automatic",
     "earlier_venues",
+    "earlier_titles",
 )
 _LINE = """
 SELECT h.id AS hearing_id, h.topic_id, h.community, h.title, h.state, h.sitting, h.seats, h.noticed_at,

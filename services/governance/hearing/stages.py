@@ -11,6 +11,7 @@ from chassis.refusal import Invalid
 from contracts.governance.commands.hearings import DraftHearing, EditHearing, NoticeHearing, PlainStep
 from contracts.governance.views.hearings import Answered
 from services.governance.authority import Actor
+from services.governance.corrected_titles import title_changes
 from services.governance.hearing.drawing import draw
 from services.governance.hearing.errors import UnknownOpinion
 from services.governance.hearing.guards import GuardInput, current_speech, ends_at, paused_s
@@ -107,6 +108,12 @@ def correct_venue(hearing: Hearing, venue: str, facts: GuardInput) -> Hearing:
         raise Invalid("the notice names this venue already", field="venue")
     earlier = (*hearing.earlier_venues, hearing.venue)[-MOST_CORRECTIONS:]
     return apply_row(hearing, row, venue=corrected, earlier_venues=earlier)
+
+
+def correct_title(hearing: Hearing, title: str, facts: GuardInput) -> Hearing:
+    """更正标题. Raises: IllegalTransition, Invalid, TextTooShort, TextTooLong."""
+    row = transition(hearing.state, Step.CORRECT_TITLE, facts)
+    return apply_row(hearing, row, **title_changes(hearing.title, hearing.earlier_titles, title))
 
 
 def seat_everybody(hearing: Hearing, facts: GuardInput) -> StageOutcome:

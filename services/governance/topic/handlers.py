@@ -8,6 +8,7 @@ from chassis.processing.commands import CommandRoute, command
 from chassis.refusal import Forbidden
 from contracts.governance.commands.topics import (
     AdmitTopic,
+    CorrectTopicTitle,
     DeclineTopic,
     RaiseTopic,
     RetractSupport,
@@ -91,6 +92,12 @@ def decline_topic(message: DeclineTopic, uow: UnitOfWork) -> TopicReceipt:
     return save(topic_steps.decline(topic, message, by=by), uow, step=Step.DECLINE, by=by)
 
 
+def correct_title(message: CorrectTopicTitle, uow: UnitOfWork) -> TopicReceipt:
+    """更正标题. Raises: Forbidden, UnknownTopic, IllegalTransition, Invalid, TextTooShort, TextTooLong."""
+    topic, by = _load_for_step(message.topic_id, Step.CORRECT_TITLE, uow)
+    return save(topic_steps.correct_title(topic, message.title, by=by), uow, step=Step.CORRECT_TITLE, by=by)
+
+
 def save(topic: Topic, uow: UnitOfWork, *, step: Step, by: Actor) -> TopicReceipt:
     """Save a topic and log the step in the civic record."""
     line = RecordEntry(
@@ -144,5 +151,6 @@ COMMANDS: tuple[CommandRoute, ...] = (
     command(RetractSupport, retract_support, loads=(_TOPIC,)),
     command(WithdrawTopic, withdraw_topic, loads=(_TOPIC,)),
     command(AdmitTopic, admit_topic, loads=(_TOPIC,)),
+    command(CorrectTopicTitle, correct_title, loads=(_TOPIC,)),
     command(DeclineTopic, decline_topic, loads=(_TOPIC,)),
 )

@@ -20,6 +20,7 @@ class Step(StrEnum):
     WITHDRAW = "withdraw"  # 撤回议题
     ADMIT = "admit"  # 受理
     DECLINE = "decline"  # 不予受理
+    CORRECT_TITLE = "correct_title"  # 更正标题
     HEAR = "hear"  # 听证完成
     DECIDE = "decide"  # 议决
 
@@ -40,6 +41,7 @@ TABLE: tuple[Row, ...] = (
     command(State.RAISED, Step.ADMIT, State.ADMITTED, _COMMITTEE, guard=(guards.hearing_stays_required,)),
     command(State.ADMITTED, Step.SUPPORT, State.ADMITTED, _RESIDENT, guard=(guards.not_signed,)),
     command(State.ADMITTED, Step.RETRACT, State.ADMITTED, _RESIDENT, guard=(guards.signed,)),
+    command(State.ADMITTED, Step.CORRECT_TITLE, State.ADMITTED, _COMMITTEE),
     # The report of its hearing is published.
     command(State.ADMITTED, Step.HEAR, State.ADMITTED, _COMMITTEE),
     # By an assembly or a vote, whichever way.

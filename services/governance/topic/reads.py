@@ -62,4 +62,5 @@ def view_of(topic: Topic) -> TopicView:
         hearing_id=topic.hearing_id,
         case_id=topic.case_id,
         reason=topic.reason,
+        earlier_titles=topic.earlier_titles,
     )

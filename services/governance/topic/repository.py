@@ -4,7 +4,7 @@ from typing import ClassVar
 from uuid import UUID
 
 import sqlalchemy as sa
-from sqlalchemy.dialects.postgresql import TIMESTAMP
+from sqlalchemy.dialects.postgresql import ARRAY, TIMESTAMP
 
 from chassis.data.table_store import TableStore
 from services.governance.topic.topic import Support, Topic
@@ -30,6 +30,7 @@ topic = sa.Table(
     sa.Column("reason", sa.Text),
     sa.Column("supporters", sa.Integer, nullable=False),
     sa.Column("completed_at", _TIME),
+    sa.Column("earlier_titles", ARRAY(sa.Text), nullable=False, server_default="{}"),
     sa.Column("version", sa.BigInteger, nullable=False),
     # Enforced here as well: a topic with a listed subject cannot be decided without a hearing.
     sa.CheckConstraint(

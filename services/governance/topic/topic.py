@@ -11,6 +11,7 @@ from contracts.governance.commands.topics import AdmitTopic, DeclineTopic, Raise
 from contracts.governance.views.topics import TopicState as State
 from contracts.vocabulary import Role
 from services.governance.authority import Actor
+from services.governance.corrected_titles import title_changes
 from services.governance.topic.errors import UnknownTopic
 from services.governance.topic.guards import GuardInput
 from services.governance.topic.lifecycle import Row, Step, roles_of, transition
@@ -40,6 +41,7 @@ class Topic(msgspec.Struct, frozen=True, kw_only=True):
     reason: str | None = None
     supporters: int = 0
     completed_at: datetime | None = None
+    earlier_titles: tuple[str, ...] = ()
     version: int = 1
 
 
@@ -123,6 +125,12 @@ def decline(topic: Topic, command: DeclineTopic, *, by: Actor) -> Topic:
     row = _check_step(topic, Step.DECLINE, by.role)
     reason = fit_text(command.reason, "reason", SHORTEST_REASON, LONGEST_REASON)
     return _apply_row(topic, row, reason=reason)
+
+
+def correct_title(topic: Topic, title: str, *, by: Actor) -> Topic:
+    """更正标题. Raises: Forbidden, IllegalTransition, Invalid, TextTooShort, TextTooLong."""
+    row = _check_step(topic, Step.CORRECT_TITLE, by.role)
+    return _apply_row(topic, row, **title_changes(topic.title, topic.earlier_titles, title))
 
 
 def record_hearing(topic: Topic, *, hearing_id: UUID, by: Role) -> Topic:

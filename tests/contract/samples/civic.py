@@ -31,6 +31,7 @@ COMMANDS = (
         registration_until=AT,
         draw_source="双色球开奖号码",
     ),
+    hearings.CorrectHearingTitle(**_IT, title="兴办幼儿园听证会"),
     hearings.CorrectHearingVenue(**_IT, venue="社区活动室"),
     hearings.EditHearing(**_IT, title="兴办幼儿园听证会", seats=30, speech_minutes=3),
     hearings.NoticeHearing(

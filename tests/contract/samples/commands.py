@@ -261,6 +261,7 @@ COMMANDS = {
         topics.RetractSupport(**_TOPIC),
         topics.WithdrawTopic(**_TOPIC),
         topics.AdmitTopic(**_TOPIC, reason="属居民自治事项, 予以受理", subject="public_facility"),
+        topics.CorrectTopicTitle(**_TOPIC, title="兴办幼儿园"),
         topics.DeclineTopic(**_TOPIC, reason="不属居民自治事项"),
         *civic.COMMANDS,
         *courtyard.COMMANDS,

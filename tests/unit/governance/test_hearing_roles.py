@@ -34,6 +34,7 @@ OF_PERSON = {**IT, "registration_id": PERSON.id}
 COMMANDS: dict[Step, Any] = {
     Step.DRAFT: drafting(),
     Step.EDIT: asks.EditHearing(**IT, title="兴办幼儿园听证会", seats=5),
+    Step.CORRECT_TITLE: asks.CorrectHearingTitle(**IT, title="改过的标题"),
     Step.CORRECT_VENUE: asks.CorrectHearingVenue(**IT, venue="二楼会议室"),
     Step.NOTICE: noticing(),
     Step.REGISTER: registering("another"),

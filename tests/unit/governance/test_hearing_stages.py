@@ -66,7 +66,7 @@ def test_no_chair_can_skip_a_stage() -> None:
     }
     assert jumps == {1}
     assert {row.target for row in TABLE if row.source in OVER} == set()
-    assert {row.source for row in TABLE if row.target is State.ADJOURNED} == {
+    assert {row.source for row in TABLE if row.target is State.ADJOURNED is not row.source} == {
         State.REGISTRATION,
         State.SEATS_LOCKED,
         State.CHECK_IN,
@@ -82,7 +82,7 @@ def test_a_hearing_is_not_called_off_once_it_sits() -> None:
 
 
 def test_a_hearing_decides_nothing_it_only_hands_on() -> None:
-    assert {row.target for row in TABLE if row.source is State.REPORT_PUBLISHED} == {
+    assert {row.target for row in TABLE if row.source is State.REPORT_PUBLISHED is not row.target} == {
         State.DISPATCHED,
         State.TO_ASSEMBLY,
         State.NO_ACTION,

@@ -9,7 +9,13 @@ import pytest
 from chassis.principal import Principal
 from contracts.governance.commands.assemblies import MoveAssembly, PlainAssemblyStep
 from contracts.governance.commands.hearings import PublishReport
-from contracts.governance.commands.topics import DeclineTopic, RetractSupport, SupportTopic, WithdrawTopic
+from contracts.governance.commands.topics import (
+    CorrectTopicTitle,
+    DeclineTopic,
+    RetractSupport,
+    SupportTopic,
+    WithdrawTopic,
+)
 from contracts.governance.views.assemblies import AssemblyState
 from contracts.governance.views.hearings import HearingState
 from services.governance.assembly.repository import Assemblies
@@ -38,6 +44,7 @@ STEPS: dict[Step, tuple[Principal, Any]] = {
     Step.RETRACT: (RESIDENT, RetractSupport(**IT)),
     Step.WITHDRAW: (RESIDENT, WithdrawTopic(**IT)),
     Step.ADMIT: (COMMITTEE, admitting()),
+    Step.CORRECT_TITLE: (COMMITTEE, CorrectTopicTitle(**IT, title="改过的标题")),
     Step.DECLINE: (COMMITTEE, DeclineTopic(**IT, reason=WHY)),
     Step.HEAR: (COMMITTEE, PublishReport(**OF_HEARING, text="听证报告")),
     Step.DECIDE: (COMMITTEE, CERTIFY),

@@ -69,6 +69,7 @@ const waiting = computed(() => {
 /** A correction, or the notice of a further sitting, begins with what was written before. */
 function written(step: string): Answers {
   if (step === 'hearing.edit') return { title: offered.value!.title, ...offered.value!.draft }
+  if (step === 'hearing.correct_title') return { title: offered.value!.title }
   if (step === 'hearing.write_minutes') return { text: people.value.minutes?.text ?? '' }
   if (step === 'hearing.to_assembly' && deciding.value) return { reason: t.putOn(deciding.value.title) }
   const { venue = '', draw_source = '' } = hearing.value ?? {}

@@ -18,6 +18,7 @@ const Start = defineAsyncComponent(() => import('../start/Start.vue'))
 const props = defineProps<{ topic: TopicView }>()
 const emit = defineEmits<{ changed: []; drafted: [receipt: unknown]; begun: [procedure: Procedure, id: string] }>()
 const chosen = ref('')
+const correction = ref('')
 const offered = read(() => url('/topics/{topic_id}/actions', props.topic))
 const steps = computed(() => offered.answer.value?.actions.map(({ step }) => step) ?? [])
 const isToBeHeard = computed(() => steps.value.includes('hear'))
@@ -49,6 +50,10 @@ async function refresh() {
         <h3>{{ t.decide }}</h3>
         <Start :topic="topic" @begun="(procedure, id) => emit('begun', procedure, id)" />
       </section>
+      <details v-if="topic.state === 'admitted' && may('committee')">
+        <summary>{{ t.others }}</summary>
+        <Actions v-model="correction" :view="{ topic_id: topic.topic_id, given: { title: topic.title }, actions: [{ step: 'topic.correct_title' }] }" @done="refresh" />
+      </details>
     </div>
   </article>
 </template>
