@@ -119,16 +119,16 @@ def uphold_an_objection_to_the_roll(people: Neighbourhood, page: Page, vote: str
     assert (after["as_of"], after["roll_id"] != before["roll_id"]) == (before["as_of"], True)
 
 
-def dismiss_an_objection_to_the_result(page: Page) -> None:
+def answer_an_objection_to_the_result(page: Page, is_upheld: str, answer: str) -> None:
     page.reload()
     page.get_by_text("登记当面提出的异议").click()
     page.get_by_label("结果哪里不对").fill("5号楼李建国：少算了一票。")
     page.get_by_role("button", name="登记异议").click()
     page.get_by_role("button", name="答复异议").click()
-    page.get_by_text("否", exact=True).click()
-    page.locator("[data-field=reason] textarea").fill("票数无误。")
+    page.get_by_text(is_upheld, exact=True).click()
+    page.locator("[data-field=reason] textarea").fill(answer)
     page.get_by_role("button", name="答复异议").last.click()
-    page.get_by_text("不成立 · 票数无误。").wait_for()
+    page.get_by_text(f"成立 · {answer}").wait_for()
 
 
 def post_result(people: Neighbourhood, page: Page, vote: str, winner: str, file: Path) -> None:
@@ -177,7 +177,7 @@ def test_a_director_holds_an_election_by_names_alone(
     cast_all(people.residents[-3:], vote, second)
     come_later(people, page, 3)
     state_when(people, vote, "published")
-    dismiss_an_objection_to_the_result(page)
+    answer_an_objection_to_the_result(page, "否", "票数无误。")
     come_later(people, page, 15.1)
     take(page, "确认结果")
     members = page.get_by_role("region", name="当选名单").get_by_role("listitem")

@@ -13,7 +13,7 @@ from tests.e2e.deciding import CLERKS
 from tests.e2e.neighbours import all_signed_in, heads_of
 from tests.e2e.test_desk_votes import come_later, take
 from tests.e2e.test_kindergarten import COMMITTEE, Neighbourhood, state_when
-from tests.e2e.test_story_election import cast_all, days_until
+from tests.e2e.test_story_election import answer_an_objection_to_the_result, cast_all, days_until
 from tests.support import clock
 
 pytestmark = pytest.mark.slow
@@ -95,11 +95,10 @@ def test_the_owners_of_a_staircase_decide_on_a_lift(
         enter_slips(clerk, [NO, *right[1:]])
     state_when(people, vote, "published")
     assert people.committee.get(vote).json()["totals"]["options"]["no"] == 1
-    page.reload()
-    page.get_by_text("其他操作").click()
-    page.get_by_role("button", name="重新计票").click()
-    page.locator(".others").get_by_role("textbox").fill("有业主反映选票录错了。")
-    page.get_by_role("button", name="重新计票").last.click()
+    answer_an_objection_to_the_result(page, "是", "经查，有一张录错了。")
+    step = page.get_by_role("region", name="下一步").filter(has_text="全部重新录入")
+    step.get_by_role("textbox").fill("有业主反映选票录错了。")
+    step.get_by_role("button", name="重新计票").click()
     state_when(people, vote, "counting")
     for clerk in (first, second):
         enter_slips(clerk, right)

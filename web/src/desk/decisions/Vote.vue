@@ -67,11 +67,12 @@ const clarification = computed(() =>
     : undefined,
 )
 /** An upheld objection to the roll is met by correcting the register, and making the roll again. */
-const newRoll = computed(() =>
-  action.value?.lacks?.some(({ code }) => code === 'objection_upheld') && vote.value?.state === 'roll_published'
-    ? offered.answer.value?.actions.find(each => each.step === 'request_roll' && isOffered(each))
-    : undefined,
-)
+const newRoll = computed(() => remedy('roll_published', 'request_roll'))
+const recount = computed(() => remedy('published', 'recount'))
+const remedy = (state: string, step: string): DecisionAction | undefined =>
+  action.value?.lacks?.some(({ code }) => code === 'objection_upheld') && vote.value?.state === state
+    ? offered.answer.value?.actions.find(each => each.step === step && isOffered(each))
+    : undefined
 const takesObjections = computed(() => others.value.actions?.some(({ step }) => step === 'object'))
 const rollIsOpen = ref(false)
 const until = computed(() => {
@@ -118,6 +119,7 @@ async function refresh() {
         <p>{{ t.correctRegister }} <a href="/people">{{ t.openRegister }}</a></p>
         <Next :action="newRoll" form="request_roll" :view="{ ...view, given: givenFor(newRoll, vote) }" @done="refresh" />
       </template>
+      <Next v-else-if="recount" :action="recount" form="recount" :view="view" @done="refresh" />
       <Next v-else-if="action && formOf(action.step)" :action="action" :form="action.step" :view="view" @done="refresh" />
       <section v-else-if="action?.step !== 'name_candidates' && !(isOver && count)" class="next" :aria-label="t.next">
         <h3>{{ t.waiting[vote.state] ?? stateOf(vote) }}</h3>
@@ -142,7 +144,7 @@ async function refresh() {
       </details>
       <details v-if="others.actions?.length" class="others">
         <summary>{{ t.others }}</summary>
-        <Actions v-model="other" :view="others" :without="[action?.step ?? '', clarification?.step ?? '', 'object', 'answer_objection']" @done="refresh" />
+        <Actions v-model="other" :view="others" :without="[action?.step ?? '', clarification?.step ?? '', recount?.step ?? '', 'object', 'answer_objection']" @done="refresh" />
       </details>
     </div>
     <Path class="path" :stages="pathOf(vote)" :is-over="isOver" />
