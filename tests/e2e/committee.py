@@ -37,14 +37,15 @@ def begin(
     page.get_by_role("button", name="发起议事").click()
     form = page.get_by_role("form", name="发起议事")
     form.get_by_label("要议什么事").fill(title)
+    if by:
+        # A choice that is made before the subject stays.
+        form.get_by_role("radio", name=by).check()
     form.get_by_label("属于哪一类").select_option(subject)
     if building:
         form.get_by_label("部分楼院").check()
         pick(page, "网格、小区或楼栋", building)
     for each in doorways:
         form.get_by_label(each, exact=True).check()
-    if by:
-        form.get_by_role("radio", name=by).check()
     check(page)
     assert_plain(page)
     form.get_by_role("button", name="下一步").click()

@@ -42,14 +42,21 @@ const circumstances = computed(() => {
   return found && { subject: found, isEverybody: places.value.includes(community), isHeard: !!props.topic?.hearing_id }
 })
 const proposed = computed(() => circumstances.value && proposal(circumstances.value))
-watch(proposed, one => (procedure.value = one), { immediate: true })
+/** What somebody has chosen stays, unless the subject bars it. */
+const isChosen = ref(false)
+watch(proposed, one => isChosen.value || (procedure.value = one), { immediate: true })
 const offered = computed(() =>
   PROCEDURES.filter(each => !props.topic || !['topic', 'hearing', 'election'].includes(each)).map(each => {
     const why = circumstances.value && obstacle(each, circumstances.value)
     return { each, isBarred: !!why, sentence: why ? t.obstacles[why] : t.reasons[each] }
   }),
 )
-watch(offered, all => all.some(one => one.each === procedure.value && !one.isBarred) || (procedure.value = undefined))
+watch(offered, all => {
+  const isOpen = (wanted?: Procedure): boolean => all.some(one => one.each === wanted && !one.isBarred)
+  if (isOpen(procedure.value)) return
+  procedure.value = isOpen(proposed.value) ? proposed.value : undefined
+  isChosen.value = false
+})
 const matter = computed<Matter>(() => ({ ...fields.value, places: places.value, ...(topic_id && { topic_id }) }))
 const givenToDraft = computed(() => ({
   ...{ place: community, mode: 'secret', roll_kind: 'households', topic_id },
@@ -59,7 +66,7 @@ const givenToDraft = computed(() => ({
 function done(begunId: string) {
   emit('begun', procedure.value!, begunId)
   clear()
-  isBegun.value = false
+  isBegun.value = isChosen.value = false
 }
 
 /** A topic that was raised is not raised again when its admission has to be repeated. */
@@ -94,7 +101,7 @@ async function goOn() {
       <fieldset class="field">
         <legend>{{ t.procedure }}</legend>
         <label v-for="{ each, isBarred, sentence } in offered" :key="each" class="tick">
-          <input v-model="procedure" type="radio" :name="`${id}procedure`" :value="each" :disabled="isBarred" required>
+          <input v-model="procedure" type="radio" :name="`${id}procedure`" :value="each" :disabled="isBarred" required @change="isChosen = true">
           <span>{{ t.procedures[each] }} <strong v-if="each === proposed">{{ t.proposed }}</strong><small v-if="isBarred || each === procedure" class="soft">{{ sentence }}</small></span>
         </label>
       </fieldset>
