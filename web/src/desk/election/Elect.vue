@@ -80,7 +80,7 @@ const submit = () =>
       <label class="asked">{{ t.post }}
         <select v-model="post" class="input"><option v-for="(name, each) in t.posts" :key="each" :value="each">{{ name }}</option></select>
       </label>
-      <p v-if="post !== 'all'" class="soft">{{ t.postHow }}</p>
+      <p class="soft">{{ post === 'all' ? t.noPostsHow : t.postHow }}</p>
     </template>
     <label v-if="office === 'representatives'" class="asked">{{ t.group }}
       <select v-model="group" class="input">

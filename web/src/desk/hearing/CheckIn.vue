@@ -32,7 +32,7 @@ const toggle = ({ registration_id, present }: Participant) =>
     <p v-if="!shown.length" role="status">{{ t.notOnPanel }}</p>
     <ul>
       <li v-for="each in shown" :key="each.registration_id">
-        <span>{{ each.name }} <span class="soft">{{ t.seat(each.seat!) }}</span></span>
+        <span>{{ each.name }} <span class="soft">{{ t.seat(each.seat!) }} {{ each.mark }}</span></span>
         <strong v-if="each.present">{{ t.isHere }}</strong>
         <button type="button" class="button" :class="{ plain: each.present }" :aria-label="`${each.name} ${each.present ? t.undo : t.checkIn}`" @click="toggle(each)">{{ each.present ? t.undo : t.checkIn }}</button>
       </li>

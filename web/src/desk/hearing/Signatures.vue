@@ -40,7 +40,7 @@ function sign(one: Participant) {
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
     <ul>
       <li v-for="each in present" :key="each.registration_id">
-        <span>{{ each.name }} <span class="soft">{{ t.seat(each.seat!) }}</span> <strong>{{ signatureOf(each) }}</strong></span>
+        <span>{{ each.name }} <span class="soft">{{ t.seat(each.seat!) }} {{ each.mark }}</span> <strong>{{ signatureOf(each) }}</strong></span>
         <template v-if="each.signed === null || each.on_paper">
           <button v-if="!each.signed" type="button" class="button" :aria-label="`${each.name} ${t.signs}`" @click="sign(each)">{{ t.signs }}</button>
           <button v-if="!each.absent" type="button" class="button plain" :aria-label="`${each.name} ${t.hasLeft}`" @click="record(each, { signs: false, absent: true })">{{ t.hasLeft }}</button>

@@ -8,7 +8,8 @@ import { nameOf } from '../../words/words'
 import { each } from '../queue/step'
 import { t } from './words'
 
-export type Participant = RegistrationView & { name: string }
+/** `mark` tells namesakes apart, for staff alone. */
+export type Participant = RegistrationView & { name: string; mark: string }
 
 /** Who has registered for a hearing, and the minutes that they are to sign. */
 export interface Participants {
@@ -37,11 +38,16 @@ async function describe({ name, household, born_in }: PersonView): Promise<strin
 export function readParticipants(id: string, state: () => HearingView['state'] | undefined): Reading {
   const found = read(() => url('/hearings/{hearing_id}/registrations', { hearing_id: id }), { isPrivate: true })
   const [masked, full] = [reactive(new Map<string, string>()), reactive(new Map<string, string>())]
+  function isNamesake({ person_id: person }: RegistrationView): boolean {
+    const name = person && full.get(person)
+    return !!name && [...full].some(([other, theirs]) => other !== person && theirs === name)
+  }
   const people = computed<Participants>(() => {
     const { items = [], minutes, minutes_sha256: sha256 } = found.answer.value ?? {}
     const all = items.map(one => ({
       ...one,
       name: one.name ?? (full.get(one.person_id!) || masked.get(one.person_id!) || t.resident),
+      mark: (isNamesake(one) && masked.get(one.person_id!)) || '',
     }))
     return { all, panel: all.filter(({ seat }) => seat), minutes: minutes && sha256 ? { text: minutes, sha256 } : null }
   })
@@ -64,7 +70,11 @@ export function readParticipants(id: string, state: () => HearingView['state'] |
   /** One after the other, so that no name is revealed twice. */
   let last: Promise<void> = Promise.resolve()
   const inTurn = (action: () => Promise<void>) => (last = last.catch(() => undefined).then(action))
-  const reveal = () => inTurn(() => fill(full, people.value.panel, fullName))
+  const reveal = () =>
+    inTurn(async () => {
+      await fill(full, people.value.panel, fullName)
+      await fill(masked, people.value.panel.filter(isNamesake), maskedName)
+    })
   // A name that did not come is asked for again with the next change.
   watch([found.answer, state], ([, now]) => {
     if (!now) return
