@@ -1,5 +1,6 @@
 """Hens in a courtyard: the committee asks, talks it over and has the coop removed, in three forms."""
 
+import re
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -84,5 +85,8 @@ def test_the_hens_take_three_forms(
     pick(page, "范围", "四矿小区12号楼")
     publish(page, 原因="12号楼也来了人")
     expect(page.get_by_text(f"{BUILDING} / 四矿小区12号楼").first).to_be_visible()
+    page.goto(f"{people.district.base}/public/")
+    page.get_by_role("link", name=WORK).click()
+    expect(page).to_have_url(re.compile(hearing))
     page.goto(link)
     expect(page.get_by_text(WORK)).to_be_visible()
