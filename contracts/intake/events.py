@@ -131,13 +131,15 @@ class CaseTriageResumed(OpenCaseEvent, frozen=True, kw_only=True):
 class CaseTextAdded(OpenCaseEvent, frozen=True, kw_only=True):
     """补充说明: words were added to the report; `state` is unchanged.
 
-    `suspected` is true if the new words suggest a danger to life.
+    `suspected` is true if the new words suggest a danger to life. Those of a `confidential` report reach
+    the department and the grid worker only through the dispatcher.
     """
 
     type: ClassVar[str] = "intake.case.text_added.v1"
     state: str
     lead: str | None = None
     suspected: bool = False
+    confidential: bool = False
 
 
 class CaseDangerConfirmed(OpenCaseEvent, frozen=True, kw_only=True):

@@ -132,8 +132,15 @@ def _adds_a_danger(event: NotifiedEvent) -> bool:
 
 
 def _added_during(*states: str) -> Callable[[NotifiedEvent], bool]:
-    """Return the condition that words were added to a case in one of these states."""
-    return lambda event: isinstance(event, intake.CaseTextAdded) and event.state in states
+    """Return the condition that words were added to an ordinary case in one of these states."""
+    return lambda event: (
+        isinstance(event, intake.CaseTextAdded) and event.state in states and not event.confidential
+    )
+
+
+def _is_added_in_confidence(event: NotifiedEvent) -> bool:
+    """Return whether only dispatchers can read the added words, and the case is not at their desk anyway."""
+    return isinstance(event, intake.CaseTextAdded) and event.confidential and event.state != "reported"
 
 
 def _is_first_urging(event: NotifiedEvent) -> bool:
@@ -226,6 +233,7 @@ RULES: dict[type[NotifiedEvent], tuple[Rule, ...]] = {
     intake.CaseTriageResumed: (Rule(To.DISPATCHER, Template.BACK_IN_TRIAGE),),
     intake.CaseTextAdded: (
         Rule(To.DISPATCHER, Template.DANGER, _adds_a_danger),
+        Rule(To.DISPATCHER, Template.TEXT_ADDED, _is_added_in_confidence),
         Rule(To.LEAD, Template.ORDER_TEXT_ADDED, _added_during("classified", "in_progress", "suspended")),
         Rule(To.GRID_WORKER, Template.TEXT_ADDED, _added_during("answered")),
         Rule(

@@ -299,6 +299,8 @@ def test_nobody_is_woken_twice_or_told_of_a_false_alarm_that_never_reached_them(
     ("changes", "expected"),
     [
         ({"state": "answered"}, {(WORKER, "case.text_added")}),
+        ({"state": "answered", "confidential": True}, {(DISPATCHER, "case.text_added")}),
+        ({"state": "in_progress", "confidential": True}, {(DISPATCHER, "case.text_added")}),
         ({"state": "merged"}, {(DISPATCHER, "case.text_added")}),
         ({"state": "closed", "suspected": True}, {(DISPATCHER, "case.danger")}),
     ],

@@ -33,6 +33,10 @@ const mayObject = computed(() => {
   return view.mine && view.state === 'answered' && allows(view, 'add_text') && !allows(view, 'pass_check')
 })
 const hasObjected = computed(() => addedSinceResult(props.lines).length > 0)
+const whoReads = computed(() => {
+  if (props.view.confidential) return hasObjected.value ? t.objectedInConfidence : t.objectHowInConfidence
+  return hasObjected.value ? t.objected : t.objectHow
+})
 </script>
 
 <template>
@@ -44,8 +48,8 @@ const hasObjected = computed(() => addedSinceResult(props.lines).length > 0)
     <p><strong>{{ isSentBack ? line.title : words.result }}</strong></p>
     <Told :line="line" />
     <div v-if="mayObject" class="object unprinted">
-      <Objection :of="view.case_id" :label="hasObjected ? t.objectMore : t.objectNow" />
-      <p :class="{ soft: !hasObjected }" role="status">{{ hasObjected ? t.objected : t.objectHow }}</p>
+      <Objection :of="view.case_id" :confidential="!!view.confidential" :label="hasObjected ? t.objectMore : t.objectNow" />
+      <p :class="{ soft: !hasObjected }" role="status">{{ whoReads }}</p>
     </div>
     <p v-if="isSentBack && view.confidential && !line.quotes.length" class="soft">{{ t.reasonWithheld }}</p>
   </section>

@@ -123,7 +123,12 @@ def add_text(
             **danger.changes_for_addition(case, recognised=recognised, now=now),
         },
         detail={"text": text},
-        event_fields={"state": case.state, "lead": case.lead, "suspected": recognised},
+        event_fields={
+            "state": case.state,
+            "lead": case.lead,
+            "suspected": recognised,
+            "confidential": case.confidential,
+        },
     )
 
 
