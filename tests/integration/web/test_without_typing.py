@@ -88,3 +88,19 @@ def test_the_first_page_has_the_emergency_numbers_and_the_form_shows_its_text_bo
     page.get_by_role("link", name="上报问题").click()
     page.get_by_role("button", name="按住说话").wait_for()
     expect(page.locator("#text")).to_be_in_viewport(ratio=1)
+
+
+def test_a_confidential_objection_is_not_promised_to_the_grid_worker(page: Page) -> None:
+    open_case(page, "add_text", state="answered", step=4, confidential=True)
+    page.get_by_role("button", name="修错了或没修好").click()
+    expect(page.get_by_role("button", name="告诉区指导中心")).to_be_visible()
+    expect(page.locator(".object")).not_to_contain_text("网格员")
+
+
+def test_one_tap_says_that_a_danger_is_at_home(page: Page) -> None:
+    places = [{"code": name, "name_zh": name, "name_en": name} for name in ("3号楼", "3号楼1单元101")]
+    page.route("**/api/v1/me/home", lambda route: route.fulfill(json={"items": places}))
+    open_case(page, "add_text", state="classified", step=2, danger=True, address="")
+    with page.expect_request("**/additions") as sent:
+        page.get_by_role("button", name="就在我家").click()
+    assert "具体位置：3号楼1单元101" in str(sent.value.post_data_json)

@@ -6,6 +6,7 @@ import { entries } from '../outbox/outbox'
 import Loop from '../ui/Loop.vue'
 import { moment } from '../words/time'
 import { words } from '../words/words'
+import { t } from './words'
 
 /** The top of a phone's page: where the case or the order stands, until when, and what is still on its way. */
 const props = defineProps<{ view: CaseView | null; about: CaseView | OrderView; state: string }>()
@@ -23,7 +24,7 @@ const pending = computed(() =>
     <Loop v-if="view" :step="view.step || 6" :late="isLate" :size="56" />
     <div>
       <h1>{{ isAlarmed ? words.dangerReported : state }}</h1>
-      <p v-if="due" class="soft" :class="{ late: isLate }">{{ isLate ? words.late : words.dueBy(moment(due)) }}</p>
+      <p v-if="due" class="soft" :class="{ late: isLate }">{{ isLate ? words.late : t.stepDue(moment(due)) }}</p>
     </div>
   </header>
   <p v-for="entry in pending" :key="entry.key" class="pending" role="status">{{ words.entryKinds[entry.kind] }} · {{ words.isKept }}</p>

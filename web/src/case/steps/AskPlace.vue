@@ -6,7 +6,8 @@ import { url } from '../../api/routes'
 import { draft } from '../../outbox/draft'
 import { entries, keep } from '../../outbox/outbox'
 import { unready } from '../../outbox/photo'
-import { inChinese } from '../../words/words'
+import { account, may } from '../../shell/session'
+import { inChinese, nameOf, words } from '../../words/words'
 import { PLACE_LABELS, t } from '../handling/words'
 
 /** Asks where a danger is, once its report has arrived without an address. The answer is added to the report. */
@@ -20,11 +21,18 @@ const form = draft(`place ${props.of}`, { place: '' }, ['sounds'])
 const { fields, shots } = form
 const fault = ref('')
 const timeline = read(() => url('/cases/{case_id}/timeline', { case_id: props.of })).answer
+const home = may('resident') && !account.value?.guest ? read(() => '/me/home', { isPrivate: true }).answer : null
+const flat = computed(() => home?.value?.items[1])
 const isTold = computed(
   () =>
     timeline.value?.entries.some(({ detail }) => isPlace(detail.text)) ||
     entries.value.some(({ caseId, state, body }) => caseId === props.of && state !== 'refused' && isPlace(body.text)),
 )
+
+function sendHome() {
+  fields.value.place = nameOf(flat.value)
+  return submit()
+}
 
 async function submit() {
   const evidence = shots.value.sounds!
@@ -42,6 +50,7 @@ async function submit() {
     <div class="field">
       <label for="where">{{ t.whereExactly }}</label>
       <p id="where-how" class="soft">{{ t.whereHow }}</p>
+      <button v-if="flat && !fields.place" type="button" class="button" @click="sendHome">{{ words.atHome }}</button>
       <input id="where" v-model="fields.place" class="input" v-bind="ReportCaseLimits.address" aria-describedby="where-how">
     </div>
     <Recorder v-model="shots.sounds!" />
