@@ -88,6 +88,16 @@ def test_a_stranger_goes_from_the_doorway_to_a_followed_report_in_four_taps(dist
     page.get_by_role("link", name=text).wait_for()
 
 
+def test_a_stranger_who_tries_again_after_a_lost_network_is_still_asked_for_a_phone(district, phone):
+    phone.context.route("**/sessions/**", lambda route: route.abort())
+    page = begin_at_a_doorway(district, phone, "下水道堵了")
+    again = page.get_by_role("button", name="再试一次")
+    expect(again).to_be_enabled()
+    phone.context.unroute("**/sessions/**")
+    again.click()
+    expect(page.locator("#phone")).to_be_visible()
+
+
 def test_without_text_messages_it_takes_two_taps_and_a_private_link_follows_it(district, phone, browser):
     text = f"楼道灯不亮{a_word()}"
     phone.context.route("**/sessions/code-delivery", lambda route: route.fulfill(json={"by_phone": False}))

@@ -20,7 +20,10 @@ const startsOffline = 'serviceWorker' in navigator
 void navigator.storage?.persisted?.().then(answer => (safe.value = answer))
 
 /** Only the system can end a session. */
-const end = () => signOut().catch(() => alert(words.unreachable))
+function end() {
+  if (account.value?.guest === 'lookup_code' && !confirm(t.codeIsNeeded)) return
+  signOut().catch(() => alert(words.unreachable))
+}
 </script>
 
 <template>

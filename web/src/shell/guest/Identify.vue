@@ -22,12 +22,14 @@ const asGuest = () => enterAsGuest().then(props.send)
 const withoutPhone = () => sending.run(asGuest)
 const withPhone = () => sending.run(async () => (await phoneForm.value!.proceed()) && props.send())
 
-void sending.run(async () => {
-  // Whoever cannot be asked for a phone is not kept from reporting.
-  const codes = props.anonymous ? null : await api.get('/sessions/code-delivery', { timeoutS: 5 }).catch(() => null)
-  asksForPhone.value = !!codes?.by_phone
-  if (!asksForPhone.value) await asGuest()
-})
+const begin = () =>
+  sending.run(async () => {
+    // Whoever cannot be asked for a phone is not kept from reporting.
+    const codes = props.anonymous ? null : await api.get('/sessions/code-delivery', { timeoutS: 5 }).catch(() => null)
+    asksForPhone.value = !!codes?.by_phone
+    if (!asksForPhone.value) await asGuest()
+  })
+void begin()
 </script>
 
 <template>
@@ -39,7 +41,7 @@ void sending.run(async () => {
     <p v-else-if="!sending.fault" role="status">{{ words.sending }}</p>
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
     <button v-if="asksForPhone" class="button main" :disabled="sending.busy">{{ isSent ? t.confirm : words.sendCode }}</button>
-    <button v-if="asksForPhone || sending.fault" type="button" class="button" :disabled="sending.busy" @click="withoutPhone">{{ asksForPhone ? t.withoutPhone : t.again }}</button>
+    <button v-if="asksForPhone || sending.fault" type="button" class="button" :disabled="sending.busy" @click="asksForPhone ? withoutPhone() : begin()">{{ asksForPhone ? t.withoutPhone : t.again }}</button>
     <Emergency v-if="sending.fault" calm :reason="words.dangerUnsent" />
   </form>
 </template>

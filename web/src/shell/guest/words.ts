@@ -7,7 +7,7 @@ const zh = {
   again: '再试一次',
   yourCode: '您的查询码',
   keepCode: '请截图保存。换了手机或浏览器，凭它也能查看进展。不要发给别人。',
-  leaveNumber: '想让办理人员给您打电话，请打开那件事，点“补充说明”，写上“联系电话”和号码。',
+  leaveNumber: '想让办理人员给您打电话，请打开那件事，点“补充说明”，写上“联系电话”和号码。查进展仍要用查询码。',
   copyLink: '复制查询链接',
   copied: '已复制。',
   notRegistered: '您现在是访客。如果已经登记，退出后重新登录就是居民账号。',
@@ -33,7 +33,8 @@ const en: typeof zh = {
   again: 'Try again',
   yourCode: 'Your lookup code',
   keepCode: 'Take a screenshot. The code opens your reports on any phone, so do not pass it on.',
-  leaveNumber: 'To be rung, open the report and add the words “contact number” with your number.',
+  leaveNumber:
+    'To be rung, open the report and add the words “contact number” with your number. You still need the code to follow it.',
   copyLink: 'Copy the private link',
   copied: 'Copied.',
   notRegistered: 'You are signed in as a guest. If you have since registered, sign out and in again. ',
