@@ -92,8 +92,7 @@ TABLE: tuple[Row, ...] = (
                for state in (State.NOTICED, State.REGISTRATION, State.SEATS_LOCKED, State.CHECK_IN)),
     *list[Row](command(state, Step.CORRECT_TITLE, state, _COMMITTEE)
                for state in (State.NOTICED, State.REGISTRATION, State.SEATS_LOCKED, State.CHECK_IN,
-                             State.ADJOURNED, State.OPEN, State.CLOSED, State.MINUTES_SIGNED,
-                             State.REPORT_PUBLISHED)),
+                             State.OPEN, State.CLOSED, State.MINUTES_SIGNED, State.REPORT_PUBLISHED)),
     # The hearing 会中
     command(State.CHECK_IN, Step.OPEN, State.OPEN, _COMMITTEE,
             guard=(guards.not_before_its_time, guards.quorum)),

@@ -66,7 +66,7 @@ def test_no_chair_can_skip_a_stage() -> None:
     }
     assert jumps == {1}
     assert {row.target for row in TABLE if row.source in OVER} == set()
-    assert {row.source for row in TABLE if row.target is State.ADJOURNED is not row.source} == {
+    assert {row.source for row in TABLE if row.target is State.ADJOURNED} == {
         State.REGISTRATION,
         State.SEATS_LOCKED,
         State.CHECK_IN,
