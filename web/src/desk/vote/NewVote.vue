@@ -89,7 +89,7 @@ const submit = () =>
       places: places.value,
       title,
       // The title heads every ballot and notice, so it is not repeated.
-      text: withBackground(question === title && background.trim().length > 1 ? '' : question, background),
+      text: withBackground(question === title ? '' : question, background) || title,
       important,
       roll_kind: chosen.value.kind,
       mode: isSecret.value ? ('secret' as const) : ('open' as const),
