@@ -7,7 +7,7 @@ from services.registry.demo import CLERK, HOME_GRID, OPERATOR, SETTLED
 
 # No area has the code 0000, and no company the region 99.
 _OFFICE = {"number": "0000-0000202", "hours": "每天 8:30-18:00", "location": "四矿小区12号楼旁网格驿站"}
-_ON_DUTY = ("CGJ", "ZJJ", "GAF", "MZJ", "YJJ", "XFD", SETTLED)
+_ON_DUTY = ("CGJ", "ZJJ", "GAF", "MZJ", "YJJ", "XFD", SETTLED, "GSS", "RQS")
 _PROVIDERS = (
     ("老张水电维修部", "92990303MA00000013", "修水管、换电线、通下水，老人免上门费"),
     ("邻家家政服务部", "92990303MA00000026", "保洁、助浴、陪诊"),

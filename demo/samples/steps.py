@@ -13,6 +13,7 @@ from demo.users import API, Users
 JSON = dict[str, Any]
 REPORTS = ("report", "describe", "confide", "spot")
 _CHANNELS = {"resident": "web", "hotline": "hotline", "clerk": "counter", "worker": "app"}
+_CALLERS = ("李先生", "王女士", "赵大爷")
 _SCORES = (5, 4, 5, 5, 3, 5, 4)
 _CASE, _ORDER = "/cases/{case}", "/department/orders/{order}"
 # The role, path and fixed fields of each step.
@@ -98,7 +99,18 @@ class TurnTaker:
             body["category"] = case.matter.code
         if step == "spot":
             return body | {"before": self._report_photos(), "after": self._photos("worker", "after")}
+        if step == "report" and case.reporter == "hotline":
+            body["caller"] = self._note_caller()
         return body | {"channel": _CHANNELS[case.reporter], "evidence": self._report_photos()}
+
+    def _note_caller(self) -> str:
+        """Note a caller for departments to ring; no real number begins with 120."""
+        number = int(self._case.key.rpartition("-")[2])
+        body = {"phone": f"1208{number:07}", "name": _CALLERS[number % len(_CALLERS)]}
+        token, key = self._users.token("hotline"), f"first:{self._case.key}:caller"
+        return str(
+            self._users.client.post(f"{API}/people/callers/notes", body, token=token, key=key)["caller"]
+        )
 
     def _fields(self, step: str) -> JSON:
         case, at = self._case, self._turn.at
