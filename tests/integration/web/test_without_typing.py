@@ -104,3 +104,12 @@ def test_one_tap_says_that_a_danger_is_at_home(page: Page) -> None:
     with page.expect_request("**/additions") as sent:
         page.get_by_role("button", name="就在我家").click()
     assert "具体位置：3号楼1单元101" in str(sent.value.post_data_json)
+
+
+def test_a_tap_that_undoes_the_automatic_secrecy_is_pointed_out(page: Page) -> None:
+    page.goto("/report")
+    page.locator("#text").fill("隔壁有违建")
+    box = page.get_by_role("checkbox", name="请为我保密")
+    expect(box).to_be_checked()
+    box.click()
+    expect(page.get_by_text("现在没有保密")).to_be_visible()

@@ -277,7 +277,7 @@ usePageClass('has-sticky-buttons')
           <label for="their-phone">{{ words.theirPhone }}</label>
           <input id="their-phone" v-model="fields.theirPhone" class="input" type="tel" autocomplete="off" v-bind="CodeRequestLimits.phone">
         </template>
-        <label v-if="!fields.anonymous" class="tick"><input v-model="fields.confidential" type="checkbox"><span>{{ words.confidential }}<small v-if="fields.confidential" class="soft">{{ words.confidentialHow }}</small></span></label>
+        <label v-if="!fields.anonymous" class="tick"><input v-model="fields.confidential" type="checkbox"><span>{{ words.confidential }}<small v-if="fields.confidential" class="soft">{{ words.confidentialHow }}</small><small v-else-if="asksForSecrecy" class="fault">{{ words.notConfidential }}</small></span></label>
         <label v-if="!simple || fields.anonymous" class="tick"><input v-model="fields.anonymous" type="checkbox"><span>{{ words.anonymous }}<small v-if="fields.anonymous" class="soft">{{ words.anonymousHow }}</small></span></label>
       </div>
 

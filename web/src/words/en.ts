@@ -84,6 +84,7 @@ export const en: typeof zh = {
     'reprisal',
   ],
   dangerNow: 'A life may be in danger. Please act now.',
+  notConfidential: 'It is not confidential now. Tick it again if it should be.',
   confidentialHow: 'Departments, the community and the grid worker read only the guidance centre’s version.',
   anonymous: 'Anonymous',
   anonymousHow:

@@ -157,6 +157,7 @@ export const zh = {
     '违建',
   ],
   dangerNow: '有人可能有生命危险，请立即处置。',
+  notConfidential: '现在没有保密。要保密，请再点一次。',
   confidentialHow: '部门、社区和网格员只看到区指导中心转写的内容。',
   anonymous: '匿名',
   anonymousHow: '案件不记是谁上报的，并且保密。您收不到进展，也不会有人回访。',
