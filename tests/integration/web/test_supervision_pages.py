@@ -1,4 +1,4 @@
-"""The pages of a supervised case that has no order, and the list of overdue orders."""
+"""The pages of a supervised case that has no order, the list of overdue orders, and whom a crew rings."""
 
 import json
 from collections.abc import Iterator
@@ -90,3 +90,17 @@ def test_the_page_and_the_dossier_say_who_supervised_and_why_there_is_no_address
         page.get_by_role("button", name="下载案卷").click()
     dossier = saved.value.path().read_text(encoding="utf-8")
     assert [each for each in told if each not in dossier] == []
+
+
+def test_a_crew_without_the_reporters_number_gets_that_of_the_grid_worker(page: Page, client: str) -> None:
+    order = golden("dispatch.order_view")
+    order |= {"state": "signed", "case": golden("intake.case_view") | {"anonymous": False}}
+    order["parts"] = [order["parts"][0] | {"department": "CGJ", "state": "open"}]
+    crew = {"account_id": str(CASE), "display_name": "李明", "roles": ["department"], "department": "CGJ"}
+    path = f"department/orders/{order['order_id']}"
+    serve(page, "department", {"me": {"account": crew}, path: order, "offices/*": golden("registry.offices")})
+    page.route(f"**/{path}/contact", lambda route: route.fulfill(status=409, json={"code": "no_phone"}))
+    page.set_viewport_size({"width": 360, "height": 780})
+    page.goto(f"{client}/orders/{order['order_id']}")
+    page.get_by_role("button", name="查看上报人电话").click()
+    expect(page.locator(".call a[href^='tel:']")).to_have_count(2)

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue'
+import { computed, defineAsyncComponent, ref, watch } from 'vue'
 import { attempt } from '../../api/attempt'
 import { Problem } from '../../api/call'
 import { api } from '../../api/client'
@@ -10,6 +10,8 @@ import { t } from './words'
 
 /** The reporter's number, for those who are at work on an order. It is fetched on request, and never stored. */
 const props = defineProps<{ order: OrderView; anonymous?: boolean }>()
+
+const LocalOffices = defineAsyncComponent(() => import('../../phone/home/LocalOffices.vue'))
 
 const COMMUNITY = 'COM'
 const department = computed(() => {
@@ -47,6 +49,7 @@ watch(
     <button v-else type="button" class="button" :disabled="asking.busy" @click="show">{{ t.show }}</button>
     <p v-if="asking.fault" role="alert">{{ asking.fault }}</p>
     <p v-else class="soft">{{ t.recorded }}</p>
+    <div v-if="asking.fault" class="stack"><LocalOffices :place="order.grid" /></div>
   </div>
 </template>
 
