@@ -51,10 +51,17 @@ class Words(NamedTuple):
         return f"{self.name} {self.flat} {self.number} 门前的路灯不亮。"
 
 
-def new_words() -> Words:
-    return Words(
-        new_name("欧阳"), f"{100 + secrets.randbelow(900)}栋{secrets.randbelow(9000)}室", new_phone()
-    )
+# Texts are compared by pairs of characters, and these have few in common. Random numbers often resemble each
+# other, and then another person's number rightly finds the case of the one who searches.
+WORDS = {
+    REPORT: Words("欧阳骁骅骐", "713栋8174室", "12034567891"),
+    ANSWER: Words("欧阳骞骠骢", "826栋5294室", "12046835797"),
+    MERGED: Words("欧阳骧骥骦", "937栋6385室", "12054321876"),
+    DIARY: Words("欧阳馥馨馡", "548栋7496室", "12064753869"),
+    ERRAND: Words("欧阳髫髯髻", "659栋4158室", "12074152637"),
+    HELP: Words("欧阳魁魄魏", "362栋9273室", "12084951603"),
+}
+UNWRITTEN = Words("欧阳鬯鬲鬻", "471栋3962室", "12093827165")
 
 
 def new_name(surname: str) -> str:
@@ -95,7 +102,7 @@ class Scene:
         self.district, self._streams = district, streams
         self.clerk, self.operator = district.person(f"clerk-{COMMUNITY}"), district.person("operator")
         self.today: str = self.clerk.get("/round").json()["today"]
-        self.words = {each: new_words() for each in (REPORT, ANSWER, MERGED, DIARY, ERRAND, HELP)}
+        self.words = WORDS
         self.ids: dict[str, list[str]] = defaultdict(list)
         self.readers: dict[str, Reader] = {}
         self.searched: set[str] = set()

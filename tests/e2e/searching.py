@@ -33,8 +33,8 @@ from tests.e2e.planting import (
     PHOTOS,
     RECORDING,
     REPORT,
+    UNWRITTEN,
     Scene,
-    new_words,
 )
 
 # A POST with an Idempotency-Key is a command. Any other that a reader may use is here or in `Scene.bodies`.
@@ -170,7 +170,7 @@ class Search:
             ]
             return {case for case in self._scene.ids["case_id"] if any(case in text for text in texts)}
 
-        anyway = set[str]().union(*map(cases_with, new_words()))
+        anyway = set[str]().union(*map(cases_with, UNWRITTEN))
         for planted in (REPORT, ANSWER, MERGED):
             if any(cases_with(word) - anyway for word in self._scene.words[planted]):
                 self.found[planted].add(f"{route.rule}?{parameter}=")
