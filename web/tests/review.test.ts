@@ -59,11 +59,11 @@ test('the largest change comes first, and chance is no news', () => {
   ])
 })
 
-test('the export names unclassified cases, and leaves a rate of no cases empty', () => {
+test('the export names unclassified cases, rounds down as the screen does, and leaves a rate of no cases empty', () => {
   const of = { scope: 'category', group: '-' }
-  const rows = comparedRows([review({ ...of, reported: 49, on_time: share(1, 3) }), review({ ...of, reported: 2 })])
+  const rows = comparedRows([review({ ...of, reported: 49, on_time: share(2, 3) }), review({ ...of, reported: 2 })])
   expect(rows.slice(0, 2)).toEqual([
     ['类别', '未分类', '有效上报', 49, 2],
-    ['类别', '未分类', '按期办结率（%）', 33.3, undefined],
+    ['类别', '未分类', '按期办结率（%）', 66.6, undefined],
   ])
 })

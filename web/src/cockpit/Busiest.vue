@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { Overview } from '../api/types'
-import { percent, shortName } from './overview'
+import { percent } from '../words/rate'
+import { shortName } from './overview'
 import { t } from './words'
 
 /** A few communities for a wall, with what waits there and their rate. */

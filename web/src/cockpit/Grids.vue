@@ -2,10 +2,11 @@
 import { computed } from 'vue'
 import type { Overview } from '../api/types'
 import { isOffered, places } from '../shell/session'
+import { percent } from '../words/rate'
 import { casesNow } from './details'
 import Figure from './Figure.vue'
 import { textOf, useCounts } from './grids'
-import { percent, shortName } from './overview'
+import { shortName } from './overview'
 import { t } from './words'
 
 /**

@@ -1,9 +1,10 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { PeriodCount } from '../api/types'
+import { percent } from '../words/rate'
 import { casesOf } from './details'
 import Figure from './Figure.vue'
-import { monthOf, number, percent, yearAndMonthOf } from './overview'
+import { monthOf, number, yearAndMonthOf } from './overview'
 import { t } from './words'
 
 /** What was reported in each month, as a table with a bar in each row, and how much of it is closed by now. */

@@ -2,9 +2,10 @@
 import { computed, ref } from 'vue'
 import type { Overview } from '../api/types'
 import { nameOfCode } from '../desk/queue/names'
+import { percent } from '../words/rate'
 import { casesNow, casesOf } from './details'
 import Figure from './Figure.vue'
-import { linesOf, number, percent, shortName } from './overview'
+import { linesOf, number, shortName } from './overview'
 import { t } from './words'
 
 /** Communities or departments by a rate, with its two whole numbers, and what waits there now. */

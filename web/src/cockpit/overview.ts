@@ -54,9 +54,6 @@ export const shortName = (code: string): string =>
     .replace(/\s?\(.*\)/, '')
     .replace(/社区$| community$/, '')
 
-/** Rounded down, so that only all is 100%. */
-export const percent = (part: number, all: number): string =>
-  all ? `${(Math.floor((1000 * part) / all) / 10).toFixed(1)}%` : '—'
 
 /** The groups with most of something, the first of equals by code. */
 export const most = (groups: GroupCount[], name: 'open' | 'late' | 'today', limit: number): GroupCount[] =>

@@ -4,6 +4,7 @@ import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import { thisMinute } from '../../desk/forms/form'
 import Listing from '../../ui/Listing.vue'
+import { percent } from '../../words/rate'
 import { ownDepartment } from './marks'
 import { t } from './words'
 
@@ -18,7 +19,6 @@ const found = read(() =>
 )
 const own = computed(() => found.answer.value?.groups.find(({ group }) => group === ownDepartment())?.figures ?? [])
 const rates = computed(() => Object.keys(t.rates).flatMap(name => own.value.filter(({ figure }) => figure === name)))
-const percent = (value: string | null) => (value === null ? '—' : `${(Number(value) * 100).toFixed(1)}%`)
 </script>
 
 <template>
@@ -30,7 +30,7 @@ const percent = (value: string | null) => (value === null ? '—' : `${(Number(v
       <tbody>
         <tr v-for="each in rates" :key="each.figure">
           <th scope="row">{{ t.rates[each.figure] }}<small class="soft">{{ t.counted[each.figure] }}</small></th>
-          <td><strong>{{ percent(each.value) }}</strong></td>
+          <td><strong>{{ percent(each.numerator, each.denominator) }}</strong></td>
           <td class="soft">{{ t.outOf(each.numerator, each.denominator) }}</td>
         </tr>
       </tbody>

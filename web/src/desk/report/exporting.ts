@@ -1,5 +1,6 @@
 import { save } from '../../api/client'
 import type { PeriodReview, Share, Workload } from '../../api/types'
+import { rateOf } from '../../words/rate'
 import { Workbook, type Cell } from '../cases/workbook/workbook'
 import { nameOfCode, readNames } from '../queue/names'
 import { groupOf, RATES, SCOPES } from './changes'
@@ -13,7 +14,7 @@ const headOf = (scope: string, group: string): Cell[] =>
   scope === 'district' ? [t.district, t.district] : [t.scopes[scope], nameOfCode(group)]
 const partsOf = (share: Share | null | undefined): Cell[] =>
   share?.denominator
-    ? [Math.round((1000 * share.numerator) / share.denominator) / 10, share.numerator, share.denominator]
+    ? [rateOf(share.numerator, share.denominator), share.numerator, share.denominator]
     : []
 
 /** Return the totals of the district, each community and each department, with a column for each period. */
