@@ -51,3 +51,13 @@ def test_a_correction_offers_another_department_only_until_the_answer(
     page.get_by_role("button", name="更正类别").click()
     expect(page.locator("form.asked")).to_contain_text(said)
     expect(page.locator("[data-field=lead]")).to_have_count(fields)
+
+
+def test_a_dispatcher_reads_the_next_danger_before_answering_the_first(page: Page) -> None:
+    second = DANGER | {"case_id": AN_ID.replace(AN_ID[:8], "0" * 8), "text": "有人困在电梯里", "words": "困在电梯"}
+    page.route("**/api/v1/desks/dangers", lambda route: route.fulfill(json={"items": [DANGER, second]}))
+    page.goto("/desk/triage")
+    page.get_by_role("button", name="先看下一件").click()
+    expect(page.locator("[data-danger]")).to_contain_text("有人困在电梯里")
+    with page.expect_request(f"**/cases/{second['case_id']}/danger/confirmation"):
+        page.locator("[data-danger] .main").click()

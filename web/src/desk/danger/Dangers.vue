@@ -41,7 +41,16 @@ const unanswered = computed(() =>
 )
 const flood = computed(() => unanswered.value.filter(each => each.beyond_limit && !props.only))
 const open = computed(() => unanswered.value.filter(each => !flood.value.includes(each)))
-const first = computed(() => open.value.find(each => props.chosen?.includes(each.case_id)) ?? open.value[0])
+/** The one to which the dispatcher has leafed, until another case is chosen. */
+const leafedTo = ref('')
+watch(() => props.chosen?.join(), () => (leafedTo.value = ''))
+const first = computed(
+  () =>
+    open.value.find(each => each.case_id === leafedTo.value) ??
+    open.value.find(each => props.chosen?.includes(each.case_id)) ??
+    open.value[0],
+)
+const leaf = () => (leafedTo.value = open.value[(open.value.indexOf(first.value!) + 1) % open.value.length]!.case_id)
 const alike = computed(() =>
   open.value.filter(
     each => each.words && each.words === first.value?.words && each.community === first.value.community,
@@ -151,6 +160,7 @@ if (!props.only) {
         <button type="button" class="button main" :disabled="sending.busy" @click="confirm">{{ t.confirm }} <Cap v-if="!only" of="y" /></button>
         <button type="button" class="button" :disabled="sending.busy || isDoubted" @click="dismiss">{{ t.dismiss }} <Cap v-if="!only" of="f" /></button>
         <button v-if="alike.length > 1" type="button" class="button" @click="group = alike">{{ t.together(alike.length) }}</button>
+        <button v-if="open.length > 1" type="button" class="button plain" @click="leaf">{{ t.next }}</button>
       </div>
       <p v-if="isDoubted" class="which" role="alert">
         {{ only ? t.areYouSure : t.whichOne(quote(first)) }}
