@@ -76,7 +76,9 @@ const orderLines = computed<Line[]>(() => {
     note: whomToRing(order, names, phones.value?.phones),
     due: labelledDue(order),
     isDanger: order.danger,
-    waits: standingOf(order),
+    waits: [view.value !== 'supervised' && order.supervision && t.views.supervised, standingOf(order)]
+      .filter(Boolean)
+      .join(' · '),
   }))
 })
 const lines = computed(() => [
