@@ -69,6 +69,7 @@ def test_sixty_tickets_go_in_twice_make_sixty_cases_and_come_back_with_results(
         desk.get_by_text("共60行：0行可以导入，60行以前导入过。").wait_for()
         with desk.expect_download() as download:
             desk.get_by_role("button", name="下载带办理结果的表").click()
+        assert download.value.suggested_filename == "转办-办理结果.xlsx"
         download.value.save_as(tmp_path / "back.xlsx")
         desk.locator(f'a[href="/cases/{first["case_id"]}"]').click()
         desk.get_by_text(f"{prefix}0001 · ").wait_for()

@@ -19,11 +19,11 @@ export const getResponse: (target: Target<'get'>) => Promise<Response> = send
 
 /** Download a file to the device, in the language of the page. Throws: Problem, Unreachable. */
 export function download(target: Target<'get'>): Promise<void>
-export function download<T extends Target<'post'>>(target: T, options: OptionsOf<NoInfer<T>, 'post'>): Promise<void>
-export async function download(target: string, options: object = {}): Promise<void> {
+export function download<T extends Target<'post'>>(target: T, options: OptionsOf<NoInfer<T>, 'post'>, name?: string): Promise<void>
+export async function download(target: string, options: object = {}, name?: string): Promise<void> {
   const response = await send(target, options)
   if (!response.ok) throw await problemOf(response)
-  save(await response.blob(), response.headers.get('Content-Disposition')?.split('"')[1] ?? '')
+  save(await response.blob(), name ?? response.headers.get('Content-Disposition')?.split('"')[1] ?? '')
 }
 
 /** Save a file on the device. */

@@ -1,11 +1,12 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, ref } from 'vue'
 import { attempt } from '../../api/attempt'
+import type { SheetFault } from '../../api/types'
 import { offeredPlaces, placeOf } from '../../place/place'
 import { nameOf } from '../../words/words'
 import PickField from '../forms/PickField.vue'
 import { dateAndClock } from '../times'
-import { placedWith } from './placing'
+import { placedOtherwise, placedWith } from './placing'
 import { downloadResults, useSheet, type Kind } from './sheet'
 import { t } from './words'
 
@@ -38,6 +39,15 @@ const counts = computed(() => {
 function setGrid(rows: { row: number }[], [code]: string[]) {
   const place = placeOf(code)
   for (const { row } of rows) chosen.grids[row] = (place?.tier === 'building' ? place.parent : code) ?? ''
+}
+
+/** The row whose grid was chosen last, and those with its address that it has left as they were. */
+const lastPlaced = ref<SheetFault>()
+const leftBehind = computed(() => (lastPlaced.value ? placedOtherwise(lastPlaced.value, unplaced.value, chosen.grids) : []))
+
+function placeRow(one: SheetFault, codes: string[]) {
+  setGrid(placedWith(one, unplaced.value, chosen.grids), codes)
+  lastPlaced.value = one
 }
 
 function pick(event: Event) {
@@ -88,7 +98,8 @@ const results = () => working.run(() => downloadResults(file.value!, report.valu
           <ul>
             <li v-for="each in unplaced.slice(0, MOST_SHOWN)" :key="each.row" class="placing">
               <label :for="`grid-${each.row}`">{{ t.row(each.row) }} {{ each.value }}</label>
-              <PickField :id="`grid-${each.row}`" :model-value="chosen.grids[each.row] ? [chosen.grids[each.row]!] : []" :label="t.grid" :items="places" @update:model-value="setGrid(placedWith(each, unplaced, chosen.grids), $event)" />
+              <PickField :id="`grid-${each.row}`" :model-value="chosen.grids[each.row] ? [chosen.grids[each.row]!] : []" :label="t.grid" :items="places" @update:model-value="placeRow(each, $event)" />
+              <button v-if="each === lastPlaced && chosen.grids[each.row] && leftBehind.length" type="button" class="button plain alike" @click="setGrid(leftBehind, [chosen.grids[each.row]!])">{{ t.alike(leftBehind.length) }}</button>
             </li>
             <li v-if="withoutGrid.length > 1" class="placing">
               <label for="grid-rest">{{ t.rest(withoutGrid.length) }}</label>
@@ -148,6 +159,10 @@ li {
   align-items: center;
   gap: var(--gap-4);
   grid-template-columns: minmax(0, 1fr) auto;
+}
+.alike {
+  grid-column: 1 / -1;
+  justify-self: end;
 }
 .counts {
   padding: var(--gap-3);
