@@ -10,11 +10,12 @@ import { caseTitle } from '../../words/title'
 import { named } from '../../words/words'
 import type { CaseSummary } from '../../api/types'
 import { standingOf } from './standing'
+import { t } from './words'
 
 /** The hotline's calls by number, words or phone, or else the latest. What is typed is in no address, and is not stored. */
 const props = defineProps<{ search: string; nothing: string }>()
 const Match = defineAsyncComponent(() => import('../cases/Match.vue'))
-const LATEST = 20
+const [LATEST, MOST_FOUND] = [20, 50]
 const calls = read(() => url('/cases', { q: props.search || null, limit: LATEST }), {
   ask: latest =>
     props.search ? api.post('/calls/search', { body: { q: props.search, related: true } }) : api.get(latest),
@@ -39,6 +40,7 @@ const noteOf = ({ number, reported_at: at, address, grid }: CaseSummary) =>
         <template v-if="search" #title><Match :found="each" /></template>
       </Row>
     </ul>
+    <p v-if="calls.answer.value?.items.length === MOST_FOUND" class="soft">{{ t.onlySome(MOST_FOUND) }}</p>
     <slot v-if="calls.answer.value?.items.length === 0" name="otherwise" />
   </Listing>
 </template>
