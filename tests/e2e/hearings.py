@@ -152,7 +152,7 @@ def _sign(page: Page, neighbour: str, folder: Path, *, resident: Person, hearing
         page.get_by_role("button", name=each).click()
         expect(page.get_by_role("button", name=each)).to_have_count(0)
     check(page)
-    _take(page, "笔录签署完毕")
+    _take(page, "确认笔录已签署")
     page.get_by_role("heading", name="公布报告").wait_for()
     _record(page, MISHEARD)
     line = page.get_by_role("listitem").filter(has=page.get_by_text(MISHEARD))

@@ -177,7 +177,7 @@ def test_a_committee_leads_a_hearing_that_a_program_has_drafted_step_by_step(
     for left in range(len(codes), 0, -1):
         expect(unsigned).to_have_count(left)
         unsigned.first.click()
-    take(page, "笔录签署完毕")
+    take(page, "确认笔录已签署")
     page.get_by_role("button", name="答复意见").click()
     page.get_by_text("采纳", exact=True).click()
     page.get_by_label("答复内容").fill("保留原有通道。")

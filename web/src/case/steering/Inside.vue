@@ -110,6 +110,7 @@ async function add() {
   gap: var(--gap-2);
 }
 .pair {
+  align-items: start;
   grid-template-columns: repeat(auto-fit, minmax(min(10rem, 100%), 1fr));
 }
 .note {

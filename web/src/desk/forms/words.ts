@@ -92,7 +92,7 @@ const zh = {
     'hearing.correct_opinion': '更正意见',
     'hearing.close': '闭会',
     'hearing.write_minutes': '制作笔录',
-    'hearing.complete_minutes': '笔录签署完毕',
+    'hearing.complete_minutes': '确认笔录已签署',
     'hearing.answer_opinion': '答复意见',
     'hearing.publish_report': '公布报告',
     'hearing.dispatch': '交办',
