@@ -1,19 +1,12 @@
 """Measures in a real browser how long the desks' lists take to render new rows."""
 
-import os
 import shutil
-import time
-from collections.abc import Iterator, Mapping
-from functools import partial
+from collections.abc import Iterator
 from itertools import cycle, islice
-from pathlib import Path
 
-import psutil
 from playwright.sync_api import Browser, Page, ViewportSize, sync_playwright
 
-from bench import memory
 from bench.lists.search import Latency, latency
-from bench.memory import ExportFigures
 from ops.errors import OperatorError
 from services.registry.demo import PASSWORD
 
@@ -67,11 +60,6 @@ _WATCH_LETTERS = """field => {
     requestAnimationFrame(() => letters.push(performance.now() - timeStamp))
   })
 }"""
-_WATCH_PROGRESS = """() => {
-  window.steps = new Set()
-  setInterval(() => steps.add(document.querySelector('progress')?.value || 0), 100)
-}"""
-_EXPORT_TIMEOUT_MS = 900_000
 
 
 def find_chromium() -> str:
@@ -89,34 +77,6 @@ def measure(chromium: str, base: str) -> tuple[Latency, ...]:
             for login in SCREENS
             for kind, spent in _measure_desks_of_user(_signed_in_page(browser, base, login), login)
         )
-
-
-def measure_export(chromium: str, base: str, *, since: str, pids: Mapping[str, int]) -> ExportFigures:
-    """Export the cases reported since a day, and watch the memory of the page and of the given processes."""
-    with sync_playwright() as playwright, playwright.chromium.launch(executable_path=chromium) as browser:
-        page = _signed_in_page(browser, base, "dispatcher")
-        page.goto(f"/desk/cases#since={since}")
-        page.locator(".results").wait_for()
-        page.evaluate(_WATCH_PROGRESS)
-        groups = {name: partial(memory.family, pid) for name, pid in pids.items()}
-        before_mb, began = memory.largest_mb(_renderers()), time.monotonic()
-        with (
-            memory.peaks_mb({"page": _renderers, **groups}) as peaks,
-            page.expect_download(timeout=_EXPORT_TIMEOUT_MS) as download,
-        ):
-            page.get_by_role("button", name="导出 Excel").click()
-        return ExportFigures(
-            seconds=round(time.monotonic() - began, 1),
-            rows=int("".join(filter(str.isdigit, page.get_by_text("已导出").inner_text()))),
-            file_mb=round(Path(download.value.path()).stat().st_size / 1e6, 1),
-            steps=int(page.evaluate("steps.size")) - 1,
-            page_before_mb=before_mb,
-            peaks_mb=dict(peaks),
-        )
-
-
-def _renderers() -> list[psutil.Process]:
-    return [each for each in memory.family(os.getpid()) if "--type=renderer" in " ".join(each.cmdline())]
 
 
 def _measure_desks_of_user(page: Page, login: str) -> Iterator[tuple[str, list[float]]]:

@@ -101,6 +101,7 @@ def measure(cell: Cell, display: Display, *, cases: int) -> DeskFigures:
     """Fill a running cell, ask for every list one request after another, and open every desk in a browser."""
     # Only `./qiaotou bench --desks` installs what drives a browser.
     from bench import browser  # noqa: PLC0415
+    from bench.export import measure_export  # noqa: PLC0415
 
     chromium = browser.find_chromium()
     databases, began = Servers(cell).databases, time.monotonic()
@@ -131,9 +132,7 @@ def measure(cell: Cell, display: Display, *, cases: int) -> DeskFigures:
         pids = {
             each.name: each.pid for each in components(cell) if each.pid and each.name.startswith(_EXPORTING)
         }
-        export = browser.measure_export(
-            chromium, base, since=middle["items"][0]["reported_at"][:10], pids=pids
-        )
+        export = measure_export(chromium, base, since=middle["items"][0]["reported_at"][:10], pids=pids)
     return DeskFigures(
         cases=cases,
         orders=orders,
