@@ -61,6 +61,7 @@ class ListOrders(DispatchQuery[OrderPage]):
     communities: tuple[Code, ...] | None = None
     mine: Annotated[bool, described("Only those that are assigned to the caller.")] = False
     supervised: Annotated[bool, described("Only the latest order of each case under supervision.")] = False
+    assignee: Annotated[UUID, described("Only those of this colleague in your department.")] | None = None
 
 
 class ListOrdersOfCase(DispatchQuery[OrderPage]):

@@ -26,7 +26,7 @@ _STEP = ("unknown_order", "illegal_transition", "stale_version", "key_reused", "
     "/orders",
     DISTRICT,
     answer=OrderPage,
-    query=query_of(OrdersOfStreet, without=WORKED_OUT),
+    query=query_of(OrdersOfStreet, without=("assignee", *WORKED_OUT)),
     problems=("malformed_cursor", "unknown_department"),
 )
 def list_district_orders(query: dict[str, Any]) -> Response:

@@ -80,7 +80,7 @@ def list_orders(database: Database, principal: Principal, query: ListOrders) -> 
         case_ids=query.case_ids,
         or_number=query.or_number,
         communities=query.communities,
-        assignee=own_account(principal) if query.mine else None,
+        assignee=_assignee_to_list(principal, query, department),
         supervised=query.supervised,
         drills=department == SANDBOX and principal.has(Role.DISPATCHER, Role.DEPARTMENT),
         order=order,
@@ -163,6 +163,15 @@ def _department_to_list(principal: Principal, requested: str | None) -> str | No
     if own is None or requested not in (None, own):
         raise Forbidden("a department can only list its own orders")
     return own
+
+
+def _assignee_to_list(principal: Principal, query: ListOrders, department: str | None) -> UUID | None:
+    """Return whose orders to list. Who does an order stays inside its department. Raises: Forbidden."""
+    if query.mine:
+        return own_account(principal)
+    if query.assignee is not None and (department is None or department != principal.department):
+        raise Forbidden("only a department can list the orders of its people")
+    return query.assignee
 
 
 def _own_community(principal: Principal, query: ListOrders) -> dict[str, object]:

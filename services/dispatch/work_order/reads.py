@@ -41,6 +41,8 @@ _ORDER = f"{_VIEW} WHERE o.id = %(order_id)s"
 _WITH_RESULTS = f"{_VIEW} WHERE o.id = ANY(%(order_ids)s::uuid[]) AND o.result_id IS NOT NULL"
 _OF_CASE = f"{_VIEW} WHERE o.case_id = %(case_id)s ORDER BY o.cycle DESC, o.redirect DESC"
 _ASSIGNED = "o.parties @> jsonb_build_array(jsonb_build_object('assignee', %(assignee)s::uuid))"
+_ASSIGNED_INSIDE = """o.parties @> jsonb_build_array(
+    jsonb_build_object('assignee', %(assignee)s::uuid, 'department', %(department)s::text))"""
 _OPEN = sa.text(
     "SELECT state, count(*) AS number FROM work_order WHERE ended_at IS NULL AND NOT sandbox GROUP BY state"
 )
@@ -193,7 +195,7 @@ def _filter_conditions(filters: OrderFilters) -> list[str]:
         "o.waits = %(waiting)s": filters.waiting is not None,
         _found_condition(filters): filters.case_ids is not None,
         "o.community = ANY(%(communities)s)": filters.communities is not None,
-        _ASSIGNED: filters.assignee is not None,
+        _ASSIGNED_INSIDE if filters.department else _ASSIGNED: filters.assignee is not None,
         "s.case_id IS NOT NULL": filters.supervised,
         "NOT o.sandbox": not filters.drills,
         _due_before_condition("(SELECT cell_now())", filters): filters.overdue,

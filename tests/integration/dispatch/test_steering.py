@@ -1,6 +1,7 @@
 """Urging, supervision, and what stays inside a department."""
 
 from datetime import timedelta
+from functools import partial
 from typing import Any
 from uuid import UUID, uuid4
 
@@ -10,6 +11,7 @@ import pytest
 from chassis.data.engine import Database
 from chassis.local_time import local_day
 from chassis.principal import Principal
+from chassis.refusal import Forbidden
 from contracts.dispatch import steering
 from contracts.dispatch.commands import RecallOrder, RedirectOrder
 from contracts.dispatch.events import WorkOrderSupervisionDue
@@ -147,6 +149,11 @@ def test_an_assignment_and_notes_stay_inside_the_department(database: Database) 
     do(database, steering.AssignOrder, officer(), assignee=colleague.account, crew="抢修一班")
     do(database, steering.AddOrderNote, officer(), text="带扳手")
     assert [listed(database, who, mine=True) for who in (colleague, officer())] == [[ORDER], []]
+    of_colleague = partial(listed, database, assignee=colleague.account)
+    assert [of_colleague(officer()), of_colleague(officer(CO_HANDLER))] == [[ORDER], []]
+    assert listed(database, officer(), assignee=uuid4()) == []
+    with pytest.raises(Forbidden):
+        of_colleague(DISPATCHER, department=LEAD)
     crews = [seen(database, who).crew for who in (officer(), officer(CO_HANDLER), DISPATCHER)]
     assert crews == ["抢修一班", None, None]
     own = order_notes(database, colleague, notes)

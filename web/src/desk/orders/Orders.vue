@@ -2,6 +2,7 @@
 import { computed, ref } from 'vue'
 import { read, readList } from '../../api/answers'
 import { explain } from '../../api/attempt'
+import { callerId } from '../../api/call'
 import { filteredUrl, url, type Filter } from '../../api/routes'
 import { marksOf } from '../../case/steering/marks'
 import Tools from '../../case/steering/Tools.vue'
@@ -29,8 +30,14 @@ const FILTERS: Record<string, Filter<'/department/orders'> & Record<string, stri
   completed: { state: 'completed' },
   returned: { state: 'returned' },
 }
-const views = Object.fromEntries(
-  Object.entries(FILTERS).map(([key, parameters]) => [key, { name: t.views[key]!, parameters }]),
+const colleagues = read(() => '/department/colleagues', { canWait: true }).answer
+const views = computed(() =>
+  Object.fromEntries([
+    ...Object.entries(FILTERS).map(([key, parameters]) => [key, { name: t.views[key]!, parameters }] as const),
+    ...(colleagues.value?.items ?? [])
+      .filter(({ account_id: id }) => id !== callerId())
+      .map(({ account_id: id, name }) => [id, { name: t.ordersOf(name), parameters: { assignee: id, order: 'due' } }] as const),
+  ]),
 )
 
 const filter = ref(FILTERS.open!)
@@ -39,7 +46,6 @@ const field = ref<InstanceType<typeof SearchField>>()
 const orders = readList(() => filteredUrl('/department/orders', search.value ? { q: search.value } : filter.value), 50)
 const page = orders.answer
 const items = computed(() => page.value?.items ?? [])
-const colleagues = read(() => '/department/colleagues', { canWait: true }).answer
 const isToSign = (key: string) => items.value.some(({ order_id, state }) => order_id === key && state === 'offered')
 
 const lines = computed<Line[]>(() =>

@@ -3,6 +3,7 @@ import { bilingual } from '../../words/words'
 const zh = {
   title: '工单',
   find: '编号、内容或地址',
+  ordersOf: (name: string): string => `${name}的工单`,
   views: {
     open: '在办，先到期的在前',
     mine: '我的工单',
@@ -50,6 +51,7 @@ const zh = {
 const en: typeof zh = {
   title: 'Orders',
   find: 'Number, words or address',
+  ordersOf: name => `Orders of ${name}`,
   views: {
     open: 'Open, due first',
     mine: 'My orders',

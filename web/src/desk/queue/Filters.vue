@@ -45,7 +45,7 @@ const offered = computed(() => {
 })
 const kinds = computed(() => categories.value.filter(each => each.parent && isOffered(each)))
 const chosen = computed(() => ({
-  ...props.views[view.value]!.parameters,
+  ...(props.views[view.value] ?? props.views[first]!).parameters,
   ...(place.value && { [props.by]: place.value }),
   ...(street.value && { street: street.value }),
   ...(category.value && { category: category.value }),
@@ -117,7 +117,7 @@ function clear() {
         </select>
         <select v-model="category" class="input" :aria-label="t.category">
           <option value="">{{ t.everyCategory }}</option>
-          <option v-for="each in kinds" :key="each.code" :value="each.code">{{ nameOf(each) }}　{{ each.code }}</option>
+          <option v-for="each in kinds" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
         </select>
         <button v-if="isNarrow" type="button" class="button plain clear" @click="clear">{{ t.clear }}</button>
       </div>
