@@ -137,6 +137,22 @@ def test_an_entry_counts_its_household_and_can_be_reported_later(trail: Trail, p
     trail.take(VISITOR, case["case_id"], "withdrawal")
 
 
+def test_a_confidence_is_reported_later_in_confidence(trail: Trail, phone: Handset) -> None:
+    worker, word = trail.person(VISITOR), a_word()
+    home = worker.get("/round/homes").json()["items"][-1]
+    entry = {"household": home["code"], "heard": f"楼上加盖了一间房 {word}", "confidential": True}
+    assert worker.post("/diary", entry).ok
+    page = phone.sign_in(VISITOR, "/diary")
+    page.on("dialog", lambda dialog: dialog.accept())
+    card = page.get_by_role("listitem").filter(has_text=word)
+    card.get_by_text("保密日志").click()
+    card.get_by_role("button", name="转为保密上报").click()
+    dispatcher = trail.person("dispatcher")
+    (case,) = eventually(lambda: dispatcher.get("/cases", q=word).json()["items"], bool)
+    assert (case["confidential"], case["address"]) == (True, home["name_zh"])
+    trail.take(VISITOR, case["case_id"], "withdrawal")
+
+
 def test_a_grid_worker_is_asked_for_the_photo_before_the_report_is_kept(phone: Handset) -> None:
     page = phone.sign_in(WORKER)
     write(page, "路灯不亮")

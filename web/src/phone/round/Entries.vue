@@ -1,10 +1,15 @@
 <script setup lang="ts">
-import type { DiaryEntryView, EntryVersionView } from '../../api/types'
+import { api } from '../../api/client'
+import { copyOf } from '../../api/copies'
+import type { DiaryEntryView, Doorsteps, EntryVersionView } from '../../api/types'
+import { keep } from '../../outbox/outbox'
 import { goWith } from '../../shell/prefill'
+import { go } from '../../shell/router'
 import { may } from '../../shell/session'
 import { dayOf, moment } from '../../words/time'
 import { inWords, words } from '../../words/words'
 import { nameOfDweller } from '../care/dwellers'
+import { reportOf } from './report'
 import { t } from './words'
 
 /** Entries of the diary, with who wrote them, who spoke, and what they said before a correction. A confidence is folded. */
@@ -12,12 +17,22 @@ defineProps<{ items: DiaryEntryView[]; places?: boolean }>()
 const speakerOf = ({ speaker }: DiaryEntryView | EntryVersionView) => speaker && t.saidBy(nameOfDweller(speaker))
 const promiseOf = ({ promise, promise_by: day }: DiaryEntryView | EntryVersionView) =>
   t.promisedBy(promise!, t.untilDay(dayOf(day!)))
-/** The report form would keep a confidence on the phone, unfolded. */
-const mayReport = ({ correctable, confidential, keeps, heard }: DiaryEntryView) =>
-  may('grid_worker') && correctable && !!heard && !confidential && !keeps
-/** The form has a draft of its own there, and does not take the phone's position: the worker has walked on. */
-const report = ({ entry_id: id, heard, address }: DiaryEntryView) =>
-  goWith(`/reports/${id}`, { text: heard, address: address?.zh ?? '' })
+const mayReport = ({ correctable, keeps, heard }: DiaryEntryView) => may('grid_worker') && correctable && !!heard && !keeps
+
+async function report({ entry_id: id, heard, household, address, confidential }: DiaryEntryView) {
+  if (confidential && !confirm(t.reportConfidenceSure)) return
+  const homes = (await copyOf<Doorsteps>('/round/homes'))?.answer ?? (await api.get('/round/homes').catch(() => null))
+  const home = homes?.items.find(({ code }) => code === household)
+  const place = home
+    ? { grid: home.building ?? home.grid, home: { code: home.code, name_zh: home.name_zh, name_en: home.name_en } }
+    : { address: address?.zh ?? '' }
+  // The form has a draft of its own there, and does not take the phone's position: the worker has walked on.
+  if (!confidential) return goWith(`/reports/${id}`, { text: heard, ...place })
+  // The form would keep a confidence on the phone, unfolded.
+  const kept = reportOf(heard, home, true)
+  await keep({ ...kept, body: { ...(address && { address: address.zh }), ...kept.body } })
+  go('/records')
+}
 </script>
 
 <template>
@@ -34,7 +49,7 @@ const report = ({ entry_id: id, heard, address }: DiaryEntryView) =>
           <p v-if="each.keeps" class="soft" :class="{ withdrawn: each.withdrawn_at }"><strong>{{ t.promiseStates.kept }}</strong><template v-if="each.kept_promise">{{ words.colon }}{{ each.kept_promise }}</template></p>
           <p v-if="each.withdrawn_at">{{ t.withdrawnAt(moment(each.withdrawn_at), each.withdrawal_reason!) }}</p>
           <a v-if="each.case_id" :href="`/cases/${each.case_id}`">{{ t.itsCase }}</a>
-          <button v-else-if="mayReport(each)" type="button" class="button plain" @click="report(each)">{{ t.reportIt }}</button>
+          <button v-else-if="mayReport(each)" type="button" class="button plain" @click="report(each)">{{ each.confidential ? t.reportConfidence : t.reportIt }}</button>
           <details v-if="each.earlier?.length" class="fold">
             <summary>{{ t.versions(each.earlier.length) }}</summary>
             <div v-for="(version, at) in each.earlier" :key="at" class="version">

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, onBeforeUnmount, ref } from 'vue'
 import { read } from '../../api/answers'
 import { isTooShort } from '../../api/limits'
 import { localDay } from '../../api/time'
@@ -8,7 +8,6 @@ import type { WriteEntry } from '../../api/types'
 import { draft } from '../../outbox/draft'
 import { keep, pendingCaseUrl, type Submission } from '../../outbox/outbox'
 import { go, id } from '../../shell/router'
-import { account } from '../../shell/session'
 import { usePageClass } from '../../ui/pageClass'
 import { dayOf } from '../../words/time'
 import { nameOf } from '../../words/words'
@@ -19,6 +18,7 @@ import Correction from './Correction.vue'
 import End from './End.vue'
 import Entries from './Entries.vue'
 import Household from './Household.vue'
+import { reportOf } from './report'
 import Speaker from './Speaker.vue'
 import { lastEntries, readHomes, storedDiary } from './stored'
 import Withdrawal from './Withdrawal.vue'
@@ -30,27 +30,29 @@ const PERIODS = [7, 30, 90]
 const household = id.value === 'new' ? null : id.value
 /** The promise that the link was about. */
 const promised = location.hash.slice(1) || null
-const form = draft(
-  `diary ${id.value} ${promised ?? ''}`,
-  {
-    household,
-    met: null as Required<WriteEntry>['met'],
-    heard: '',
-    person: null as string | null,
-    confidential: false,
-    isKept: false,
-    promises: false,
-    promise: '',
-    promiseBy: localDay(1),
-    everyDays: null as number | null,
-    why: '',
-  },
-  [],
-)
+const blank = {
+  household,
+  met: null as Required<WriteEntry>['met'],
+  heard: '',
+  person: null as string | null,
+  confidential: false,
+  isKept: false,
+  promises: false,
+  promise: '',
+  promiseBy: localDay(1),
+  everyDays: null as number | null,
+  why: '',
+}
+const form = draft(`diary ${id.value} ${promised ?? ''}`, blank, [])
 const { fields } = form
 /** What waits to be sent can be moved to another household, wherever it was begun. */
 const isCorrected = !!history.state?.draft
 const fault = ref('')
+// A household that was only chosen must not wait in the next entry, which is about another.
+onBeforeUnmount(() => {
+  const isOnlyChosen = fields.value.household !== household && JSON.stringify({ ...fields.value, household }) === JSON.stringify(blank)
+  if (isOnlyChosen && !isCorrected) form.clear()
+})
 
 const homes = readHomes()
 const round = read(() => '/round')
@@ -95,24 +97,8 @@ async function submit(reports: boolean) {
     isPrivate: confidential,
   }
   if (reports) {
-    const grid = home.value?.grid ?? account.value?.grid ?? null
-    await keep({
-      kind: 'report',
-      path: '/cases',
-      title: confidential ? t.confidentialEntry : heard.trim(),
-      body: {
-        grid,
-        text: heard.trim(),
-        category: null,
-        channel: 'app',
-        ...(home.value && { household: home.value.code, address: home.value.name_zh }),
-        ...(confidential && { confidential }),
-      },
-      isPrivate: confidential,
-      times: { occurred_at: Date.now() },
-      draft: form,
-      next: [{ ...entry, path: pendingCaseUrl('diary') }],
-    })
+    const next = [{ ...entry, path: pendingCaseUrl('diary') }]
+    await keep({ ...reportOf(heard.trim(), home.value, confidential), draft: form, next })
   } else await keep({ ...entry, path: '/diary', draft: form })
   go('/today')
 }

@@ -79,6 +79,7 @@ const print = () => window.print()
           <button class="button main" :disabled="!fields.signed">{{ t.finish }}</button>
         </form>
         <End v-if="!errand.errand.originals.length" :id="id" :title="errand.about" />
+        <p v-else class="soft">{{ t.originalsFirst }}</p>
       </template>
       <details v-if="errand.earlier?.length" class="fold">
         <summary>{{ t.versions(errand.earlier.length) }}</summary>

@@ -61,7 +61,7 @@ const promised = computed(() =>
     if (!promise) return []
     const address = !confidential && nameOfHome(household)
     const note = [address, t.promiseWaits].filter(Boolean).join(' · ')
-    return [{ key, about: confidential ? t.confidentialPromise : String(promise), note, by: String(by) }]
+    return [{ key, about: confidential ? t.confidentialMatter : String(promise), note, by: String(by) }]
   }),
 )
 /** The errands that the system does not have yet. */
@@ -115,6 +115,7 @@ const addressOf = ({ kind, commitment_id: id, household }: CommitmentView) =>
       <ul v-if="promised.length">
         <Row v-for="each in promised" :key="each.key" :title="each.about" :note="each.note" :state="dayNamed(each.by)" tone="waits" />
       </ul>
+      <p v-if="promised.length" class="soft">{{ t.opensOnceSent }}</p>
       <Listing :reading="round" :empty="!due.length && !promised.length" :nothing="t.nothingDue">
         <ul>
           <Item
@@ -144,6 +145,7 @@ const addressOf = ({ kind, commitment_id: id, household }: CommitmentView) =>
           :late="!each.errand.office && !unsentStep(each.commitment_id, waiting) && daysUntil(each) < 0"
         />
       </ul>
+      <p v-if="taken.length" class="soft">{{ t.opensOnceSent }}</p>
     </section>
     <div class="links">
       <a class="button plain" href="/diary">{{ t.diary }}</a>
