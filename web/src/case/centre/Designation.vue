@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import type { OrderView } from '../../api/types'
+import DistrictPhones from '../../district/DistrictPhones.vue'
 import { may } from '../../shell/session'
 import { t } from './words'
 
@@ -11,5 +12,5 @@ defineProps<{ order: OrderView }>()
   <p v-if="order.designates"><strong>{{ t.designates }}</strong></p>
   <p v-else-if="order.designated && order.state === 'offered' && may('department')">{{ t.youAreDesignated }}</p>
   <p v-else-if="order.designated && !may('resident')" class="soft">{{ t.designated }}</p>
-  <p v-else-if="order.state === 'returned' && order.ending?.suggested && !order.history?.some(each => each.detail.to) && may('department')" class="soft">{{ t.onlySuggested }}</p>
+  <p v-else-if="order.state === 'returned' && order.ending?.suggested && !order.history?.some(each => each.detail.to) && may('department')" class="soft">{{ t.onlySuggested }} <DistrictPhones /></p>
 </template>
