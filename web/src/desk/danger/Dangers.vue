@@ -28,6 +28,8 @@ const CallInDanger = defineAsyncComponent(() => import('../../case/centre/CallIn
 
 /** A key that was meant for the danger before must not answer the next one. */
 const READING_MS = 700
+/** For so long after a new danger has taken the place of one that was being read, a dismissal is asked about. */
+const REPLACED_MS = 5000
 const NOTICE_MS = 15_000
 const QUOTED = 30
 const UNCLASSIFIED = ['reported', 'awaiting_reporter']
@@ -65,11 +67,13 @@ watch([() => first.value?.case_id, () => props.chosen?.join()], () => (isDoubted
 const quote = ({ text }: OpenDanger): string => (text.length > QUOTED ? `${text.slice(0, QUOTED)}…` : text || t.noWords)
 const nameOf = (code: string): string => named(reading.answer.value?.names, code)
 
-let shownAt = 0
+let [shownAt, hasReplaced] = [0, false]
 watch(
   () => first.value?.case_id,
-  id => {
+  (id, before) => {
     shownAt = Date.now()
+    const isAskedFor = id === leafedTo.value || props.chosen?.includes(id ?? '')
+    hasReplaced = !isAskedFor && open.value.some(each => each.case_id === before)
     emit('asks', !!id)
   },
   { immediate: true },
@@ -130,7 +134,8 @@ function answer(danger: OpenDanger, isConfirmed: boolean, isChange = false) {
 const confirm = () => answer(first.value!, true)
 
 function dismiss() {
-  if (!(isOfAnother.value || props.only) || isDoubted.value) return answer(first.value!, false)
+  const isNew = hasReplaced && Date.now() - shownAt < REPLACED_MS
+  if (!(isOfAnother.value || props.only || isNew) || isDoubted.value) return answer(first.value!, false)
   isDoubted.value = true
   shownAt = Date.now()
 }
@@ -163,7 +168,7 @@ if (!props.only) {
         <button v-if="open.length > 1" type="button" class="button plain" @click="leaf">{{ t.next }}</button>
       </div>
       <p v-if="isDoubted" class="which" role="alert">
-        {{ only ? t.areYouSure : t.whichOne(quote(first)) }}
+        {{ isOfAnother ? t.whichOne(quote(first)) : t.areYouSure }}
         <button type="button" class="button" :disabled="sending.busy" @click="dismiss">{{ t.thisOne }} <Cap v-if="!only" of="f" /></button>
         <button type="button" class="button plain" @click="isDoubted = false">{{ t.leaveIt }}</button>
       </p>
