@@ -7,7 +7,7 @@ import { url } from '../../api/routes'
 import type { CasePage, CaseSummary } from '../../api/types'
 import { stateInList } from '../../case/state'
 import { caseTitle } from '../../words/title'
-import { classifiedFirst, differences } from './merging'
+import { differences, mainCases } from './merging'
 import { t } from './words'
 
 /** Another open case, found by its number or by its words. */
@@ -22,7 +22,7 @@ const SEARCHED = 100
 
 const search = ref('')
 const found = ref<CasePage['items'] | null>(null)
-const offered = computed(() => classifiedFirst(found.value ?? [], props.except).slice(0, MOST))
+const offered = computed(() => mainCases(found.value ?? [], props.except).slice(0, MOST))
 const own = read(() => url('/cases/{case_id}', { case_id: props.except! })).answer
 const doubts = computed(() => {
   const main = offered.value.find(({ case_id }) => case_id === chosen.value)
@@ -34,8 +34,8 @@ watch(search, text => {
   clearTimeout(timer)
   if (text.trim().length < ListCasesQueryLimits.q.minlength) return void (found.value = null)
   timer = setTimeout(async () => {
-    // A list by due time has open cases only.
-    const page = await api.get(url('/cases', { limit: SEARCHED, order: 'due', q: text.trim() })).catch(() => null)
+    const body = { q: text.trim(), related: true, open: true, limit: SEARCHED }
+    const page = await api.post('/cases/table', { body }).catch(() => null)
     if (text === search.value) found.value = page?.items ?? []
   }, PAUSE_MS)
 })

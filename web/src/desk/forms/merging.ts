@@ -35,6 +35,18 @@ export const classifiedFirst = <Case extends Pick<CaseSummary, 'case_id' | 'step
     .filter(each => each.case_id !== except)
     .sort((a, b) => Number(b.step > 1) - Number(a.step > 1) || a.reported_at.localeCompare(b.reported_at))
 
+const MOST_RELATED = 2
+
+/** Return the main cases that a search offers. A few classified ones in other words come before the new reports. */
+export function mainCases<Case extends Pick<CaseSummary, 'case_id' | 'step' | 'reported_at' | 'related'>>(
+  found: readonly Case[],
+  except: string | undefined,
+): Case[] {
+  const exact = classifiedFirst(found.filter(each => !each.related), except)
+  const related = found.filter(each => each.related && each.step > 1 && each.case_id !== except)
+  return [...exact.filter(each => each.step > 1), ...related.slice(0, MOST_RELATED), ...exact.filter(each => each.step <= 1)]
+}
+
 const MOST_SIMILAR = 3
 
 /** Return the cases outside a selection that most of its reports resemble. */

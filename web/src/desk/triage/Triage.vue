@@ -44,6 +44,7 @@ import { t } from './words'
 
 const Automatic = defineAsyncComponent(() => import('../automatic/AtTriage.vue'))
 const Behind = defineAsyncComponent(() => import('../urging/Behind.vue'))
+const Crowd = defineAsyncComponent(() => import('./Crowd.vue'))
 const FindMain = defineAsyncComponent(() => import('./FindMain.vue'))
 const NoAlerts = defineAsyncComponent(() => import('./NoAlerts.vue'))
 const Unheard = defineAsyncComponent(() => import('./Unheard.vue'))
@@ -73,6 +74,13 @@ const [choosing, refusing, questioning, splitting, finding, choosingLead] = [
 
 const { ids: selected, toggle: select, toggleAll } = useSelection(() => items.value.map(each => each.case_id))
 watch(filters, () => selected.clear())
+
+function selectOnly(reports: TriageItem[]) {
+  selected.clear()
+  for (const { case_id: id } of reports) selected.add(id)
+  choose(reports[0]?.case_id)
+}
+
 const marked = ref(0)
 const notice = ref('')
 const NOTICE_MS = 8000
@@ -316,6 +324,7 @@ useKeys([
           </p>
         </div>
         <Unheard />
+        <Crowd v-if="!filterCount" :items="items" :names="names" @select="selectOnly" />
         <Waiting />
         <List :items="items" :names="names" :current="current?.case_id ?? ''" :selected="selected" @choose="choose" @select="select" />
         <Asked />

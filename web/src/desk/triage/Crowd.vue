@@ -1,0 +1,32 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { now } from '../../api/time'
+import type { TriageItem, TriagePage } from '../../api/types'
+import { named } from '../../words/words'
+import { crowdOf } from './crowd'
+import { t } from './words'
+
+/** Many reports that may have one cause, such as a burst main: each alone would wait for its turn. */
+const props = defineProps<{ items: TriageItem[]; names: TriagePage['names'] }>()
+const emit = defineEmits<{ select: [reports: TriageItem[]] }>()
+
+const crowd = computed(() => crowdOf(props.items, now()))
+</script>
+
+<template>
+  <p v-if="crowd" class="crowd">
+    {{ t.crowd(named(names, crowd.community), crowd.reports.length, named(names, crowd.category)) }}
+    <button type="button" class="button plain" @click="emit('select', crowd.reports)">{{ t.selectCrowd }}</button>
+  </p>
+</template>
+
+<style scoped>
+.crowd {
+  padding: var(--gap-2) var(--gap-4);
+  border-left: 6px solid var(--lantern);
+  background: var(--lantern-pale);
+}
+.button {
+  padding-inline: 0;
+}
+</style>
