@@ -16,6 +16,7 @@ import msgspec
 import psycopg
 
 from chassis.data.epochs import ADVANCE_EPOCHS
+from chassis.local_time import first_moment, local_day
 from contracts import envelope
 from contracts.naming import EVENTS_EXCHANGE
 from contracts.streams import STREAMS, follows
@@ -59,6 +60,12 @@ _END_SESSIONS = (
     "UPDATE sessions SET revoked_at = clock_timestamp() WHERE kind = 'staff' AND revoked_at IS NULL"
 )
 _FORGET_TRANSFERS = "DELETE FROM transfers"
+_SKIP_NUMBERS = """
+INSERT INTO case_number (day, last) VALUES (%s, %s)
+ON CONFLICT (day) DO UPDATE SET last = greatest(case_number.last, excluded.last)
+"""
+# More than a district takes, and few enough for the six digits of a day.
+_NUMBERS_A_SECOND = 10
 
 
 class RollbackResult(NamedTuple):
@@ -72,7 +79,8 @@ class RollbackResult(NamedTuple):
 def roll_forward(urls: Mapping[str, str]) -> RollbackResult:
     """Prepare restored databases for an empty broker. It is safe to run again.
 
-    Unprocessed events are marked to be sent again, a new epoch begins, and staff sessions are ended.
+    Unprocessed events are marked to be sent again, a new epoch begins, case numbers that may have been given
+    out are skipped, and staff sessions are ended.
     """
     with ExitStack() as stack:
         open_ = {name: stack.enter_context(psycopg.connect(url)) for name, url in urls.items()}
@@ -85,6 +93,7 @@ def roll_forward(urls: Mapping[str, str]) -> RollbackResult:
             for table in _KEPT:
                 _set_epoch(epoch, connection, *table)
             connection.execute(_FORGET_ATTEMPTS)
+        _skip_case_numbers(services["intake"])
         sessions = open_["gateway"].execute(_END_SESSIONS).rowcount
         open_["gateway"].execute(_FORGET_TRANSFERS)
     return RollbackResult(epoch, sent_again, sessions)
@@ -93,6 +102,17 @@ def roll_forward(urls: Mapping[str, str]) -> RollbackResult:
 def next_epoch(last: int, *, now: datetime) -> int:
     """Return an epoch higher than that of the backup and of earlier restores of it."""
     return max(last + 1, int((now - _EPOCHS_SINCE).total_seconds()))
+
+
+def last_skipped_number(now: datetime) -> int:
+    """Return a case number of the day above all that were given out by now, also after earlier restores."""
+    return int((now - first_moment(local_day(now))).total_seconds() * _NUMBERS_A_SECOND)
+
+
+def _skip_case_numbers(intake: psycopg.Connection) -> None:
+    """Keep the numbers of lost cases from meaning other cases: callers and departments still have them."""
+    ((now,),) = intake.execute("SELECT cell_now()").fetchall()
+    intake.execute(_SKIP_NUMBERS, (local_day(now), last_skipped_number(now)))
 
 
 def _mark_for_resending(source: str, services: Mapping[str, psycopg.Connection]) -> int:

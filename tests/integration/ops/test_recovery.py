@@ -30,7 +30,7 @@ from ops.recovery import keys, manifest
 from ops.recovery.backup import Backup, verify
 from ops.recovery.manifest import Manifest
 from ops.recovery.restore import Restore, check_backup, resume_databases
-from ops.recovery.rollback import next_epoch
+from ops.recovery.rollback import last_skipped_number, next_epoch
 from ops.runtime.display import Display
 from ops.runtime.processes import sealing_keys, signing_key
 from ops.runtime.startup import check_restore_complete, restore_marker
@@ -228,6 +228,16 @@ def test_two_restores_of_one_backup_never_begin_the_same_epoch() -> None:
     second = next_epoch(1, now=datetime(2026, 11, 28, 17, 0, 1, tzinfo=UTC))
     assert first < second < envelope.LAST_EPOCH
     assert next_epoch(second, now=datetime(2026, 11, 28, tzinfo=UTC)) == second + 1
+
+
+def test_case_numbers_go_on_above_those_that_the_lost_time_may_have_given_out(
+    restored: tuple[Cell, Servers],
+) -> None:
+    _, servers = restored
+    ((last,),) = rows(servers, "intake", "SELECT last FROM case_number ORDER BY day DESC LIMIT 1")
+    assert last > 0
+    ends = ("2026-11-28T00:01:00+08:00", "2026-11-28T00:02:00+08:00", "2026-11-28T23:59:59+08:00")
+    assert [last_skipped_number(datetime.fromisoformat(each)) for each in ends] == [600, 1200, 863_990]
 
 
 def test_every_department_is_told_before_its_orders_come(made: Made, restored: tuple[Cell, Servers]) -> None:
