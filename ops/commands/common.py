@@ -1,5 +1,7 @@
 """Options and helpers that several commands share."""
 
+import os
+import shlex
 import signal
 from collections.abc import Callable
 from pathlib import Path
@@ -25,6 +27,12 @@ def cell_option(function: F) -> F:
         envvar="QIAOTOU_FOLDER",
         help=f"Folder of the cell, {shown(DEFAULT_FOLDER)} by default.",
     )(function)
+
+
+def up_command(folder: Path) -> str:
+    """Return the command that starts the cell in this folder."""
+    is_default = folder.resolve() == DEFAULT_FOLDER.resolve() and "QIAOTOU_FOLDER" not in os.environ
+    return "./qiaotou up" if is_default else f"./qiaotou up --cell {shlex.quote(str(folder))}"
 
 
 def existing_cell(folder: Path) -> Cell:

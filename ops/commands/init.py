@@ -11,7 +11,7 @@ from contracts.registry.commands.accounts import OpenAccount
 from contracts.registry.commands.district import NameDistrict
 from ops.admin.initialisation import Initialisation
 from ops.cell import Cell
-from ops.commands.common import cell_option, interrupt_on_sigterm
+from ops.commands.common import cell_option, interrupt_on_sigterm, up_command
 from ops.commands.district import naming
 from ops.errors import OperatorError
 from ops.runtime.display import Display
@@ -78,7 +78,7 @@ def init(
         prepared.run(account, keys_file, district)
     display.print(f"\nThe keys are in {cell.folder / 'secrets.json'}, and their copy is {keys_file}.")
     display.print("Keep the copy in another place: without these keys, personal data and backups are lost.")
-    display.print(f"Start the cell with ./qiaotou up, and sign in as {login}.")
+    display.print(f"Start the cell with {up_command(folder)}, and sign in as {login}.")
     if district is None:
         display.print("The district has no name yet: give it one in the browser, before its places.")
 

@@ -7,7 +7,7 @@ import click
 
 from chassis.local_time import SHANGHAI
 from ops.cell import Cell
-from ops.commands.common import cell_option, existing_cell, interrupt_on_sigterm
+from ops.commands.common import cell_option, existing_cell, interrupt_on_sigterm, up_command
 from ops.errors import OperatorError
 from ops.recovery import backup as cell_backup
 from ops.recovery import ballot_file, keys, nameless, series
@@ -80,11 +80,7 @@ def backup(
             "Name a file for the cell's secrets: --keys FILE. The backup cannot be restored without them."
         )
     else:
-        interrupt_on_sigterm()
-        found = cell_backup.Backup(existing_cell(folder), display).make(out, keys_file)
-        display.print(
-            f"Store {keys_file} in another place than {out}: together they reveal all personal data."
-        )
+        found = _make_backup(existing_cell(folder), out, keys_file, display)
     _show_manifest(found, display)
     if keys_file is not None:
         _show_ballots(found, keys_file, display)
@@ -120,7 +116,7 @@ def restore(
     if out is None:
         with cell.locked("cell"):
             cell_restore.restore_secrets_only(cell, keys_file)
-        display.print(f"{cell.folder} has its secrets again. Start the cell with ./qiaotou up.")
+        display.print(f"{cell.folder} has its secrets again. Start the cell with {up_command(folder)}.")
         return
     if replace:
         # Before anything is deleted.
@@ -147,7 +143,17 @@ def restore(
     _show_rollback_result(restored.rolled_back, display)
     if restored.without_file:
         display.error(f"{restored.without_file} uploads have no file: the backup does not contain them.")
-    display.print("Start the cell with ./qiaotou up.")
+    display.print(f"Start the cell with {up_command(folder)}.")
+
+
+def _make_backup(cell: Cell, out: Path, keys_file: Path, display: Display) -> Manifest:
+    interrupt_on_sigterm()
+    is_new = not keys_file.exists()
+    made = cell_backup.Backup(cell, display).make(out, keys_file)
+    if is_new:
+        display.print(f"{keys_file} did not exist, and is a new copy of the cell's secrets.")
+    display.print(f"Store {keys_file} in another place than {out}: together they reveal all personal data.")
+    return made
 
 
 def _next_in_series(into: Path, keys_file: Path | None) -> Path:
