@@ -36,3 +36,10 @@ def test_a_long_name_leaves_room_for_the_tabs_of_a_desk(page: Page, client: str)
     sign_in(page, "clerk")
     page.goto(f"{client}/desk/visits")
     expect(page.locator(".bar nav a").nth(1)).to_be_in_viewport(ratio=0.9)
+
+
+@pytest.mark.parametrize(("role", "desk"), [("inspector", "/cockpit"), ("committee", "/desk/decisions")])
+def test_the_first_page_of_a_phone_leads_to_ones_own_desk(page: Page, client: str, role: str, desk: str) -> None:
+    sign_in(page, role)
+    page.goto(client)
+    expect(page.locator(f"main a[href='{desk}']")).to_be_in_viewport()

@@ -2,6 +2,9 @@
 import { ref } from 'vue'
 import { readList } from '../api/answers'
 import { url } from '../api/routes'
+import { desksOfMine } from '../desk/desks'
+import { tabsOf } from '../desk/frame/tabs'
+import { t as ofDesk } from '../desk/frame/words'
 import Listing from '../ui/Listing.vue'
 import SearchField from '../ui/SearchField.vue'
 import { words } from '../words/words'
@@ -12,10 +15,15 @@ import Frame from './Frame.vue'
 const stage = ref('')
 const search = ref('')
 const cases = readList(() => url('/cases', { state: stage.value || null, q: search.value || null }))
+/** The phone has tabs of its own for these. */
+const desks = tabsOf(desksOfMine()).tabs.filter(({ name }) => !['cases', 'orders'].includes(name))
 </script>
 
 <template>
   <Frame>
+    <section v-if="desks.length" class="wrap desks" :aria-label="ofDesk.desk">
+      <a v-for="each in desks" :key="each.to" class="button" :href="each.to">{{ ofDesk.desks[each.name] }}</a>
+    </section>
     <h1>{{ words.cases }}</h1>
     <SearchField v-model="search" :label="words.casesFind" />
     <div class="stages" role="radiogroup" :aria-label="words.cases">
@@ -30,6 +38,9 @@ const cases = readList(() => url('/cases', { state: stage.value || null, q: sear
 </template>
 
 <style scoped>
+.desks {
+  margin-bottom: var(--gap-4);
+}
 .stages {
   position: relative;
   display: flex;
