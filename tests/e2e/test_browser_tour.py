@@ -4,7 +4,7 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from tests.e2e.conftest import District
-from tests.e2e.district import a_word
+from tests.e2e.district import a_word, eventually
 from tests.e2e.phone import SIZE, handset, has_no_barriers, resize
 
 pytestmark = pytest.mark.slow
@@ -96,3 +96,22 @@ def test_the_tour_takes_a_report_through_all_six_steps(district: District, brows
         has_no_barriers(page)
         case = district.person("resident").get(page.evaluate("() => location.pathname")).json()
         assert (case["state"], case["mine"]) == ("archived", True)
+
+
+def test_without_the_tour_a_role_is_the_one_that_has_the_visitors_report(
+    district: District, browser: Browser
+) -> None:
+    dispatcher, word = district.person("dispatcher"), a_word()
+    with handset(browser, district.base, script=AS_DEMO, permissions=[], service_workers="block") as device:
+        page = device.sign_in("resident", "/report")
+        page.fill("#text", word)
+        press(page, "上报")
+        page.wait_for_function("() => localStorage.lastDemoReport")
+        case = page.evaluate("localStorage.lastDemoReport")
+        assert dispatcher.post(f"/cases/{case}/classification", {"category": "0202", "lead": "ZJJ"}).ok
+        (order,) = eventually(lambda: dispatcher.get(f"/cases/{case}/orders").json()["items"], bool)
+        press(page, "切换身份")
+        switch(page, "区直部门")
+        expect(page.get_by_role("button", name="签收", exact=True)).to_be_visible()
+        assert page.url.endswith(f"/orders/{order['order_id']}")
+        assert page.request.get("/api/v1/me").json()["account"]["department"] == "ZJJ"

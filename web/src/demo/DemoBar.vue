@@ -5,7 +5,7 @@ import { signedOut } from '../api/call'
 import type { DemoLogin } from '../api/types'
 import { go, path } from '../shell/router'
 import { account } from '../shell/session'
-import { begin, leave, resume, tour } from './progress'
+import { begin, leave, resume, stageOfLastReport, tour } from './progress'
 import RoleList from './RoleList.vue'
 import { offeredLogins, switchTo } from './roles'
 import { FIRST_STAGE, isActor, loginOf, type Stage } from './stage'
@@ -19,7 +19,13 @@ const DISPLAYS = ['/cockpit/wall', '/desk/floor']
 const people = shallowRef<DemoLogin[] | null>(null)
 const switching = attempt()
 const toggleRoles = () => switching.run(async () => (people.value = people.value ? null : await offeredLogins()))
-const choose = ({ login }: DemoLogin) => switching.run(() => switchTo(login))
+/** Of these there are many. If the visitor's own report waits for one of them, that one is meant. */
+const OF_UNITS = ['grid_worker', 'department', 'clerk']
+const choose = ({ login, role }: DemoLogin) =>
+  switching.run(async () => {
+    const stage = OF_UNITS.includes(role) ? await stageOfLastReport() : null
+    await (stage?.role === role ? switchTo(loginOf(stage), stage.address) : switchTo(login))
+  })
 const open = (stage: Stage) =>
   switching.run(() =>
     isActor(account.value, stage) && !signedOut.value ? go(stage.address) : switchTo(loginOf(stage), stage.address),

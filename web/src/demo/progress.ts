@@ -27,17 +27,21 @@ function save(next: Tour | null): void {
 }
 
 /** Send a request beside the session of the page, whose cookie it neither uses nor replaces. */
-async function request<Answer>(path: string, options: RequestInit = {}): Promise<Answer> {
-  const headers = { 'Content-Type': 'application/json', Authorization: ['Bearer', tour.value?.token].join(' ') }
+async function request<Answer>(path: string, options: RequestInit = {}, token = tour.value?.token): Promise<Answer> {
+  const headers = { 'Content-Type': 'application/json', Authorization: ['Bearer', token].join(' ') }
   const response = await fetch(`/api/v1${path}`, { ...options, headers, credentials: 'omit', cache: 'no-store' })
   if (!response.ok) throw await problemOf(response)
   return response.json()
 }
 
+async function dispatcherToken(device: string): Promise<string> {
+  const body = JSON.stringify({ login: 'dispatcher', password: await demoPassword(), device })
+  return (await request<SessionOpened>('/sessions', { method: 'POST', body })).token
+}
+
 /** By the name of its device, demo/auto_replies.py knows to leave the case's order to the visitor. */
 async function openSession(number: string): Promise<void> {
-  const body = JSON.stringify({ login: 'dispatcher', password: await demoPassword(), device: `tour ${number}` })
-  const { token } = await request<SessionOpened>('/sessions', { method: 'POST', body })
+  const token = await dispatcherToken(`tour ${number}`)
   if (tour.value?.report?.number === number) save({ ...tour.value, token })
 }
 
@@ -61,16 +65,31 @@ export function leave(): void {
 
 export const resume = (): void => save(tour.value && { ...tour.value, isPaused: false })
 
+async function readStage(caseId: string, token: string | undefined): Promise<Stage | null> {
+  const of = { case_id: caseId }
+  const view = await request<CaseView>(url('/cases/{case_id}', of), {}, token)
+  const orders = view.lead ? await request<{ items: OrderView[] }>(url('/cases/{case_id}/orders', of), {}, token) : null
+  return stageOf(view, orders?.items ?? [])
+}
+
+/** Return the stage of the last report from this device, with or without a tour; null if it cannot be told. */
+export async function stageOfLastReport(): Promise<Stage | null> {
+  const caseId: string | undefined = localStorage.lastDemoReport
+  const token = caseId && (await dispatcherToken('demo').catch(() => ''))
+  if (!token) return null
+  const found = await readStage(caseId, token).catch(() => null)
+  await request('/sessions/current', { method: 'DELETE' }, token).catch(() => {})
+  return found
+}
+
 /** Find out where the case stands. Throws if the system does not say. */
 export async function refreshStage(): Promise<void> {
   const report = tour.value?.report
   if (!report) return void (stage.value = FIRST_STAGE)
   if (!tour.value?.token) await openSession(report.number)
   try {
-    const of = { case_id: report.case_id }
-    const view = await request<CaseView>(url('/cases/{case_id}', of))
-    const orders = view.lead ? (await request<{ items: OrderView[] }>(url('/cases/{case_id}/orders', of))).items : []
-    if (tour.value?.report?.case_id === view.case_id) stage.value = stageOf(view, orders)
+    const found = await readStage(report.case_id, tour.value?.token)
+    if (tour.value?.report?.case_id === report.case_id) stage.value = found
   } catch (error) {
     if (!(error instanceof Problem && error.status === 401)) throw error
     save(tour.value && { ...tour.value, token: '' })
@@ -87,6 +106,15 @@ watch(
     if (!sent) return
     save({ ...current, report: { case_id: sent.caseId!, number: sent.number ?? '' } })
     stage.value = null
+  },
+  { immediate: true },
+)
+watch(
+  entries,
+  all => {
+    const reports = all.filter(({ kind, caseId }) => kind === 'report' && caseId)
+    const [last] = reports.sort((one, other) => other.keptAt - one.keptAt)
+    if (last) localStorage.lastDemoReport = last.caseId
   },
   { immediate: true },
 )
