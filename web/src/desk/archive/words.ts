@@ -27,7 +27,7 @@ const en: typeof zh = {
     'Nothing to archive. Closed cases can be archived at once if the reporter is satisfied; the others archive themselves after 15 days.',
   archive: n => (n === 1 ? 'Archive' : `Archive ${n}`),
   archiveIt: 'Archive',
-  how: 'The case is sealed and cannot be changed any more.',
+  how: 'Archiving seals the case, so that it cannot be changed any more.',
   archived: n => `${n} archived`,
   refused: (n, why) => `${n} not archived: ${why}`,
   closures: {

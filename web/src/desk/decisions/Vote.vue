@@ -123,7 +123,7 @@ async function refresh() {
       <Next v-else-if="action && formOf(action.step)" :action="action" :form="action.step" :view="view" @done="refresh" />
       <section v-else-if="action?.step !== 'name_candidates' && !(isOver && count)" class="next" :aria-label="t.next">
         <h3>{{ t.waiting[vote.state] ?? stateOf(vote) }}</h3>
-        <p v-if="until" class="day">{{ t.until(moment(until)) }}</p>
+        <p v-if="until" class="day">{{ (vote.state === 'noticed' ? t.votingFrom : t.until)(moment(until)) }}</p>
         <p v-if="vote.roll?.count && vote.opens_at" class="tally"><strong>{{ vote.participated }}</strong>/{{ vote.roll.count }} {{ t.participated }}</p>
       </section>
       <Prints v-if="vote.roll?.count && !count && !isOver" :vote="vote" />

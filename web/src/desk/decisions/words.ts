@@ -97,8 +97,9 @@ const zh = {
   } as Record<string, string>,
   path: '进展',
   next: '下一步',
-  now: '现在',
+  now: '接下来',
   from: (at: string): string => `${at}起`,
+  votingFrom: (at: string): string => `${at}开始投票`,
   until: (at: string): string => `到${at}`,
   noticeFor: { give_notice: at => `最早可在${at}开始投票`, 'hearing.notice': at => `最早可在${at}开会` } as Record<
     string,
@@ -278,8 +279,9 @@ const en: typeof zh = {
   },
   path: 'Progress',
   next: 'Next step',
-  now: 'now',
+  now: 'next',
   from: at => `From ${at}`,
+  votingFrom: at => `Voting begins on ${at}`,
   until: at => `Until ${at}`,
   noticeFor: {
     give_notice: at => `Voting can begin on ${at} at the earliest`,

@@ -545,7 +545,7 @@ const en: typeof zh = {
     record_unreachable: 'This closes the case. It does not count for satisfaction.',
     record_dissatisfied: 'The department does it again. The third time, it goes to the joint conference.',
     reopen: 'The case goes back to a department.',
-    archive: 'The case is sealed and cannot be changed any more.',
+    archive: 'Archiving seals the case, so that it cannot be changed any more.',
     sign: 'Your department works on it from now on.',
     return: 'The guidance centre decides who gets it; you can only suggest. A department can return a case once.',
     redirect: 'The department gets a new order, with your reason.',
