@@ -6,8 +6,8 @@ from collections.abc import Sequence
 
 # Grammar and directions, which are no part of a name.
 _LETTER = r"[^\W_的了是在我们你您他这那该本此个每各些于至到从把被对与及或有没不无为位住近旁边条号栋]"
-# A 街道 is a whole subdistrict.
-_ENDING = "街(?!道)|[路巷苑园城村庄湾滩府庭郡寓院厂站场桥坪沟湖港]"
+# A 街道 is a whole subdistrict, and a 路灯 a lamp.
+_ENDING = "街(?!道)|路(?!灯)|[巷苑园城村庄湾滩府庭郡寓院厂站场桥坪沟湖港]"
 _KEY = re.compile(rf"(?=({_LETTER}{{2}}(?:小区|大厦|大道|[中小大]学|[一二三四五]期|{_ENDING})))")
 _COMMON_NOUN = re.compile(
     "(?:[道马线电铁公修走堵铺水管断短]路|[政学]府|[农乡]村|[法出]院|[现当在车]场|[网车交铁油圾点末]站|[临沿]街|"

@@ -13,3 +13,7 @@ def test_a_person_or_a_household_is_no_place(text):
 )
 def test_a_place_may_have_the_word_for_home_in_its_name(text, key):
     assert keys_of(text) == {key}
+
+
+def test_a_lamp_is_no_road():
+    assert [keys_of(text) for text in ("小区门口路灯不亮", "建设路路灯不亮")] == [set(), {"建设路"}]
