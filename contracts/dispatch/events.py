@@ -48,10 +48,14 @@ class WorkOrderOffered(WorkOrderEvent, frozen=True, kw_only=True):
 
 
 class WorkOrderOfferedAgain(WorkOrderEvent, frozen=True, kw_only=True):
-    """催签: the order was not signed in time and was delivered again. `again` counts the repeats from 1."""
+    """催签: the order was not signed in time and was delivered again. `again` counts the repeats from 1.
+
+    `danger` is true if a life may be in danger.
+    """
 
     type: ClassVar[str] = "dispatch.work_order.offered_again.v1"
     again: int
+    danger: bool = False
 
 
 class WorkOrderSigned(WorkOrderEvent, frozen=True, kw_only=True):

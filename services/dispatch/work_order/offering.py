@@ -138,7 +138,7 @@ def offer_again(order: WorkOrder, clock: Clock) -> StepOutcome | None:
     again = apply_row(order, row, again=order.again + 1, again_at=sign_by(order.urgency, clock))
     return StepOutcome(
         again,
-        event(WorkOrderOfferedAgain, again, at=clock.now, again=again.again),
+        event(WorkOrderOfferedAgain, again, at=clock.now, again=again.again, danger=again.danger),
         messages=(offer_message(again, again.lead),),
     )
 

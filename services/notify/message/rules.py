@@ -64,7 +64,7 @@ def _is_new_danger(event: NotifiedEvent) -> bool:
 
 
 def _is_danger(event: NotifiedEvent) -> bool:
-    return isinstance(event, CaseEvent) and event.danger
+    return isinstance(event, CaseEvent | dispatch.WorkOrderOfferedAgain) and event.danger
 
 
 def _is_confidential(event: NotifiedEvent) -> bool:
@@ -339,7 +339,9 @@ RULES: dict[type[NotifiedEvent], tuple[Rule, ...]] = {
         Rule(To.RETURNED_BY, Template.ORDER_REDIRECTED, _follows_anothers_return),
     ),
     dispatch.WorkOrderOfferedAgain: (
+        Rule(To.LEAD, Template.DANGER_ORDER, _is_danger),
         Rule(To.LEAD, Template.ORDER_OFFERED_AGAIN),
+        Rule(To.DISPATCHER, Template.DANGER, _is_danger),
         Rule(To.DISPATCHER, Template.ORDER_NOT_SIGNED),
     ),
     dispatch.WorkOrderReturned: (Rule(To.DISPATCHER, Template.ORDER_RETURNED),),

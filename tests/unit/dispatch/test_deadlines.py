@@ -125,6 +125,13 @@ def test_an_order_that_is_not_signed_in_time_is_offered_again_and_again() -> Non
     assert offer_again(decided.order, late) is None
 
 
+@pytest.mark.parametrize("danger", [True, False])
+def test_offering_again_says_whether_a_life_is_in_danger(danger) -> None:
+    order = msgspec.structs.replace(an_order(), danger=danger)
+    (event,) = offer_again(order, a_clock(order.again_at + TICK)).events
+    assert event.danger is danger
+
+
 def test_a_signed_order_is_not_offered_again() -> None:
     signed = sign(an_order(), by=THE_LEAD, now=NOW).order
     assert signed.waits is None

@@ -290,6 +290,11 @@ def test_a_suspected_danger_wakes_the_dispatcher_alone_and_the_reporter_is_told_
     assert whom(an_event(intake.CaseReporterAnswered, danger=True)) == {(DISPATCHER, "case.danger")}
 
 
+def test_a_danger_that_nobody_signs_wakes_the_dispatcher_and_the_department_again() -> None:
+    unsigned = an_event(dispatch.WorkOrderOfferedAgain, danger=True)
+    assert whom(unsigned) == {(OFFICER, "order.danger"), (DISPATCHER, "case.danger")}
+
+
 def test_nobody_is_woken_twice_or_told_of_a_false_alarm_that_never_reached_them() -> None:
     assert whom(an_event(intake.CaseDangerConfirmed, alerted=True)) == set()
     assert whom(an_event(intake.CaseDangerDismissed, alerted=False)) == set()
