@@ -74,7 +74,7 @@ def test_an_auditor_reads_a_dossier_without_a_network_and_computes_its_seal(
         dossier.goto(file.as_uri())
         text = dossier.locator("body").inner_text()
         worker = district.person(WORKER).get("/me").json()["account"]["display_name"]
-        assert all(each in text for each in (TEXT, archived["number"], worker, "4分"))
+        assert all(each in text for each in (TEXT, archived["number"], worker, "4分", "派单时间"))
         assert not re.search(r"(?<![年\d])\d+月\d+日", text)
         assert dossier.locator("figure figcaption").count() >= 2
         assert dossier.evaluate("() => [...document.images].every(each => each.naturalWidth)")

@@ -99,6 +99,7 @@ def supervise(leader: Page, road: str, trail: Trail) -> None:
     expect(listed).to_be_visible(timeout=WAIT_MS)
     expect(listed).to_contain_text("已办结")
     check(leader)
+    leader.once("dialog", lambda dialog: dialog.accept())
     leader.get_by_role("button", name="解除督办").click()
     expect(listed).to_have_count(0, timeout=WAIT_MS)
 

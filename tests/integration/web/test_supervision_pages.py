@@ -1,10 +1,13 @@
 """The pages of a supervised case that has no order, the list of overdue orders, and whom a crew rings."""
 
+import io
 import json
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
+from uuid import uuid4
 
+import openpyxl
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
@@ -34,6 +37,12 @@ def serve(page: Page, role: str, more: dict[str, Any]) -> None:
     }
     for path, answer in (api | more).items():
         page.route(f"**/api/v1/{path}", lambda route, _, answer=answer: route.fulfill(json=answer))
+
+
+def downloaded(page: Page, button: str) -> Path:
+    with page.expect_download() as saved:
+        page.get_by_role("button", name=button).click()
+    return saved.value.path()
 
 
 def test_a_leader_finds_a_case_without_an_order_and_changes_the_instruction(page: Page, client: str) -> None:
@@ -88,16 +97,29 @@ def test_the_page_and_the_dossier_say_who_supervised_and_why_there_is_no_address
         f"cases/{CASE}/timeline": {"entries": []},
         "district": {"code": ""},
     }
-    api |= {f"cases/{CASE}/{part}": {"items": []} for part in ("orders", "evidence", "actors")}
+    api |= {f"cases/{CASE}/{part}": {"items": []} for part in ("orders", "evidence", "actors", "deadlines")}
+    note = {"note_id": str(CASE), "at": "2026-03-05T09:00:00Z", "by_name": "王芳", "text": "已与局长通话"}
+    api[f"cases/{CASE}/notes"] = {"items": [note]}
     serve(page, "inspector", api)
     page.goto(f"{client}/cases/{CASE}")
     told = ("督查员 王芳", "今天派遣", "区指导中心 赵强", "正在核实", "仅经办人员可见")
     for each in told:
         expect(page.get_by_text(each)).to_be_visible()
-    with page.expect_download() as saved:
-        page.get_by_role("button", name="下载案卷").click()
-    dossier = saved.value.path().read_text(encoding="utf-8")
-    assert [each for each in told if each not in dossier] == []
+    dossier = downloaded(page, "下载案卷").read_text(encoding="utf-8")
+    assert [each for each in (*told[:-1], "不列入案卷", "不含这一部分") if each not in dossier] == []
+    assert note["text"] not in dossier
+    page.get_by_label("含内部备注").check()
+    assert note["text"] in downloaded(page, "下载案卷").read_text(encoding="utf-8")
+
+
+def test_the_supervised_cases_are_exported_with_their_instructions(page: Page, client: str) -> None:
+    supervision = {"text": "=今天办结", "due_on": "2099-01-05"}
+    order = golden("dispatch.order_view") | {"case_id": str(uuid4()), "supervision": supervision}
+    serve(page, "inspector", {"orders?*": {"items": [order], "next_cursor": None}})
+    page.goto(f"{client}/desk/urging")
+    sheet = openpyxl.load_workbook(io.BytesIO(downloaded(page, "导出 Excel").read_bytes())).worksheets[0]
+    assert [each.value for each in sheet["E"]] == ["督办要求", "今天派遣。", "=今天办结"]
+    assert sheet["F3"].value.date().isoformat() == "2099-01-05"
 
 
 def test_a_crew_without_the_reporters_number_gets_that_of_the_grid_worker(page: Page, client: str) -> None:

@@ -7,17 +7,18 @@ import { t } from './words'
 
 /** The page in a dossier's file. */
 const props = defineProps<{ dossier: Dossier }>()
-const { view, names, lines, files, seal, district } = props.dossier
+const { view, names, lines, orders, deadlines, notes, files, seal, district } = props.dossier
 
 const at = view.reported_at
 const facts = [
   [words.number, view.number],
   [t.state, words.states[view.state] ?? view.state],
   [ofCase.reported, [fullMoment(at), ofCase.channels[view.channel]].filter(Boolean).join(' · ')],
-  [words.where, [names.place(view.grid, at), view.address ?? ofCase.addressWithheld].filter(Boolean).join(' ')],
+  [words.where, [names.place(view.grid, at), view.address ?? t.noAddress].filter(Boolean).join(' ')],
   [words.category, view.category && names.category(view.category, at)],
   [ofCase.lead, view.lead && names.department(view.lead, view.updated_at)],
   [t.coHandlers, view.co_handlers.map(code => names.department(code, view.updated_at)).join(' · ')],
+  [t.closure, view.closure && !view.score ? ofCase.closures[view.closure] : ''],
   [t.score, view.score ? scoreOf(view.score) : t.noScore],
   [t.merged, view.merged?.map(({ number }) => number).join(' · ')],
 ].filter(([, value]) => value)
@@ -48,6 +49,24 @@ const facts = [
           </td>
         </tr>
       </tbody>
+    </table>
+    <template v-if="orders.length">
+      <h2>{{ ofCase.orders }}</h2>
+      <table>
+        <thead><tr><th scope="col" class="narrow">{{ t.offered }}</th><th scope="col" class="narrow">{{ t.department }}</th><th scope="col">{{ ofCase.deadlines }}</th></tr></thead>
+        <tbody>
+          <tr v-for="order in orders" :key="order.order_id">
+            <td>{{ fullMoment(order.offered_at) }}</td>
+            <td>{{ names.department(order.department, order.offered_at) }} · {{ words.orderStates[order.state] }}</td>
+            <td><p v-for="(each, index) in deadlines.filter(({ order_id: id }) => id === order.order_id)" :key="index">{{ fullMoment(each.due_at) }} · {{ ofCase.reasons[each.reason] }} · {{ names.department(each.party, each.recorded_at) }}</p></td>
+          </tr>
+        </tbody>
+      </table>
+    </template>
+    <h2>{{ ofCase.notes }}</h2>
+    <p v-if="!notes?.length">{{ notes ? t.noNotes : t.withoutNotes }}</p>
+    <table v-else>
+      <tbody><tr v-for="each in notes" :key="each.note_id"><td class="narrow">{{ fullMoment(each.at) }}</td><td class="narrow">{{ each.by_name ?? ofCase.left }}</td><td><p>{{ each.text }}</p></td></tr></tbody>
     </table>
     <h2>{{ t.evidence }}</h2>
     <p v-if="!files.length">{{ t.noEvidence }}</p>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { h, render } from 'vue'
+import { h, ref, render } from 'vue'
 import { attempt } from '../../api/attempt'
 import Dossier from './Dossier.vue'
 import { gather } from './dossier'
@@ -10,10 +10,11 @@ import { t } from './words'
 const props = defineProps<{ of: string }>()
 const KEPT_MS = 60_000
 const making = attempt()
+const withNotes = ref(false)
 
 const save = () =>
   making.run(async () => {
-    const dossier = await gather(props.of)
+    const dossier = await gather(props.of, withNotes.value)
     const title = t.title(dossier.view.number)
     const page = document.implementation.createHTMLDocument(title)
     page.documentElement.lang = document.documentElement.lang
@@ -33,5 +34,6 @@ const save = () =>
 
 <template>
   <button type="button" class="button plain unprinted" :disabled="making.busy" @click="save">{{ making.busy ? t.making : t.download }}</button>
+  <label class="tick unprinted"><input v-model="withNotes" type="checkbox"><span>{{ t.withNotes }}</span></label>
   <span v-if="making.fault" class="fault" role="alert">{{ making.fault }}</span>
 </template>

@@ -2,7 +2,7 @@ import { Unreachable } from '../../api/call'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import { now } from '../../api/time'
-import type { CaseView, DistrictView, EvidenceFile, SealView } from '../../api/types'
+import type { CaseView, DeadlineView, DistrictView, EvidenceFile, Notes, OrderView, SealView } from '../../api/types'
 import { exactly, fullDate } from '../../desk/times'
 import { readDistrict } from '../../district/district'
 import { account } from '../../shell/session'
@@ -19,6 +19,10 @@ export interface Dossier {
   view: CaseView
   names: Names
   lines: Line[]
+  orders: OrderView[]
+  deadlines: DeadlineView[]
+  /** Oldest first; null if they were not asked for. */
+  notes: Notes['items'] | null
   files: { label: string; file: EvidenceFile; content: string }[]
   seal: SealView | null
   district: DistrictView
@@ -51,15 +55,17 @@ async function withContents(evidence: EvidenceFile[]): Promise<Dossier['files']>
 }
 
 /** Read a case anew, with its files. Throws: Problem, Unreachable. */
-export async function gather(caseId: string): Promise<Dossier> {
+export async function gather(caseId: string, withNotes: boolean): Promise<Dossier> {
   const of = { case_id: caseId }
-  const [view, timeline, orders, evidence, actors, supervision, departments, district] = await Promise.all([
+  const [view, timeline, orders, evidence, actors, supervision, deadlines, notes, departments, district] = await Promise.all([
     api.get(url('/cases/{case_id}', of)),
     api.get(url('/cases/{case_id}/timeline', of)),
     api.get(url('/cases/{case_id}/orders', of)),
     api.get(url('/cases/{case_id}/evidence', of)),
     api.get(url('/cases/{case_id}/actors', of)),
     api.get(url('/cases/{case_id}/supervision', of)),
+    api.get(url('/cases/{case_id}/deadlines', of)),
+    withNotes ? api.get(url('/cases/{case_id}/notes', of)) : null,
     api.get('/reference/departments'),
     readDistrict(),
   ])
@@ -73,6 +79,9 @@ export async function gather(caseId: string): Promise<Dossier> {
       ...line,
       who: withName(line.who, people.get(line.key) ?? undefined),
     })),
+    orders: [...orders.items].reverse(),
+    deadlines: deadlines.items,
+    notes: notes && [...notes.items].reverse(),
     files: await withContents(evidence.items),
     seal: view.seal ? await api.get(url('/cases/{case_id}/seal', of)) : null,
     district,

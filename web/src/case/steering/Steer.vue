@@ -38,6 +38,7 @@ const send = (action: () => Promise<unknown>) => sending.run(() => action().then
 const urge = () =>
   canUrge.value && send(() => take(url('/cases/{case_id}/urging', props.view), {}).then(() => (hasUrged.value = true)))
 const end = () =>
+  confirm(t.endSure) &&
   send(() =>
     take(
       props.order

@@ -29,8 +29,8 @@ function cellOf(review: PeriodReview | null, department: ReviewedGroup, rate: Ra
 <template>
   <div v-if="departments.length" class="sheets">
     <select v-model="chosen" class="input" :aria-label="t.department">
-      <option value="">{{ t.everyDepartment }}</option>
-      <option v-for="{ group } in departments" :key="group" :value="group">{{ nameOfCode(group) }}</option>
+      <option value="">{{ t.toPrint(t.everyDepartment) }}</option>
+      <option v-for="{ group } in departments" :key="group" :value="group">{{ t.toPrint(nameOfCode(group)) }}</option>
     </select>
     <PrintOut :label="isMonth ? t.printMonthly : t.printSheets">
       <section v-for="department in printed" :key="department.group">

@@ -177,6 +177,10 @@ usePageClass('has-report')
 </template>
 
 <style scoped>
+h3,
+h3 + p {
+  break-after: avoid;
+}
 .report {
   display: grid;
   gap: var(--gap-6);

@@ -47,6 +47,7 @@ const zh = {
     satisfaction: '满意率＝评4分或5分的回访÷有效回访。',
   },
 
+  toPrint: (name: string): string => `打印：${name}`,
   everyDepartment: '全部部门',
   printMonthly: '打印部门月报',
   printSheets: '打印部门报表',
@@ -134,6 +135,7 @@ const en: typeof zh = {
     satisfaction: 'Satisfied: return visits with a score of 4 or 5, of all valid ones.',
   },
 
+  toPrint: name => `To print: ${name}`,
   everyDepartment: 'Every department',
   printMonthly: 'Print monthly sheets',
   printSheets: 'Print departments’ sheets',

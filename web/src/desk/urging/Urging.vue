@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { read, readList } from '../../api/answers'
+import { attempt } from '../../api/attempt'
 import { url } from '../../api/routes'
 import type { OrderView } from '../../api/types'
 import { endOf } from '../../case/steering/marks'
@@ -88,6 +89,9 @@ const lines = computed(() => [
 const queue = useQueue(() => lines.value)
 const { chosen } = queue
 queue.follow(() => view.value)
+
+const exporting = attempt()
+const exportAll = () => exporting.run(async () => (await import('./exporting')).exportSupervised())
 </script>
 
 <template>
@@ -96,6 +100,8 @@ queue.follow(() => view.value)
       <select v-model="view" class="input" :aria-label="t.title">
         <option v-for="(name, key) in t.views" :key="key" :value="key">{{ name }}</option>
       </select>
+      <button v-if="view === 'supervised' && lines.length" type="button" class="button" :disabled="exporting.busy" @click="exportAll">{{ t.export }}</button>
+      <p v-if="exporting.fault" class="fault" role="alert">{{ exporting.fault }}</p>
     </template>
     <Urged v-if="chosen" :id="chosen" :key="chosen" />
   </Queue>

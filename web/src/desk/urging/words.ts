@@ -18,6 +18,9 @@ const zh = {
   urged: '已催办',
   answered: '已反馈',
   openCase: '打开案件',
+  export: '导出 Excel',
+  supervisedList: '督办清单',
+  columns: ['编号', '内容', '承办单位', '状态', '督办要求', '督办期限', '最新进展'],
 }
 
 const en: typeof zh = {
@@ -42,6 +45,9 @@ const en: typeof zh = {
   urged: 'Urged',
   answered: 'Answered',
   openCase: 'Open the case',
+  export: 'Export to Excel',
+  supervisedList: 'Under supervision',
+  columns: ['Number', 'Report', 'Department', 'State', 'Instruction', 'Due', 'Latest progress'],
 }
 
 /** The texts of the lists of overdue and supervised orders. */
