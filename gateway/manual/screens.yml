@@ -60,6 +60,7 @@
 /desk/community: clerk#numbers-and-opening-hours
 /party: clerk#party-work
 /desk/search: hotline#when-somebody-asks-what-became-of-it
+/desk/questions: hotline#answering-a-question
 /desk/tickets: hotline#the-citys-12345-tickets
 /desk/decisions: committee#beginning-a-matter
 /desk/courtyard: committee#small-matters

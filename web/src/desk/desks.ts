@@ -113,6 +113,7 @@ const DESKS: readonly Desk[] = [
   { name: 'window', to: '/desk/calls', roles: [], page: () => import('./calls/Moved.vue') },
   // Reached from the window.
   { name: 'window', to: '/desk/hearings', roles: [], page: () => import('./hearing/Hearings.vue') },
+  { name: 'window', to: '/desk/questions', roles: [], page: () => import('./calls/FindQuestions.vue') },
   // On a projector, without tabs.
   { name: 'decisions', to: '/desk/floor', roles: [], page: () => import('./hearing/Screen.vue') },
   // On a wall, without tabs.

@@ -22,6 +22,7 @@ function print() {
       <a class="button" href="/watches/new">{{ care.agree }}</a>
       <a class="button" href="/volunteers">{{ care.volunteers }}</a>
       <a class="button" href="/desk/hearings">{{ t.hearings }}</a>
+      <a class="button" href="/desk/questions">{{ t.answeredQuestions }}</a>
       <button type="button" class="button plain" @click="print">{{ t.printForms }}</button>
       <a class="button plain" href="/cards">{{ t.printCards }}</a>
     </div>

@@ -12,7 +12,7 @@ import { storedHomes } from '../../phone/round/stored'
 import { gridIn, gridOf, nowhere, placeOf, pointOf } from '../../place/place'
 import PlaceField from '../../place/PlaceField.vue'
 import { categories, isOffered, may } from '../../shell/session'
-import { nameOf, words } from '../../words/words'
+import { nameOf } from '../../words/words'
 import { caller, callerOf, hangUp, holderOf, type Holder } from '../calls/caller'
 import Questions from '../calls/Questions.vue'
 import { t as ofCalls } from '../calls/words'
@@ -127,7 +127,7 @@ function lacking(): string {
   const { household, person, kind } = fields.value
   if (household ? !person : FOR_HOUSEHOLDS.includes(kind)) return t.needsWho
   if (asksPhone.value && caller.value.name.trim() && !caller.value.phone.trim()) return t.nameWithoutPhone
-  return isCase.value && !grid.value ? words.needsPlace : ''
+  return isCase.value && !grid.value ? t.needsPlace : ''
 }
 
 const submit = () =>

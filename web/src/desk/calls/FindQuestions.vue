@@ -1,0 +1,35 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import SearchField from '../../ui/SearchField.vue'
+import Frame from '../Frame.vue'
+import Questions from './Questions.vue'
+import { t } from './words'
+
+/** A window finds what it has answered on the spot. The hotline has these in its search. */
+const search = ref('')
+const questions = ref<InstanceType<typeof Questions>>()
+</script>
+
+<template>
+  <Frame :title="t.questions">
+    <article class="page">
+      <header>
+        <h2>{{ t.questions }}</h2>
+        <SearchField v-model="search" :label="t.findQuestion" autofocus />
+        <p v-if="!questions?.hasFound" class="soft" role="status">{{ t.findQuestionHow }}</p>
+      </header>
+      <div><Questions ref="questions" :search="search" /></div>
+    </article>
+  </Frame>
+</template>
+
+<style scoped>
+header {
+  display: grid;
+  gap: var(--gap-2);
+  padding-top: var(--gap-4);
+}
+div {
+  grid-column: 1 / -1;
+}
+</style>
