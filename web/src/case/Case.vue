@@ -59,6 +59,7 @@ const Steer = defineAsyncComponent(() => import('./steering/Steer.vue'))
 // A pane shows none of these.
 const Course = defineAsyncComponent(() => import('./Course.vue'))
 const DeskSteps = defineAsyncComponent(() => import('./steps/DeskSteps.vue'))
+const LocalOffices = defineAsyncComponent(() => import('../phone/home/LocalOffices.vue'))
 const DossierButton = defineAsyncComponent(() => import('./dossier/DossierButton.vue'))
 const Earlier = defineAsyncComponent(() => import('./Earlier.vue'))
 const Notes = defineAsyncComponent(() => import('./Notes.vue'))
@@ -184,6 +185,11 @@ provide(
           <CallReporter v-if="order" :order="order" :anonymous="!!view?.anonymous" />
           <AddedSince v-if="view && allows(view, 'pass_check')" :added="addedSinceResult(lines)" />
           <Steer v-if="steers && view" :view="view" :order="steered" :names="names" @done="recorded" />
+          <details v-if="view?.state === 'answered' && may('dispatcher')" class="fold">
+            <summary>{{ t.askTheChecker }}</summary>
+            <p class="soft">{{ t.askTheCheckerHow }}</p>
+            <div class="stack"><LocalOffices :place="view.grid" /></div>
+          </details>
           <slot name="now"><DeskSteps v-model="step" :view="withSteps" :order="atHand" @done="recorded" /></slot>
         </div>
         <Earlier v-if="layout === 'desk' && isAtTheCase" :of="caseId" />

@@ -220,6 +220,8 @@ const zh = {
 
   // Where
   reported: '上报',
+  askTheChecker: '办错了，要退回重办？',
+  askTheCheckerHow: '请网格员选“核查不通过”，案件就会退回，那时可以换部门。',
   cityTicket: '12345工单',
   whoAnswersTicket:
     '调度员会把这张工单转给部门，咨询也由部门答复。答复会显示在这里，并写进带办理结果的表。您知道答案的，可以写在“补充说明”里。',
@@ -528,6 +530,8 @@ const en: typeof zh = {
   pictureMissing: 'This photo did not load. Try again with a network',
 
   reported: 'Reported',
+  askTheChecker: 'Wrong work, to be done again?',
+  askTheCheckerHow: 'Ask the grid worker to fail the check, which sends the case back. It can then go to another department.',
   cityTicket: '12345 ticket',
   whoAnswersTicket:
     'The dispatcher passes this ticket to a department, even if it is only a question. The department’s answer appears here and in the results sheet. If you know the answer, add it to the case.',
