@@ -291,6 +291,13 @@ class GetReporterInDanger(IntakeQuery[ReporterToCall]):
     case_id: UUID
 
 
+class GetCallerWithQuestion(IntakeQuery[ReporterToCall]):
+    """The caller for whom staff took a report, while a question to them is open."""
+
+    method: ClassVar[str] = "caller_with_question"
+    case_id: UUID
+
+
 class GetReporterForDepartment(IntakeQuery[ReporterToCall]):
     """The reporter of a case that the caller's department handles.
 

@@ -13,7 +13,7 @@ from bench.generated.tickets import history, tickets, workbook
 from tests.e2e.conftest import District
 from tests.e2e.desk import check, open_desk
 from tests.e2e.district import CLERK, a_word
-from tests.e2e.walking import Trail
+from tests.e2e.walking import PHONE, Trail
 
 pytestmark = pytest.mark.slow
 
@@ -112,7 +112,24 @@ def test_the_window_shows_an_earlier_question_and_leads_to_the_hotline_and_the_d
         desk.get_by_role("link", name="打印服务卡").click()
         desk.locator('a[href^="/card/"]').first.wait_for()
         desk.get_by_role("link", name="返回").click()
-        desk.locator("#phone").wait_for()
+        desk.get_by_role("link", name="查找答复过的咨询").click()
+        desk.get_by_role("searchbox").fill("开门")
+        desk.get_by_text("答复：八点").wait_for()
+
+
+def test_the_hotline_rings_a_caller_while_a_question_is_open(district: District, browser: Browser) -> None:
+    trail, hotline = Trail(district), district.person("hotline")
+    case = trail.report("hotline", **trail.caller("hotline"), category=None)
+    contact = f"/cases/{case}/question/contact"
+    assert hotline.post(contact).json()["code"] == "phone_withheld"
+    trail.take("dispatcher", case, "question", {"question": "请问是哪家店门前?"})
+    with open_desk(browser, district.base, "hotline", f"/cases/{case}") as desk:
+        desk.get_by_role("button", name="查看上报人电话").click()
+        desk.locator(f'a[href="tel:{PHONE}"]').wait_for()
+    assert district.person(CLERK).post(contact).status_code == 403
+    trail.take("hotline", case, "answer", {"text": "是东边的早点铺"})
+    assert hotline.post(contact).json()["code"] == "phone_withheld"
+    trail.take("hotline", case, "withdrawal")
 
 
 def test_an_operator_imports_history_which_the_hotline_finds(district: District, browser: Browser) -> None:

@@ -104,7 +104,8 @@ class RevealPhone(RegistryWritingQuery[PhoneRevealed]):
     """A reporter's phone number, for whoever handles the case with this `number`. The request is recorded.
 
     With `danger`, a dispatcher or a grid worker asks because of a danger to life. `confidential` is as in
-    `RevealPerson`. `stated_phone` is a number that the reporter gave in the case.
+    `RevealPerson`. `stated_phone` is a number that the reporter gave in the case. With `question`, staff ask
+    in order to pass a question on to a caller.
     """
 
     method: ClassVar[str] = "reveal_phone"
@@ -113,6 +114,7 @@ class RevealPhone(RegistryWritingQuery[PhoneRevealed]):
     danger: bool = False
     confidential: bool = False
     stated_phone: str | None = None
+    question: bool = False
 
 
 class ListCorrections(RegistryQuery[CorrectionPage]):

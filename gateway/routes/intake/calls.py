@@ -9,15 +9,17 @@ from flask import Response
 
 from contracts.intake.commands.hotline import RecordQuestion, WithdrawQuestion
 from contracts.intake.hotline_queries import FindAnswers, FindProgress, FindQuestions, FindTickets
-from contracts.intake.queries import FindCalls
+from contracts.intake.queries import FindCalls, GetCallerWithQuestion
 from contracts.intake.views.cases import CasePage
 from contracts.intake.views.hotline import AnsweredQuestions, FoundProgress, KnownAnswers
-from contracts.registry.queries.people import ListCallers
+from contracts.registry.queries.people import ListCallers, RevealPhone
+from contracts.registry.views.people import PhoneRevealed
 from contracts.vocabulary import Role
 from gateway.app_services import app_services, principal, send_query
 from gateway.auth.access import only
 from gateway.http.responses import answer
 from gateway.routes import lists
+from gateway.routes.common import CASE
 from gateway.routing.routes import Routes
 from gateway.schemas.bodies import CallSearch
 from gateway.schemas.derived import body_of
@@ -64,6 +66,26 @@ def find_progress(body: dict[str, Any]) -> Response:
     found, known = send_query(FindProgress(**body)), app_services().names.get() or {}
     lead = found.case.lead if found.case else None
     return answer(msgspec.structs.replace(found, names={lead: known[lead]} if lead and lead in known else {}))
+
+
+@routes.view(
+    "POST",
+    f"{CASE}/question/contact",
+    only(Role.DISPATCHER, Role.HOTLINE, Role.CLERK),
+    answer=PhoneRevealed,
+    keyed=False,
+    problems=("not_found", "foreign_grid", "reporter_unknown", "phone_withheld", "no_phone"),
+)
+def phone_for_question(case_id: UUID) -> Response:
+    """Return a caller's phone number while a question to them is open. The access is logged.
+
+    Only for a report that the hotline or a clerk took, and for those who may enter the answer.
+    """
+    caller = send_query(GetCallerWithQuestion(case_id=case_id))
+    asked = RevealPhone(
+        person_id=caller.account_id, number=caller.number, question=True, confidential=caller.confidential
+    )
+    return answer(send_query(asked))
 
 
 routes.command(

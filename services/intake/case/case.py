@@ -178,6 +178,11 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
         return self.question is not None and self.answer is None
 
     @property
+    def is_relayed(self) -> bool:
+        """Whether staff took the report for somebody, who may have no way to read a question."""
+        return self.reported_by in {By.HOTLINE, By.CLERK}
+
+    @property
     def unsigned(self) -> bool:
         """Whether the case is a person's report, not a resolution's work, and nobody has signed for it."""
         return not self.signed and self.cycle == 1 and self.reported_by is not By.GOVERNANCE

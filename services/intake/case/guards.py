@@ -64,7 +64,7 @@ class GuardInput(msgspec.Struct, frozen=True, kw_only=True):
 
     `followed` is true if the case has merged reports or supporters, and `unsigned` if it is somebody's own
     report for which no department has signed. `additions` counts the additions that it has, and
-    `report_files` the files of its report.
+    `report_files` the files of its report. `relayed` is true if staff took the report for somebody.
     """
 
     by: str
@@ -104,6 +104,7 @@ class GuardInput(msgspec.Struct, frozen=True, kw_only=True):
     closed_at: datetime | None = None
     documents_present: bool = False
     followed: bool = False
+    relayed: bool = False
     unsigned: bool = False
     withdrawn: bool = False
     unchanged: bool = False
@@ -137,12 +138,12 @@ def limit_passed(facts: GuardInput) -> bool:
 
 
 def lapses(facts: GuardInput) -> bool:
-    """The limit has passed, nobody else follows the case, and it is no danger."""
-    return limit_passed(facts) and not (facts.followed or facts.danger)
+    """The limit has passed, the reporter could read the question, nobody follows, and it is no danger."""
+    return limit_passed(facts) and not (facts.followed or facts.danger or facts.relayed)
 
 
 def goes_on_unanswered(facts: GuardInput) -> bool:
-    """The limit has passed, but others follow the case or it is a danger."""
+    """The limit has passed, but staff took the report, others follow the case, or it is a danger."""
     return limit_passed(facts) and not lapses(facts)
 
 

@@ -16,6 +16,7 @@ from contracts.intake.queries import (
     CountSupporters,
     FindCalls,
     FindHandledCases,
+    GetCallerWithQuestion,
     GetCase,
     GetCaseForDepartment,
     GetEvidence,
@@ -63,7 +64,12 @@ from services.intake.case.lists.department_search import handled_cases
 from services.intake.case.lists.filters import CURSORS, Cursor, Filters, parse_filters
 from services.intake.case.lists.related import read_meaning, related_cases, scope_of, with_matches
 from services.intake.case.steps import publicity, urging
-from services.intake.case.steps.reaching import reporter_in_danger, reporter_to_ring, stated_phone
+from services.intake.case.steps.reaching import (
+    caller_with_question,
+    reporter_in_danger,
+    reporter_to_ring,
+    stated_phone,
+)
 from services.intake.case.views import (
     excerpt_of,
     merged_report_view,
@@ -127,6 +133,17 @@ def reporter_of_danger(
     with database.reading() as connection:
         case = _load_visible(connection, principal, query.case_id).case
     account = reporter_in_danger(case, principal)
+    return ReporterToCall(account_id=account, number=case.number, confidential=case.confidential)
+
+
+def caller_to_ask(database: Database, principal: Principal, query: GetCallerWithQuestion) -> ReporterToCall:
+    """Return a caller's account to those who may enter the answer to an open question.
+
+    Raises: NotFound, Forbidden, ForeignGrid, PhoneWithheld, ReporterUnknown.
+    """
+    with database.reading() as connection:
+        case = _load_visible(connection, principal, query.case_id).case
+    account = caller_with_question(case, principal)
     return ReporterToCall(account_id=account, number=case.number, confidential=case.confidential)
 
 
@@ -418,6 +435,7 @@ QUERIES = (
     answer(CountSupporters, supporters),
     answer(GetReporterToCall, reporter_to_call),
     answer(GetReporterInDanger, reporter_of_danger),
+    answer(GetCallerWithQuestion, caller_to_ask),
     answer(GetReporterForDepartment, reporter_for_department),
     answer(GetCaseForDepartment, case_for_department),
     answer(FindHandledCases, handled_cases),

@@ -128,6 +128,7 @@ QUERIES = (
     intake.CountSupporters(case_id=CASE),
     intake.GetReporterToCall(case_id=CASE),
     intake.GetReporterInDanger(case_id=CASE),
+    intake.GetCallerWithQuestion(case_id=CASE),
     intake.GetReporterForDepartment(case_id=CASE, department_name="城市管理局"),
     intake.ListNotes(case_id=CASE),
     intake.ListReplies(),

@@ -14,6 +14,7 @@ from contracts.dispatch.events import WorkOrderOffered, WorkOrderReturned, WorkO
 from contracts.intake.commands.cases import MarkConfidential
 from contracts.intake.commands.corrections import AddText, RemoveEvidence, UnmergeCase
 from contracts.intake.queries import (
+    GetCallerWithQuestion,
     GetCase,
     GetEvidence,
     GetReporterInDanger,
@@ -197,6 +198,19 @@ def test_a_case_with_an_anonymous_merged_report_does_not_lapse(intake: Intake) -
     move_clock(intake, timedelta(days=14))
     timers.enforce_all_limits(intake.database)
     assert view(intake, main).state == "reported"
+
+
+def test_a_report_taken_at_the_window_does_not_lapse_over_a_question(
+    intake: Intake,
+) -> None:
+    taken, own = reported(intake, CLERK, category=None), reported(intake, category=None)
+    for case in (taken, own):
+        take(intake, a_question(case))
+    with pytest.raises(PhoneWithheld):
+        queries.caller_to_ask(intake.database, DISPATCHER, GetCallerWithQuestion(case_id=own.case_id))
+    move_clock(intake, timedelta(days=14))
+    timers.enforce_all_limits(intake.database)
+    assert [view(intake, each).state for each in (taken, own)] == ["reported", "cancelled"]
 
 
 def test_added_words_are_stored_and_a_removed_photo_is_served_no_more(intake: Intake) -> None:

@@ -26,6 +26,7 @@ const ending = computed(() => {
   return closure ? [t.closures[closure]] : []
 })
 const isTicketToTriage = computed(() => may('hotline') && !!props.view.city_ticket && props.view.state === 'reported')
+const CallToAsk = defineAsyncComponent(() => import('./centre/CallToAsk.vue'))
 const isAsked = computed(() => !props.view.mine && !!props.view.question && props.view.answer == null)
 /** A reporter who checks the work herself says so in the check. */
 const mayObject = computed(() => {
@@ -55,6 +56,7 @@ const whoReads = computed(() => {
   </section>
   <p v-if="isTicketToTriage" class="standing unprinted">{{ t.whoAnswersTicket }}</p>
   <p v-if="isAsked && !ending.length" class="standing back">{{ t.noAnswer }}</p>
+  <CallToAsk v-if="isAsked && !ending.length" :view="view" />
 </template>
 
 <style scoped>

@@ -16,7 +16,6 @@ from services.intake.case.guards import GuardInput
 from services.intake.case.lifecycle import UNRESOLVED, By, Step, transition
 
 _PETITIONS = "07"
-_TAKE_REPORTS_FOR_OTHERS = frozenset({By.HOTLINE, By.CLERK})
 # What is said of public bodies and their staff, whichever name people use for them.
 _MISCONDUCT = re.compile(
     "不作为|乱作为|推诿|扯皮|踢皮球|敷衍|态度.{0,3}(差|恶劣|不好|蛮横)|乱收费|乱罚款|吃拿卡要|索贿|受贿|徇私|包庇"
@@ -40,7 +39,7 @@ def ask(case: Case, command: AskByDepartment, principal: Principal, *, now: date
         actor,
         changes={"question": question, "answer": None},
         detail={"question": question, "department": principal.department or ""},
-        event_fields={"relayed": case.reported_by in _TAKE_REPORTS_FOR_OTHERS},
+        event_fields={"relayed": case.is_relayed},
     )
 
 
@@ -79,6 +78,19 @@ def reporter_in_danger(case: Case, principal: Principal) -> UUID:
     if not case.danger or case.state not in UNRESOLVED:
         raise NoLiveDanger
     if case.confidential and by is not By.DISPATCHER:
+        raise PhoneWithheld
+    if case.reporter_id is None:
+        raise ReporterUnknown
+    return case.reporter_id
+
+
+def caller_with_question(case: Case, principal: Principal) -> UUID:
+    """Return the account of a caller who may be rung, since they may have no way to read an open question.
+
+    Whoever may enter the answer may ring. Raises: Forbidden, ForeignGrid, PhoneWithheld, ReporterUnknown.
+    """
+    authorize(principal, case.roles_for(Step.ANSWER_QUESTION) - {By.REPORTER}, case.access_scope)
+    if not (case.is_relayed and case.question_open):
         raise PhoneWithheld
     if case.reporter_id is None:
         raise ReporterUnknown

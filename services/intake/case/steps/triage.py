@@ -110,9 +110,17 @@ def resume_triage(case: Case, command: ResumeTriage, principal: Principal, *, no
 def give_up(case: Case, wait: Wait, *, followed: bool = False, now: datetime) -> Outcome | None:
     """逾期未补充: stop waiting for a reporter who has not answered in time; None if time remains.
 
-    The case is cancelled, unless it is `followed` by others or a danger: then it goes back to the dispatcher.
+    The case is cancelled, unless it is `followed` by others, a danger, or a caller's, who may never have
+    heard the question: then it goes back to the dispatcher.
     """
-    facts = GuardInput(by=By.SYSTEM, now=now, due_at=wait.due_at, followed=followed, danger=case.danger)
+    facts = GuardInput(
+        by=By.SYSTEM,
+        now=now,
+        due_at=wait.due_at,
+        followed=followed,
+        danger=case.danger,
+        relayed=case.is_relayed,
+    )
     row = transition(case.state, Step.RESUME_TRIAGE, facts, kind=Trigger.TIMER)
     if row is not None:
         detail = {"due_at": wait.due_at.isoformat()}

@@ -146,6 +146,8 @@ def _reason_to_ring(principal: Principal, query: RevealPhone) -> str:
     """Return the reason that is logged for the disclosure of a phone number. Raises: Forbidden."""
     if query.danger and principal.has(Role.DISPATCHER, Role.GRID_WORKER):
         return f"生命危险案件 {query.number}"
+    if query.question and principal.has(Role.DISPATCHER, Role.HOTLINE, Role.CLERK):
+        return f"请上报人补充 {query.number}"
     if principal.department is None:
         raise Forbidden
     return f"办理工单 {query.number}（{principal.department}）"

@@ -2,6 +2,7 @@
 import { computed } from 'vue'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
+import CallToAsk from '../../case/centre/CallToAsk.vue'
 import { caseTitle } from '../../words/title'
 import Actions from '../forms/Actions.vue'
 import { t } from './words'
@@ -20,6 +21,7 @@ const actions = computed(() => view.value?.actions?.filter(({ step }) => STEPS.i
     <p><a :href="`/cases/${id}`">{{ view.number }}</a></p>
     <p>{{ caseTitle(view.text, view.category) }}</p>
     <p><strong>{{ t.question }}</strong> {{ view.question }}</p>
+    <CallToAsk :view="view" />
     <Actions :view="{ ...view, actions }" @done="emit('done')" />
   </template>
 </template>
