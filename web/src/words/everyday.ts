@@ -18,6 +18,10 @@ function partsOf(text: string): Set<string> {
   return new Set([...pairs, ...stems])
 }
 
+/** Of two words that contain what is typed, the shorter fits a little better: 鸡 is 养鸡, not 臭鸡蛋味. */
+const overlapOf = (word: string, typed: string): number =>
+  Math.min(word.length, typed.length) + (word.length > typed.length ? typed.length / word.length : 1) / 10
+
 /** Return the codes of the categories that fit a word or a sentence, best first. The text stays on the device. */
 export function likely(text: string, categories: Category[]): string[] {
   const typed = text.trim()
@@ -36,7 +40,7 @@ export function likely(text: string, categories: Category[]): string[] {
       weights.reduce((sum, [part, weight]) => sum + (parts.has(part) ? weight : 0), 0) +
       said
         .filter(word => typed.includes(word) || word.includes(typed))
-        .reduce((sum, word) => sum + Math.min(word.length, typed.length), 0),
+        .reduce((sum, word) => sum + overlapOf(word, typed), 0),
   }))
   const best = Math.max(...scored.map(({ score }) => score))
   return scored
