@@ -19,7 +19,11 @@ export const getResponse: (target: Target<'get'>) => Promise<Response> = send
 
 /** Download a file to the device, in the language of the page. Throws: Problem, Unreachable. */
 export function download(target: Target<'get'>): Promise<void>
-export function download<T extends Target<'post'>>(target: T, options: OptionsOf<NoInfer<T>, 'post'>, name?: string): Promise<void>
+export function download<T extends Target<'post'>>(
+  target: T,
+  options: OptionsOf<NoInfer<T>, 'post'>,
+  name?: string,
+): Promise<void>
 export async function download(target: string, options: object = {}, name?: string): Promise<void> {
   const response = await send(target, options)
   if (!response.ok) throw await problemOf(response)

@@ -531,7 +531,8 @@ const en: typeof zh = {
 
   reported: 'Reported',
   askTheChecker: 'Wrong work, to be done again?',
-  askTheCheckerHow: 'Ask the grid worker to fail the check, which sends the case back. It can then go to another department.',
+  askTheCheckerHow:
+    'Ask the grid worker to fail the check, which sends the case back. It can then go to another department.',
   cityTicket: '12345 ticket',
   whoAnswersTicket:
     'The dispatcher passes this ticket to a department, even if it is only a question. The department’s answer appears here and in the results sheet. If you know the answer, add it to the case.',

@@ -54,7 +54,6 @@ export const shortName = (code: string): string =>
     .replace(/\s?\(.*\)/, '')
     .replace(/社区$| community$/, '')
 
-
 /** The groups with most of something, the first of equals by code. */
 export const most = (groups: GroupCount[], name: 'open' | 'late' | 'today', limit: number): GroupCount[] =>
   groups

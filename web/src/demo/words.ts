@@ -66,7 +66,8 @@ const en: typeof zh = {
   invented: 'All data is invented',
   about: 'With Qiaotou, residents report problems, departments solve them on time, and communities discuss and vote.',
   tryIt: 'Try it',
-  tryItHow: 'This is a demo, and all its data is invented. Choose a role. A department answers by itself while nobody plays it.',
+  tryItHow:
+    'This is a demo, and all its data is invented. Choose a role. A department answers by itself while nobody plays it.',
   switchRole: 'Switch role',
   duties: {
     resident: 'reports, follows, rates',

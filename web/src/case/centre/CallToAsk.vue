@@ -16,7 +16,10 @@ const props = defineProps<{ view: CaseView }>()
 const TAKEN_BY_STAFF = ['hotline', 'phone', 'counter']
 const UNKNOWN = ['reporter_unknown', 'no_phone']
 const isOffered = computed(
-  () => TAKEN_BY_STAFF.includes(props.view.channel) && allows(props.view, 'answer_question') && ['dispatcher', 'hotline', 'clerk'].some(may),
+  () =>
+    TAKEN_BY_STAFF.includes(props.view.channel) &&
+    allows(props.view, 'answer_question') &&
+    ['dispatcher', 'hotline', 'clerk'].some(may),
 )
 const found = ref<PhoneRevealed>()
 const asking = attempt()

@@ -55,7 +55,8 @@ const en: typeof zh = {
   designated: 'Designated lead: it cannot return the order.',
   youAreDesignated: 'The lead is designated, so this order cannot be returned. Handle it, or call the guidance centre.',
   ringToAsk: 'Staff took this report, so the caller may not see the question. Ring them; the look-up is recorded.',
-  nobodyToAsk: 'They left no number. A dispatcher can stop waiting; otherwise the case returns to triage when the time is up.',
+  nobodyToAsk:
+    'They left no number. A dispatcher can stop waiting; otherwise the case returns to triage when the time is up.',
   onlySuggested: 'The guidance centre decides who gets the case. If your suggestion was wrong, call the centre.',
 }
 

@@ -57,18 +57,19 @@ async function withContents(evidence: EvidenceFile[]): Promise<Dossier['files']>
 /** Read a case anew, with its files. Throws: Problem, Unreachable. */
 export async function gather(caseId: string, withNotes: boolean): Promise<Dossier> {
   const of = { case_id: caseId }
-  const [view, timeline, orders, evidence, actors, supervision, deadlines, notes, departments, district] = await Promise.all([
-    api.get(url('/cases/{case_id}', of)),
-    api.get(url('/cases/{case_id}/timeline', of)),
-    api.get(url('/cases/{case_id}/orders', of)),
-    api.get(url('/cases/{case_id}/evidence', of)),
-    api.get(url('/cases/{case_id}/actors', of)),
-    api.get(url('/cases/{case_id}/supervision', of)),
-    api.get(url('/cases/{case_id}/deadlines', of)),
-    withNotes ? api.get(url('/cases/{case_id}/notes', of)) : null,
-    api.get('/reference/departments'),
-    readDistrict(),
-  ])
+  const [view, timeline, orders, evidence, actors, supervision, deadlines, notes, departments, district] =
+    await Promise.all([
+      api.get(url('/cases/{case_id}', of)),
+      api.get(url('/cases/{case_id}/timeline', of)),
+      api.get(url('/cases/{case_id}/orders', of)),
+      api.get(url('/cases/{case_id}/evidence', of)),
+      api.get(url('/cases/{case_id}/actors', of)),
+      api.get(url('/cases/{case_id}/supervision', of)),
+      api.get(url('/cases/{case_id}/deadlines', of)),
+      withNotes ? api.get(url('/cases/{case_id}/notes', of)) : null,
+      api.get('/reference/departments'),
+      readDistrict(),
+    ])
   const names = { ...namesWith(() => departments.items), moment: fullMoment }
   const people = new Map(actors.items.map(({ position, name }) => [String(position), name]))
   const story = storyOf(entriesOf(timeline), orders.items, names)

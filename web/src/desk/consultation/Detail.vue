@@ -1,10 +1,13 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import type { ConsultationView, SmallHearingView } from '../../api/types'
+import DistrictPhones from '../../district/DistrictPhones.vue'
 import Letterhead from '../../district/Letterhead.vue'
 import Door from '../../phone/courtyard/Door.vue'
 import Summary from '../../phone/courtyard/Summary.vue'
 import { t as shared } from '../../phone/courtyard/words'
+import { categories } from '../../shell/session'
+import { nameOf } from '../../words/words'
 import Closing from '../print/Closing.vue'
 import PrintOut from '../print/PrintOut.vue'
 import Correct from './Correct.vue'
@@ -36,6 +39,8 @@ const sheets = computed(() => [
   ...(props.matter.state === 'announced' ? [] : [{ label: t.printResult, isPoster: false }]),
 ])
 
+const categoryOf = (code: string): string => nameOf(categories.value.find(each => each.code === code))
+
 function finish() {
   step.value = ''
   emit('changed')
@@ -45,6 +50,10 @@ function finish() {
 <template>
   <article class="stack">
     <Summary :matter="matter" />
+    <section v-if="!isConsultation(matter) && matter.work.length" class="stack">
+      <p v-for="each in matter.work" :key="each.case_id"><a :href="`/cases/${each.case_id}`">{{ t.caseOfWork(each.number ?? '', categoryOf(each.category)) }}</a></p>
+      <p class="soft">{{ t.wrongWork }} <DistrictPhones /></p>
+    </section>
     <label class="field"><span class="label">{{ t.link }}</span><input class="input" readonly :value="link" @focus="($event.target as HTMLInputElement).select()"></label>
     <div class="buttons">
       <PrintOut v-for="{ label, isPoster } in sheets" :key="label" :label="label" :numbered="!isPoster">

@@ -1,10 +1,10 @@
 <script setup lang="ts">
-import { reactive, ref } from 'vue'
 import { attempt } from '../../api/attempt'
 import { RecordSmallHearingLimits as limits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { SmallHearingView, WorkItem } from '../../api/types'
 import { take } from '../../desk/queue/step'
+import { draft } from '../../outbox/draft'
 import { t as shared } from '../../phone/courtyard/words'
 import { lackOfWork } from '../forms/form'
 import { t as ofForms } from '../forms/words'
@@ -15,21 +15,17 @@ import { t } from './words'
 /** The one form that records a small hearing, or corrects its record. */
 const props = defineProps<{ hearing: SmallHearingView }>()
 const emit = defineEmits<{ done: [] }>()
-const form = reactive({
-  heard: props.hearing.heard,
-  agreement: props.hearing.agreement,
-  reason: '',
-  erase_earlier: false,
-})
-const attended = ref(props.hearing.attended)
-const actions = ref<WorkItem[]>([])
+const { heard, agreement, attended, small_hearing_id: id, state } = props.hearing
+const blank = { heard, agreement, attended, actions: [] as WorkItem[], reason: '', erase_earlier: false }
+const { fields: form, clear } = draft(`small-hearing ${id} ${state}`, blank, [])
 const sending = attempt()
 
 async function send() {
-  const lack = lackOfWork(actions.value)
+  const lack = lackOfWork(form.value.actions)
   if (lack) throw new Error(ofForms.workLacks(...lack))
-  const body = { ...form, attended: attended.value!, actions: actions.value }
+  const body = { ...form.value, attended: form.value.attended! }
   await take(url('/small-hearings/{small_hearing_id}/record', props.hearing), body)
+  clear()
   emit('done')
 }
 </script>
@@ -37,10 +33,10 @@ async function send() {
 <template>
   <form class="stack" @submit.prevent="sending.run(send)">
     <p class="soft">{{ t.isPublic }}</p>
-    <label class="field"><span class="label">{{ t.attended }}</span><input v-model.number="attended" class="input" type="number" required></label>
+    <label class="field"><span class="label">{{ t.attended }}</span><input v-model.number="form.attended" class="input" type="number" required></label>
     <label class="field"><span class="label">{{ shared.heard }}</span><textarea v-model="form.heard" class="input" required v-bind="limits.heard" /></label>
     <label class="field"><span class="label">{{ shared.agreement }}</span><textarea v-model="form.agreement" class="input" v-bind="limits.agreement" /></label>
-    <div><p class="label">{{ shared.work }}</p><WorkField id="work" v-model="actions" :grid="hearing.places[0]?.grid ?? undefined" /></div>
+    <div><p class="label">{{ shared.work }}</p><WorkField id="work" v-model="form.actions" :grid="hearing.places[0]?.grid ?? undefined" /></div>
     <label v-if="hearing.state === 'recorded'" class="field"><span class="label">{{ t.reason }}</span><input v-model="form.reason" class="input" required v-bind="limits.reason"></label>
     <label v-if="hearing.state === 'recorded'"><input v-model="form.erase_earlier" type="checkbox"> {{ t.eraseEarlier }}</label>
     <NumberWarning :texts="[form.heard, form.agreement, form.reason]" />

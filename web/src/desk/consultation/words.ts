@@ -17,6 +17,8 @@ const zh = {
   needsPlaces: '请选择范围。',
   fixedOnceAsked: '范围和选项不能更正。选错了，请取消后重新发起。',
   reason: '原因',
+  caseOfWork: (number: string, category: string): string => `查看交办的案件：${category} ${number}`,
+  wrongWork: '类别或部门选错了，请区指导中心更正类别，案件会改派。',
   eraseEarlier: '原文含姓名、电话等个人信息，不再保留（不勾选则原文仍然公开）',
   correct: '更正',
   correctNotice: '更正通知',
@@ -49,6 +51,9 @@ const en: typeof zh = {
   needsPlaces: 'Choose who is concerned.',
   fixedOnceAsked: 'To change the options or who is asked, cancel this consultation and start another.',
   reason: 'Reason',
+  caseOfWork: (number, category) => `Open the case: ${category} ${number}`,
+  wrongWork:
+    'If the category or department is wrong, ask the guidance centre to correct it; the case is then redirected.',
   eraseEarlier: 'Erase the earlier wording, because it holds personal data (otherwise it stays public)',
   correct: 'Correct',
   correctNotice: 'Correct the notice',

@@ -45,7 +45,10 @@ const flood = computed(() => unanswered.value.filter(each => each.beyond_limit &
 const open = computed(() => unanswered.value.filter(each => !flood.value.includes(each)))
 /** The one to which the dispatcher has leafed, until another case is chosen. */
 const leafedTo = ref('')
-watch(() => props.chosen?.join(), () => (leafedTo.value = ''))
+watch(
+  () => props.chosen?.join(),
+  () => (leafedTo.value = ''),
+)
 const first = computed(
   () =>
     open.value.find(each => each.case_id === leafedTo.value) ??

@@ -42,9 +42,16 @@ export function mainCases<Case extends Pick<CaseSummary, 'case_id' | 'step' | 'r
   found: readonly Case[],
   except: string | undefined,
 ): Case[] {
-  const exact = classifiedFirst(found.filter(each => !each.related), except)
+  const exact = classifiedFirst(
+    found.filter(each => !each.related),
+    except,
+  )
   const related = found.filter(each => each.related && each.step > 1 && each.case_id !== except)
-  return [...exact.filter(each => each.step > 1), ...related.slice(0, MOST_RELATED), ...exact.filter(each => each.step <= 1)]
+  return [
+    ...exact.filter(each => each.step > 1),
+    ...related.slice(0, MOST_RELATED),
+    ...exact.filter(each => each.step <= 1),
+  ]
 }
 
 const MOST_SIMILAR = 3

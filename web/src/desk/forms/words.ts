@@ -528,7 +528,8 @@ const en: typeof zh = {
     withdraw_picture: 'Nearby will no longer show it. It stays in the case.',
     withdraw: 'Nobody will work on it any more.',
     ask_by_department: 'The reporter gets your question, and the answer appears on the order. The clock keeps running.',
-    ask_reporter: 'The reporter has 2 working days to answer; after that the case ends, unless staff took the report or others follow it.',
+    ask_reporter:
+      'The reporter has 2 working days to answer; after that the case ends, unless staff took the report or others follow it.',
     support: 'You will hear of further progress.',
     mark_confidential: 'From now on, departments, the community and the grid worker read only a dispatcher’s version.',
     lift_confidentiality: 'Departments, the community and the grid worker will see the report and its photos.',

@@ -36,7 +36,10 @@ const views = computed(() =>
     ...Object.entries(FILTERS).map(([key, parameters]) => [key, { name: t.views[key]!, parameters }] as const),
     ...(colleagues.value?.items ?? [])
       .filter(({ account_id: id }) => id !== callerId())
-      .map(({ account_id: id, name }) => [id, { name: t.ordersOf(name), parameters: { assignee: id, order: 'due' } }] as const),
+      .map(
+        ({ account_id: id, name }) =>
+          [id, { name: t.ordersOf(name), parameters: { assignee: id, order: 'due' } }] as const,
+      ),
   ]),
 )
 

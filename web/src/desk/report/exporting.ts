@@ -13,9 +13,7 @@ const datesOf = ({ since, until }: Days): string => `${since}–${plus(until, -1
 const headOf = (scope: string, group: string): Cell[] =>
   scope === 'district' ? [t.district, t.district] : [t.scopes[scope], nameOfCode(group)]
 const partsOf = (share: Share | null | undefined): Cell[] =>
-  share?.denominator
-    ? [rateOf(share.numerator, share.denominator), share.numerator, share.denominator]
-    : []
+  share?.denominator ? [rateOf(share.numerator, share.denominator), share.numerator, share.denominator] : []
 
 /** Return the totals of the district, each community and each department, with a column for each period. */
 export function totalRows(periods: readonly Workload[], isPast: boolean): Cell[][] {

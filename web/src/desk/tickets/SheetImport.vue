@@ -43,7 +43,9 @@ function setGrid(rows: { row: number }[], [code]: string[]) {
 
 /** The row whose grid was chosen last, and those with its address that it has left as they were. */
 const lastPlaced = ref<SheetFault>()
-const leftBehind = computed(() => (lastPlaced.value ? placedOtherwise(lastPlaced.value, unplaced.value, chosen.grids) : []))
+const leftBehind = computed(() =>
+  lastPlaced.value ? placedOtherwise(lastPlaced.value, unplaced.value, chosen.grids) : [],
+)
 
 function placeRow(one: SheetFault, codes: string[]) {
   setGrid(placedWith(one, unplaced.value, chosen.grids), codes)

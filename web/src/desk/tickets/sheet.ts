@@ -17,7 +17,11 @@ function formOf(file: File, fields: Record<string, unknown>): FormData {
 
 /** Download a file of tickets again, with the results in its rows. Throws: Problem, Unreachable. */
 export const downloadResults = (file: File, columns: object): Promise<void> =>
-  download('/city-tickets/results', { body: formOf(file, { columns }), timeoutS: UPLOAD_S }, `${t.resultsOf(file.name.replace(/\.\w+$/, ''))}.xlsx`)
+  download(
+    '/city-tickets/results',
+    { body: formOf(file, { columns }), timeoutS: UPLOAD_S },
+    `${t.resultsOf(file.name.replace(/\.\w+$/, ''))}.xlsx`,
+  )
 
 /** A spreadsheet on its way in: checked, its columns and places put right, imported. It is not stored on the device. */
 export function useSheet(kind: Kind) {

@@ -129,7 +129,8 @@ const zh = {
   filtered: (n: number): string => `筛选（${n}项）`,
   noneMatches: '没有符合条件的待分类上报',
   showAll: '清除条件',
-  crowd: (place: string, n: number, category: string): string => `${place}一天内有${n}件像是“${category}”，可能是同一件事。`,
+  crowd: (place: string, n: number, category: string): string =>
+    `${place}一天内有${n}件像是“${category}”，可能是同一件事。`,
   selectCrowd: '选出这些',
   inTable: '在案件表中打开',
 

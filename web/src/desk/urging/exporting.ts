@@ -13,7 +13,12 @@ const ALL = 100_000
 
 /** Return a row for each case under supervision, the earliest date first. */
 export function supervisedRows({ items, names }: OrderPage, atCentre: CentreSupervision[]): Cell[][] {
-  const ofCentre = atCentre.map(each => ({ ...each, unit: '', state: t.atCentre, progress: each.entries.filter(({ due_on: day }) => !day).pop()?.text }))
+  const ofCentre = atCentre.map(each => ({
+    ...each,
+    unit: '',
+    state: t.atCentre,
+    progress: each.entries.filter(({ due_on: day }) => !day).pop()?.text,
+  }))
   const ofOrders = items.flatMap(({ supervision, ...order }) =>
     supervision && !atCentre.some(each => each.case_id === order.case_id)
       ? {
@@ -28,7 +33,15 @@ export function supervisedRows({ items, names }: OrderPage, atCentre: CentreSupe
   )
   return [...ofCentre, ...ofOrders]
     .sort((one, other) => one.due_on.localeCompare(other.due_on))
-    .map(each => [each.number, each.excerpt, each.unit, each.state, each.text, new Date(endOf(each.due_on)), each.progress])
+    .map(each => [
+      each.number,
+      each.excerpt,
+      each.unit,
+      each.state,
+      each.text,
+      new Date(endOf(each.due_on)),
+      each.progress,
+    ])
 }
 
 /** Save all cases under supervision as an .xlsx file. Throws: Problem, Unreachable. */

@@ -104,7 +104,8 @@ const en: typeof zh = {
   nothingOpen: 'Choose a household to see what is still open for it.',
   fromPaper: 'Enter a paper form',
   visit: 'A visit',
-  needsPlace: 'Choose a building or a grid. If they cannot say, take the nearest and put their words under Exact place; the dispatcher can correct it.',
+  needsPlace:
+    'Choose a building or a grid. If they cannot say, take the nearest and put their words under Exact place; the dispatcher can correct it.',
   answeredQuestions: 'Find an answered question',
   hearings: 'Hearings, and objections to votes, elections and assemblies',
   printForms: 'Print blank forms',

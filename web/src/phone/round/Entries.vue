@@ -17,7 +17,8 @@ defineProps<{ items: DiaryEntryView[]; places?: boolean }>()
 const speakerOf = ({ speaker }: DiaryEntryView | EntryVersionView) => speaker && t.saidBy(nameOfDweller(speaker))
 const promiseOf = ({ promise, promise_by: day }: DiaryEntryView | EntryVersionView) =>
   t.promisedBy(promise!, t.untilDay(dayOf(day!)))
-const mayReport = ({ correctable, keeps, heard }: DiaryEntryView) => may('grid_worker') && correctable && !!heard && !keeps
+const mayReport = ({ correctable, keeps, heard }: DiaryEntryView) =>
+  may('grid_worker') && correctable && !!heard && !keeps
 
 async function report({ entry_id: id, heard, household, address, confidential }: DiaryEntryView) {
   if (confidential && !confirm(t.reportConfidenceSure)) return

@@ -50,7 +50,8 @@ const isCorrected = !!history.state?.draft
 const fault = ref('')
 // A household that was only chosen must not wait in the next entry, which is about another.
 onBeforeUnmount(() => {
-  const isOnlyChosen = fields.value.household !== household && JSON.stringify({ ...fields.value, household }) === JSON.stringify(blank)
+  const isOnlyChosen =
+    fields.value.household !== household && JSON.stringify({ ...fields.value, household }) === JSON.stringify(blank)
   if (isOnlyChosen && !isCorrected) form.clear()
 })
 

@@ -241,7 +241,8 @@ const en: typeof zh = {
   plan: (days, next) => `Visited every ${days} days, next on ${next}`,
   noMoreVisits: 'End the regular visits',
   noLonger: 'Not needed any more',
-  originalsFirst: 'If it is not needed any more: give the originals back, remove them by a correction above, and then end it.',
+  originalsFirst:
+    'If it is not needed any more: give the originals back, remove them by a correction above, and then end it.',
   whyEnd: 'Why it is not needed any more',
   end: 'End it',
 
@@ -313,7 +314,8 @@ const en: typeof zh = {
   withdrawnAt: (when, why) => `Withdrawn ${when}: ${why}`,
   reportIt: 'Report this',
   reportConfidence: 'Report this in confidence',
-  reportConfidenceSure: 'Report this entry’s words and address in confidence? The guidance centre reads them, and departments only the dispatcher’s version.',
+  reportConfidenceSure:
+    'Report this entry’s words and address in confidence? The guidance centre reads them, and departments only the dispatcher’s version.',
   earlierStays: 'The earlier version is kept. Residents cannot read it.',
   versions: count => `Earlier versions (${count})`,
   correctedBy: (who, when) => `corrected by ${who}, ${when}`,
