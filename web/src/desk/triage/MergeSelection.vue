@@ -13,7 +13,14 @@ const emit = defineEmits<{ merge: [main: TriageItem, reports: TriageItem[]] }>()
 
 const main = shallowRef(likeliestMain(props.reports)!)
 const ticked = ref(props.reports.map(each => each.case_id))
-const others = computed(() => props.reports.filter(each => each.case_id !== main.value.case_id))
+/** It seems to be of another category than the main case. Those stand first, where they are seen. */
+const isOdd = ({ suggestions: [likeliest] = [] }: TriageItem): boolean =>
+  !!likeliest && likeliest.category !== (main.value.suggestions?.[0] ?? likeliest).category
+const others = computed(() =>
+  props.reports
+    .filter(each => each.case_id !== main.value.case_id)
+    .sort((one, other) => Number(isOdd(other)) - Number(isOdd(one))),
+)
 const chosen = computed(() => others.value.filter(each => ticked.value.includes(each.case_id)))
 const leftOut = computed(() => dangersLeftOut(main.value, chosen.value))
 const merged = computed(() => chosen.value.filter(each => !leftOut.value.includes(each)))
@@ -31,7 +38,7 @@ const noteOf = ({ grid, address, reported_at: at }: TriageItem): string =>
     <MergeDoubts :why="differences(main, merged)" :left-out="leftOut" :merged="merged.length" @merge="emit('merge', main, merged)" />
     <ul>
       <li v-for="each in others" :key="each.case_id">
-        <label><input v-model="ticked" type="checkbox" :value="each.case_id"><span>{{ caseTitle(each.excerpt, each.category) }}<small class="soft">{{ noteOf(each) }}</small></span></label>
+        <label><input v-model="ticked" type="checkbox" :value="each.case_id"><span>{{ caseTitle(each.excerpt, each.category) }}<small class="soft">{{ noteOf(each) }}</small><small v-if="isOdd(each)" class="fault">{{ t.looksLike(nameOf(each.suggestions![0]!.category)) }}</small></span></label>
         <button type="button" class="button plain" @click="main = each">{{ t.makeMain }}</button>
       </li>
     </ul>

@@ -302,6 +302,7 @@ useKeys([
   <Frame :title="t.title">
     <div class="triage">
       <Dangers class="first" :chosen="targets.map(each => each.case_id)" @answered="answered = $event" />
+      <div class="ahead"><Behind /></div>
       <section class="list" :aria-label="t.title">
         <header>
           <h2><span role="status">{{ heading }}</span></h2>
@@ -309,7 +310,6 @@ useKeys([
           <button type="button" class="button plain" :aria-label="t.next" @click="move(1)">↓ <Cap of="j" /></button>
         </header>
         <NoAlerts />
-        <Behind />
         <Automatic />
         <div class="narrowing">
           <Words ref="field" v-model="filters" />
@@ -388,10 +388,15 @@ useKeys([
 .triage {
   display: grid;
   height: 100%;
-  grid-template: 'first first' auto 'list detail' minmax(0, 1fr) / clamp(15rem, 28vw, 25rem) minmax(0, 1fr);
+  grid-template: 'first first' auto 'list ahead' auto 'list detail' minmax(0, 1fr) / clamp(15rem, 28vw, 25rem) minmax(0, 1fr);
 }
 .first {
   grid-area: first;
+}
+.ahead {
+  grid-area: ahead;
+  display: grid;
+  grid-template-columns: repeat(auto-fit, minmax(min(100%, 16rem), 1fr));
 }
 .narrowing {
   display: grid;
@@ -514,7 +519,7 @@ blockquote {
 @media (max-width: 47.99rem) {
   .triage {
     height: auto;
-    grid-template: 'first' auto 'list' auto 'detail' auto / minmax(0, 1fr);
+    grid-template: 'first' auto 'ahead' auto 'list' auto 'detail' auto / minmax(0, 1fr);
   }
   .list {
     position: static;

@@ -132,6 +132,7 @@ const zh = {
   crowd: (place: string, n: number, category: string): string =>
     `${place}一天内有${n}件像是“${category}”，可能是同一件事。`,
   selectCrowd: '选出这些',
+  looksLike: (category: string): string => `这件更像“${category}”，请核对`,
   inTable: '在案件表中打开',
 
   // Keys
@@ -262,6 +263,7 @@ const en: typeof zh = {
   showAll: 'Clear the filters',
   crowd: (place, n, category) => `${place}: ${n} reports within a day look like “${category}”. They may be one matter.`,
   selectCrowd: 'Pick them out',
+  looksLike: category => `This one looks more like “${category}”; check it`,
   inTable: 'Open in the table',
 
   next: 'Next',

@@ -45,13 +45,13 @@ const hasMore = computed(() => pages.some(page => page.value?.next_cursor))
   grid-template-columns: minmax(0, 1fr);
 }
 .behind {
+  align-content: start;
   gap: var(--gap-2);
   padding: var(--gap-2) var(--gap-4);
   background: var(--lantern-pale);
 }
 .supervised {
-  flex: none;
-  max-height: 12rem;
+  max-height: 9rem;
   overflow-y: auto;
 }
 a {
