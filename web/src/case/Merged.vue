@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, defineAsyncComponent, ref } from 'vue'
+import { computed, defineAsyncComponent, ref, watch } from 'vue'
 import type { CaseView, MergedReport } from '../api/types'
 import { may } from '../shell/session'
 import { moment } from '../words/time'
@@ -26,6 +26,11 @@ const shown = computed(() => {
   if (!isLong.value) return listed.value
   return isOpen.value ? findMerged(props.view, wanted.value, noteOf) : []
 })
+// The report that was searched for has been taken out; an empty list would read as a failure.
+watch(
+  () => listed.value.length,
+  (now, before) => now < before && !shown.value.length && (wanted.value = ''),
+)
 
 const canSelect = computed(() => may('dispatcher') && listed.value.length > 1)
 const ticked = ref<string[]>([])

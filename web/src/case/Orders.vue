@@ -54,7 +54,7 @@ const isOwn = (order: OrderView): boolean => ['sign', 'complete', 'complete_part
           <tr v-for="(each, index) in deadlines.get(order.order_id)" :key="index">
             <th scope="row">{{ date(each.due_at) }} {{ clock(each.due_at) }}</th>
             <td>{{ reasonOf(each) }}<template v-if="hasParts(order)"> · {{ names.department(each.party, each.recorded_at) }}</template></td>
-            <td class="soft">{{ each.provisional ? t.provisional : t.granted(date(each.recorded_at)) }}</td>
+            <td class="soft">{{ each.provisional ? t.provisionalShort : t.granted(date(each.recorded_at)) }}</td>
           </tr>
         </tbody>
       </table>

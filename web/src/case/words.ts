@@ -9,6 +9,7 @@ const zh = {
   timeLeft: '还剩',
   late: '已超期',
   due: (date: string, weekday: string, clock: string): string => `${date}${weekday} ${clock} 到期`,
+  provisionalShort: '暂定，等放假安排公布',
   provisional: '期限暂定：新一年的放假安排尚未公布，元旦调休也可能涉及12月底',
   asDecided: '按议定的日期。',
   because: {
@@ -319,6 +320,7 @@ const en: typeof zh = {
   timeLeft: 'Time left',
   late: 'Overdue',
   due: (date, weekday, clock) => `Due ${weekday} ${date}, ${clock}`,
+  provisionalShort: 'Provisional until the holidays are published',
   provisional: "Provisional: the new year's holidays are not published yet, and can affect the end of December too",
   asDecided: 'The date that was decided.',
   because: {

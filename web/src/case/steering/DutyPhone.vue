@@ -31,6 +31,6 @@ const save = () =>
   <p v-else-if="phones">
     {{ name }} {{ t.dutyPhone }}
     <a v-if="phone" :href="`tel:${phone}`">{{ phone }}</a><span v-else class="soft">{{ t.noPhone }}</span>
-    <button v-if="editable" type="button" class="button plain" :aria-label="t.setPhone(name)" @click="typed = phone">{{ t.edit }}</button>
+    <button v-if="editable" type="button" class="button plain" :aria-label="t.setPhone(name)" @click="typed = phone">{{ phone ? t.edit : t.fillIn }}</button>
   </p>
 </template>

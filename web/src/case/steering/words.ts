@@ -30,7 +30,8 @@ const zh = {
   dutyPhone: '值班电话',
   noPhone: '未登记',
   setPhone: (who: string): string => `填写${who}的值班电话`,
-  edit: '填写',
+  edit: '修改',
+  fillIn: '填写',
   marks: { urged: '催办', supervised: '督办', answered: '已反馈' },
 
   inside: '本单位内部',
@@ -104,6 +105,7 @@ const en: typeof zh = {
   noPhone: 'not entered',
   setPhone: who => `Edit the duty number of ${who}`,
   edit: 'Edit',
+  fillIn: 'Add',
   marks: { urged: 'Urged', supervised: 'Supervised', answered: 'Answered' },
 
   inside: 'Inside your department',
