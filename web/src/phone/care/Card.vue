@@ -19,6 +19,7 @@ const reading = read(() => url('/cards/{code}', { code }))
 const card = reading.answer
 // Whoever is on no register most likely lives at the first doorway that they scan.
 watch(card, found => found && !neighbourhood.value && chooseNeighbourhood(found.building))
+sessionStorage.doorway = location.pathname
 </script>
 
 <template>
