@@ -24,6 +24,11 @@ def hand_in(desk: Page, content: bytes) -> None:
     )
 
 
+def ticket_seen_by_department(district: District, order_id: str) -> str:
+    order = district.person("officer-cgj").get(f"/department/orders/{order_id}").json()
+    return str(order["case"]["city_ticket"]["number"])
+
+
 def check_phone_warning(desk: Page, heading: str) -> None:
     desk.get_by_label("电话", exact=True).select_option("")
     desk.get_by_text("再导入一次也补不上电话").wait_for()
@@ -64,6 +69,7 @@ def test_sixty_tickets_go_in_twice_make_sixty_cases_and_come_back_with_results(
         contact = district.person(CLERK).post(f"/cases/{first['case_id']}/contact").json()
         assert [contact["name"], contact["phone"]] == rows[1][3:5]
         (order,) = hotline.get(f"/cases/{first['case_id']}/orders").json()["items"]
+        assert ticket_seen_by_department(district, order["order_id"]) == f"{prefix}0001"
 
         hand_in(desk, content)
         desk.get_by_text("共60行：0行可以导入，60行以前导入过。").wait_for()

@@ -171,7 +171,9 @@ def case_for_department(database: Database, principal: Principal, query: GetCase
         case = reads.case_of(connection, query.case_id)
         if case is None or (disclosure := department_disclosure(principal, case)) is None:
             raise NotFound
-        return _case_view(connection, VisibleCase(case, disclosure), principal)
+        view = _case_view(connection, VisibleCase(case, disclosure), principal)
+        ticket = reads.city_ticket_of(connection, case)
+    return view if ticket is None else msgspec.structs.replace(view, city_ticket=ticket)
 
 
 def evidence_of(database: Database, principal: Principal, query: GetEvidence) -> Evidence:
