@@ -89,6 +89,18 @@ def test_a_range_is_classified_at_once_and_exported_with_its_texts_as_they_were_
     assert abs(rows[0]["上报时间"] - reported_at.replace(tzinfo=None)) < timedelta(seconds=1)
 
 
+def test_an_export_leaves_out_the_words_of_a_confidential_case(district: District, sit_down: SitDown) -> None:
+    trail, word = Trail(district), a_word()
+    case = trail.report(category=None, text=f"{word} 楼上在群租", address="19号楼", confidential=True)
+    page = sit_down("dispatcher", f"/desk/cases#q={word}")
+    page.get_by_text("楼上在群租").wait_for()
+    with page.expect_download() as download:
+        page.get_by_role("button", name="导出 Excel").click()
+    ((text, address),) = [(row["内容"], row["地址"]) for row in exported_rows(download.value)]
+    assert (text, address) == ("（保密件，内容不导出）", None)
+    trail.take("dispatcher", case, "refusal", {"reason": "not_public", "channel": "legal_aid"})
+
+
 def test_triage_sends_a_case_to_the_lead_department_that_was_chosen(
     district: District, sit_down: SitDown
 ) -> None:

@@ -61,6 +61,7 @@ class ExportedCase(msgspec.Struct, frozen=True, kw_only=True):
     score: int | None
     order_id: UUID | None
     result: str | None = None
+    confidential: bool = False
 
 
 class ExportedCases(msgspec.Struct, frozen=True, kw_only=True):

@@ -115,10 +115,12 @@ def test_the_page_and_the_dossier_say_who_supervised_and_why_there_is_no_address
 def test_the_supervised_cases_are_exported_with_their_instructions(page: Page, client: str) -> None:
     supervision = {"text": "=今天办结", "due_on": "2099-01-05"}
     order = golden("dispatch.order_view") | {"case_id": str(uuid4()), "supervision": supervision}
-    serve(page, "inspector", {"orders?*": {"items": [order], "next_cursor": None}})
+    rows = {"items": [{"case_id": order["case_id"], "text": "房东是熟人", "confidential": True}]}
+    serve(page, "inspector", {"orders?*": {"items": [order], "next_cursor": None}, "cases/table/rows": rows})
     page.goto(f"{client}/desk/urging")
     sheet = openpyxl.load_workbook(io.BytesIO(downloaded(page, "导出 Excel").read_bytes())).worksheets[0]
     assert [each.value for each in sheet["E"]] == ["督办要求", "今天派遣。", "=今天办结"]
+    assert sheet["B3"].value == "（保密件，内容不导出）"
     assert sheet["F3"].value.date().isoformat() == "2099-01-05"
 
 

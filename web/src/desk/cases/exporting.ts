@@ -11,7 +11,7 @@ import { bodyOf } from './view'
 import { t } from './words'
 import { Workbook, type Cell } from './workbook/workbook'
 
-const AT_ONCE = 500
+export const AT_ONCE = 500
 const TRIES = 4
 const PAUSE_S = 2
 const SATISFIED_FROM = 4
@@ -22,10 +22,13 @@ const timeOf = (at: string | null): Date | null => (at ? new Date(at) : null)
 const closureOf = ({ closure, score }: ExportedCase): string | undefined =>
   closure === 'satisfied' && score && score < SATISFIED_FROM ? t.rated : ofArchive.closures[closure ?? '']
 
+/** A file gets passed on, so it holds no confidential words, whoever has made it. */
+export const textOf = ({ text, confidential }: ExportedCase): string => (confidential ? t.notExported : text)
+
 const COLUMNS: [name: keyof typeof t.columns, width: number, cell: (row: ExportedCase) => Cell][] = [
   ['number', 25, row => row.number],
-  ['text', 50, row => row.text],
-  ['address', 24, row => row.address],
+  ['text', 50, textOf],
+  ['address', 24, row => (row.confidential ? null : row.address)],
   ['community', 16, row => nameOfCode(row.community)],
   ['grid', 18, row => nameOfCode(row.grid)],
   ['category', 16, row => nameOfCode(row.category)],
@@ -47,7 +50,7 @@ async function idsOf(filters: TableFilters): Promise<string[]> {
 }
 
 /** One lost answer does not end an export of minutes. */
-async function rowsOf(ids: string[], triesLeft = TRIES): Promise<ExportedCase[]> {
+export async function rowsOf(ids: string[], triesLeft = TRIES): Promise<ExportedCase[]> {
   try {
     return (await api.post('/cases/table/rows', { body: { case_ids: ids } })).items
   } catch (error) {

@@ -94,6 +94,7 @@ const zh = {
   exportSelected: '导出已选',
   exporting: (done: number, all: number): string =>
     all ? `正在导出 ${count(done)}/${count(all)}，请留在本页` : '正在准备导出',
+  notExported: '（保密件，内容不导出）',
   exported: (n: number): string => `已导出${count(n)}件`,
   stop: '停止导出',
   stopped: '已停止导出',
@@ -201,6 +202,7 @@ const en: typeof zh = {
   exportSelected: 'Export the selection',
   exporting: (done, all) =>
     all ? `Exporting ${count(done)} of ${count(all)}; stay on this page` : 'Preparing the export',
+  notExported: '(Confidential; not exported)',
   exported: n => `${count(n)} exported`,
   stop: 'Stop the export',
   stopped: 'The export was stopped',

@@ -5,14 +5,15 @@ import { localDay } from '../../api/time'
 import type { CentreSupervision, OrderPage } from '../../api/types'
 import { endOf, unitOf } from '../../case/steering/marks'
 import { named, words } from '../../words/words'
-import { Workbook, type Cell } from '../cases/workbook/workbook'
+import { AT_ONCE, rowsOf, textOf } from '../cases/exporting'
+import { Workbook } from '../cases/workbook/workbook'
 import { t } from './words'
 
 const WIDTHS = [25, 50, 20, 14, 50, 17, 50]
 const ALL = 100_000
 
-/** Return a row for each case under supervision, the earliest date first. */
-export function supervisedRows({ items, names }: OrderPage, atCentre: CentreSupervision[]): Cell[][] {
+/** Return the cases under supervision, the earliest date first. */
+function supervised({ items, names }: OrderPage, atCentre: CentreSupervision[]) {
   const ofCentre = atCentre.map(each => ({
     ...each,
     unit: '',
@@ -23,25 +24,15 @@ export function supervisedRows({ items, names }: OrderPage, atCentre: CentreSupe
     supervision && !atCentre.some(each => each.case_id === order.case_id)
       ? {
           ...supervision,
+          case_id: order.case_id,
           number: order.number,
-          excerpt: order.excerpt || named(names, order.category),
           unit: named(names, unitOf(order.department, order.community)),
           state: words.orderStates[order.state],
           progress: order.parts?.flatMap(each => each.progress ?? []).join('\n'),
         }
       : [],
   )
-  return [...ofCentre, ...ofOrders]
-    .sort((one, other) => one.due_on.localeCompare(other.due_on))
-    .map(each => [
-      each.number,
-      each.excerpt,
-      each.unit,
-      each.state,
-      each.text,
-      new Date(endOf(each.due_on)),
-      each.progress,
-    ])
+  return [...ofCentre, ...ofOrders].sort((one, other) => one.due_on.localeCompare(other.due_on))
 }
 
 /** Save all cases under supervision as an .xlsx file. Throws: Problem, Unreachable. */
@@ -50,7 +41,22 @@ export async function exportSupervised(): Promise<void> {
     readPages(url('/orders', { supervised: true, limit: ALL })),
     api.get('/centre-supervisions'),
   ])
+  const left = supervised(orders, atCentre.items)
   const workbook = new Workbook(t.columns.map((name, at) => ({ name, width: WIDTHS[at]! })))
-  workbook.add(supervisedRows(orders, atCentre.items))
+  while (left.length) {
+    const some = left.splice(0, AT_ONCE)
+    const texts = new Map((await rowsOf(some.map(each => each.case_id))).map(row => [row.case_id, textOf(row)]))
+    workbook.add(
+      some.map(({ case_id: id, number, unit, state, text, due_on: day, progress }) => [
+        number,
+        texts.get(id),
+        unit,
+        state,
+        text,
+        new Date(endOf(day)),
+        progress,
+      ]),
+    )
+  }
   save(await workbook.finish(), `${t.supervisedList}-${localDay(0)}.xlsx`)
 }
