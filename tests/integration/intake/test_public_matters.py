@@ -222,3 +222,14 @@ def test_an_inspector_urges_an_overdue_case_that_has_no_order_yet(intake: Intake
     assert "urge" in steps(intake, case, INSPECTOR)
     assert [do(intake, urge, case, INSPECTOR) for _ in range(2)] == ["ok", "urged_today"]
     assert [(each.role, each.waits_for) for each in urgings(intake, case)] == [("inspector", "dispatcher")]
+
+
+def test_the_hotline_urges_an_overdue_call_and_no_other_case(intake: Intake) -> None:
+    hotline, urge = somebody("hotline"), commands.UrgeCase
+    call, other = reported(intake, hotline, category=None, channel="hotline"), reported(intake, category=None)
+    colleague = somebody("hotline")
+    assert do(intake, urge, call, colleague) == "not_overdue"
+    move_clock(intake, timedelta(days=20))
+    assert "urge" in steps(intake, call, colleague)
+    assert [do(intake, urge, each, colleague) for each in (call, other)] == ["ok", "not_found"]
+    assert [each.role for each in urgings(intake, call)] == ["hotline"]
