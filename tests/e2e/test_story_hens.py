@@ -34,6 +34,19 @@ def publish(page: Page, **answers: str) -> None:
     page.get_by_role("button", name="发布", exact=True).click()
 
 
+def record_across_a_reload(page: Page) -> None:
+    page.get_by_role("button", name="记录结果").click()
+    page.get_by_role("button", name="添加一项").click()
+    publish(page, 到场人数="14", 大家的意见="清晨鸡叫扰民。", 商定的办法="月底前把鸡送走。", 要办的事=WORK)
+    expect(page.get_by_role("alert")).to_contain_text("第1项交办事项：请选择类别")
+    page.reload()
+    page.get_by_role("button", name="记录结果").click()
+    expect(page.get_by_label("大家的意见")).to_have_value("清晨鸡叫扰民。")
+    pick(page, "类别", "鸡")
+    publish(page)
+    page.get_by_role("link", name="查看交办的案件：养犬养禽").wait_for()
+
+
 def test_the_hens_take_three_forms(
     people: Neighbourhood, sit_down: SitDown, phone: Handset, tmp_path: Path
 ) -> None:
@@ -66,16 +79,7 @@ def test_the_hens_take_three_forms(
     link = page.get_by_label("发给居民的链接").input_value()
     people.pass_days(3)
     page.reload()
-    page.get_by_role("button", name="记录结果").click()
-    page.get_by_role("button", name="添加一项").click()
-    publish(page, 到场人数="14", 大家的意见="清晨鸡叫扰民。", 商定的办法="月底前把鸡送走。", 要办的事=WORK)
-    expect(page.get_by_role("alert")).to_contain_text("第1项交办事项：请选择类别")
-    page.reload()
-    page.get_by_role("button", name="记录结果").click()
-    expect(page.get_by_label("大家的意见")).to_have_value("清晨鸡叫扰民。")
-    pick(page, "类别", "鸡")
-    publish(page)
-    page.get_by_role("link", name="查看交办的案件：养犬养禽").wait_for()
+    record_across_a_reload(page)
     assert "月底前把鸡送走。" in printed(page, "打印结果", tmp_path / "result.pdf")
     assert_plain(page)
     assert len(forms) == 3

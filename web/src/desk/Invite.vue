@@ -35,6 +35,7 @@ async function invite() {
     error => {
       // What was refused is sent anew once it is corrected; without an answer, the same is sent again.
       if (error instanceof Problem) key = uuid()
+      if (error instanceof Problem && error.code === 'conflict') sending.fault = t.loginTaken(body.login)
     },
   )
 }

@@ -62,6 +62,7 @@ const zh = {
   save: '保存',
 
   // What can be done
+  loginTaken: (login: string): string => `账号“${login}”已经有人在用，请换一个。`,
   resetPassword: '重设密码',
   resetPasswordHow: '原密码和所有登录立即失效，本人用新的链接设置密码。',
   inviteAgain: '重新发送邀请',
@@ -202,6 +203,7 @@ const en: typeof zh = {
   change: 'Change appointments',
   save: 'Save',
 
+  loginTaken: login => `The login “${login}” is taken. Choose another.`,
   resetPassword: 'Reset password',
   resetPasswordHow: 'The present password and all sessions end at once. A new link sets the next password.',
   inviteAgain: 'Invite again',

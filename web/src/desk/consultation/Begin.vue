@@ -23,12 +23,14 @@ const form = reactive({
   at: daysAhead(3, props.isHearing ? 15 : 20),
   venue: '',
 })
+const LEAST_OPTIONS = 2
 const sending = attempt()
 
 async function send() {
   if (!form.places.length) throw new Error(t.needsPlaces)
   const about = { title: form.title, text: form.text, places: form.places, topic_id: props.matter?.topic_id ?? null }
   const [at, options] = [momentOf(form.at), form.options.split('\n').filter(each => each.trim())]
+  if (!props.isHearing && options.length < LEAST_OPTIONS) throw new Error(t.needsOptions)
   if (props.isHearing)
     emit('done', (await take('/small-hearings', { ...about, held_at: at, venue: form.venue })).small_hearing_id)
   else emit('done', (await take('/consultations', { ...about, closes_at: at, options })).consultation_id)

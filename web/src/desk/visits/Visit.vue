@@ -35,7 +35,10 @@ const record = <T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>, notic
     emit('done', notice)
   })
 
+/** A solved matter is seldom rated so low, and a rating cannot be changed. */
+const DOUBTED_UP_TO = 2
 const satisfied = (score: number) =>
+  (score > DOUBTED_UP_TO || confirm(t.lowScoreSure(t.scores[score - 1]!))) &&
   record(
     url('/cases/{case_id}/visits/satisfied', { case_id: props.id }),
     { resolved: true, score, channel: channel.value },
