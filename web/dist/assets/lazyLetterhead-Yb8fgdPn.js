@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/Letterhead-BD1ydq_s.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index-C7I3X0T6.js","assets/index-q8qsVHLL.css","assets/district-SEkSrCF9.js","assets/_plugin-vue_export-helper-BDNMzG2s.js","assets/Letterhead-BHU7IHaI.css"])))=>i.map(i=>d[i]);
-import{Pt as e,tn as t}from"./index-C7I3X0T6.js";var n=t(()=>e(()=>import(`./Letterhead-BD1ydq_s.js`).then(e=>e.n),__vite__mapDeps([0,1,2,3,4,5,6])));export{n as t};
