@@ -114,4 +114,4 @@ def test_without_the_tour_a_role_is_the_one_that_has_the_visitors_report(
         switch(page, "区直部门")
         expect(page.get_by_role("button", name="签收", exact=True)).to_be_visible()
         assert page.url.endswith(f"/orders/{order['order_id']}")
-        assert page.request.get("/api/v1/me").json()["account"]["department"] == "ZJJ"
+        assert page.request.get(f"{district.base}/api/v1/me").json()["account"]["department"] == "ZJJ"
