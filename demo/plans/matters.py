@@ -21,7 +21,8 @@ BACKLOG = "0704"
 class Matter(msgspec.Struct, frozen=True, kw_only=True):
     """A kind of problem that can be reported: a category with sample texts and pictures.
 
-    `weight` is its relative frequency; a matter with weight 0 is never drawn at random.
+    `weight` is its relative frequency; a matter with weight 0 is never drawn at random. Where some of
+    its `reports` tell of a danger to life, `calm` is one that does not.
     """
 
     code: str
@@ -36,6 +37,7 @@ class Matter(msgspec.Struct, frozen=True, kw_only=True):
     picture: str
     reports: tuple[str, ...]
     result: str
+    calm: str = ""
 
     @property
     def group(self) -> str:
@@ -101,6 +103,7 @@ def _parse_matter(row: dict[str, str], category: Category) -> Matter:
         picture=row["picture"],
         reports=tuple(row["reports"].split("|")),
         result=row["result"],
+        calm=row["calm"],
     )
 
 

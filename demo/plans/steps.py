@@ -260,9 +260,13 @@ def archive(case: CaseBuilder) -> None:
 def _report_body(case: CaseBuilder) -> dict[str, Any]:
     details = case.details
     at = case.slots[case.slot].at - timedelta(minutes=case.rng.randint(*_SEEN_MINUTES_BEFORE))
+    said = case.choose(case.matter.reports)
+    if case.matter.calm and not details.categorised:
+        # A danger is classified by its timer after five minutes, long before the dispatcher's next moment.
+        said = case.matter.calm
     body = {
         "grid": details.grid,
-        "text": f"{details.spot.building}: {case.choose(case.matter.reports)}。",
+        "text": f"{details.spot.building}: {said}。",
         "occurred_at": at.isoformat(),
         "address": details.spot.address,
     }

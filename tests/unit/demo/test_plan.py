@@ -11,6 +11,7 @@ from demo.plans.plan import Plan, half_year
 from demo.plans.planned_case import Action, ActionKind, PlannedCase
 from demo.plans.slots import BEGIN, END
 from demo.plans.volumes import REFORMED, apportion, scaled
+from services.intake.danger.repository import default_recogniser
 from tests.unit.demo.plans import DATA, SCALES, SEEDS, planned
 
 pytestmark = pytest.mark.whole
@@ -115,3 +116,11 @@ def _rates(plan: Plan, community: str) -> dict[str, Fraction]:
         "completion": Fraction(totals.closed, totals.reported),
         "reporting": Fraction(totals.reported, totals.reported + totals.others),
     }
+
+
+def test_no_report_that_waits_for_the_dispatcher_is_a_danger(plan: Plan) -> None:
+    """Its timer would classify it first, and the planned step would be refused."""
+    reports = (each.actions[0] for each in plan.cases if each.actions[0].kind is ActionKind.REPORT)
+    texts = {each.body["text"] for each in reports if "category" not in each.body}
+    assert texts
+    assert [text for text in texts if default_recogniser().recognise(text)] == []
