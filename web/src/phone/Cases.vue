@@ -39,7 +39,7 @@ const desks = tabsOf(desksOfMine()).tabs.filter(({ name }) => !['cases', 'orders
 
 <style scoped>
 .desks {
-  margin-bottom: var(--gap-4);
+  margin-block: var(--gap-3) var(--gap-4);
 }
 .stages {
   position: relative;
