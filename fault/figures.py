@@ -38,6 +38,7 @@ class Figures(msgspec.Struct, frozen=True, kw_only=True):
     exits_too_many: int
     outbox_lag_p99_s: float
     pruned: int
+    suspected: int = 0
     backlog: int
     drain_10000_s: float
     first_delivery_s: float
@@ -93,6 +94,7 @@ _BOTH = (
     *_CORRECT,
     at_least("pruned", 1),
     exactly("parked", 1.0),
+    at_most("suspected", 2),
     at_most("exits", 2),
     exactly("exits_too_many", 0),
     exactly("executed_twice", 0),

@@ -15,10 +15,12 @@ from fault.load.loops import REST, Loops, Pace
 from fault.pruning import prune_checked
 from fault.restarts import Restarts
 from fault.scale import Scale
+from fault.suspects import replay_suspects
 from fault.target import Target
 from fault.traffic import Traffic, percentile
 from ops.cell import PROCESSES
 from ops.errors import OperatorError
+from ops.parked.repository import ParkedMessages
 from ops.runtime.draining import monitored_traffic
 from ops.runtime.status import OK, components, is_healthy
 from ops.waiting import wait_until
@@ -46,6 +48,7 @@ class Results:
     troubles: list[str] = field(default_factory=list)
     outbox_lag_p99_s: float = NEVER
     pruned: int = 0
+    suspected: int = 0
     backlog: int = 0
     drained_s: float = NEVER
     restarts: int = 0
@@ -117,6 +120,11 @@ class Run:
             self._log.write(injected)
             self._line.fault_healed(number, len(faults), injected)
             time.sleep(self._scale.pause_s)
+        servers = self.target.servers
+        self.results.suspected += replay_suspects(
+            ParkedMessages(databases=servers.databases, broker=servers.broker)
+        )
+        self._line.done("wrongly suspected 误判", f"{self.results.suspected} replayed")
 
     def _inject_and_heal(self, fault: Fault) -> InjectedFault:
         injected_at, pids, was_injected = time.time(), self._pids_by_process(), False

@@ -157,6 +157,7 @@ def _build_figures(
         exits_too_many=sum(map(excess_exits, results.faults)),
         outbox_lag_p99_s=round(results.outbox_lag_p99_s, 3),
         pruned=results.pruned,
+        suspected=results.suspected,
         backlog=results.backlog,
         drain_10000_s=results.drained_s,
         first_delivery_s=max(map(first_delivery_of, results.faults), default=NEVER),

@@ -93,6 +93,7 @@ def test_a_run_that_meets_every_goal_passes() -> None:
         ("never_heard", 1),
         ("unlogged", 1),
         ("parked", 0.99),
+        ("suspected", 3),
         ("exits", 3),
         ("exits_too_many", 1),
         ("outbox_lag_p99_s", 1.01),
