@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from uuid import uuid4
 
 import pytest
-from playwright.sync_api import Browser, Page, expect
+from playwright.sync_api import Browser, Page
 
 from tests.e2e.conftest import District, SitDown
 from tests.e2e.desk import check
@@ -104,6 +104,6 @@ def test_a_phone_keeps_unsent_work_when_its_session_expires_and_nothing_of_a_clo
 
     closed = operator.post(f"/accounts/{invited['account']['account_id']}/close", {"unattended": True})
     assert closed.status_code == 200, closed.text
-    expect(page.get_by_role("status")).to_contain_text("有1条内容还没发送，已一并删除", timeout=60_000)
+    page.get_by_role("status").filter(has_text="有1条内容还没发送，已一并删除").wait_for(timeout=60_000)
     assert stored(page) == set()
     assert login not in page.evaluate("() => JSON.stringify(localStorage)")
