@@ -175,6 +175,7 @@ QUERIES = (
         waiting="approval",
         or_number="0123",
         mine=True,
+        assignee=WORKER,
         supervised=True,
         communities=("c01",),
         overdue=True,
@@ -254,6 +255,7 @@ QUERIES = (
     registry.GetPerson(person_id=WORKER),
     registry.ListPersons(place="c01-g03", **_PAGE),
     registry.RevealPhone(
+        question=True,
         person_id=WORKER,
         number="140303-20260302-000001",
         danger=True,
