@@ -80,6 +80,8 @@ export const en: typeof zh = {
     'illegal building',
     'illegal structure',
     'illegal extension',
+    'illegally built',
+    'extra storey',
     'retaliat',
     'reprisal',
   ],
