@@ -50,7 +50,10 @@ def test_two_clerks_call_a_reporter_once(trail: Trail, sit_down: SitDown) -> Non
     first, second = desks
     first.keyboard.press("5")
     first.get_by_text("已结案：很满意").wait_for()
-    second.keyboard.press("1")
+    second.once("dialog", lambda dialog: dialog.accept())
+    with second.expect_event("dialog") as asked:
+        second.keyboard.press("1")
+    assert "很不满意" in asked.value.message
     second.get_by_role("alert").wait_for()
     assert trail.case(case_id)["score"] == 5
 
