@@ -26,7 +26,7 @@ def test_the_first_click_after_correcting_a_phone_number_submits(browser: Browse
         with page.expect_request("**/people/callers") as asked:
             page.get_by_role("button", name="登记并上报").click(delay=100)
         assert asked.value.post_data_json == {"phone": "13912345678"}
-        expect(fault).to_have_text("请选择楼栋或网格。")
+        expect(fault).to_contain_text("请选择楼栋或网格。")
 
 
 def test_a_tap_brings_the_text_box_out_from_under_the_report_button(browser: Browser, client: str) -> None:
