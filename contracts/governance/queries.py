@@ -49,7 +49,7 @@ from contracts.governance.views.votes import (
     VoteTitles,
     VoteView,
 )
-from contracts.limits import Code, Cursor, PageSize, limited
+from contracts.limits import Code, Cursor, PageSize, Search, limited
 from contracts.registry.events import ReorganisationInForce
 from contracts.rpc import A, Query
 
@@ -269,6 +269,14 @@ class ListDecidedWork(CommunityList[WorkPage]):
     """The work assigned as a result of decisions."""
 
     method: ClassVar[str] = "decided_work"
+
+
+class FindDecidedWork(GovernanceQuery[WorkPage]):
+    """The newest decided work that contains all words of `q`, of one community or of all."""
+
+    method: ClassVar[str] = "find_decided_work"
+    q: Search
+    community: Code | None = None
 
 
 class GetWorkOfCases(GovernanceQuery[WorkOfCases]):

@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from datetime import datetime
 from pathlib import Path
 from typing import Any
+from urllib.parse import urljoin
 
 import pytest
 from playwright.sync_api import Page, expect
@@ -63,7 +64,7 @@ def keep_register(page: Page, names: list[str]) -> None:
 
 
 def follow_the_links(page: Page) -> None:
-    """From the assembly to its topic and on to the hearing; one character finds them in the list."""
+    """From the assembly to its topic and on to the hearing; searches find them and the work."""
     page.get_by_role("link", name="查看议题").click()
     course = page.get_by_role("region", name="议事经过")
     expect(course).to_contain_text(f"{RESOLUTION} 由区教育局负责")
@@ -71,6 +72,9 @@ def follow_the_links(page: Page) -> None:
     page.get_by_role("region", name="下一步").get_by_role("heading", name="归档").wait_for()
     page.get_by_label("查找标题").fill("鼋")
     page.get_by_text("没有这样的标题。").wait_for()
+    page.goto(urljoin(page.url, "/desk/cases"))
+    page.get_by_role("searchbox").first.fill("锅炉房 教育局")
+    page.get_by_role("region", name="议事交办的事项").get_by_role("link", name=RESOLUTION).first.wait_for()
 
 
 def sign_in_and_open(page: Page, names: list[str]) -> None:

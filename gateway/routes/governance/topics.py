@@ -1,7 +1,12 @@
 """Topics 议题 of residents, and the work that decisions have led to."""
 
+from typing import Any
+
+from flask import Response
+
 from contracts.governance.commands import topics
 from contracts.governance.queries import (
+    FindDecidedWork,
     GetTopic,
     GetTopicCourse,
     ListDecidedWork,
@@ -10,11 +15,15 @@ from contracts.governance.queries import (
     ListTopics,
     ListTopicsOfCommunity,
 )
+from contracts.governance.views.assemblies import WorkPage
 from contracts.vocabulary import Role
+from gateway.app_services import send_query
 from gateway.auth.access import COMMITTEE, PUBLIC, RESIDENT, only
+from gateway.http.responses import answer
 from gateway.routes.common import WORDS
 from gateway.routes.open_data import csv_route
 from gateway.routing.routes import Routes
+from gateway.schemas.derived import body_of
 
 routes = Routes("topics", "Topics of residents, and the work that decisions have led to.")
 
@@ -95,7 +104,7 @@ routes.command(
     f"{_TOPIC}/decline",
     topics.DeclineTopic,
     COMMITTEE,
-    problems=(*_STEP, *WORDS),
+    problems=(*_STEP, *WORDS, "topic_under_way"),
     example={"reason": "不属于居民自治范围, 已告知提出人。"},
 )
 routes.command(
@@ -107,3 +116,20 @@ routes.command(
 )
 routes.query("/decided-work", ListDecidedWork, PUBLIC, problems=("malformed_cursor",))
 csv_route(routes, "/decided-work/csv", ListDecidedWork, _WORK, name="work")
+
+
+@routes.view(
+    "POST",
+    "/decided-work/search",
+    _READERS,
+    body=body_of(FindDecidedWork),
+    answer=WorkPage,
+    keyed=False,
+    example={"q": "幼儿园", "community": None},
+)
+def find_decided_work(body: dict[str, Any]) -> Response:
+    """Find up to twenty items of decided work by their words, newest first.
+
+    A search of cases does not find them, because their words stay with the decision.
+    """
+    return answer(send_query(FindDecidedWork(**body)))

@@ -2,7 +2,7 @@
 
 from chassis.data.engine import Database
 from chassis.processing.queries import answer_anyone
-from contracts.governance.queries import GetWorkOfCases, ListDecidedWork
+from contracts.governance.queries import FindDecidedWork, GetWorkOfCases, ListDecidedWork
 from contracts.governance.views.assemblies import WorkOfCases, WorkPage
 from services.governance import paging
 from services.governance.decided_work import reads
@@ -15,10 +15,22 @@ def decided_work(database: Database, query: ListDecidedWork) -> WorkPage:
         return reads.page(connection, community=query.community, behind=behind, limit=limit)
 
 
+def find_decided_work(database: Database, query: FindDecidedWork) -> WorkPage:
+    """Return the newest decided work that contains all words of a search."""
+    with database.reading() as connection:
+        return WorkPage(
+            items=reads.containing(connection, query.q, community=query.community), next_cursor=None
+        )
+
+
 def work_of_cases(database: Database, query: GetWorkOfCases) -> WorkOfCases:
     """Return the decided work behind cases."""
     with database.reading() as connection:
         return reads.for_cases(connection, query.case_ids)
 
 
-QUERIES = (answer_anyone(ListDecidedWork, decided_work), answer_anyone(GetWorkOfCases, work_of_cases))
+QUERIES = (
+    answer_anyone(ListDecidedWork, decided_work),
+    answer_anyone(FindDecidedWork, find_decided_work),
+    answer_anyone(GetWorkOfCases, work_of_cases),
+)

@@ -1,5 +1,6 @@
 """Read-only queries about decided work."""
 
+import re
 from collections.abc import Sequence
 from uuid import UUID
 
@@ -13,6 +14,13 @@ from services.governance.paging import CURSORS, Cursor, page_clause, parameters
 
 _PAGE = f"WHERE {page_clause('certified_at', 'case_id')}"
 _OF = "WHERE origin_id = ANY(%(origins)s) ORDER BY certified_at, case_id"
+_MOST_FOUND = 20
+_CONTAINING = """
+WHERE (%(community)s::text IS NULL OR community = %(community)s) AND text ILIKE ALL (%(patterns)s)
+ORDER BY certified_at DESC, case_id DESC LIMIT %(limit)s
+"""
+# Letters and digits only, so that no word has a special meaning in a pattern.
+_WORD = re.compile(r"[^\W_]+")
 _ASSEMBLIES = """
 SELECT point.id, assembly.id FROM assembly, jsonb_to_recordset(agenda) AS point (id uuid)
 WHERE point.id = ANY(%(points)s)
@@ -24,6 +32,13 @@ def page(connection: Connection, *, community: str | None, behind: Cursor | None
     found = WorkItems.read(connection, _PAGE, parameters(community, behind, limit))
     items, next_cursor = CURSORS.page(found, limit, lambda last: Cursor(last.certified_at, last.case_id))
     return WorkPage(items=tuple(map(view_of, items)), next_cursor=next_cursor)
+
+
+def containing(connection: Connection, search: str, *, community: str | None) -> tuple[WorkView, ...]:
+    """Return the newest work whose text has every word of a search."""
+    patterns = [f"%{word}%" for word in _WORD.findall(search)]
+    given = {"community": community, "patterns": patterns, "limit": _MOST_FOUND}
+    return tuple(map(view_of, WorkItems.read(connection, _CONTAINING, given))) if patterns else ()
 
 
 def for_decisions(connection: Connection, origins: Sequence[UUID]) -> tuple[WorkView, ...]:

@@ -212,6 +212,7 @@ QUERIES = (
     governance.GetEntryList(),
     governance.ListTasks(department="SFJ", **_OF_COMMUNITY),
     governance.ListDecidedWork(**_OF_COMMUNITY),
+    governance.FindDecidedWork(q="幼儿园", community="c01"),
     governance.GetWorkOfCases(case_ids=(CASE,)),
     governance.GetMatterTitles(ids=(CASE,)),
     governance.GetTopicCourse(topic_id=CASE),

@@ -1,5 +1,6 @@
 from datetime import date, timedelta
 from typing import Any
+from uuid import UUID
 
 import pytest
 
@@ -12,7 +13,7 @@ from contracts.governance.commands.conference import (
     DeclineItem,
     TakeAttendance,
 )
-from contracts.governance.queries import CountReferences, GetAgenda, ListDecidedWork
+from contracts.governance.queries import CountReferences, FindDecidedWork, GetAgenda, ListDecidedWork
 from contracts.registry.events import CategoryDefined, DepartmentDefined, PlaceDefined, Tier
 from contracts.vocabulary import Kind, Urgency
 from services.governance.decided_work import queries as works
@@ -141,6 +142,19 @@ def test_everybody_follows_what_a_conference_has_certified(database: Database) -
     (work,) = works.decided_work(database, ListDecidedWork(community="c01")).items
     assert (work.case_id, work.origin, work.text) == (CASE, "conference", ACTION)
     assert (work.due_on, work.done, work.number) == (date(2026, 4, 1), False, None)
+
+
+def test_decided_work_is_found_by_all_words_of_a_search(database: Database) -> None:
+    hear(database, a_place("c01-g01", Tier.GRID, parent="c01"), a_category())
+    ask(database, convening(), certifying())
+
+    def found(q: str, community: str | None = None) -> list[UUID]:
+        page = works.find_decided_work(database, FindDecidedWork(q=q, community=community))
+        return [each.case_id for each in page.items]
+
+    first, second = ACTION[:2], ACTION[2:4]
+    assert found(first) == found(f"{second}，{first}", "c01") == [CASE]
+    assert found(first, "c02") == found(f"{first} 鼋鼍") == found("%_") == []
 
 
 def test_where_too_few_were_there_a_conference_decides_nothing(database: Database) -> None:

@@ -11,6 +11,7 @@ import { readNames } from '../queue/names'
 import Historical from '../tickets/Historical.vue'
 import Bulk from './Bulk.vue'
 import Counted from './Counted.vue'
+import DecidedWork from './DecidedWork.vue'
 import Export from './Export.vue'
 import Filters from './Filters.vue'
 import Rows from './Rows.vue'
@@ -117,6 +118,7 @@ useKeys([
         <span>{{ t.pageOf(offset / PAGE + 1, Math.ceil(listed / PAGE)) }}</span>
         <button type="button" class="button" :disabled="offset + PAGE >= listed" @click="turn(1)">{{ t.nextPage }} <Cap of="n" /></button>
       </nav>
+      <DecidedWork :search="filters.q ?? ''" />
       <Historical :search="filters.q ?? ''" />
     </div>
   </Frame>

@@ -26,6 +26,7 @@ const zh = {
   },
   totals: (all: number, open: number, late: number): string =>
     `共${count(all)}件，在办${count(open)}件，超期${count(late)}件`,
+  decidedWork: '议事交办的事项',
   noExactMatch: '没有字面完全匹配的案件',
   isRelated: '相关',
   related: (cases: number): string => `另列${cases}件相关案件，逐件勾选后才会处理或导出`,
@@ -132,6 +133,7 @@ const en: typeof zh = {
     score: 'Score',
   },
   totals: (all, open, late) => `${count(all)} in all, ${count(open)} open, ${count(late)} overdue`,
+  decidedWork: 'Work that was decided',
   noExactMatch: 'No exact matches',
   isRelated: 'Related',
   related: cases => `${count(cases)} related: tick each one to act on it or export it`,

@@ -1,0 +1,34 @@
+<script setup lang="ts">
+import { api } from '../../api/client'
+import { account, may } from '../../shell/session'
+import { searching } from '../calls/searching'
+import WorkLine from '../decisions/WorkLine.vue'
+import { t } from './words'
+
+/** The decided work that a search finds. Its words stay with the decision, so the table cannot find them. */
+const props = defineProps<{ search: string }>()
+const READERS = ['dispatcher', 'archivist', 'inspector', 'clerk', 'committee']
+const PAUSE_MS = 300
+const { answer: found } = searching(
+  () => (READERS.some(may) ? props.search : ''),
+  q => api.post('/decided-work/search', { body: { q, community: account.value?.community ?? null } }),
+  PAUSE_MS,
+)
+</script>
+
+<template>
+  <section v-if="found?.items.length" :aria-label="t.decidedWork">
+    <h3>{{ t.decidedWork }}</h3>
+    <ul>
+      <li v-for="each in found.items" :key="each.case_id"><WorkLine :work="each" /></li>
+    </ul>
+  </section>
+</template>
+
+<style scoped>
+li {
+  padding: var(--gap-2) 0;
+  border-top: 1px solid var(--line);
+  overflow-wrap: anywhere;
+}
+</style>
