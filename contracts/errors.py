@@ -559,6 +559,11 @@ CODES: dict[str, Problem] = {
     "hearing_required": Problem(
         409, "A residents' hearing has to be held before this is decided", "须先举行居民听证会，再作决定"
     ),
+    "topic_under_way": Problem(
+        409,
+        "A hearing, an assembly or a vote on this topic is not over; finish or cancel it first",
+        "这个议题的听证会、会议或投票还没有结束，请先办完或取消",
+    ),
     "supported_before": Problem(409, "You have already signed this", "您已经附议过"),
     "not_supported": Problem(409, "You have not signed this", "您没有附议过"),
     # Hearings.

@@ -43,13 +43,14 @@ def hear(people: Neighbourhood, page: Page, folder: Path, *, window: Page | None
 
 def correct_title(page: Page, title: str) -> None:
     """Correct the title of the topic or the hearing that is open, and fold the other steps away again."""
-    page.get_by_text("其他操作", exact=True).click()
+    fold = page.get_by_text(re.compile("^(其他操作|更正或撤销议题)$"))
+    fold.click()
     page.get_by_role("button", name="更正标题").click()
     others = page.locator("details[open]")
     others.get_by_label("标题", exact=True).fill(title)
     others.get_by_role("button", name="更正标题").click()
     expect(page.locator("article header h2")).to_have_text(title)
-    page.get_by_text("其他操作", exact=True).click()
+    fold.click()
 
 
 def _a_neighbour() -> str:

@@ -65,7 +65,10 @@ class CorrectTopicTitle(TopicCommand):
 
 
 class DeclineTopic(TopicCommand):
-    """不予受理: decline a topic, with the reason."""
+    """不予受理: decline a topic, with the reason.
+
+    An admitted topic can be declined while no hearing, assembly or vote on it is under way.
+    """
 
     method: ClassVar[str] = "decline_topic"
     reason: Annotated[str, words(2, 5_000)]

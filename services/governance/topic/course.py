@@ -42,6 +42,12 @@ def course_of(connection: Connection, topic_id: UUID) -> TopicCourse:
     )
 
 
+def was_taken_up(connection: Connection, topic_id: UUID) -> bool:
+    """Return whether a proceeding that needs an admitted topic was published for this one."""
+    found = direct.values(connection, Proceeding, _OF_TOPIC, {"id": topic_id})
+    return any(each.kind in ("hearing", "assembly", "vote") for each in found)
+
+
 def origins_of(connection: Connection, topic_id: UUID) -> list[UUID]:
     """Return the ids of the decisions on a topic that can lead to work."""
     return [row[0] for row in direct.rows(connection, _ORIGINS, {"id": topic_id})]

@@ -27,6 +27,12 @@ class HearingRequired(Refusal):
     code = "hearing_required"
 
 
+class TopicUnderWay(Refusal):
+    """A hearing, an assembly or a vote on the topic is not over."""
+
+    code = "topic_under_way"
+
+
 class SupportedBefore(Refusal):
     """This person has signed already."""
 

@@ -5,7 +5,13 @@ from uuid import UUID
 import msgspec
 
 from contracts.vocabulary import Role
-from services.governance.topic.errors import HearingRequired, NotSupported, SupportedBefore, UnknownCase
+from services.governance.topic.errors import (
+    HearingRequired,
+    NotSupported,
+    SupportedBefore,
+    TopicUnderWay,
+    UnknownCase,
+)
 from services.governance.topic.subjects import subject_of
 
 
@@ -23,6 +29,7 @@ class GuardInput(msgspec.Struct, frozen=True, kw_only=True):
     subject: str = ""
     signed: bool = False
     unknown_case: UUID | None = None
+    under_way: bool = False
 
 
 def case_may_be_promoted(facts: GuardInput) -> None:
@@ -54,6 +61,12 @@ def hearing_stays_required(facts: GuardInput) -> None:
     subject = subject_of(facts.subject)
     if facts.hearing_required and not subject.hearing:
         raise HearingRequired(subject=subject.code)
+
+
+def nothing_under_way(facts: GuardInput) -> None:
+    """Every hearing, assembly and vote on the topic is over or cancelled. Raises: TopicUnderWay."""
+    if facts.under_way:
+        raise TopicUnderWay
 
 
 def heard_where_required(facts: GuardInput) -> None:

@@ -85,11 +85,12 @@ def admit_topic(message: AdmitTopic, uow: UnitOfWork) -> TopicReceipt:
 def decline_topic(message: DeclineTopic, uow: UnitOfWork) -> TopicReceipt:
     """不予受理: decline a topic.
 
-    Raises: Forbidden, UnknownTopic, IllegalTransition, TextTooShort, TextTooLong.
+    Raises: Forbidden, UnknownTopic, IllegalTransition, TopicUnderWay, TextTooShort, TextTooLong.
     """
     topic, by = _load_for_step(message.topic_id, Step.DECLINE, uow)
+    declined = topic_steps.decline(topic, message, by=by, under_way=uow.store(Topics).is_under_way(topic.id))
     tell(topic.id, TopicNews.DECLINED, uow, by=by.account_id)
-    return save(topic_steps.decline(topic, message, by=by), uow, step=Step.DECLINE, by=by)
+    return save(declined, uow, step=Step.DECLINE, by=by)
 
 
 def correct_title(message: CorrectTopicTitle, uow: UnitOfWork) -> TopicReceipt:

@@ -42,6 +42,7 @@ TABLE: tuple[Row, ...] = (
     command(State.ADMITTED, Step.SUPPORT, State.ADMITTED, _RESIDENT, guard=(guards.not_signed,)),
     command(State.ADMITTED, Step.RETRACT, State.ADMITTED, _RESIDENT, guard=(guards.signed,)),
     command(State.ADMITTED, Step.CORRECT_TITLE, State.ADMITTED, _COMMITTEE),
+    command(State.ADMITTED, Step.DECLINE, State.DECLINED, _COMMITTEE, guard=(guards.nothing_under_way,)),
     # The report of its hearing is published.
     command(State.ADMITTED, Step.HEAR, State.ADMITTED, _COMMITTEE),
     # By an assembly or a vote, whichever way.

@@ -56,9 +56,14 @@ def list_topics(database: Database, query: ListTopics) -> TopicPage:
 
 
 def get_topic(database: Database, query: GetTopic) -> TopicView:
-    """Return an admitted topic. Raises: UnknownTopic."""
+    """Return an admitted topic, or a declined one that a published proceeding refers to.
+
+    Raises: UnknownTopic.
+    """
     with database.reading() as connection:
         topic = reads.find(connection, query.topic_id, states=reads.PUBLISHED)
+        if topic is None and course.was_taken_up(connection, query.topic_id):
+            topic = reads.find(connection, query.topic_id, states=(TopicState.DECLINED,))
     if topic is None:
         raise UnknownTopic
     return reads.view_of(topic)

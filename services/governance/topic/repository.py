@@ -49,10 +49,27 @@ topic_support = sa.Table(
 )
 
 
+_UNDER_WAY = sa.text("""
+SELECT EXISTS (SELECT 1 FROM hearing WHERE topic_id = :id AND state NOT IN ('archived', 'cancelled'))
+    OR EXISTS (
+        SELECT 1 FROM vote
+        WHERE topic_id = :id AND state NOT IN ('failed_quorum', 'certified', 'rejected', 'voided')
+    )
+    OR EXISTS (
+        SELECT 1 FROM assembly, jsonb_to_recordset(agenda) AS point (topic_id uuid)
+        WHERE point.topic_id = :id AND state NOT IN ('certified', 'cancelled')
+    )
+""")
+
+
 class Topics(TableStore[UUID, Topic], table=topic, lock="UPDATE"):
     """The topics of one unit of work, locked."""
 
     flush_order: ClassVar[int] = -2
+
+    def is_under_way(self, topic_id: UUID) -> bool:
+        """Return whether a stored hearing, assembly or vote on a topic is not over; drafts count."""
+        return bool(self.connection.scalar(_UNDER_WAY, {"id": topic_id}))
 
 
 class Supports(TableStore[tuple[UUID, UUID], Support], table=topic_support):

@@ -120,9 +120,12 @@ def admit(topic: Topic, command: AdmitTopic, *, by: Actor) -> Topic:
     )
 
 
-def decline(topic: Topic, command: DeclineTopic, *, by: Actor) -> Topic:
-    """不予受理: decline a topic. Raises: Forbidden, IllegalTransition, TextTooShort, TextTooLong."""
-    row = _check_step(topic, Step.DECLINE, by.role)
+def decline(topic: Topic, command: DeclineTopic, *, by: Actor, under_way: bool = False) -> Topic:
+    """不予受理: decline a topic, also after its admission; `under_way` is true during a proceeding on it.
+
+    Raises: Forbidden, IllegalTransition, TopicUnderWay, TextTooShort, TextTooLong.
+    """
+    row = _check_step(topic, Step.DECLINE, by.role, under_way=under_way)
     reason = fit_text(command.reason, "reason", SHORTEST_REASON, LONGEST_REASON)
     return _apply_row(topic, row, reason=reason)
 

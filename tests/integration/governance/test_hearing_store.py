@@ -15,6 +15,7 @@ from chassis.refusal import Forbidden
 from contracts.governance.commands import hearings as asks
 from contracts.governance.commands.assemblies import Action
 from contracts.governance.commands.hearings import PlainStep
+from contracts.governance.commands.topics import DeclineTopic
 from contracts.governance.queries import (
     GetDraw,
     GetHearing,
@@ -401,3 +402,20 @@ def test_who_takes_part_is_told_of_all_that_they_have_written(hall: Hall) -> Non
         ("topic", an_id("topic"), raising().text),
     ]
     assert own_statements(hall.database, NEIGHBOUR, ListOwnStatements()).items == ()
+
+
+def test_an_admitted_topic_is_declined_once_its_hearing_is_cancelled(database: Database) -> None:
+    hall = Hall(database)
+    hall.notice()
+    topic_id = an_id("topic")
+
+    def decline(name: str) -> dict[str, Any]:
+        return ask(
+            database, DeclineTopic(command_id=an_id(name), topic_id=topic_id, reason="重复"), COMMITTEE
+        )
+
+    assert decline("early")["code"] == "topic_under_way"
+    hall.move(PlainStep.CANCEL, reason="与另一个议题重复")
+    assert decline("later")["state"] == "declined"
+    # The cancelled hearing's public page links to the topic.
+    assert topics.get_topic(database, GetTopic(topic_id=topic_id)).reason == "重复"

@@ -85,6 +85,16 @@ def test_a_topic_goes_from_a_resident_to_the_public(database: Database) -> None:
     assert told_to_pages(database) == [str(TOPIC)] * 2
 
 
+def test_a_topic_that_is_declined_after_its_admission_leaves_the_public_pages(database: Database) -> None:
+    ask(database, raising(), RESIDENT)
+    ask(database, admitting(), COMMITTEE)
+    declining = DeclineTopic(command_id=an_id("decline"), topic_id=TOPIC, reason="重复")
+    assert ask(database, declining, COMMITTEE)["state"] == "declined"
+    assert queries.list_topics(database, ListTopics()).items == ()
+    with pytest.raises(UnknownTopic):
+        queries.get_topic(database, GetTopic(topic_id=TOPIC))
+
+
 def test_one_person_has_one_signature_whatever_is_sent(database: Database) -> None:
     ask(database, raising(), RESIDENT)
     assert ask(database, signing(), NEIGHBOUR) == ask(database, signing(), NEIGHBOUR)

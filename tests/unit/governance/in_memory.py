@@ -12,7 +12,7 @@ from services.governance.hearing.repository import Hearings, Registrations
 from services.governance.meeting import handlers as meeting
 from services.governance.meeting.repository import Items
 from services.governance.topic import handlers as topic
-from services.governance.topic.repository import Supports
+from services.governance.topic.repository import Supports, Topics
 from tests.support.memory import MemoryService
 
 
@@ -45,6 +45,7 @@ def governance(tables: dict[type[Any], list[Any]]) -> MemoryService:
             Hearings: {"under_way": under_way},
             Registrations: {"of": of_hearing},
             WorkItems: {"of": lambda *_: [], "of_all": lambda *_: []},
+            Topics: {"is_under_way": under_way},
             Supports: {"supporters": lambda *_: set()},
         },
     )

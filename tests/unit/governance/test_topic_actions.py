@@ -21,13 +21,13 @@ def test_a_new_topic_is_admitted_or_declined() -> None:
 
 
 def test_an_admitted_topic_is_heard_where_its_subject_is_listed() -> None:
-    assert steps(State.ADMITTED, hearing_required=True) == ["hear"]
-    assert not steps(State.ADMITTED, hearing_required=False)
+    assert steps(State.ADMITTED, hearing_required=True) == ["decline", "hear"]
+    assert steps(State.ADMITTED, hearing_required=False) == ["decline"]
 
 
 @pytest.mark.parametrize("heard", [{"under_way": True}, {"hearing_id": an_id("hearing")}])
 def test_a_topic_has_one_hearing(heard: dict[str, Any]) -> None:
-    assert not steps(State.ADMITTED, hearing_required=True, **heard)
+    assert "hear" not in steps(State.ADMITTED, hearing_required=True, **heard)
 
 
 def test_another_community_is_offered_nothing() -> None:

@@ -20,7 +20,12 @@ const emit = defineEmits<{ changed: []; drafted: [receipt: unknown]; begun: [pro
 const chosen = ref('')
 const correction = ref('')
 const offered = read(() => url('/topics/{topic_id}/actions', props.topic))
-const steps = computed(() => offered.answer.value?.actions.map(({ step }) => step) ?? [])
+const isAdmitted = computed(() => props.topic.state === 'admitted')
+/** Once a topic is admitted, declining it is a correction and not its next step. */
+const steps = computed(() =>
+  (offered.answer.value?.actions ?? []).map(({ step }) => step).filter(step => !isAdmitted.value || step !== 'decline'),
+)
+const CORRECTIONS = [{ step: 'topic.correct_title' }, { step: 'topic.decline' }]
 const isToBeHeard = computed(() => steps.value.includes('hear'))
 const answers = computed(() => steps.value.filter(step => step !== 'hear').map(step => ({ step: `topic.${step}` })))
 
@@ -36,6 +41,7 @@ async function refresh() {
       <p class="soft">{{ t.topic }} · {{ t.topicStates[topic.state] }} · {{ moment(topic.raised_at) }}</p>
       <h2>{{ topic.title }}</h2>
       <p>{{ topic.text }}</p>
+      <p v-if="topic.state === 'declined'" class="notice">{{ t.declinedFor(topic.reason ?? '') }}</p>
     </header>
     <div class="now">
       <p class="tally"><strong>{{ topic.supporters }}</strong> {{ t.supporters }}</p>
@@ -50,9 +56,10 @@ async function refresh() {
         <h3>{{ t.decide }}</h3>
         <Start :topic="topic" @begun="(procedure, id) => emit('begun', procedure, id)" />
       </section>
-      <details v-if="topic.state === 'admitted' && may('committee')">
-        <summary>{{ t.others }}</summary>
-        <Actions v-model="correction" :view="{ topic_id: topic.topic_id, given: { title: topic.title }, actions: [{ step: 'topic.correct_title' }] }" @done="refresh" />
+      <details v-if="isAdmitted && may('committee')">
+        <summary>{{ t.correctTopic }}</summary>
+        <p class="soft">{{ t.declineLater }}</p>
+        <Actions v-model="correction" :view="{ topic_id: topic.topic_id, given: { title: topic.title }, actions: CORRECTIONS }" @done="refresh" />
       </details>
     </div>
   </article>
