@@ -221,6 +221,11 @@ def test_the_archivist_archives_many_at_once(trail: Trail, sit_down: SitDown) ->
     check(desk)
     for each in line(desk, word).all():
         each.get_by_role("checkbox").check()
+    desk.once("dialog", lambda question: question.dismiss())
+    with desk.expect_event("dialog"):
+        desk.keyboard.press("a")
+    assert [state_of(trail, case_id) for case_id in cases] == ["closed"] * 2
+    desk.once("dialog", lambda question: question.accept())
     desk.keyboard.press("a")
     desk.get_by_text(f"已归档{len(cases)}件").wait_for()
     expect(line(desk, word)).to_have_count(0)

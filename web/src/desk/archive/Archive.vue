@@ -26,7 +26,7 @@ queue.follow(() => filter.value)
 const caseIds = computed(() => (picked.value.length ? picked.value : [chosen.value].filter(Boolean)))
 
 async function archive() {
-  if (!caseIds.value.length) return
+  if (!caseIds.value.length || !confirm(t.reallyArchive(caseIds.value.length))) return
   await sending.run(
     async () => {
       const items = caseIds.value.map(id => ({ case_id: id }))

@@ -7,6 +7,8 @@ const zh = {
   archive: (n: number): string => (n === 1 ? '归档' : `归档${n}件`),
   archiveIt: '归档',
   how: '案件封存后不能再改动。',
+  reallyArchive: (n: number): string =>
+    `归档${n === 1 ? '这个案件' : `这${n}件案件`}？归档后不能更正，也不能重新办理。`,
   archived: (n: number): string => `已归档${n}件`,
   refused: (n: number, why: string): string => `${n}件没有归档：${why}`,
   closures: {
@@ -28,6 +30,8 @@ const en: typeof zh = {
   archive: n => (n === 1 ? 'Archive' : `Archive ${n}`),
   archiveIt: 'Archive',
   how: 'Archiving seals the case, so that it cannot be changed any more.',
+  reallyArchive: n =>
+    `Archive ${n === 1 ? 'this case' : `these ${n} cases`}? An archived case cannot be corrected or reopened.`,
   archived: n => `${n} archived`,
   refused: (n, why) => `${n} not archived: ${why}`,
   closures: {
