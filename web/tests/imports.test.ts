@@ -2,7 +2,7 @@ import { expect, test, vi } from 'vitest'
 import { callAs } from '../src/api/call'
 import type { ImportView } from '../src/api/types'
 import { begin, isUnanswered, recall } from '../src/desk/imports/job'
-import { gridWithCommunity, missingColumns, otherFaults } from '../src/desk/imports/preview'
+import { byCause, gridWithCommunity, missingColumns, otherFaults } from '../src/desk/imports/preview'
 import { isMapFile } from '../src/desk/reference/mapFile'
 import { fakeServer, json, refusal } from './server'
 
@@ -74,4 +74,13 @@ test('a community is named once with its grid', () => {
 test('files of outlines are told from lists', () => {
   const maps = ['边界.zip', 'WG.SHP', 'a.kml', 'a.kmz', 'a.geojson', 'a.json']
   expect([...maps, '网格.xlsx', '网格.zip.csv'].filter(isMapFile)).toEqual(maps)
+})
+
+test('a mistake that many rows share is listed once', () => {
+  const fault = (row: number, text: string) => ({ row, column: 'community', code: 'unknown', text })
+  const faults = [fault(2, '没有这个社区'), fault(3, '缺少单元'), fault(9, '没有这个社区')]
+  expect([...byCause(faults)]).toEqual([
+    ['没有这个社区', [2, 9]],
+    ['缺少单元', [3]],
+  ])
 })

@@ -4,7 +4,7 @@ import { href, url } from '../../api/routes'
 import type { ImportView } from '../../api/types'
 import { inChinese } from '../../words/words'
 import NewPlaces from './NewPlaces.vue'
-import { missingColumns, otherFaults } from './preview'
+import { byCause, missingColumns, otherFaults } from './preview'
 import { t } from './words'
 
 /** What has become of a file: what is wrong row by row, how its columns were read, and what can be done now. */
@@ -28,11 +28,15 @@ const counts = computed(() =>
   (['rows', 'new', 'corrected', 'known', 'faulty'] as const).filter(each => each === 'rows' || props.job[each]),
 )
 const missing = computed(() => missingColumns(props.job))
-const faults = computed(() => otherFaults(props.job))
-const hasMore = computed(() => new Set(props.job.faults.map(({ row }) => row)).size < props.job.faulty)
+const faults = computed(() => byCause(otherFaults(props.job)))
 const isWorthIt = computed(() => props.job.new + props.job.corrected > 0 || !!props.job.new_places)
 const canTake = computed(() => props.job.dry_run && props.job.state === 'done' && isWorthIt.value)
-const MOST_LISTED = 50
+const [FIRST_ROWS, MOST_LISTED] = [5, 50]
+const hasMore = computed(
+  () =>
+    new Set(props.job.faults.map(({ row }) => row)).size < props.job.faulty ||
+    [...faults.value.values()].some(rows => rows.length > FIRST_ROWS),
+)
 const listed = (rows: readonly number[]): string => rows.join(inChinese() ? '、' : ', ')
 const passedOver = computed(
   () => listed(props.job.passed_over.slice(0, MOST_LISTED)) + (props.job.passed_over.length > MOST_LISTED ? '…' : ''),
@@ -59,7 +63,7 @@ const passedOver = computed(
       <button type="button" class="button" :disabled="busy" @click="emit('another')">{{ t.another }}</button>
     </div>
 
-    <template v-if="faults.length">
+    <template v-if="faults.size">
       <div class="save">
         <a class="button" :href="href(url('/people/import-jobs/{import_id}/file', job))" download>{{ t.download }}</a>
         <p class="soft">{{ t.downloadHow }}</p>
@@ -67,7 +71,7 @@ const passedOver = computed(
       <table>
         <caption>{{ t.faults }}</caption>
         <thead><tr><th scope="col">{{ t.row }}</th><th scope="col">{{ t.wrong }}</th></tr></thead>
-        <tbody><tr v-for="each in faults" :key="`${each.row}.${each.column}.${each.code}`"><td>{{ each.row }}</td><td>{{ each.text }}</td></tr></tbody>
+        <tbody><tr v-for="[text, rows] in faults" :key="text"><td>{{ listed(rows.slice(0, FIRST_ROWS)) }}{{ rows.length > FIRST_ROWS ? '…' : '' }}</td><td>{{ text }}</td></tr></tbody>
       </table>
       <p v-if="hasMore">{{ t.more }}</p>
     </template>
@@ -136,7 +140,7 @@ td {
   vertical-align: top;
 }
 th:first-child {
-  width: 4rem;
+  width: 8rem;
 }
 .columns div {
   display: grid;

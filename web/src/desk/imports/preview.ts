@@ -17,6 +17,13 @@ export function otherFaults(job: ImportView): ImportView['faults'] {
   return job.faults.filter(({ column, code }) => !explained.includes(`${column}.${code}`))
 }
 
+/** Return each cause once with its rows, so that one mistake in many rows does not hide the others. */
+export function byCause(faults: ImportView['faults']): Map<string, number[]> {
+  const causes = new Map<string, number[]>()
+  for (const { text = '', row } of faults) causes.set(text, [...(causes.get(text) ?? []), row])
+  return causes
+}
+
 /** Return the name of a grid, after that of its community unless it contains it. */
 export const gridWithCommunity = ({ community, grid }: { community: string; grid: string }): string =>
   grid.includes(community) ? grid : `${community} ${grid}`
