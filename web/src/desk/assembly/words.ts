@@ -52,7 +52,7 @@ const zh = {
   toTopic: '查看议题',
   bodies: { representatives: '居民代表会议', residents: '居民会议' },
   order: (meeting: string, question: string, resolution: string): string =>
-    `${meeting}${meeting.includes(question) ? '' : `就“${question}”`}决定：${resolution}`,
+    `${resolution}\n来源：${meeting}${meeting.includes(question) ? '' : `，议程“${question}”`}`,
   meeting: (title: string, body: string): string => `${body}（${title}）`,
   objected: '异议已提交。居委会的答复会显示在这次会议的页面上。',
   upheld: '异议成立',
@@ -193,7 +193,7 @@ const en: typeof zh = {
   takeObjection: 'Record the objection',
   toTopic: 'See the topic',
   bodies: { representatives: 'Representative assembly', residents: 'Residents’ meeting' },
-  order: (meeting, question, resolution) => `${meeting}, on “${question}”: ${resolution}`,
+  order: (meeting, question, resolution) => `${resolution}\nFrom: ${meeting}, on “${question}”`,
   meeting: (title, body) => `${body} (${title})`,
   objected: 'Your objection was handed in. The answer will be on the page of this assembly.',
   upheld: 'Upheld',
