@@ -2,6 +2,7 @@
 import { computed } from 'vue'
 import { nameOf } from '../words/words'
 import { district, emblemOf, readDistrict } from './district'
+import DistrictPhones from './DistrictPhones.vue'
 
 /** The district's emblem, name and phone numbers. With `onPaper` it is seen in print alone; `icon` stands in for an emblem. */
 const props = defineProps<{ onPaper?: boolean; icon?: string }>()
@@ -16,9 +17,7 @@ if (!district.value?.code) readDistrict().catch(() => null)
     <img v-if="picture" :src="picture" alt="" width="56" height="56">
     <div v-if="district?.code">
       <strong>{{ nameOf(district) }}</strong>
-      <p>
-        <span v-for="(each, at) in district.phones" :key="at">{{ each.label }} <a :href="`tel:${each.number.replace(/[^\d+]/g, '')}`">{{ each.number }}</a></span>
-      </p>
+      <p><DistrictPhones /></p>
     </div>
   </div>
 </template>
@@ -43,7 +42,7 @@ p {
   gap: 0 var(--gap-3);
   font-size: var(--size-s);
 }
-a {
+p :deep(a) {
   display: inline-block;
   min-height: 1.5rem;
 }
@@ -60,7 +59,7 @@ a {
   p {
     font-size: 8pt;
   }
-  a {
+  p :deep(a) {
     min-height: 0;
     color: inherit;
     text-decoration: none;
