@@ -63,7 +63,7 @@ const nameSecretary = () =>
           <template v-if="!each.street_office">
             <dl>
               <div><dt>{{ t.bodies[0] }}</dt><dd>{{ each.secretary ?? t.noSecretary }}</dd></div>
-              <div><dt>{{ t.bodies[1] }}</dt><dd>{{ t.members(each.committee_members) }}</dd></div>
+              <div><dt>{{ t.bodies[1] }}</dt><dd>{{ t.members(each.committee_members) }}<br><a v-if="each.code === account?.community && may('committee')" href="/desk/decisions#representatives">{{ t.toRegister }}</a></dd></div>
               <div><dt>{{ t.bodies[2] }}</dt><dd>{{ [t.people(each.centre_staff), each.centre_hundredths_m2 && t.area(squareMetres(each.centre_hundredths_m2))].filter(Boolean).join(' · ') }}</dd></div>
             </dl>
             <p class="soft">{{ each.coverage.map(one => t.covered(t.coverage[one.name]!, one.numerator, one.denominator)).join(' · ') }}</p>
