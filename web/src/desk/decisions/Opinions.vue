@@ -66,6 +66,5 @@ li {
   gap: var(--gap-2);
   padding: var(--gap-3) 0;
   border-top: 1px solid var(--line);
-  justify-items: start;
 }
 </style>
