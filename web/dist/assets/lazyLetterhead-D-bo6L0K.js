@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/Letterhead-Bv-ZdfUm.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index-DVKN8Bln.js","assets/index-q8qsVHLL.css","assets/district-luBAkFrb.js","assets/_plugin-vue_export-helper-BDNMzG2s.js","assets/Letterhead-BHU7IHaI.css"])))=>i.map(i=>d[i]);
-import{Pt as e,tn as t}from"./index-DVKN8Bln.js";var n=t(()=>e(()=>import(`./Letterhead-Bv-ZdfUm.js`).then(e=>e.n),__vite__mapDeps([0,1,2,3,4,5,6])));export{n as t};
