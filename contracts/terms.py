@@ -85,6 +85,7 @@ _LIFE_CYCLES: Mapping[str, tuple[_Words, _Words]] = {
             "give_up": ("逾期未补充", "Reporter did not answer"),
             "resume_triage": ("不再等待答复", "Stop waiting for the answer"),
             "add_text": ("补充说明", "Add details"),
+            "correct_result": ("更正答复", "Correct the result"),
             "remove_evidence": ("删除照片", "Remove a photo"),
             "correct_category": ("更正类别", "Correct the category"),
             "unmerge": ("撤销并案", "Undo the merge"),

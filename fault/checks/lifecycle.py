@@ -61,8 +61,9 @@ _MOVING_STEPS = {
         "ask_by_department": "suspended",
         "work_order.resumed": "in_progress",
     },
-    "answered": {"pass_check": "checked or closed", "fail_check": "classified"},
+    "answered": {"pass_check": "checked or closed", "fail_check": "classified", "correct_result": "answered"},
     "checked": {
+        "correct_result": "checked",
         "record_attempt": "checked",
         "record_satisfied": "closed",
         "record_unreachable": "closed",

@@ -159,6 +159,11 @@ RELAYS: dict[str, tuple[Step, ...]] = {
               "reason": word()},
              POWER, "更正类别", line="更正类别"),
     ),
+    "a result with a mistake": (
+        reported(),
+        until("answered"),
+        Move(LEAD, "correct_result", {"text": word()}, RESIDENT, "更正答复"),
+    ),
     "a question by mistake": (
         for_a_caller,
         taken(DISPATCHER, "question", question="是哪一盏？"),

@@ -185,6 +185,8 @@ def before_the_conference_and_again(trail: Trail) -> None:
         checked command remove_evidence checked
         closed command add_text closed
         closed command remove_evidence closed
+        answered command correct_result answered
+        checked command correct_result checked
         answered command correct_category answered
         checked command correct_category checked
     """
@@ -211,9 +213,11 @@ def added_to_on_the_way(trail: Trail) -> None:
     trail.by_hand(order_id, "signed command complete completed", "completion", trail.result(officer))
     trail.case_when(case_id, "answered")
     _add(trail, case_id, 6)
+    trail.take(officer, case_id, "result-correction", {"text": REASON})
     _recategorise(trail, case_id, "0201")
     trail.take(WORKER, case_id, "checks", {"evidence": [trail.person(WORKER).photo()]})
     _add(trail, case_id, 7)
+    trail.take(officer, case_id, "result-correction", {"text": REASON})
     _recategorise(trail, case_id, "0202")
     trail.take(RESIDENT, case_id, "visits/satisfied", SATISFIED)
     trail.take(WORKER, case_id, "evidence", {"evidence": [trail.person(WORKER).photo()]})

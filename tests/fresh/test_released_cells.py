@@ -29,7 +29,7 @@ from tests.support.released import verify
 RELEASES = baselines()
 VOTERS = 3
 NEW_CATEGORIES = {WATCH_CATEGORY, "0490", "0491", "0590"}
-NEW_STEPS = {"mark_confidential", "urge", "ask_by_department"}
+NEW_STEPS = {"mark_confidential", "urge", "ask_by_department", "correct_result"}
 QUIET = Display(quiet=True)
 
 

@@ -75,3 +75,14 @@ class RemoveEvidence(CaseCommand):
     media: Annotated[UUID, described("A file of the stage `report` in `GET /cases/{case_id}/evidence`.")]
     reason: Annotated[str, words(0, LONGEST_TEXT, more=", shown on the timeline")] = ""
     expected_version: Version | None = None
+
+
+class CorrectResult(CaseCommand):
+    """更正答复: say what is wrong in a result or its photos, until the case is closed.
+
+    For the departments of the case. The result stays as it was given, and the timeline has the correction.
+    """
+
+    method: ClassVar[str] = "correct_result"
+    text: _Reason
+    expected_version: Version | None = None

@@ -1,7 +1,7 @@
 """The steps that put a mistake in a case right. Intake checks whose case it is."""
 
 from contracts.intake.commands import corrections as commands
-from gateway.auth.access import DISPATCHER
+from gateway.auth.access import DISPATCHER, HANDLERS
 from gateway.routes.common import CASE, PHOTO, STEP, WORDS
 from gateway.routes.intake.reporter import REPORTERS
 from gateway.routing.routes import Routes
@@ -49,4 +49,11 @@ routes.command(
     REPORTERS,
     problems=(*STEP, *WORDS),
     example={"media": PHOTO},
+)
+routes.command(
+    f"{CASE}/result-correction",
+    commands.CorrectResult,
+    HANDLERS,
+    problems=(*STEP, *WORDS),
+    example={"text": "更换的是电缆, 不是灯头。第一张照片传错了。"},
 )

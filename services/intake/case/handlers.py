@@ -16,7 +16,7 @@ from chassis.processing.events import on
 from chassis.refusal import Conflict
 from contracts.governance.events import ResolutionAdopted, ResolutionCertified, ResolutionDeclined
 from contracts.intake.commands import cases as commands
-from contracts.intake.commands.corrections import RemoveEvidence, RestoreCase, ResumeTriage
+from contracts.intake.commands.corrections import CorrectResult, RemoveEvidence, RestoreCase, ResumeTriage
 from contracts.intake.views.cases import CaseReceipt
 from contracts.limits import LONGEST_TEXT
 from contracts.registry.events import WatchEscalated
@@ -249,6 +249,7 @@ _DECISIONS: dict[type[commands.CaseCommand], Callable[..., Outcome]] = {
     ResumeTriage: triage.resume_triage,
     RestoreCase: restoring.restore,
     RemoveEvidence: corrections.remove_evidence,
+    CorrectResult: corrections.correct_result,
     commands.AddEvidence: corrections.add_evidence,
     commands.AskByDepartment: reaching.ask,
     commands.RefuseCase: triage.refuse,

@@ -66,6 +66,7 @@ class Step(StrEnum):
     ORDER_SUSPENDED = "work_order.suspended"  # 挂起
     ORDER_RESUMED = "work_order.resumed"  # 恢复
     ORDER_COMPLETED = "work_order.completed"  # 办结反馈
+    CORRECT_RESULT = "correct_result"  # 更正答复
     PASS_CHECK = "pass_check"  # 核查通过  # noqa: S105 - a check is passed
     FAIL_CHECK = "fail_check"  # 核查不通过
     RECORD_ATTEMPT = "record_attempt"  # 未接通
@@ -246,6 +247,9 @@ TABLE: tuple[Row, ...] = (
     *(command(state, Step.REMOVE_EVIDENCE, state, _REPORTER | _DISPATCHER, when=guards.has_report_files,
               evidence=(guards.report_file_named, guards.reason_if_staff))
       for state in (*_AMENDABLE, State.CANCELLED)),
+    # 更正答复 say what is wrong in a result, which itself stays
+    *(command(state, Step.CORRECT_RESULT, state, frozenset({By.DEPARTMENT}), evidence=(guards.text_length,))
+      for state in (State.ANSWERED, State.CHECKED)),
     # 更正类别 correct the category; dispatch then corrects the order or replaces it
     *(command(state, Step.CORRECT_CATEGORY, state, _CLASSIFIERS,
               guard=(guards.departments_known, guards.classification_changed),

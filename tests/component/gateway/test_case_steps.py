@@ -7,6 +7,7 @@ import pytest
 from msgspec import UNSET
 
 from contracts.intake.commands import cases as intake
+from contracts.intake.commands.corrections import CorrectResult
 from contracts.vocabulary import Role
 from gateway.policy import POLICY
 from tests.component.gateway.cell import CASE_ID, THEN, Cell, a_receipt, code_of
@@ -28,6 +29,7 @@ STEPS = [
         {"question": REASON},
     ),
     Taken("/answer", "hotline", {"text": REASON}, intake.AnswerQuestion, {"text": REASON, "evidence": ()}),
+    Taken("/result-correction", "department", {"text": REASON}, CorrectResult, {"text": REASON}),
     Taken("/evidence", "department", {}, intake.AddEvidence, {"evidence": ()}),
     Taken("/place", "grid_worker", {"reason": REASON}, intake.CorrectPlace, {"reason": REASON, "grid": None}),
     Taken("/support", "resident", {}, intake.SupportCase, {}),
@@ -162,7 +164,7 @@ def test_a_second_case_of_a_report_has_an_address_of_its_own(cell: Cell) -> None
 def test_every_command_on_a_case_has_a_route() -> None:
     made = {intake.ReportCase, intake.SettleOnSpot, intake.SplitCase}
     by_route = {*(step.message for step in STEPS), *made}
-    assert by_route == set(commands_in(intake))
+    assert by_route == {*commands_in(intake), CorrectResult}
 
 
 @pytest.mark.parametrize("bad", BAD, ids=named)

@@ -50,6 +50,10 @@ def an_addition(**fields: Any) -> corrections.AddText:
     return asked(corrections.AddText, {"text": ANSWER}, fields)
 
 
+def a_corrected_result(**fields: Any) -> corrections.CorrectResult:
+    return asked(corrections.CorrectResult, {"text": "更换的是电缆。"}, fields)
+
+
 def a_removal(**fields: Any) -> corrections.RemoveEvidence:
     return asked(corrections.RemoveEvidence, {"media": an_id("photo")}, fields)
 

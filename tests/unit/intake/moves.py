@@ -28,6 +28,7 @@ from tests.unit.chassis.calendars import CHINA
 from tests.unit.intake.asked import (
     a_certification,
     a_confirmation,
+    a_corrected_result,
     a_correction,
     a_department_question,
     a_dismissal,
@@ -183,6 +184,12 @@ MOVES: dict[Step, Move] = {
     Step.ADD_EVIDENCE: added,
     Step.ADD_TEXT: lambda life: corrections.add_text(life.case, an_addition(), RESIDENT, now=life.clock),
     Step.REMOVE_EVIDENCE: removed,
+    Step.CORRECT_RESULT: lambda life: corrections.correct_result(
+        life.case,
+        a_corrected_result(),
+        somebody("officer", "department", department=life.case.lead or ""),
+        now=life.clock,
+    ),
     Step.CORRECT_CATEGORY: recategorised,
     Step.RESUME_TRIAGE: lambda life: triage.resume_triage(
         life.case, with_reason(ResumeTriage), DISPATCHER, now=life.clock

@@ -85,6 +85,10 @@ COMMANDS: dict[Step, tuple[Principal, Move]] = {
         OFFICER,
         lambda case, who: reaching.ask(case, asked.a_department_question(), who, now=NOW),
     ),
+    Step.CORRECT_RESULT: (
+        OFFICER,
+        lambda case, who: corrections.correct_result(case, asked.a_corrected_result(), who, now=NOW),
+    ),
     Step.ANSWER_QUESTION: (
         RESIDENT,
         lambda case, who: triage.answer_question(case, asked.an_answer(), who, now=NOW),

@@ -113,7 +113,8 @@ CORRECTED_BY: dict[str, tuple[str, ...] | str] = {
     "resume": ("ask_suspension",),
     "complete_part": "The lead answers for the whole result, which the check can fail.",
     "excuse_part": "The lead answers for the whole result, which the check can fail.",
-    "complete": ("fail_check",),
+    "complete": ("fail_check", "correct_result"),
+    "correct_result": ("correct_result",),
 }
 DECISIONS = [row for row in (*cases.TABLE, *orders.TABLE) if row.kind is Trigger.COMMAND]
 

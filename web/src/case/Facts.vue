@@ -50,7 +50,10 @@ const facts = computed(() => {
     <dl>
       <div v-for="[name, value] in facts" :key="name!"><dt>{{ name }}</dt><dd>{{ value }}</dd></div>
     </dl>
-    <p v-if="isToDo && view && !view.address && !view.decision">{{ view.anonymous || view.confidential ? t.noAddressNorReporter : t.noAddress }}</p>
+    <p v-if="isToDo && view && !view.address && !view.decision">
+      {{ view.answer || view.additions?.length ? t.placeMayBeAdded : t.noAddress }}
+      {{ view.anonymous || view.confidential ? t.askTheCentre : t.askTheReporter }}
+    </p>
     <p v-if="view?.supporters" class="soft">{{ t.supporters(view.supporters) }}</p>
     <OnMap v-if="view" :point="view.point" :grid="view.grid" />
   </section>

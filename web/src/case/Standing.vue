@@ -5,7 +5,7 @@ import type { CaseView } from '../api/types'
 import { t as forms } from '../desk/forms/words'
 import { may } from '../shell/session'
 import { words } from '../words/words'
-import { addedSinceResult, decisiveOf, scoreOf, type Line } from './story'
+import { addedSinceResult, correctionsOfResult, decisiveOf, scoreOf, type Line } from './story'
 import Told from './Told.vue'
 import { t } from './words'
 
@@ -48,6 +48,10 @@ const whoReads = computed(() => {
   <section v-else-if="line" class="standing" :class="{ back: isSentBack }">
     <p><strong>{{ isSentBack ? line.title : words.result }}</strong></p>
     <Told :line="line" />
+    <template v-for="each in isSentBack ? [] : correctionsOfResult(lines)" :key="each.key">
+      <p><strong>{{ each.title }}</strong></p>
+      <Told :line="each" />
+    </template>
     <div v-if="mayObject" class="object unprinted">
       <Objection :of="view.case_id" :confidential="!!view.confidential" :label="hasObjected ? t.objectMore : t.objectNow" />
       <p :class="{ soft: !hasObjected }" role="status">{{ whoReads }}</p>

@@ -212,3 +212,9 @@ export function addedSinceResult(lines: Line[]): Addition[] {
   const result = decisiveOf(lines, 'answered')
   return result ? addedOf(lines.slice(lines.indexOf(result))).filter(({ question }) => !question) : []
 }
+
+/** Return the department's corrections of its last result. */
+export function correctionsOfResult(lines: Line[]): Line[] {
+  const result = decisiveOf(lines, 'answered')
+  return result ? lines.slice(lines.indexOf(result)).filter(({ step }) => step === 'correct_result') : []
+}

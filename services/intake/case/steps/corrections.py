@@ -1,11 +1,11 @@
-"""Changes to a report: its place 更正地点, its files 补充佐证 and 删除照片, its words 补充说明. Pure."""
+"""Changes to a case's place 更正地点, files 补充佐证 删除照片, words 补充说明 and result 更正答复. Pure."""
 
 from datetime import datetime
 
 from chassis.principal import Principal
 from chassis.refusal import Invalid
 from contracts.intake.commands.cases import AddEvidence, CorrectPlace
-from contracts.intake.commands.corrections import AddText, RemoveEvidence
+from contracts.intake.commands.corrections import AddText, CorrectResult, RemoveEvidence
 from contracts.intake.views.cases import Addition
 from contracts.vocabulary import Point
 from services.distance import distance_m
@@ -130,6 +130,15 @@ def add_text(
             "confidential": case.confidential,
         },
     )
+
+
+def correct_result(case: Case, command: CorrectResult, principal: Principal, *, now: datetime) -> Outcome:
+    """更正答复: record a department's correction of its result, without a change of state or an event."""
+    actor = actor_for(case, Step.CORRECT_RESULT, principal, command.expected_version, now=now)
+    text = validation.cleaned(command.text, "text")
+    row = transition(case.state, Step.CORRECT_RESULT, GuardInput(by=actor.by, now=now, text=text))
+    detail = {"text": text, "department": principal.department or ""}
+    return advance(case, row, actor, changes={}, detail=detail, event_fields={})
 
 
 def _evidence_stage(case: Case, actor: Actor) -> Stage:
