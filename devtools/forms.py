@@ -52,7 +52,7 @@ _NOT_ASKED = {"done_at", "result_id", "result_sha256", "statement_id", "statemen
 # Elections and their repetitions have their own forms. `confirmed` is asked for once it is needed.
 _NOT_ASKED |= {"confirmed", "run_off_of", "repeats"}
 # The page of an assembly knows these.
-_NOT_ASKED |= {"objection_id", "further"}
+_NOT_ASKED |= {"objection_id", "further", "as_announced"}
 # The form that announces a vote sets these itself.
 _NOT_ASKED |= {"places", "automatic"}
 _NOT_OF_A_DRAFT = {"subject", "seats", "office"}

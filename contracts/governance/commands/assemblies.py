@@ -137,6 +137,9 @@ class MoveAssembly(AssemblyCommand):
     method: ClassVar[str] = "move_assembly"
     step: PlainAssemblyStep
     reason: str = ""
+    as_announced: Annotated[
+        bool, described("With `open`: it met at the announced time, and is entered afterwards.")
+    ] = False
 
 
 class CountHands(AssemblyCommand):

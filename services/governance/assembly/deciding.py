@@ -119,9 +119,15 @@ def attend(assembly: Assembly, present: int, *, by: Actor, now: datetime) -> Ass
 
 
 def take_plain_step(
-    assembly: Assembly, step: PlainAssemblyStep, reason: str, *, by: Actor, now: datetime
+    assembly: Assembly,
+    step: PlainAssemblyStep,
+    reason: str,
+    *,
+    by: Actor,
+    now: datetime,
+    as_announced: bool = False,
 ) -> Assembly:
-    """Take a step whose only input is a reason.
+    """Take a step whose only input is a reason; `as_announced` dates an opening back to the notice's time.
 
     Raises: IllegalTransition, TextTooShort, TextTooLong, or a guard's refusal.
     """
@@ -131,7 +137,7 @@ def take_plain_step(
     if named in _REASONED:
         changes["reason"] = fit_text(reason, "reason", SHORTEST_REASON, LONGEST_REASON)
     if named is Step.OPEN:
-        changes["opened_at"] = now
+        changes["opened_at"] = min(assembly.held_at, now) if as_announced else now
     if named is Step.ADJOURN:
         changes["opened_at"] = None
     if named is Step.PUBLISH:

@@ -125,7 +125,9 @@ def move_assembly(message: commands.MoveAssembly, uow: UnitOfWork) -> AssemblyRe
     """
     step = Step(message.step.value)
     assembly, by = _load_for_step(message.assembly_id, step, uow)
-    taken = deciding.take_plain_step(assembly, message.step, message.reason, by=by, now=uow.now)
+    taken = deciding.take_plain_step(
+        assembly, message.step, message.reason, by=by, now=uow.now, as_announced=message.as_announced
+    )
     if message.step is PlainAssemblyStep.CERTIFY:
         _decide_topics(taken, uow)
     return save(taken, uow, step=step, by=by)

@@ -336,3 +336,12 @@ def test_an_assembly_keeps_when_it_was_opened_until_it_is_adjourned() -> None:
     opened = taken(deciding.attend(called(), 187, by=THE_COMMITTEE, now=late), "open", now=late)
     assert (opened.held_at, opened.opened_at) == (HELD_AT, late)
     assert taken(opened, "adjourn", "有人离开, 人数不够", now=late).opened_at is None
+
+
+def test_an_assembly_that_is_entered_afterwards_keeps_the_time_of_its_notice() -> None:
+    late = HELD_AT + timedelta(days=6)
+    met = deciding.attend(called(), 187, by=THE_COMMITTEE, now=late)
+    opened = deciding.take_plain_step(
+        met, PlainAssemblyStep.OPEN, "", by=THE_COMMITTEE, now=late, as_announced=True
+    )
+    assert opened.opened_at == HELD_AT

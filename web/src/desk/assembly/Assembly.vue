@@ -41,6 +41,9 @@ const names = useNames(() => [
 const sending = attempt()
 /** A head count, which takes the place of the sign-ins. */
 const typed = ref<number | ''>('')
+/** An assembly that is entered from paper, hours or days later, keeps the time of its notice. */
+const LATE_MS = 7_200_000
+const isEnteredLater = ref(false)
 /** The step, or the objection, whose form is open. */
 const open = ref('')
 
@@ -80,8 +83,8 @@ async function refresh() {
   emit('changed')
 }
 
-const move = (step: 'open' | 'close' | 'publish' | 'certify') =>
-  api.post(url('/assemblies/{assembly_id}/steps', ids), { key: uuid(), body: { step } })
+const move = (step: 'open' | 'close' | 'publish' | 'certify', more = {}) =>
+  api.post(url('/assemblies/{assembly_id}/steps', ids), { key: uuid(), body: { step, ...more } })
 /** The page is read again after a failure too: of two requests, the first may have been carried out. */
 const run = (action: () => Promise<unknown>) => sending.run(() => action().finally(refresh))
 
@@ -89,7 +92,7 @@ const begin = () =>
   run(async () => {
     if (typed.value !== '')
       await api.post(url('/assemblies/{assembly_id}/attendance', ids), { key: uuid(), body: { present: typed.value } })
-    await move('open')
+    await move('open', { as_announced: isEnteredLater.value })
     typed.value = ''
   })
 const publish = () =>
@@ -122,6 +125,7 @@ const publish = () =>
         </details>
         <form v-if="assembly.state === 'convened'" class="stack" @submit.prevent="begin">
           <div class="field"><label for="present">{{ hasRegister ? t.presentOnPaper : t.present }}</label><input id="present" v-model.number="typed" class="input" type="number" :min="assembly.signed_in" :max="entitled(assembly.counts)"></div>
+          <label v-if="now() > Date.parse(assembly.held_at) + LATE_MS" class="tick"><input v-model="isEnteredLater" type="checkbox"><span>{{ t.enteredLater(moment(assembly.held_at)) }}<small class="soft">{{ t.enteredLaterHow }}</small></span></label>
           <button class="button main" :disabled="sending.busy || missing > 0">{{ t.open }}</button>
         </form>
       </section>

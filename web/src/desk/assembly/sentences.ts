@@ -33,5 +33,5 @@ export function outcome({ present }: AssemblyView, point: PointView): string[] {
 /** Return a resolution for a department, which was not in the room: who decided, on what, and how. */
 export function orderOf({ title, counts }: AssemblyView, { question, resolution }: PointView): string {
   const body = counts.m ? t.bodies.representatives : t.bodies.residents
-  return t.order(title.includes(body) ? title : t.meeting(title, body), question, resolution ?? '')
+  return t.order(title.includes(body) ? title : t.meeting(title, body), question.split('\n')[0]!, resolution ?? '')
 }
