@@ -102,6 +102,7 @@ class CentreSupervision(msgspec.Struct, frozen=True, kw_only=True):
     at_centre: bool
     entries: tuple[SupervisionEntry, ...]
     excerpt: str = ""
+    ended_at: datetime | None = None
 
 
 class CentreSupervisions(msgspec.Struct, frozen=True, kw_only=True):

@@ -2,7 +2,17 @@ import { expect, test } from 'vitest'
 import type { CaseView, EvidenceFile, OrderView, TimelineEntry } from '../src/api/types'
 import { nextStepOf } from '../src/case/nextStep'
 import { groupsOf } from '../src/case/pictures'
-import { addedOf, addedSinceResult, decisiveOf, redirectsIn, storyOf, whoOf, type Line } from '../src/case/story'
+import {
+  addedOf,
+  addedSinceResult,
+  correctionsOfResult,
+  decisiveOf,
+  redirectsIn,
+  storyOf,
+  whoOf,
+  type Line,
+} from '../src/case/story'
+import { withSupervision } from '../src/case/steering/supervision'
 import { t } from '../src/case/words'
 import { addedOnSlip, sentBackOnSlip } from '../src/desk/orders/slipNotes'
 
@@ -236,4 +246,24 @@ test.each([
 ])('a supervision names who gave it, and says no role twice', (named, who) => {
   const history = [{ at: at(1), step: 'supervise', department: 'CGJ', detail: { role: 'inspector', ...named } }]
   expect(storyOf([], [order({ history })], NAMES)[0]!.who).toBe(who)
+})
+
+test('a result is shown with its own corrections, not with those of an earlier one', () => {
+  const entries = [
+    entry(1, 'work_order.completed', {}),
+    entry(2, 'correct_result', { text: '是电缆' }),
+    entry(3, 'work_order.completed', {}),
+    entry(4, 'correct_result', { text: '照片传错了' }),
+  ]
+  const corrections = correctionsOfResult(storyOf(entries, [], NAMES))
+  expect(corrections.map(({ quotes }) => quotes[0]?.text)).toEqual(['照片传错了'])
+})
+
+test('the end of a supervision is told once, whether or not an order has recorded it', () => {
+  const ended_at = at(9)
+  const instruction = { at: at(1), by: 'somebody', role: 'inspector', text: '今天派出', due_on: '2026-03-05' }
+  const given = { ...instruction, case_id: 'case', number: '1', at_centre: false, entries: [instruction], ended_at }
+  const told = withSupervision([], given)
+  expect(told.map(({ step }) => step)).toEqual(['supervise', 'end_supervision'])
+  expect(withSupervision(told.slice(1), given)).toEqual(told)
 })

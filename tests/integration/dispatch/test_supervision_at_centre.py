@@ -109,3 +109,13 @@ def test_a_supervision_ends_with_its_case(
     hear(database, an_event(kind, case_id=CASE.case_id))
     assert (waiting(database), changes(database)) == ([], ["given", change])
     assert not list_orders(database, INSPECTOR, ListOrders(supervised=True)).items
+
+
+def test_a_supervision_without_an_order_says_when_it_ended(database: Database) -> None:
+    def ended_at() -> object:
+        (found,) = supervisions(database, DISPATCHER, steering.GetCaseSupervision(case_id=CASE.case_id)).items
+        return found.ended_at
+
+    assert (supervise(database), ended_at()) == ("ok", None)
+    assert do(database, steering.EndCaseSupervision, DISPATCHER) == "ok"
+    assert ended_at() is not None

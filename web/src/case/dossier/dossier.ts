@@ -76,7 +76,7 @@ export async function gather(caseId: string, withNotes: boolean): Promise<Dossie
   return {
     view,
     names,
-    lines: withSupervision(story, supervision.items[0]?.entries ?? []).map(line => ({
+    lines: withSupervision(story, supervision.items[0]).map(line => ({
       ...line,
       who: withName(line.who, people.get(line.key) ?? undefined),
     })),

@@ -53,6 +53,7 @@ async function report() {
     </template>
     <p v-if="given.at_centre">{{ t.centreAnswers }}</p>
     <p v-for="(each, index) in entries" :key="index">{{ each.due_on ? t.earlier(authorOf(each), moment(each.at), dayOf(each.due_on)) : t.progress(authorOf(each), moment(each.at)) }}{{ each.text }}</p>
+    <p v-if="given.ended_at">{{ t.endedAt(moment(given.ended_at)) }}</p>
     <form v-if="given.at_centre && may('dispatcher')" class="unprinted" novalidate @submit.prevent="report">
       <div class="field">
         <label for="centre-progress">{{ t.newProgress }}</label>

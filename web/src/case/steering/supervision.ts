@@ -1,8 +1,10 @@
-import type { OrderView, SupervisionEntry } from '../../api/types'
+import type { CentreSupervision, OrderView } from '../../api/types'
 import { dayOf } from '../../words/time'
 import { words } from '../../words/words'
 import { withName, type Line } from '../story'
 import { t } from '../words'
+
+const END = 'end_supervision'
 
 export const authorOf = ({ role = '', name }: { role?: string; name?: string }): string =>
   withName(t.roles[role] ?? '', name)
@@ -13,23 +15,27 @@ export function supervisorOf(orders: readonly OrderView[]): string {
   return authorOf(given.sort((one, other) => Date.parse(one.at) - Date.parse(other.at)).pop()?.detail ?? {})
 }
 
-/** Return a story with the instructions to the guidance centre and its reports, each at its time. */
-export function withSupervision(story: readonly Line[], entries: readonly SupervisionEntry[]): Line[] {
-  const lines = [...story]
-  for (const [index, entry] of entries.entries()) {
-    const step = entry.due_on ? 'supervise' : 'report_progress'
-    const next = lines.findIndex(({ at }) => Date.parse(at) > Date.parse(entry.at))
-    lines.splice(next < 0 ? lines.length : next, 0, {
-      key: `supervision ${index}`,
-      at: entry.at,
-      step,
-      title: t.orderDeeds[step]!,
+function lineOf(step: string, at: string, key: string): Line {
+  return { key, at, step, title: t.orderDeeds[step]!, who: '', facts: [], quotes: [], link: null, isUnused: false }
+}
+
+/** Return a story with the instructions to the guidance centre, its reports, and an end that no order has recorded. */
+export function withSupervision(story: readonly Line[], given: CentreSupervision | undefined): Line[] {
+  const added = (given?.entries ?? []).map(
+    (entry, index): Line => ({
+      ...lineOf(entry.due_on ? 'supervise' : 'report_progress', entry.at, `supervision ${index}`),
       who: authorOf(entry),
       facts: entry.due_on ? [words.dueBy(dayOf(entry.due_on))] : [],
       quotes: [{ label: '', text: entry.text }],
-      link: null,
-      isUnused: false,
-    })
+    }),
+  )
+  const endedAt = given?.ended_at
+  if (endedAt && !story.some(({ step, at }) => step === END && Date.parse(at) >= Date.parse(endedAt)))
+    added.push(lineOf(END, endedAt, 'supervision ended'))
+  const lines = [...story]
+  for (const line of added) {
+    const next = lines.findIndex(({ at }) => Date.parse(at) > Date.parse(line.at))
+    lines.splice(next < 0 ? lines.length : next, 0, line)
   }
   return lines
 }
