@@ -15,7 +15,7 @@ import { MET, t } from './words'
 
 /** 更正: the household and the text of an entry, what came of the visit, who spoke, its promise, and whether it is confidential. */
 const { entry } = defineProps<{ entry: DiaryEntryView }>()
-const emit = defineEmits<{ corrected: [] }>()
+const emit = defineEmits<{ corrected: [household: string | null] }>()
 const written = {
   household: entry.household,
   met: entry.met,
@@ -57,7 +57,7 @@ const save = () =>
     }
     await take(url('/diary/{entry_id}/corrections', entry), changes)
     close()
-    emit('corrected')
+    emit('corrected', others.household)
   })
 </script>
 

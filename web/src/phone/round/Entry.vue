@@ -4,7 +4,7 @@ import { read } from '../../api/answers'
 import { isTooShort } from '../../api/limits'
 import { localDay } from '../../api/time'
 import { WriteEntryLimits } from '../../api/lengths'
-import type { WriteEntry } from '../../api/types'
+import type { DiaryEntryView, WriteEntry } from '../../api/types'
 import { draft } from '../../outbox/draft'
 import { keep, pendingCaseUrl, type Submission } from '../../outbox/outbox'
 import { go, id } from '../../shell/router'
@@ -64,6 +64,15 @@ const promise = computed(() => round.answer.value?.items.find(({ commitment_id: 
 /** What this page can end: the promise, or the regular visits. */
 const ending = computed(() => promised ?? (household && home.value?.visits))
 const isConfidential = computed(() => fields.value.confidential || !!promise.value?.confidential)
+
+/** Where a correction has moved an entry. Its promise goes with it, and cannot be kept from this page. */
+const movedTo = ref('')
+function corrected(to: string | null, entry: DiaryEntryView) {
+  readAgain()
+  if (to === entry.household) return
+  if (promised && entry.promise) go('/today')
+  else movedTo.value = nameOf(homes.answer.value?.items.find(({ code }) => code === to)) || t.noHome
+}
 
 function faultOf(reports: boolean): string {
   const { met, heard, isKept, promises, promise: owed, promiseBy, everyDays, why } = fields.value
@@ -155,10 +164,11 @@ usePageClass('has-sticky-buttons')
       <Watches v-if="fields.household" :of="{ household: fields.household }" />
       <End v-if="ending" :id="ending" :title="promise?.about ?? nameOf(home)" :label="promised ? t.noLonger : t.noMoreVisits" />
     </form>
+    <p v-if="movedTo" class="card" role="status">{{ t.movedTo(movedTo) }}</p>
     <section v-if="fields.household && earlier.answer.value?.items.length">
       <h2>{{ t.earlier }}</h2>
       <Entries v-slot="{ entry }" :items="earlier.answer.value.items">
-        <Correction v-if="entry.correctable" :key="entry.corrected_at ?? ''" :entry="entry" @corrected="readAgain" />
+        <Correction v-if="entry.correctable" :key="entry.corrected_at ?? ''" :entry="entry" @corrected="to => corrected(to, entry)" />
         <Withdrawal v-if="entry.withdrawable" :entry="entry" @withdrawn="readAgain" />
       </Entries>
     </section>

@@ -146,6 +146,7 @@ const zh = {
   reportIt: '转为上报',
   reportConfidence: '转为保密上报',
   reportConfidenceSure: '把这条日志的内容和住址作为保密件上报？区指导中心看得到原话，部门只看到调度员的转办稿。',
+  movedTo: (home: string): string => `这条记录已改到：${home}`,
   earlierStays: '更正前的内容会保留，居民看不到。',
   versions: (count: number): string => `改过${count}次，查看原来的内容`,
   correctedBy: (who: string, when: string): string => `${when} 由${who}更正`,
@@ -316,6 +317,7 @@ const en: typeof zh = {
   reportConfidence: 'Report this in confidence',
   reportConfidenceSure:
     'Report this entry’s words and address in confidence? The guidance centre reads them, and departments only the dispatcher’s version.',
+  movedTo: home => `The entry has moved to: ${home}`,
   earlierStays: 'The earlier version is kept. Residents cannot read it.',
   versions: count => `Earlier versions (${count})`,
   correctedBy: (who, when) => `corrected by ${who}, ${when}`,
