@@ -4,7 +4,8 @@ import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { Point, WorkItem } from '../../api/types'
 import type { Shot } from '../../outbox/photo'
-import { account, categories, isOffered, may, places } from '../../shell/session'
+import { account, isOffered, may, places } from '../../shell/session'
+import { likelyCategories } from '../../words/likely'
 import { nameOf } from '../../words/words'
 import { communities } from '../queue/names'
 import CaseField from './CaseField.vue'
@@ -14,6 +15,7 @@ import PickField from './PickField.vue'
 import PointField from './PointField.vue'
 import Replies from './Replies.vue'
 import { t } from './words'
+import { offeredKinds } from './work'
 import WorkField from './WorkField.vue'
 
 /** One field of a form, as its kind wants it. */
@@ -70,7 +72,7 @@ const excusable = computed(() =>
 
 const items = computed(() => {
   const offered = {
-    category: () => categories.value.filter(each => each.parent && isOffered(each)),
+    category: () => offeredKinds.value,
     grid: () => places.value.filter(each => each.tier === 'grid' && isOffered(each)),
     communities: () => communities.value.filter(each => isOffered(each) && !each.street_office),
     building: () => places.value.filter(each => each.tier === 'building' && isOffered(each)),
@@ -84,6 +86,9 @@ const items = computed(() => {
     )
   return all.map(each => ({ key: each.code, name: nameOf(each), hint: '' }))
 })
+
+const likely = (typed: string): string[] =>
+  props.field.kind === 'category' ? likelyCategories(typed, offeredKinds.value) : []
 
 const choices = computed((): { value: Answer; name: string }[] => {
   const { kind, name, values = [], least = 0, most = 0 } = props.field
@@ -153,7 +158,7 @@ const isGroup = computed(() => isChoice.value || props.field.kind === 'work')
       <p :id="`${id}-now`" class="soft">{{ t.now }}</p>
     </template>
     <input v-else-if="field.kind === 'line'" :id="id" v-model="texts" class="input" :maxlength="field.most" autocomplete="off" :aria-describedby="described" :aria-invalid="!!fault">
-    <PickField v-else :id="id" v-model="codes" :items="items" :label="label" :several="isSeveral" />
+    <PickField v-else :id="id" v-model="codes" :items="items" :likely="likely" :label="label" :several="isSeveral" />
     <p v-if="allowed?.most_days" :id="`${id}-most`" class="soft">{{ t.mostDays(allowed.most_days, !!allowed.working_days) }}</p>
     <p v-if="fault" :id="`${id}-fault`" class="fault">{{ fault }}</p>
   </component>

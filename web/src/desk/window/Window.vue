@@ -11,18 +11,29 @@ import Nearby from '../../phone/Nearby.vue'
 import { storedHomes } from '../../phone/round/stored'
 import { gridIn, gridOf, nowhere, placeOf, pointOf } from '../../place/place'
 import PlaceField from '../../place/PlaceField.vue'
-import { categories, isOffered, may } from '../../shell/session'
+import { categories, may } from '../../shell/session'
+import { likelyCategories } from '../../words/likely'
 import { nameOf } from '../../words/words'
 import { caller, callerOf, hangUp, holderOf, type Holder } from '../calls/caller'
 import Questions from '../calls/Questions.vue'
 import { t as ofCalls } from '../calls/words'
 import PickField from '../forms/PickField.vue'
 import { t as ofForms } from '../forms/words'
+import { offeredKinds } from '../forms/work'
 import Frame from '../Frame.vue'
 import Answers from './Answers.vue'
 import FromPaper from './FromPaper.vue'
 import Household from './Household.vue'
-import { blank, canSettle, FOR_HOUSEHOLDS, forgetPending, isSettled, makesCase, takeMatter, type Taken } from './matter'
+import {
+  blank,
+  canSettle,
+  FOR_HOUSEHOLDS,
+  forgetPending,
+  isSettled,
+  makesCase,
+  lastTaken as taken,
+  takeMatter,
+} from './matter'
 import Receipt from './Receipt.vue'
 import { t } from './words'
 
@@ -33,7 +44,6 @@ const { fields } = form
 const homes = isClerk ? read(() => '/round/homes', { isPushed: true, stored: storedHomes }).answer : null
 const codes = read(() => '/sessions/code-delivery', { canWait: true })
 const holder = ref<Holder>(null)
-const taken = shallowRef<Taken | null>(null)
 const sending = attempt()
 const questions = ref<InstanceType<typeof Questions>>()
 const sendButton = ref<HTMLButtonElement>()
@@ -65,13 +75,11 @@ const grid = computed(
   () => gridIn(fields.value.place) ?? homeGrid.value ?? (namedGrids.value.length === 1 ? namedGrids.value[0]! : null),
 )
 const offered = computed(() =>
-  categories.value
-    .filter(each => each.parent && isOffered(each))
-    .map(each => ({
-      key: each.code,
-      name: nameOf(each),
-      hint: nameOf(categories.value.find(({ code }) => code === each.parent)),
-    })),
+  offeredKinds.value.map(each => ({
+    key: each.code,
+    name: nameOf(each),
+    hint: nameOf(categories.value.find(({ code }) => code === each.parent)),
+  })),
 )
 
 /** A matter is at the visitor's home, unless the clerk has said where it is. */
@@ -222,7 +230,7 @@ const submit = () =>
             </PlaceField>
             <div v-if="isReport" class="field">
               <label for="category">{{ ofCalls.category }} <small class="soft">{{ ofForms.optional }}</small></label>
-              <PickField id="category" v-model="fields.category" :label="ofCalls.category" :items="offered" />
+              <PickField id="category" v-model="fields.category" :label="ofCalls.category" :items="offered" :likely="typed => likelyCategories(typed, offeredKinds)" />
               <p class="soft">{{ ofCalls.categoryHow }}</p>
             </div>
           </div>

@@ -1,10 +1,11 @@
+import { shallowRef, watch } from 'vue'
 import { api } from '../../api/client'
 import { localDay, now } from '../../api/time'
 import type { CaseReceipt, ReportCase } from '../../api/types'
 import { uuid } from '../../outbox/ids'
 import { fieldsOf, nowhere, placeOf } from '../../place/place'
 import { goWith } from '../../shell/prefill'
-import { may } from '../../shell/session'
+import { account, may } from '../../shell/session'
 import { nameOf } from '../../words/words'
 
 export const blank = () => ({
@@ -99,3 +100,10 @@ function reportOf(matter: Matter, grid: string, caller: string | null, at: strin
     ...(matter.danger && { danger: true }),
   }
 }
+
+/** The last matter, whose receipt can be printed after a look at its case. It is never stored on the device. */
+export const lastTaken = shallowRef<Taken | null>(null)
+watch(
+  () => account.value?.account_id,
+  () => (lastTaken.value = null),
+)
