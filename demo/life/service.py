@@ -7,6 +7,7 @@ from services.registry.demo import CLERK, HOME_GRID, OPERATOR, SETTLED
 
 # No area has the code 0000, and no company the region 99.
 _OFFICE = {"number": "0000-0000202", "hours": "每天 8:30-18:00", "location": "四矿小区12号楼旁网格驿站"}
+_CENTRE = {"label": "区指导中心", "number": "0000-0000100"}
 _ON_DUTY = ("CGJ", "ZJJ", "GAF", "MZJ", "YJJ", "XFD", SETTLED, "GSS", "RQS")
 _PROVIDERS = (
     ("老张水电维修部", "92990303MA00000013", "修水管、换电线、通下水，老人免上门费"),
@@ -22,6 +23,9 @@ def open_offices(actors: Actors, _days: Days) -> None:
     """Fill the directory, and set the numbers and replies that the staff need."""
     CommunityLife(actors).begin()
     actors.post(CLERK, f"/offices/{HOME_GRID}", _OFFICE)
+    district = actors.get(OPERATOR, "/district")
+    names = {each: district[each] for each in ("code", "name_zh", "name_en")}
+    actors.post(OPERATOR, "/district", names | {"phones": [_CENTRE]})
     for number, unit in enumerate(_ON_DUTY, 1):
         actors.post(DISPATCHER, "/duty-phones", {"unit": unit, "phone": f"0000-00090{number:02}"})
     for number, (name, credit_code, services) in enumerate(_PROVIDERS, 1):
