@@ -1,17 +1,22 @@
 <script setup lang="ts">
+import { now } from '../api/time'
 import type { Movement } from '../api/types'
 import { nameOfCode } from '../desk/queue/names'
+import { date } from '../desk/times'
 import { clock, shortName } from './overview'
 import { t } from './words'
 
 /** The cases that moved last. Who moved them is nobody's business here. */
 defineProps<{ moved: Movement[]; isFixed?: boolean }>()
+
+/** A time alone would pass for today's. */
+const when = (at: string): string => (date(at) === date(new Date(now()).toISOString()) ? clock(at) : date(at))
 </script>
 
 <template>
   <ul :aria-label="t.moved">
     <li v-for="each in moved" :key="each.case_id">
-      <time :datetime="each.at">{{ clock(each.at) }}</time><strong :class="{ done: each.step > 3 }">{{ t.step(each.step) }}</strong>
+      <time :datetime="each.at">{{ when(each.at) }}</time><strong :class="{ done: each.step > 3 }">{{ t.step(each.step) }}</strong>
       <component :is="isFixed ? 'span' : 'a'" :href="isFixed ? undefined : `/cases/${each.case_id}`">{{ nameOfCode(each.category) || t.unsorted }}</component> · {{ shortName(each.community) }}
     </li>
   </ul>
