@@ -55,14 +55,14 @@ function tabsOf(): (keyof typeof ICONS)[] {
       <template v-else><img src="/icon.svg" alt="" width="20" height="20">{{ place }}</template>
       <ManualLink v-if="connection !== 'unreachable'" />
     </header>
-    <div v-if="connection === 'unreachable' || connection === 'signed-out'" class="notice" role="status">
+    <div v-if="connection === 'unreachable' || connection === 'signed-out'" class="notice unprinted" role="status">
       <p v-if="connection === 'signed-out'">{{ words.signedOut }}</p>
       <p v-else><strong>{{ words.offline }}</strong>{{ waiting.length ? words.offlineKept(waiting.length) : words.keptAll }}{{ refused.length ? words.offlineHeld(refused.length) : '' }}</p>
       <button v-if="connection === 'signed-out'" class="button" type="button" @click="renewing = true">{{ words.signIn }}</button>
       <button v-else-if="waiting.length" class="button" type="button" @click="send">{{ words.sendNow }}</button>
     </div>
-    <div v-if="isAtRisk" class="notice" role="alert"><p>{{ words.notStored }}</p></div>
-    <div v-if="changed" class="notice" role="status">
+    <div v-if="isAtRisk" class="notice unprinted" role="alert"><p>{{ words.notStored }}</p></div>
+    <div v-if="changed" class="notice unprinted" role="status">
       <p>{{ words.held }}</p>
       <button class="button" type="button" @click="keepOriginal">{{ words.sendUnchanged }}</button>
     </div>
