@@ -153,7 +153,10 @@ REASONS = {
         "several sheets have rows; keep one in each file", "几张工作表都有数据，请每个文件只留一张"
     ),
     "column_twice": Text("a column appears twice", "有重复的列"),
-    "encoding": Text("save it as UTF-8 or GB18030", "请用 UTF-8 或 GB18030 编码保存"),
+    "encoding": Text(
+        "not a table that can be read; choose an Excel file, or CSV saved as UTF-8 or GB18030",
+        "不是能读取的表格，请选 Excel 文件，或用 UTF-8、GB18030 编码保存的 CSV 文件",
+    ),
     "length": Text("too short or too long", "太短或太长"),
     "no_rows": Text("has no rows", "没有数据行"),
     "not_a_code": Text("the six digits that you received", "应为收到的6位数字"),

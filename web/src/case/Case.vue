@@ -78,7 +78,9 @@ const { entries, orders, files, ledger } = useRecord(caseId, () => props.order, 
 markSeen(caseId, entries, () => props.view?.mine)
 
 const text = computed(() => caseTitle(props.view?.text, about.value.category))
-const isLong = computed(() => text.value.length > LONGEST_HEADING)
+const isLong = computed(
+  () => text.value.length > LONGEST_HEADING || (!!props.view?.decision && text.value.includes('\n')),
+)
 const state = computed(() => {
   const { order, view } = props
   if (!order && awaitsRedirect(view!)) return orders.value[0]?.state === 'recalled' ? t.recalled : t.returned

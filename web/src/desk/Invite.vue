@@ -77,7 +77,7 @@ form {
     grid-template-columns: 1fr 1fr;
   }
   .who p {
-    grid-column: 1 / -1;
+    grid-column: 2;
   }
 }
 </style>

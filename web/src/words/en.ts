@@ -90,7 +90,7 @@ export const en: typeof zh = {
   confidentialHow: 'Departments, the community and the grid worker read only the guidance centre’s version.',
   anonymous: 'Anonymous',
   anonymousHow:
-    'The case does not say who reported it, and is confidential. You cannot follow it, and nobody calls you.',
+    'The case does not say who reported it, and is confidential. You cannot follow, add to or withdraw it, and nobody calls you.',
   sentAnonymously: number => `Anonymous, number ${number}; no progress is shown`,
   isOfAnother: 'Somebody else reported this. You see its progress, but not their words or photos.',
   markConfidential: 'Mark as confidential',

@@ -36,6 +36,7 @@ defineExpose({ hasFound: computed(() => items.value.length > 0) })
           {{ [moment(each.at), each.withdrawn_at ? t.withdrawn : each.shared && t.isShared].filter(Boolean).join(' · ') }}
           <button v-if="!each.withdrawn_at" type="button" class="button plain" @click="withdraw(each.question_id)">{{ t.withdraw }}</button>
         </p>
+        <p v-if="each.withdrawn_at"><a href="/desk/window">{{ t.answerAnew }}</a></p>
       </li>
     </ul>
     <p v-if="sending.fault || found.fault.value" class="fault" role="alert">{{ sending.fault || found.fault.value }}</p>

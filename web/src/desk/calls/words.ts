@@ -49,6 +49,7 @@ const zh = {
   withdraw: '标为有误',
   withdrawSure: '把这条答复标为有误？记录会保留，但不再向同事推荐。',
   withdrawn: '已标为有误',
+  answerAnew: '重新登记这条咨询和正确的答复',
   nearbyHow: '写下问题、选好地点后，这里列出附近已有的上报，可以告诉对方。',
 }
 
@@ -105,6 +106,7 @@ const en: typeof zh = {
   withdraw: 'Mark as wrong',
   withdrawSure: 'Mark this answer as wrong? It stays on record, but is no longer offered.',
   withdrawn: 'marked as wrong',
+  answerAnew: 'Record the question again, with the right answer',
   nearbyHow:
     'Once you have written what is wrong and where, you see what others have reported near by, and can tell the caller.',
 }

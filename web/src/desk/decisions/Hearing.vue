@@ -114,7 +114,7 @@ async function refresh() {
       <Prints v-if="hearing" :hearing="hearing" :people="people" :reveal="reveal" />
       <Attendance v-if="hearing" :hearing="hearing" :people="people" @changed="readAgain" />
       <Opinions v-if="hearing && (hearing.opinions.length || ['open', 'closed', 'minutes_signed'].includes(hearing.state))" :hearing="hearing" :people="people.panel" @answered="refresh" />
-      <p v-if="hearing?.report && hearing.led_to !== 'no_action'"><button type="button" class="button" @click="emit('topic', hearing.topic_id)">{{ t.toTopic }}</button></p>
+      <p v-if="hearing?.report && hearing.led_to !== 'no_action'"><button type="button" class="button" @click="emit('topic', hearing.topic_id)">{{ deciding || hearing.led_to ? t.openTopic : t.toTopic }}</button></p>
       <section v-if="hearing?.work.length">
         <h3>{{ t.work }}</h3>
         <ul><li v-for="each in hearing.work" :key="each.case_id"><WorkLine :work="each" /></li></ul>

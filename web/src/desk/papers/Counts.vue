@@ -14,11 +14,12 @@ const emit = defineEmits<{ recorded: [] }>()
 const typed = ref<number | ''>('')
 const isOpen = ref(false)
 const sending = attempt()
+const differing = computed(() => props.slips.items.filter(({ stage }) => stage === 'disputed').length)
 const counts = computed(() => [
   { name: t.returned, count: props.slips.handed_in },
   { name: t.settled, count: props.slips.settled },
   { name: t.invalid, count: props.slips.invalid ?? 0 },
-  { name: t.differing, count: props.slips.items.filter(({ stage }) => stage === 'disputed').length },
+  { name: t.differing, count: differing.value },
 ])
 
 async function record() {
@@ -42,6 +43,7 @@ async function record() {
       <div><dt>{{ t.handedOut }}</dt><dd>{{ slips.handed_out ?? '–' }}</dd></div>
       <div v-for="{ name, count } in counts" :key="name"><dt>{{ name }}</dt><dd>{{ count }}</dd></div>
     </dl>
+    <p v-if="differing" class="soft">{{ t.differingHow }}</p>
     <template v-if="may('clerk')">
       <form v-if="isOpen" @submit.prevent="record">
         <input v-model="typed" class="input" type="number" min="0" max="1000000" :aria-label="t.record" :placeholder="t.handedOut" required>

@@ -18,6 +18,7 @@ const zh = {
   returned: '收回',
   settled: '已核定',
   invalid: '其中废票',
+  differingHow: '两次录入不一致的选票，要由第三位工作人员核定。',
   differing: '两次不一致',
 
   handIn: '登记交来的信封',
@@ -83,6 +84,7 @@ const en: typeof zh = {
   returned: 'Returned',
   settled: 'Settled',
   invalid: 'Of which invalid',
+  differingHow: 'A third clerk decides each slip whose two entries differ.',
   differing: 'Read differently',
 
   handIn: 'Register an envelope',
