@@ -74,7 +74,7 @@ def init(
             if _is_interactive()
             else "admin"
         )
-        account = _administrator_command(login, name or login, _read_password(password_file))
+        account = _administrator_command(login, name or login, password_file)
         prepared.run(account, keys_file, district)
     display.print(f"\nThe keys are in {cell.folder / 'secrets.json'}, and their copy is {keys_file}.")
     display.print("Keep the copy in another place: without these keys, personal data and backups are lost.")
@@ -127,8 +127,13 @@ def _read_password(file: Path | None) -> str:
         raise OperatorError(f"The password cannot be read from {file}: {error}.") from error
 
 
-def _administrator_command(login: str, name: str, password: str) -> OpenAccount:
-    try:
-        return administrator(login=login, display_name=name, password=password)
-    except Invalid as error:
-        raise OperatorError(f"The {error.fields['field']} is unfit: {error.detail}.") from error
+def _administrator_command(login: str, name: str, password_file: Path | None) -> OpenAccount:
+    """Return what opens the account; a typed password is asked for until it is fit. Raises: OperatorError."""
+    while True:
+        try:
+            return administrator(login=login, display_name=name, password=_read_password(password_file))
+        except Invalid as error:
+            fault = f"The {error.fields['field']} is unfit: {error.detail}."
+            if error.fields["field"] != "password" or password_file or not _is_interactive():
+                raise OperatorError(fault) from error
+            click.echo(fault)

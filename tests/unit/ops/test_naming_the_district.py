@@ -71,3 +71,18 @@ def test_half_a_name_is_refused_before_anything_is_prepared(init, arguments, sai
 )
 def test_the_setting_comes_before_the_name_and_an_unnamed_cell_signs_as_ever(setting, named, signed):
     assert SigningKey("11" * 32, district=setting).signed_code(named) == signed
+
+
+def test_a_terminal_is_asked_again_for_a_password_that_is_unfit(tmp_path, monkeypatch):
+    opened = []
+    for variable in ("QIAOTOU_MODE", "QIAOTOU_DISTRICT", "DATABASE_URL", "AMQP_URI"):
+        monkeypatch.delenv(variable, raising=False)
+    monkeypatch.setattr(
+        "ops.commands.init.Initialisation.run", lambda _, account, *__: opened.append(account)
+    )
+    monkeypatch.setattr("ops.commands.init._is_interactive", lambda: True)
+    files = ["--cell", str(tmp_path / "cell"), "--keys", str(tmp_path / "keys.json")]
+    typed = f"\nadmin\nadmin123\nadmin123\n{PASSWORD}\n{PASSWORD}\n"
+    done = CliRunner().invoke(main, ["init", *files], input=typed)
+    assert "The password is unfit" in done.output
+    assert [each.password for each in opened] == [PASSWORD]
