@@ -131,7 +131,8 @@ REASONS = {
         "属于另一个姓名的人，请对照证件核对",
     ),
     "on_record_elsewhere": Text(
-        "belongs to somebody who is registered in another household", "已登记在另一户的人名下"
+        "belongs to somebody who is registered in another household; the community can correct their home",
+        "已登记在另一户的人名下；住址登记错了的，请社区在这个人的页面更正",
     ),
     "on_record_otherwise": Text("differs from what is on record", "与已登记的内容不同"),
     "out_of_range": Text("is out of range", "超出可能的范围"),
@@ -208,7 +209,8 @@ REASONS = {
         "所在的网格或楼栋即将撤销，不能新增住房；请在撤销生效后再导入",
     ),
     "several_buildings": Text(
-        "fits several buildings; add the estate or the grid", "有几栋楼都符合，请写明小区或网格"
+        "fits several buildings; add the estate or the grid, or rename one if two have the same name",
+        "有几栋楼都符合，请写明小区或网格；两栋楼同名的，请先给其中一栋改名",
     ),
     "several_homes": Text(
         "fits several doorways or homes of the same name; ask the administrator to rename one",
