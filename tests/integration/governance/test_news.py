@@ -71,7 +71,7 @@ def test_the_raiser_and_those_who_still_support_hear_once_even_within_one_batch(
     )
     for _ in range(2):
         COMMANDS.process(database, [a_command(*each) for each in steps])
-    ask(database, DeclineTopic(command_id=uuid4(), topic_id=TOPIC, reason="已经受理了"), COMMITTEE)
+    assert ask(database, admitting(command_id=uuid4()), COMMITTEE)["code"] == "illegal_transition"
     (told,) = sent_of(database, TopicAdvanced)
     assert (told["news"], told["persons"]) == ("admitted", sorted([RESIDENT.subject, NEIGHBOUR.subject]))
 
