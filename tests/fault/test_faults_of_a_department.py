@@ -34,6 +34,10 @@ def signed(dispatch: DispatchService, orders: dict[UUID, str]) -> int:
 
 
 def offered(dispatch: DispatchService, count: int) -> dict[UUID, str]:
+    # The answers to an earlier test's signatures may still be on their way, or with its software.
+    eventually(lambda: not rows(dispatch.database, "SELECT 1 FROM outbox WHERE sent_at IS NULL"))
+    with connect(dispatch.node.url("operator")) as connection:
+        eventually(lambda: not connection.channel().queue_declare(QUEUE, passive=True).consumer_count)
     dispatch.empty(QUEUE)
     orders = orders_of(dispatch, [dispatch.offer(MISBEHAVING) for _ in range(count)])
     eventually(lambda: dispatch.depth(QUEUE) == count)
