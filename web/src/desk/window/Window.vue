@@ -11,7 +11,7 @@ import Nearby from '../../phone/Nearby.vue'
 import { storedHomes } from '../../phone/round/stored'
 import { gridIn, gridOf, nowhere, placeOf, pointOf } from '../../place/place'
 import PlaceField from '../../place/PlaceField.vue'
-import { categories, may } from '../../shell/session'
+import { categories, isOffered, may } from '../../shell/session'
 import { likelyCategories } from '../../words/likely'
 import { nameOf } from '../../words/words'
 import { caller, callerOf, hangUp, holderOf, type Holder } from '../calls/caller'
@@ -19,7 +19,6 @@ import Questions from '../calls/Questions.vue'
 import { t as ofCalls } from '../calls/words'
 import PickField from '../forms/PickField.vue'
 import { t as ofForms } from '../forms/words'
-import { offeredKinds } from '../forms/work'
 import Frame from '../Frame.vue'
 import Answers from './Answers.vue'
 import FromPaper from './FromPaper.vue'
@@ -34,7 +33,6 @@ import {
   lastTaken as taken,
   takeMatter,
 } from './matter'
-import Receipt from './Receipt.vue'
 import { t } from './words'
 
 /** 一口受理: one form for whatever somebody comes or calls with. Their phone is never kept on this device. */
@@ -59,6 +57,7 @@ const onRecord = computed(() =>
   codes.answer.value?.by_phone === false ? ofCalls.onRecordWithoutCodes : ofCalls.onRecord,
 )
 const isResident = computed(() => asksPhone.value && !!resident.value && !caller.value.isOther)
+const Receipt = defineAsyncComponent(() => import('./Receipt.vue'))
 const Found = defineAsyncComponent(() => import('../calls/Found.vue'))
 const PlaceFromWords = defineAsyncComponent(() => import('../../place/PlaceFromWords.vue'))
 const named = shallowRef<readonly PlaceView[]>([])
@@ -74,6 +73,7 @@ const homeGrid = computed(() => {
 const grid = computed(
   () => gridIn(fields.value.place) ?? homeGrid.value ?? (namedGrids.value.length === 1 ? namedGrids.value[0]! : null),
 )
+const offeredKinds = computed(() => categories.value.filter(each => each.parent && isOffered(each)))
 const offered = computed(() =>
   offeredKinds.value.map(each => ({
     key: each.code,
