@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/Letterhead-qQwfF0TS.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index-3cxSnYJ8.js","assets/index-q8qsVHLL.css","assets/district-Cqt7z-V8.js","assets/DistrictPhones-Cu3-6rPT.js","assets/_plugin-vue_export-helper-BDNMzG2s.js","assets/Letterhead-DGgxqW1f.css"])))=>i.map(i=>d[i]);
-import{Pt as e,tn as t}from"./index-3cxSnYJ8.js";var n=t(()=>e(()=>import(`./Letterhead-qQwfF0TS.js`).then(e=>e.n),__vite__mapDeps([0,1,2,3,4,5,6,7])));export{n as t};
