@@ -10,7 +10,7 @@ from playwright.sync_api import Browser, Page
 
 from tests.e2e.conftest import District
 from tests.e2e.district import WORKER, a_report
-from tests.e2e.phone import Handset, handset, has_loaded, has_no_barriers, restyle, show_as
+from tests.e2e.phone import Handset, handset, has_no_barriers, restyle, show_as
 from tests.e2e.walking import Trail
 from tests.e2e.walks_cases import SATISFIED
 
@@ -124,8 +124,8 @@ def test_a_refused_list_says_why_and_not_that_the_phone_is_offline(phones: Calla
     show_as(phone.context.pages[0], "zh-CN", elder=False)
     page = phone.open("/messages")
     page.get_by_role("heading", level=1).wait_for()
-    # The list has to be there once, so that the phone has something to keep.
-    has_loaded(page)
+    # The copy is written after the list is drawn, and a reload in between would lose it.
+    phone.has_stored("/messages?everything=true&limit=20")
     refusal = {"status": 429, "code": "too_many_requests", "title": title}
     phone.context.route("**/api/v1/messages?*", lambda route: route.fulfill(status=429, json=refusal))
     page.reload()
