@@ -10,13 +10,14 @@ import pyotp
 import pytest
 from playwright.sync_api import Browser, Page
 
+from ops.ports import pick_free
 from ops.program import RunningProgram
 from ops.runtime.processes import applications
 from ops.waiting import wait_until
 from tests.e2e.conftest import District
 from tests.e2e.district import WORKER
 from tests.e2e.phone import Handset, handset
-from tests.support.identity_provider import free_port, identity_provider, is_up
+from tests.support.identity_provider import identity_provider, is_up
 
 pytestmark = pytest.mark.slow
 
@@ -29,7 +30,7 @@ BUTTON = "用统一身份认证登录"
 @pytest.fixture(scope="module")
 def base(district: District, tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
     """Run a second gateway of the cell, which knows a provider; return its address."""
-    folder, port = tmp_path_factory.mktemp("gateway"), free_port()
+    folder, port = tmp_path_factory.mktemp("gateway"), pick_free()
     people = {STAFF: WORKER, STRANGER: "nobody", CAREFUL: CAREFUL_LOGIN}
     claims = ({"sub": subject, "preferred_username": login} for subject, login in people.items())
     with identity_provider(*claims) as provider:
@@ -37,7 +38,7 @@ def base(district: District, tmp_path_factory: pytest.TempPathFactory) -> Iterat
         gateway = next(each for each in programs if each.name == "gateway")
         told = {f"QIAOTOU_{name.upper()}": value for name, value in provider.settings.items()} | {
             "QIAOTOU_HTTP_BIND": f"127.0.0.1:{port}",
-            "QIAOTOU_METRICS_PORT": str(free_port()),
+            "QIAOTOU_METRICS_PORT": str(pick_free()),
             "QIAOTOU_MEDIA_DIR": str(folder / "media"),
         }
         program = msgspec.structs.replace(gateway, environment=gateway.environment | told)

@@ -3,7 +3,6 @@
 import contextlib
 import json
 import os
-import socket
 import subprocess
 import sys
 from collections.abc import Iterator
@@ -12,6 +11,7 @@ from urllib.parse import parse_qsl, urlencode, urlsplit, urlunsplit
 
 import requests
 
+from ops.ports import pick_free
 from ops.waiting import wait_until
 
 CLIENT = {"oidc_client_id": "qiaotou", "oidc_client_secret": "a+secret/of:a test%41"}
@@ -44,7 +44,7 @@ class Provider:
 @contextlib.contextmanager
 def identity_provider(*people: dict[str, Any], port: int = 0) -> Iterator[Provider]:
     """Run a provider that knows these people by their claims."""
-    port = port or free_port()
+    port = port or pick_free()
     known = [part for each in people for part in ("--user-claims", json.dumps(each))]
     # Its libraries warn of their own future at the start.
     command = (sys.executable, "-W", "ignore", "-m", "oidc_provider_mock", "--port", str(port), *known)
@@ -61,12 +61,6 @@ def identity_provider(*people: dict[str, Any], port: int = 0) -> Iterator[Provid
     finally:
         process.terminate()
         process.wait()
-
-
-def free_port() -> int:
-    """Return a port that nobody uses."""
-    with socket.create_server(("127.0.0.1", 0)) as listener:
-        return int(listener.getsockname()[1])
 
 
 def is_up(url: str) -> bool:

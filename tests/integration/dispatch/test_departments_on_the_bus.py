@@ -1,6 +1,5 @@
 import json
 import os
-import socket
 import sys
 import time
 from collections.abc import Callable, Iterator
@@ -21,6 +20,7 @@ from contracts.naming import EVENTS_EXCHANGE, department_queue, reply_queue
 from contracts.registry.events import DepartmentDefined
 from contracts.topology import REPLIES, department_user
 from ops.cell import REPOSITORY, Cell
+from ops.ports import pick_free
 from ops.program import Program, RunningProgram
 from ops.servers.databases import Databases
 from ops.servers.department_queues import retire_shared_replies
@@ -32,12 +32,6 @@ from tests.support.servers import connect, purge
 from tests.unit.dispatch.builders import LEAD, REASON, an_envelope, an_id, classified
 
 TIMEOUT_S = 20.0
-
-
-def a_port() -> int:
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        return int(probe.getsockname()[1])
 
 
 @pytest.fixture(scope="module")
@@ -62,7 +56,7 @@ def bus(
                 "QIAOTOU_AMQP_URI": rabbitmq_node.url(name),
                 "QIAOTOU_DATABASE_URL": url,
                 "QIAOTOU_DATABASES": f"dispatch={url}",
-                "QIAOTOU_METRICS_PORT": str(a_port()),
+                "QIAOTOU_METRICS_PORT": str(pick_free()),
                 "QIAOTOU_MODE": "test",
             },
             directory=Path(REPOSITORY),

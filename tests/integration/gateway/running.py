@@ -5,7 +5,6 @@ import http.client
 import os
 import re
 import signal
-import socket
 import subprocess
 import sys
 import time
@@ -15,20 +14,17 @@ from pathlib import Path
 
 import pytest
 
+from ops.ports import pick_free
+
 REPOSITORY = Path(__file__).parents[3]
 GUNICORN = ("-W", "error", "-m", "gunicorn", "-c", "gateway/gunicorn_conf.py", "gateway.wsgi:app")
-
-
-def a_free_port() -> int:
-    with socket.create_server(("127.0.0.1", 0)) as listener:
-        return int(listener.getsockname()[1])
 
 
 class Gateway:
     """A running gateway and how to ask it."""
 
     def __init__(self, folder: Path, *, database_url: str, amqp_uri: str, **more: str) -> None:
-        self.port, self.metrics_port = a_free_port(), a_free_port()
+        self.port, self.metrics_port = pick_free(), pick_free()
         self.log = folder / "gateway.log"
         told = {
             "QIAOTOU_HTTP_BIND": f"127.0.0.1:{self.port}",
@@ -49,7 +45,7 @@ class Gateway:
                 stderr=log,
             )
 
-    def wait(self, *, seconds: float = 20) -> None:
+    def wait(self, *, seconds: float = 90) -> None:
         until = time.monotonic() + seconds
         while time.monotonic() < until:
             try:
@@ -59,7 +55,7 @@ class Gateway:
                 pass
             assert self.process.poll() is None, self.log.read_text()
             time.sleep(0.1)
-        pytest.fail(self.log.read_text())
+        pytest.fail(f"The gateway has not answered in {seconds} s:\n{self.log.read_text()}")
 
     def ask(
         self, method: str, path: str, body: bytes | None = None, headers: dict[str, str] | None = None

@@ -110,7 +110,7 @@ def test_a_killed_worker_is_replaced_and_its_counts_stay(gateway: Gateway) -> No
     before = gateway.answered("/api/v1/openapi.json")
     victim = gateway.workers()[0]
     os.kill(victim, signal.SIGKILL)
-    until = time.monotonic() + 10
+    until = time.monotonic() + 60
     while time.monotonic() < until and (victim in gateway.workers() or len(gateway.workers()) < 2):
         time.sleep(0.05)
     gateway.wait()

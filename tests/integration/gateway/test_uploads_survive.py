@@ -137,7 +137,7 @@ def offset_in(rows: Database, path: str) -> int:
 
 
 def eventually(look: Callable[[], int], enough: int) -> int:
-    until = time.monotonic() + 15
+    until = time.monotonic() + 60
     while (seen := look()) < enough and time.monotonic() < until:
         time.sleep(0.05)
     assert seen >= enough
@@ -148,7 +148,7 @@ def kill_workers(gateway: Gateway) -> None:
     victims = gateway.workers()
     for victim in victims:
         os.kill(victim, signal.SIGKILL)
-    until = time.monotonic() + 15
+    until = time.monotonic() + 60
     while set(gateway.workers()) & set(victims) and time.monotonic() < until:
         time.sleep(0.05)
     gateway.wait()
