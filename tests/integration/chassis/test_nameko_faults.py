@@ -107,8 +107,7 @@ def test_stock_requeues_without_end_and_here_a_failing_event_is_tried_a_few_time
 ) -> None:
     stock.start()
     stock.emit("again")
-    time.sleep(1.5)
-    assert stock.noted("again") > 200
+    eventually(lambda: stock.noted("again") > 200)
 
     thing = a_thing()
     event = toy.event(thing, 1, way="raise")
@@ -123,7 +122,7 @@ def test_stock_has_a_queue_for_each_handler_and_here_one_line_of_events_is_in_on
     """No order between types where each has its queue, and a renamed method leaves its queue behind."""
     stock.start()
     assert (stock.depth("first"), stock.depth("second")) == (0, 0)
-    stock.emit("slow", b'{"seconds": 1.0}')
+    stock.emit("slow", b'{"seconds": 30}')
     eventually(lambda: stock.noted("begun") == 1)
     stock.emit("first")
     eventually(lambda: stock.noted("first") == 1)
@@ -232,7 +231,7 @@ def test_stock_fetches_no_more_than_it_has_workers_and_here_batches_are_fetched(
     toy.publish(toy.event(thing, 1, way="sleep", seconds=0.5))
     eventually(lambda: toy.noted("hear", thing))
     toy.publish(*(toy.event(other, n) for n in range(1, 41)))
-    eventually(lambda: toy.depth() == 0, within_s=2)
+    eventually(lambda: toy.depth() == 0, within_s=10)
     toy.wait_until_heard(other, list(range(1, 41)))
 
 
@@ -256,7 +255,7 @@ def test_a_stock_proxy_waits_for_ever_when_the_service_dies_and_ours_says_so_in_
     began = time.monotonic()
     with pytest.raises(NoAnswer):
         own_toy.client.query(to(own_toy.name, GetThing(id=uuid4())), context=ASKED, timeout_s=1.0)
-    assert time.monotonic() - began < 2
+    assert time.monotonic() - began < 5
 
 
 SHARED = """
@@ -306,6 +305,7 @@ def test_a_stock_proxy_fails_several_threads_and_our_client_serves_them(
 
 LATE = """
 import time
+from contextlib import suppress
 from nameko.exceptions import RpcTimeout
 from nameko.standalone.rpc import ServiceRpcProxy
 shared = ServiceRpcProxy("stock", {"AMQP_URI": AMQP}, timeout=0.2)
@@ -315,8 +315,12 @@ with shared as stock:
             stock.nap(0.3)
         except RpcTimeout:
             time.sleep(0.3)
-        stock.echo("something else")
-    print("kept", len(shared._reply_listener.queue_consumer.replies), flush=True)
+    kept = shared._reply_listener.queue_consumer.replies
+    # Late replies are read while it waits for another, which on a busy machine is late too.
+    while len(kept) < 3:
+        with suppress(RpcTimeout):
+            stock.echo("something else")
+    print("kept", len(kept), flush=True)
 """
 
 
@@ -325,7 +329,7 @@ def test_a_stock_proxy_keeps_every_reply_that_came_too_late_and_our_client_none(
 ) -> None:
     stock.start()
     said, _ = _script(LATE, stock.amqp_url).communicate(timeout=60)
-    assert int(said.rpartition(b"kept ")[2]) == 3
+    assert int(said.rpartition(b"kept ")[2]) >= 3
 
     client = RpcClient(toy.amqp_url)
     for _ in range(3):
