@@ -19,6 +19,9 @@ from ops.servers import debian
 PYTEST = (*checks.PYTHON, "pytest", "-q", "--tb=short", "--no-showlocals", "--durations=10", "--timeout=900")
 _INTEGRATION, _FAULT = ("tests/contract", "tests/integration"), ("tests/fault", "tests/fresh")
 _COUNT = re.compile(r"(\d+) (passed|failed|skipped|error)")
+# In pytest's output: where a test failed, why, and its name.
+_FAILURE = re.compile(r"(?m)^(?:tests/\S+:\d+: in |E  |FAILED |ERROR ).*")
+_MOST_LINES, _LONGEST_LINE = 40, 300
 
 
 def part(name: str, *selection: str, marks: str, workers: int = 2, **variables: str) -> Job:
@@ -77,6 +80,10 @@ def run(display: Display, *, arguments: Sequence[str], everything: bool) -> int:
     display.print("\nAll parts:")
     for result in results:
         jobs.show(result, display)
+    # A CI service may keep only the end of a long output.
+    for result in results:
+        for line in _FAILURE.findall(result.output)[-_MOST_LINES:]:
+            display.console.out(line[:_LONGEST_LINE], highlight=False)
     failures = jobs.count_failures(results, display)
     display.print(f"{_totals(results)} in {time.monotonic() - began:.2f}s")
     return failures

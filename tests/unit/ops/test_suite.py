@@ -47,6 +47,14 @@ def test_a_test_that_would_pass_the_second_time_fails_the_run(run, tmp_path):
     assert shown.splitlines()[-1].startswith("1 failed, 1 passed in ")
 
 
+def test_a_failure_is_named_again_at_the_end(run, tmp_path):
+    (tmp_path / "test_some.py").write_text("def test_it(): assert 1 + 1 == 3")
+    _, shown = run(suite.part("some tests", "test_some.py", marks="", workers=1))
+    end = shown.partition("All parts:")[2]
+    assert "FAILED test_some.py::test_it" in end
+    assert "E   assert (1 + 1) == 3" in end
+
+
 def test_the_shares_of_a_part_run_every_test_once(run, tmp_path):
     shutil.copy(suite.REPOSITORY / "tests/support/shares.py", tmp_path / "conftest.py")
     for name in "abcde":
