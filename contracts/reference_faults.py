@@ -63,6 +63,10 @@ REASONS = {
         "has buildings; close it with a successor, or plan a reorganisation",
         "里面有楼栋，不能删除；请停用网格并选择接替的网格，或办理区划调整",
     ),
+    "has_residents": Text(
+        "has residents or property on record; the community corrects their homes first",
+        "还登记着居民或房屋产权，不能删除；请社区先在这些居民的页面点“住址登记错了”",
+    ),
     "street_of_community": Text("is no community, so it has no street office", "不是社区，不能填所属街道"),
     # Categories
     "no_code_left": Text("needs a code, and all 99 are in use", "这一级已有99个类别，请放到另一个大类下"),

@@ -159,6 +159,32 @@ def test_a_community_comes_from_a_list_by_name_and_is_renamed_and_removed(
     expect(listed).to_have_count(0)
 
 
+def test_a_building_is_renamed_and_only_an_empty_one_is_removed(district: District, desk: Page) -> None:
+    name = f"锦秀{uuid4().hex[:4]}号楼"
+    new = {"code": f"c02-g02-b{uuid4().hex[:4]}", "tier": "building", "parent": "c02-g02", "name_zh": name}
+    assert district.person("operator").post("/reference/places", new | {"on": str(today(district))}).ok
+    desk.get_by_role("button", name="楼栋", exact=True).click()
+    page = desk.locator("article")
+    lived_in = district.person("resident").get("/me/home").json()["items"][0]["name_zh"]
+    page.get_by_role("searchbox").fill(lived_in)
+    page.get_by_role("button", name=lived_in, exact=True).click()
+    desk.once("dialog", lambda dialog: dialog.accept())
+    page.get_by_role("button", name="删除").click()
+    page.get_by_text("还登记着居民").wait_for()
+    check(desk)
+    page.get_by_role("searchbox").fill(name)
+    page.get_by_role("button", name=name).click()
+    page.get_by_label("中文名称").fill(name.replace("秀", "绣"))
+    page.get_by_role("button", name="保存").click()
+    page.get_by_role("button", name=name.replace("秀", "绣")).click()
+    desk.once("dialog", lambda dialog: dialog.accept())
+    page.get_by_role("button", name="删除").click()
+    page.get_by_text("已删除").wait_for()
+    page.get_by_role("searchbox").fill(name[2:])
+    expect(page.get_by_role("listitem")).to_have_count(0)
+    desk.get_by_role("button", name="导入文件").click()
+
+
 def test_a_grid_names_its_workers_and_its_open_cases(desk: Page) -> None:
     desk.get_by_label("种类").select_option("place")
     desk.get_by_role("searchbox").fill("c01-g01")

@@ -60,7 +60,10 @@ class DefinePlace(RegistryCommand[ReferenceChange]):
 
 
 class RemovePlace(RegistryCommand[ReferenceChanges]):
-    """End a grid, or a community with its grids, at once. It must have no buildings."""
+    """End a grid, or a community with its grids, at once. It must have no buildings.
+
+    Or end a building with its homes. Nobody may live in it, and it must have no property on record.
+    """
 
     method: ClassVar[str] = "remove_place"
     command_id: UUID

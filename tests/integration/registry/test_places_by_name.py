@@ -22,11 +22,13 @@ from contracts.registry.views.imports import ImportState
 from contracts.registry.views.reference import CommunityAdditions
 from contracts.vocabulary import Kind, Role, Urgency
 from services.registry.places.organisation import queries as organisation
+from services.registry.places.organisation.community import Group
 from services.registry.places.organisation.place import Place
-from services.registry.places.organisation.repository import PlaceStore
+from services.registry.places.organisation.repository import Communities, PlaceStore
 from services.registry.places.reference import queries
 from services.registry.reference_jobs import handlers as jobs
 from services.registry.reference_jobs import repository
+from services.registry.residents.property.repository import units
 from tests.integration.registry.test_reference_changes import OPERATOR, TODAY, be_on, change
 from tests.support.messages import data_of, rows, sent
 
@@ -174,6 +176,54 @@ def test_a_place_with_buildings_is_not_removed(empty):
     with pytest.raises(Refusal, match="has buildings"):
         do(empty, RemovePlace, code="c01")
     assert [each.code for each in do(empty, RemovePlace, code="c01-g02").items] == ["c01-g02"]
+
+
+SECOND = """编码,层级,上级编码,中文名称,开始日期
+c01-g01-b02,楼栋,c01-g01,锦秀1号楼,1990-01-01
+c01-g01-b02-d1,单元,c01-g01-b02,锦秀1号楼1单元,1990-01-01
+c01-g01-b02-d1-h101,户,c01-g01-b02-d1,锦秀1号楼1单元101,1990-01-01
+""".encode()
+STANDING = "SELECT name_zh FROM {} WHERE code LIKE 'c01-g01-b02%' AND valid_to IS NULL ORDER BY code"
+
+
+def standing(database):
+    return [
+        name for table in ("place", "resident_group") for (name,) in rows(database, STANDING.format(table))
+    ]
+
+
+@pytest.fixture
+def misspelt(empty):
+    for content in (LIST, HOME, SECOND):
+        run(empty, content)
+    names = {"name_zh": "锦秀1号楼居民小组", "name_en": "-"}
+    group = Group(
+        code="c01-g01-b02-rg", community="c01", valid_from=TODAY, households=("c01-g01-b02-d1-h101",), **names
+    )
+    with empty.writing(Context(principal=the_system(), correlation_id="t")) as uow:
+        uow.store(Communities).append(group)
+    return empty
+
+
+def test_a_renamed_building_renames_its_homes_and_takes_no_neighbours_name(misspelt):
+    do(misspelt, DefinePlace, on=TODAY, code="c01-g01-b02", name_zh="锦绣1号楼")
+    assert standing(misspelt) == [f"锦绣1号楼{rest}" for rest in ("", "1单元", "1单元101", "居民小组")]
+    with pytest.raises(Refusal, match="exists already"):
+        do(misspelt, DefinePlace, on=TODAY, code="c01-g01-b02", name_zh="1号楼")
+
+
+def test_an_empty_building_is_removed_with_its_homes_and_its_group(misspelt):
+    do(misspelt, RemovePlace, code="c01-g01-b02")
+    assert standing(misspelt) == []
+
+
+def test_a_building_with_property_is_not_removed(misspelt):
+    with misspelt.engine.begin() as connection:
+        unit = {"code": "u", "place": "c01-g01-b02-d1-h101", "use": "dwelling", "area_hundredths_m2": 1}
+        connection.execute(units.insert(), {"unit_id": uuid4(), "valid_from": TODAY, **unit})
+    with pytest.raises(Refusal, match="has residents or property"):
+        do(misspelt, RemovePlace, code="c01-g01-b02")
+    assert len(standing(misspelt)) == 4
 
 
 def test_a_category_needs_no_code_and_its_file_may_name_the_department(founded):

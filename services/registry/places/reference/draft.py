@@ -1,5 +1,6 @@
 """A set of changes to reference data with one effective date, validated and stored together."""
 
+from collections import Counter
 from collections.abc import Iterable, Iterator
 from datetime import date
 from typing import Any, TypeVar
@@ -81,7 +82,9 @@ class Draft:
 
         Raises: Invalid, UnfitReference.
         """
-        return self._validate_and_store(list(self._new_versions(given)))
+        new = list(self._new_versions(given))
+        self._check_renamed([each.definition for each in new if isinstance(each.definition, Place)])
+        return self._validate_and_store(new)
 
     def save_district(self, district: Place) -> None:
         """Store the top of the tree, which alone may get a new code. Raises: UnfitReference."""
@@ -145,6 +148,21 @@ class Draft:
         names.append(getattr(new, "street", None) or "-")
         if not all(is_words(each, _LONGEST_NAME) for each in names):
             raise UnfitReference.because(ReferenceDataError(new.code, "unfit_name", longest=_LONGEST_NAME))
+
+    def _check_renamed(self, changed: list[Place]) -> None:
+        """Check that no place takes the name of another beside it. Raises: UnfitReference."""
+        renamed = [
+            each
+            for each in changed
+            if (old := self.before(ReferenceKind.PLACE, each.code)) and old.name_zh != each.name_zh
+        ]
+        if not renamed:
+            return
+        places = self.definitions(Place) | {each.code: each for each in changed}
+        names = Counter((each.parent, each.name_zh) for each in places.values() if each.exists_on(self._on))
+        for each in renamed:
+            if names[each.parent, each.name_zh] > 1:
+                raise UnfitReference.because(ReferenceDataError(each.name_zh, "name_taken"))
 
     def _check_department(self, new: Definition, old: Definition | None) -> None:
         """Check that no category is given to a removed department. Raises: UnfitReference."""

@@ -46,7 +46,7 @@ from services.registry.places.organisation.version import Definition
 from services.registry.places.organisation.version_repository import Versions, is_due, last_number
 from services.registry.places.outlines.formats import has_outlines
 from services.registry.places.outlines.positions import positioned
-from services.registry.places.reference import change, communities, outline_files
+from services.registry.places.reference import buildings, change, communities, outline_files
 from services.registry.places.reference.adding import Tree, category_code
 from services.registry.places.reference.draft import Draft
 from services.registry.places.reference.errors import UnfitReference
@@ -69,7 +69,14 @@ def define_place(command: asks.DefinePlace, uow: UnitOfWork) -> ReferenceChange:
         return draft.change(change.place(new, replace(command, name_zh=None), new.code))
     before = draft.before(ReferenceKind.PLACE, command.code)
     after = change.place(before, command, command.code)
-    return draft.change(after, *(() if before is None else tree.renamed_grids(before, after)))
+    if before is None:
+        return draft.change(after)
+    if before.tier is not Tier.BUILDING:
+        return draft.change(after, *tree.renamed_grids(before, after))
+    parts = buildings.parts_of(before, places, command.on)
+    changed = draft.change(after, *buildings.renamed_parts(before, after, parts))
+    buildings.rename_group(uow.connection, before, after)
+    return changed
 
 
 def _new_place(command: asks.DefinePlace, tree: Tree, places: Mapping[str, Place]) -> Place:
@@ -87,21 +94,33 @@ def _new_place(command: asks.DefinePlace, tree: Tree, places: Mapping[str, Place
 
 
 def remove_place(command: asks.RemovePlace, uow: UnitOfWork) -> ReferenceChanges:
-    """End a community or grid that has no buildings. Raises: Forbidden, NotFound, UnfitReference."""
+    """End a community or grid that has no buildings, or an empty building.
+
+    Raises: Forbidden, NotFound, UnfitReference.
+    """
     today = local_day(uow.now)
     draft = _draft(uow, today)
     places = {code: each for code, each in draft.definitions(Place).items() if each.exists_on(today)}
     place = places.get(command.code)
-    if place is None or place.tier not in _NAMED:
+    if place is None or place.tier not in (*_NAMED, Tier.BUILDING):
         raise NotFound
-    grids = {
-        code: each for code, each in places.items() if each.tier is Tier.GRID and each.parent == place.code
-    }
-    ending = {place.code: place, **grids}
-    if any(each.tier is Tier.BUILDING and each.parent in ending for each in places.values()):
-        raise UnfitReference.because(ReferenceDataError(place.name_zh, "has_buildings"))
-    items = tuple(draft.save(replace(each, valid_to=today) for each in ending.values()))
+    with _refusing():
+        if place.tier is Tier.BUILDING:
+            parts = buildings.parts_of(place, places, today)
+            buildings.vacate(uow.connection, place, parts, today)
+        else:
+            parts = _empty_grids(place, places)
+    items = tuple(draft.save(replace(each, valid_to=today) for each in (place, *parts)))
     return ReferenceChanges(version=uow.store(Versions).last_number(), items=items)
+
+
+def _empty_grids(place: Place, places: Mapping[str, Place]) -> list[Place]:
+    """Return the grids of a community, and none for a grid. Raises: ReferenceDataError for any building."""
+    grids = [each for each in places.values() if each.tier is Tier.GRID and each.parent == place.code]
+    ending = {each.code for each in (place, *grids)}
+    if any(each.tier is Tier.BUILDING and each.parent in ending for each in places.values()):
+        raise ReferenceDataError(place.name_zh, "has_buildings")
+    return grids
 
 
 def define_category(command: asks.DefineCategory, uow: UnitOfWork) -> ReferenceChange:

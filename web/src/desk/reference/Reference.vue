@@ -28,7 +28,9 @@ const PUBLIC = 'public'
 const DISTRICT = 'district'
 const DEPARTMENTS = 'departments'
 const OFFERS = 'offers'
+const BUILDINGS = 'buildings'
 const NEW = 'new'
+const Buildings = defineAsyncComponent(() => import('./Buildings.vue'))
 const Offers = defineAsyncComponent(() => import('./Offers.vue'))
 const Departments = defineAsyncComponent(() => import('../departments/Departments.vue'))
 
@@ -44,7 +46,7 @@ const item = computed(() => itemOf(kind.value, code.value))
 const year = computed(() => years.value.find(each => `time/${each.year}` === chosen.value))
 const isKnown = computed(
   () =>
-    [HOURS, FILE, OUTLINES, REPLIES, PUBLIC, DISTRICT, DEPARTMENTS, OFFERS].includes(chosen.value) ||
+    [HOURS, FILE, OUTLINES, REPLIES, PUBLIC, DISTRICT, DEPARTMENTS, OFFERS, BUILDINGS].includes(chosen.value) ||
     code.value === NEW ||
     !!item.value ||
     !!year.value,
@@ -118,6 +120,7 @@ watch(chosen, key => (kind.value = kindOf(key) ?? kind.value))
           <button v-if="kind === 'category' || kind === 'place'" type="button" class="button" @click="choose(keyOf(kind, NEW))">{{ t.add }}</button>
           <button v-if="kind === 'category'" type="button" class="button" @click="choose(OFFERS)">{{ t.offers }}</button>
           <button type="button" class="button" @click="choose(FILE)">{{ t.fromFile }}</button>
+          <button type="button" class="button" @click="choose(BUILDINGS)">{{ t.buildings }}</button>
           <button type="button" class="button" @click="choose(OUTLINES)">{{ outlines.title }}</button>
           <button type="button" class="button" @click="choose(REPLIES)">{{ t.replies }}</button>
           <button type="button" class="button" @click="choose(PUBLIC)">{{ nearby.categories }}</button>
@@ -143,6 +146,7 @@ watch(chosen, key => (kind.value = kindOf(key) ?? kind.value))
       <header><h2>{{ outlines.title }}</h2></header>
       <OutlineFile />
     </article>
+    <Buildings v-else-if="chosen === BUILDINGS" />
     <Offers v-else-if="chosen === OFFERS" />
     <ReadyTexts v-else-if="chosen === REPLIES" />
     <PublicCategories v-else-if="chosen === PUBLIC" />

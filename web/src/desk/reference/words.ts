@@ -33,6 +33,15 @@ const zh = {
   removeHow: (name: string): string =>
     `删除“${name}”？删除社区时，它的网格一并删除。变更记录会保留，以后可以重新启用。`,
   removeNow: '确认删除',
+  buildings: '楼栋',
+  buildingsHow:
+    '楼栋随居民名册导入。楼名写错的，点它改名，各单元和各户跟着改。同一栋楼成了两栋的，请社区在错的那栋的居民页面点“住址登记错了”，再到这里删除空楼。',
+  findBuilding: '楼名或网格',
+  moreBuildings: (n: number): string => `还有${n}栋，请输入楼名或网格查找。`,
+  buildingRenamed: (name: string): string => `已改名为“${name}”。`,
+  removeBuilding: (name: string): string => `删除“${name}”和其中的各户？变更记录会保留。`,
+  buildingRemoved: (name: string): string => `已删除“${name}”。`,
+  leaveBuilding: '取消',
   keep: '不删除',
   fields: {
     name_zh: '中文名称',
@@ -196,6 +205,15 @@ const en: typeof zh = {
   removeHow: name =>
     `Remove “${name}”? A community takes its grids with it. The change stays on record and can be undone.`,
   removeNow: 'Remove it',
+  buildings: 'Buildings',
+  buildingsHow:
+    'Buildings come with the roster of residents. Choose a misspelt one to rename it with its homes. If one building has become two, the community chooses “The home is wrong” for the residents of the wrong one; then remove it here.',
+  findBuilding: 'Building or grid',
+  moreBuildings: n => `There are ${n} more. Type a name or a grid.`,
+  buildingRenamed: name => `It is now called “${name}”.`,
+  removeBuilding: name => `Remove “${name}” and its homes? The change stays on record.`,
+  buildingRemoved: name => `“${name}” is removed.`,
+  leaveBuilding: 'Cancel',
   keep: 'Keep it',
   fields: {
     name_zh: 'Chinese name',
