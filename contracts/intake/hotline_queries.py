@@ -31,6 +31,13 @@ class ListOwnQuestions(IntakeQuery[AnsweredQuestions]):
     method: ClassVar[str] = "own_questions"
 
 
+class GetAsker(IntakeQuery[UUID]):
+    """Who asked a question whose answer is marked as wrong, for the desk that may ring them."""
+
+    method: ClassVar[str] = "asker"
+    question_id: UUID
+
+
 class FindAnswers(IntakeQuery[KnownAnswers]):
     """The shared answers and ready-made texts that fit a question."""
 

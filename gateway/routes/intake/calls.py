@@ -8,7 +8,7 @@ import msgspec
 from flask import Response
 
 from contracts.intake.commands.hotline import RecordQuestion, WithdrawQuestion
-from contracts.intake.hotline_queries import FindAnswers, FindProgress, FindQuestions, FindTickets
+from contracts.intake.hotline_queries import FindAnswers, FindProgress, FindQuestions, FindTickets, GetAsker
 from contracts.intake.queries import FindCalls, GetCallerWithQuestion
 from contracts.intake.views.cases import CasePage
 from contracts.intake.views.hotline import AnsweredQuestions, FoundProgress, KnownAnswers
@@ -103,6 +103,20 @@ routes.command(
     _TAKE_CALLS,
     problems=("not_found", "key_reused"),
 )
+
+
+@routes.view(
+    "POST",
+    "/questions/<uuid:question_id>/contact",
+    _TAKE_CALLS,
+    answer=PhoneRevealed,
+    keyed=False,
+    problems=("not_found", "reporter_unknown", "phone_withheld", "no_phone"),
+)
+def phone_of_asker(question_id: UUID) -> Response:
+    """Return the phone number of somebody whose answer is marked as wrong. The access is logged."""
+    asker = send_query(GetAsker(question_id=question_id))
+    return answer(send_query(RevealPhone(person_id=asker, number="", correction=True)))
 
 
 @routes.view(

@@ -16,7 +16,7 @@ from chassis.processing.commands import command
 from chassis.processing.queries import answer
 from chassis.refusal import Conflict, Forbidden, Invalid, NotFound
 from contracts.intake.commands.hotline import RecordQuestion, WithdrawQuestion
-from contracts.intake.hotline_queries import FindAnswers, FindQuestions, ListOwnQuestions
+from contracts.intake.hotline_queries import FindAnswers, FindQuestions, GetAsker, ListOwnQuestions
 from contracts.intake.views.hotline import (
     AnsweredQuestion,
     AnsweredQuestions,
@@ -26,6 +26,7 @@ from contracts.intake.views.hotline import (
 )
 from contracts.vocabulary import Role
 from services.intake.case.authority import COMMUNITY
+from services.intake.case.errors import PhoneWithheld, ReporterUnknown
 from services.intake.case.search.terms import normalise, pairs_of, parse_search
 from services.intake.case.validation import cleaned
 from services.intake.reply.repository import replies_for
@@ -109,15 +110,26 @@ def withdraw(command: WithdrawQuestion, uow: UnitOfWork) -> QuestionReceipt:
     principal, store = uow.principal, uow.store(Questions)
     _check_takes_calls(principal)
     found = store.get(command.question_id)
-    if found is None or not (
-        found.community in _windows_of(principal)
-        or (principal.has(Role.HOTLINE) and (found.community is None or found.shared))
-    ):
+    if found is None or not _looks_after(principal, found):
         raise NotFound
     if found.withdrawn_at is None:
         changed = msgspec.structs.replace(found, withdrawn_at=uow.now, withdrawn_by=own_account(principal))
         store.put(found.question_id, changed)
     return QuestionReceipt(question_id=found.question_id)
+
+
+def asker(database: Database, principal: Principal, query: GetAsker) -> UUID:
+    """Return who was given a wrong answer. Raises: Forbidden, NotFound, PhoneWithheld, ReporterUnknown."""
+    _check_takes_calls(principal)
+    with database.reading() as connection:
+        found = Questions.find(connection, [query.question_id]).get(query.question_id)
+    if found is None or not _looks_after(principal, found):
+        raise NotFound
+    if found.withdrawn_at is None:
+        raise PhoneWithheld
+    if found.caller is None:
+        raise ReporterUnknown
+    return found.caller
 
 
 def find_questions(database: Database, principal: Principal, query: FindQuestions) -> AnsweredQuestions:
@@ -167,6 +179,12 @@ def _check_takes_calls(principal: Principal) -> None:
         raise Forbidden
 
 
+def _looks_after(principal: Principal, question: Question) -> bool:
+    return question.community in _windows_of(principal) or (
+        principal.has(Role.HOTLINE) and (question.community is None or question.shared)
+    )
+
+
 def _windows_of(principal: Principal) -> tuple[str, ...]:
     """Return a clerk's community and the dissolved ones that have passed to it."""
     return principal.communities if principal.has(Role.CLERK) else ()
@@ -183,6 +201,7 @@ _ONE = ((Questions, attrgetter("question_id")),)
 COMMANDS = (command(RecordQuestion, record, loads=_ONE), command(WithdrawQuestion, withdraw, loads=_ONE))
 QUERIES = (
     answer(FindQuestions, find_questions),
+    answer(GetAsker, asker),
     answer(ListOwnQuestions, own_questions),
     answer(FindAnswers, find_answers),
 )

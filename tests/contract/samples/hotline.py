@@ -44,6 +44,7 @@ COMMANDS = (
 QUERIES = (
     queries.FindQuestions(q="津贴", callers=(WORKER,)),
     queries.ListOwnQuestions(),
+    queries.GetAsker(question_id=WORKER),
     queries.FindAnswers(text=_QUESTION),
     queries.ListTickets(),
     queries.FindProgress(number="140303-20260302-000001"),

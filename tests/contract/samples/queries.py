@@ -256,6 +256,7 @@ QUERIES = (
     registry.GetPerson(person_id=WORKER),
     registry.ListPersons(place="c01-g03", **_PAGE),
     registry.RevealPhone(
+        correction=True,
         question=True,
         person_id=WORKER,
         number="140303-20260302-000001",

@@ -5,6 +5,7 @@ import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import { uuid } from '../../outbox/ids'
 import { moment } from '../../words/time'
+import CallBack from './CallBack.vue'
 import { searching } from './searching'
 import { t } from './words'
 
@@ -36,6 +37,7 @@ defineExpose({ hasFound: computed(() => items.value.length > 0) })
           {{ [moment(each.at), each.withdrawn_at ? t.withdrawn : each.shared && t.isShared].filter(Boolean).join(' · ') }}
           <button v-if="!each.withdrawn_at" type="button" class="button plain" @click="withdraw(each.question_id)">{{ t.withdraw }}</button>
         </p>
+        <CallBack v-if="each.withdrawn_at" :question-id="each.question_id" />
         <p v-if="each.withdrawn_at"><a href="/desk/window">{{ t.answerAnew }}</a></p>
       </li>
     </ul>

@@ -49,6 +49,8 @@ const zh = {
   withdraw: '标为有误',
   withdrawSure: '把这条答复标为有误？记录会保留，但不再向同事推荐。',
   withdrawn: '已标为有误',
+  ringBack: '查看电话，回电更正',
+  nobodyToRing: '对方没有留电话，无法回电。',
   answerAnew: '重新登记这条咨询和正确的答复',
   nearbyHow: '写下问题、选好地点后，这里列出附近已有的上报，可以告诉对方。',
 }
@@ -106,6 +108,8 @@ const en: typeof zh = {
   withdraw: 'Mark as wrong',
   withdrawSure: 'Mark this answer as wrong? It stays on record, but is no longer offered.',
   withdrawn: 'marked as wrong',
+  ringBack: 'Show the number, to ring back',
+  nobodyToRing: 'They left no number, so nobody can ring back.',
   answerAnew: 'Record the question again, with the right answer',
   nearbyHow:
     'Once you have written what is wrong and where, you see what others have reported near by, and can tell the caller.',
