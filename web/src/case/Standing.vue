@@ -26,6 +26,10 @@ const ending = computed(() => {
   return closure ? [t.closures[closure]] : []
 })
 const isTicketToTriage = computed(() => may('hotline') && !!props.view.city_ticket && props.view.state === 'reported')
+const lacksPhone = computed(() => {
+  const { view } = props
+  return view.anonymous && !view.confidential && !may('dispatcher') && !ending.value.length && allows(view, 'add_text')
+})
 const CallToAsk = defineAsyncComponent(() => import('./centre/CallToAsk.vue'))
 const isAsked = computed(() => !props.view.mine && !!props.view.question && props.view.answer == null)
 /** A reporter who checks the work herself says so in the check. */
@@ -59,6 +63,7 @@ const whoReads = computed(() => {
     <p v-if="isSentBack && view.confidential && !line.quotes.length" class="soft">{{ t.reasonWithheld }}</p>
   </section>
   <p v-if="isTicketToTriage" class="standing unprinted">{{ t.whoAnswersTicket }}</p>
+  <p v-if="lacksPhone" class="standing unprinted">{{ t.phoneLater }}</p>
   <p v-if="isAsked && !ending.length" class="standing back">{{ t.noAnswer }}</p>
   <CallToAsk v-if="isAsked && !ending.length" :view="view" />
 </template>
