@@ -57,7 +57,7 @@ def _with_results(listing: EvidenceListing, orders: Sequence[OrderView]) -> Evid
 
     Intake's listing only has the evidence of the lead's accepted results.
     """
-    known = {each.media_id for each in listing.items}
+    known = {*(each.media_id for each in listing.items), *listing.removed}
     more = {
         piece.media_id: HeldEvidence(**msgspec.structs.asdict(piece), stage="result", cycle=order.cycle)
         for order in orders

@@ -255,11 +255,12 @@ def results_of(sheet: Sheet) -> bytes:
 
 
 def _result_of(ticket: TicketCase) -> str:
-    """Return the department's latest result, unless it was sent back for rework."""
+    """Return the department's latest result with its corrections, unless it was sent back for rework."""
     if ticket.state not in _WITH_RESULT:
         return ""
     orders = send_query(ListOrdersOfCase(case_id=ticket.handled_as)).items
-    return next((each.result_text for each in orders if each.result_text), "")
+    result = next((each.result_text for each in orders if each.result_text), "")
+    return result and "\n更正：".join((result, *ticket.corrections))
 
 
 def _cases_of(numbers: Sequence[str]) -> dict[str, TicketCase]:

@@ -182,6 +182,18 @@ def test_photos_and_documents_are_added_on_the_page(district: District, opened: 
     assert kinds == ["photo", "photo", "document"]
 
 
+def test_a_photo_that_a_department_has_replaced_is_no_longer_listed(district: District) -> None:
+    trail = Trail(district)
+    case_id = trail.report()
+    trail.answered(case_id)
+    (order,) = district.person("dispatcher").get(f"/cases/{case_id}/orders").json()["items"]
+    wrong, right = order["evidence"][0]["media_id"], district.person("officer-cgj").photo()
+    correction = {"text": "这张是另一盏灯的。", "media": wrong, "evidence": [right]}
+    trail.take("officer-cgj", case_id, "result-correction", correction)
+    files = district.person("resident").get(f"/cases/{case_id}/evidence").json()["items"]
+    assert [each["media_id"] for each in files if each["stage"] == "result"] == [right]
+
+
 def test_the_page_of_an_archived_case_tells_it_whole_and_checks_its_seal(
     district: District, opened: Opened
 ) -> None:

@@ -66,6 +66,7 @@ def test_sixty_tickets_go_in_twice_make_sixty_cases_and_come_back_with_results(
         (first,) = hotline.post("/calls/search", {"q": f"{prefix}0001"}).json()["items"]
         trail.take("dispatcher", first["case_id"], "classification", {"category": "0202"})
         trail.checked(first["case_id"])
+        trail.take("officer-cgj", first["case_id"], "result-correction", {"text": "换的是电缆。"})
         contact = district.person(CLERK).post(f"/cases/{first['case_id']}/contact").json()
         assert [contact["name"], contact["phone"]] == rows[1][3:5]
         (order,) = hotline.get(f"/cases/{first['case_id']}/orders").json()["items"]
@@ -88,8 +89,11 @@ def test_sixty_tickets_go_in_twice_make_sixty_cases_and_come_back_with_results(
         desk.get_by_text("这里只显示进展").wait_for()
     back = list(load_workbook(io.BytesIO((tmp_path / "back.xlsx").read_bytes())).worksheets[0].values)[2:]
     assert [(row[1], row[8]) for row in back] == [(row[1], made[row[1]]["number"]) for row in rows[1:]]
-    assert (back[0][9], back[0][11], back[1][9]) == ("待回访", order["result_text"], "已上报")
-    assert order["result_text"]
+    assert (back[0][9], back[0][11], back[1][9]) == (
+        "待回访",
+        f"{order['result_text']}\n更正：换的是电缆。",
+        "已上报",
+    )
     # Other tests work through the same triage desk.
     refusals = [
         {"case_id": each["case_id"], "reason": "other_district", "channel": "hotline_12345"}
@@ -136,6 +140,24 @@ def test_the_hotline_rings_a_caller_while_a_question_is_open(district: District,
     trail.take("hotline", case, "answer", {"text": "是东边的早点铺"})
     assert hotline.post(contact).json()["code"] == "phone_withheld"
     trail.take("hotline", case, "withdrawal")
+
+
+def test_the_hotline_rings_back_about_a_wrong_answer(district: District, browser: Browser) -> None:
+    hotline, word = district.person("hotline"), a_word()
+    asked = {
+        "text": f"{word}几点开门",
+        "answer": "九点",
+        "caller": Trail(district).caller("hotline")["caller"],
+    }
+    contact = f"/questions/{hotline.post('/questions', asked).json()['question_id']}/contact"
+    assert hotline.post(contact).json()["code"] == "phone_withheld"
+    with open_desk(browser, district.base, "hotline", "/desk/search") as desk:
+        desk.on("dialog", lambda dialog: dialog.accept())
+        desk.get_by_role("searchbox").fill(word)
+        desk.get_by_role("button", name="标为有误").click()
+        desk.get_by_role("button", name="查看电话，回电更正").click()
+        desk.locator(f'a[href="tel:{PHONE}"]').wait_for()
+    assert district.person(CLERK).post(contact).status_code == 404
 
 
 def test_an_operator_imports_history_which_the_hotline_finds(district: District, browser: Browser) -> None:

@@ -68,7 +68,7 @@ class AddText(CaseCommand):
 class RemoveEvidence(CaseCommand):
     """删除照片: remove a wrong file from a report that is not archived.
 
-    For the reporter, and for a dispatcher, who gives a reason. The files of results and checks stay.
+    For the reporter, and for a dispatcher, who gives a reason. For a result, see `CorrectResult`.
     """
 
     method: ClassVar[str] = "remove_evidence"
@@ -80,9 +80,12 @@ class RemoveEvidence(CaseCommand):
 class CorrectResult(CaseCommand):
     """更正答复: say what is wrong in a result or its photos, until the case is closed.
 
-    For the departments of the case. The result stays as it was given, and the timeline has the correction.
+    For the departments of the case. The result's words stay as they were given, and the timeline has the
+    correction. The lead may remove a wrong file; the last photo or document needs another in its place.
     """
 
     method: ClassVar[str] = "correct_result"
     text: _Reason
+    media: Annotated[UUID | None, described("A wrong file of the latest result, to be removed.")] = None
+    evidence: tuple[Evidence, ...] = ()
     expected_version: Version | None = None

@@ -378,12 +378,14 @@ class HeldEvidence(Evidence, frozen=True, kw_only=True):
 class EvidenceListing(msgspec.Struct, frozen=True, kw_only=True):
     """The evidence of a case, oldest first.
 
-    `exactly` says whether the caller may know where photos were taken.
+    `exactly` says whether the caller may know where photos were taken. `removed` lists the files that a
+    department has removed from its result, which its order still names.
     """
 
     case_id: UUID
     items: tuple[HeldEvidence, ...]
     exactly: bool
+    removed: tuple[UUID, ...] = ()
 
 
 class CasePage(msgspec.Struct, frozen=True, kw_only=True):

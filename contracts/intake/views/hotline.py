@@ -70,6 +70,7 @@ class TicketCase(msgspec.Struct, frozen=True, kw_only=True):
     """A ticket of the city's 12345 platform with its deadline, and how its case stands.
 
     If the case was merged, `handled_as` is the main case, and the fields after it are that one's.
+    `corrections` are what the departments have said is wrong in the latest result.
     """
 
     ticket: str
@@ -83,6 +84,7 @@ class TicketCase(msgspec.Struct, frozen=True, kw_only=True):
     refusal: str | None
     closed_at: datetime | None
     score: int | None
+    corrections: tuple[str, ...] = ()
 
 
 class TicketCases(msgspec.Struct, frozen=True, kw_only=True):

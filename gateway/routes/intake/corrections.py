@@ -54,6 +54,6 @@ routes.command(
     f"{CASE}/result-correction",
     commands.CorrectResult,
     HANDLERS,
-    problems=(*STEP, *WORDS),
+    problems=(*STEP, *WORDS, "unknown_media", "evidence_missing"),
     example={"text": "更换的是电缆, 不是灯头。第一张照片传错了。"},
 )

@@ -247,8 +247,9 @@ TABLE: tuple[Row, ...] = (
     *(command(state, Step.REMOVE_EVIDENCE, state, _REPORTER | _DISPATCHER, when=guards.has_report_files,
               evidence=(guards.report_file_named, guards.reason_if_staff))
       for state in (*_AMENDABLE, State.CANCELLED)),
-    # 更正答复 say what is wrong in a result, which itself stays
-    *(command(state, Step.CORRECT_RESULT, state, frozenset({By.DEPARTMENT}), evidence=(guards.text_length,))
+    # 更正答复 say what is wrong in a result, and replace a wrong file
+    *(command(state, Step.CORRECT_RESULT, state, frozenset({By.DEPARTMENT}),
+              guard=(guards.within_file_limit,), evidence=(guards.text_length,))
       for state in (State.ANSWERED, State.CHECKED)),
     # 更正类别 correct the category; dispatch then corrects the order or replaces it
     *(command(state, Step.CORRECT_CATEGORY, state, _CLASSIFIERS,

@@ -193,10 +193,13 @@ def evidence_listing(database: Database, principal: Principal, query: ListEviden
     Raises: NotFound.
     """
     case, disclosure = _load_for_evidence(database, principal, query.case_id)
+    with database.reading() as connection:
+        corrections = reads.result_corrections(connection, [case.case_id])
     return EvidenceListing(
         case_id=query.case_id,
         items=visible_evidence_with_stages(case, disclosure),
         exactly=disclosure.exactly,
+        removed=tuple(UUID(each.detail["removed"]) for each in corrections if "removed" in each.detail),
     )
 
 

@@ -164,6 +164,12 @@ def timeline_of(connection: Connection, case_id: UUID) -> tuple[Entry, ...]:
     return tuple(Timeline.read(connection, "WHERE case_id = %(id)s ORDER BY position", {"id": case_id}))
 
 
+def result_corrections(connection: Connection, case_ids: Iterable[UUID]) -> list[Entry]:
+    """Return the entries in which departments corrected the results of these cases, oldest first."""
+    where = "WHERE case_id = ANY(%(ids)s::uuid[]) AND step = 'correct_result' ORDER BY position"
+    return list(Timeline.read(connection, where, {"ids": list(case_ids)}))
+
+
 def seal_of(connection: Connection, case_id: UUID) -> SealView | None:
     """Return the seal of a case, or None if it is not archived."""
     row = connection.execute(_SEAL, {"case_id": case_id}).one_or_none()

@@ -122,6 +122,8 @@ def entry_view(entry: Entry, disclosure: Disclosure) -> TimelineEntry:
             pass
         case Access.MASKED:
             detail = {name: masked(value) if name in _FREE_TEXT else value for name, value in detail.items()}
+        case Access.REDACTED if entry.step is Step.CORRECT_RESULT:
+            pass  # It is read with the result, which is not the reporter's either.
         case Access.REDACTED:
             detail = {name: value for name, value in detail.items() if name not in _OF_REPORTER}
         case Access.PROGRESS:

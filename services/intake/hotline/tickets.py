@@ -1,5 +1,6 @@
 """Tickets of the city's 12345 platform. Each becomes one of the hotline's cases, once."""
 
+from collections import defaultdict
 from collections.abc import Sequence
 from datetime import datetime
 from uuid import UUID
@@ -137,14 +138,19 @@ def _views(connection: Connection, found: Sequence[Ticket], principal: Principal
     cases = reads.cases_of(connection, [each.case_id for each in found])
     main_ids = {case_id: reads.main_of(connection, case) or case_id for case_id, case in cases.items()}
     cases |= reads.cases_of(connection, set(main_ids.values()) - cases.keys())
-    return TicketCases(
-        items=tuple(
-            _view(each, cases[each.case_id], cases[main_ids[each.case_id]], principal) for each in found
-        )
-    )
+    corrections = defaultdict[UUID, list[str]](list)
+    for entry in reads.result_corrections(connection, main_ids.values()):
+        main = cases[entry.case_id]
+        if entry.cycle == main.cycle and disclosure_for(principal, main) is not None:
+            corrections[main.case_id].append(entry.detail["text"])
+    views = []
+    for each in found:
+        main = cases[main_ids[each.case_id]]
+        views.append(_view(each, cases[each.case_id], main, principal, corrections[main.case_id]))
+    return TicketCases(items=tuple(views))
 
 
-def _view(ticket: Ticket, case: Case, main: Case, principal: Principal) -> TicketCase:
+def _view(ticket: Ticket, case: Case, main: Case, principal: Principal, corrections: list[str]) -> TicketCase:
     seen = visible_copy(case, disclosure_for(principal, case) or OF_OTHER_RESIDENTS)
     return TicketCase(
         ticket=ticket.number,
@@ -159,6 +165,7 @@ def _view(ticket: Ticket, case: Case, main: Case, principal: Principal) -> Ticke
         closed_at=main.closed_at,
         # The score of a main case is another reporter's.
         score=case.score,
+        corrections=tuple(corrections),
     )
 
 

@@ -9,13 +9,15 @@ from chassis.refusal import Forbidden, Invalid
 from contracts.intake.views.danger import DangerStatus
 from contracts.vocabulary import WRONGDOING
 from services.intake.case.actions import actions_of
-from services.intake.case.case import Case, Document, Stage
+from services.intake.case.case import Case, Document, Outcome, Stage
 from services.intake.case.disclosure import Access, Disclosure, visible_copy
 from services.intake.case.lifecycle import By, State
 from services.intake.case.steps import classification, corrections, triage
-from services.refusals import TextTooShort
+from services.intake.case.views import entry_view
+from services.refusals import EvidenceMissing, TextTooShort
 from tests.unit.intake.asked import (
     QUESTION,
+    a_corrected_result,
     a_removal,
     a_withdrawal,
     an_addition,
@@ -33,6 +35,7 @@ from tests.unit.intake.builders import (
     a_case,
     a_photo,
     an_id,
+    somebody,
 )
 
 FILES = tuple(
@@ -109,6 +112,45 @@ def test_the_reporter_removes_a_photo_of_the_report_but_none_of_a_check() -> Non
         corrections.remove_evidence(case, a_removal(), NEIGHBOUR, now=NOW)
     with pytest.raises(TextTooShort):
         corrections.remove_evidence(case, a_removal(), DISPATCHER, now=NOW)
+
+
+def answered(**fields: Any) -> Case:
+    files = [("old", Stage.RESULT, 1), ("photo", Stage.REPORT, 2), ("wrong", Stage.RESULT, 2)]
+    documents = tuple(
+        Document(media_id=an_id(name), sha256="ab" * 32, kind=a_photo().kind, stage=stage, cycle=cycle)
+        for name, stage, cycle in files
+    )
+    return a_case(state=State.ANSWERED, cycle=2, documents=documents, co_handlers=("ZJJ",), **fields)
+
+
+def corrected(case: Case, department: str = "CGJ", **fields: Any) -> Outcome:
+    officer = somebody("officer", "department", department=department)
+    return corrections.correct_result(case, a_corrected_result(**fields), officer, now=NOW)
+
+
+def test_the_lead_replaces_a_wrong_photo_of_its_result_on_the_record() -> None:
+    outcome = corrected(answered(), media=an_id("wrong"), evidence=(a_photo("right"),))
+    assert [each.media_id for each in outcome.case.documents] == [*map(an_id, ("old", "photo", "right"))]
+    assert outcome.entries[0].detail["sha256"] == "ab" * 32
+
+
+@pytest.mark.parametrize(
+    ("department", "file", "refusal"),
+    [
+        ("CGJ", "wrong", EvidenceMissing),
+        ("ZJJ", "wrong", Forbidden),
+        ("CGJ", "photo", Invalid),
+        ("CGJ", "old", Invalid),
+    ],
+)
+def test_no_other_file_is_removed_nor_the_last_photo(department: str, file: str, refusal: type) -> None:
+    with pytest.raises(refusal):
+        corrected(answered(), department, media=an_id(file))
+
+
+def test_who_reads_the_result_of_a_confidential_case_reads_its_correction() -> None:
+    (entry,) = corrected(answered(confidential_by=By.REPORTER), text="换的是电缆。").entries
+    assert entry_view(entry, Disclosure(access=Access.REDACTED)).detail["text"] == "换的是电缆。"
 
 
 def test_a_report_of_wrongdoing_stays_confidential_under_another_category() -> None:

@@ -71,6 +71,8 @@ const Speak = defineAsyncComponent(() => import('../ui/Speak.vue'))
 const PhoneSteps = defineAsyncComponent(() => import('./steps/PhoneSteps.vue'))
 const ReporterForm = defineAsyncComponent(() => import('./steps/ReporterForm.vue'))
 const isPhone = props.layout === 'phone'
+/** A co-handler is told of its own part alone. */
+const isLead = computed(() => !props.order?.parts?.length || props.order.parts.some(({ part }) => part === 'lead'))
 const about = computed(() => props.order ?? props.view!)
 const caseId = about.value.case_id
 const names = useNames()
@@ -227,7 +229,7 @@ provide(
         <Decided v-if="view?.decision" :decision="view.decision" />
         <Notice v-if="view?.confidential && (view.text || !view.withheld)" :view="view" />
         <p v-else-if="view?.withheld" class="soft">{{ words.isOfAnother }}</p>
-        <Pictures :files="files" :view="view" @done="recorded" />
+        <Pictures :files="files" :view="view" :is-lead="isLead" @done="recorded" />
         <Facts :view="view" :about="view ?? about" :names="names" :is-to-do="['offered', 'signed'].includes(order?.state ?? '')" />
         <Speak v-if="isPhone && !order" :text="spoken" />
       </div>

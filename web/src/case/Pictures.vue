@@ -7,8 +7,8 @@ import CasePhoto from '../phone/CasePhoto.vue'
 import { groupsOf } from './pictures'
 import { t } from './words'
 
-/** A case's files, labelled: as reported, as repaired, as checked. With `view`, a wrong one of the report can be removed, and a photo released. */
-const props = defineProps<{ files: EvidenceFile[]; view?: CaseView | null }>()
+/** A case's files, labelled: as reported, as repaired, as checked. With `view`, a wrong one of the report or the result can be removed, and a photo released. */
+const props = defineProps<{ files: EvidenceFile[]; view?: CaseView | null; isLead?: boolean }>()
 const emit = defineEmits<{ done: [] }>()
 
 const Player = defineAsyncComponent(() => import('./voice/Player.vue'))
@@ -18,13 +18,22 @@ const sounds = computed(() => props.files.filter(({ kind }) => kind === 'sound')
 const groups = computed(() => groupsOf(props.files))
 const offers = (step: string) => !!props.view && allows(props.view, step)
 /** Of the departments' photos, the case itself has only those of the lead's results. */
-const canRelease = ({ media_id, kind }: EvidenceFile) =>
-  kind === 'photo' && offers('release_picture') && props.view!.evidence.some(each => each.media_id === media_id)
+const isOfCase = ({ media_id }: EvidenceFile) => props.view!.evidence.some(each => each.media_id === media_id)
+const canRelease = (file: EvidenceFile) => file.kind === 'photo' && offers('release_picture') && isOfCase(file)
+const canReplace = (file: EvidenceFile) =>
+  file.stage === 'result' &&
+  offers('correct_result') &&
+  props.isLead &&
+  file.cycle === props.view!.cycle &&
+  isOfCase(file)
 const chosen = ref<{ step: string; media_id: string } | null>(null)
 const choose = (step: string, { media_id }: EvidenceFile) => (chosen.value = { step, media_id })
 const subject = computed(() => {
   const { step, media_id } = chosen.value!
-  return { ...props.view, ...(step === 'remove_evidence' ? { fixed: { media: media_id } } : { media_id }) }
+  return {
+    ...props.view,
+    ...(['remove_evidence', 'correct_result'].includes(step) ? { fixed: { media: media_id } } : { media_id }),
+  }
 })
 
 function finish() {
@@ -44,6 +53,7 @@ function finish() {
           <Player v-else-if="file.kind === 'sound'" :file="file" :number="sounds.indexOf(file) + 1" />
           <CasePhoto v-else :file="file" :label="t.picture(group.label, index + 1)" />
           <button v-if="offers('remove_evidence') && file.stage === 'report'" type="button" class="button plain unprinted" :aria-label="t.removeFile(index + 1)" @click="choose('remove_evidence', file)">{{ t.remove }}</button>
+          <button v-if="canReplace(file)" type="button" class="button plain unprinted" :aria-label="t.replaceFile(index + 1)" @click="choose('correct_result', file)">{{ t.replace }}</button>
           <template v-if="file.media_id === view?.released_picture">
             <span class="soft">{{ t.released }}</span>
             <button v-if="offers('withdraw_picture')" type="button" class="button plain unprinted" @click="choose('withdraw_picture', file)">{{ t.takeBack }}</button>

@@ -52,6 +52,7 @@ const FACTS: Record<string, (value: string, source: Source, names: Names) => str
     code === 'no_answer'
       ? t.facts.notReached((names.moment ?? moment)(detail.contact_at!))
       : t.facts.contacted(choice('contact', code), (names.moment ?? moment)(detail.contact_at!)),
+  removed: () => t.facts.fileRemoved,
   days: days => t.facts.days(days),
   due_at: (at, _, names) => words.dueBy((names.moment ?? moment)(at)),
   due_on: day => words.dueBy(dayOf(day)),

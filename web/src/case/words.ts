@@ -128,6 +128,7 @@ const zh = {
   unused: '到达时已不影响办理',
   facts: {
     guest: '未登记用户',
+    fileRemoved: '已撤下传错的文件',
     automatic: '参照以往案件自动派单',
     guestWithoutPhone: '未登记用户，没有留手机号',
     fromCategory: (name: string): string => `原为${name}`,
@@ -215,6 +216,8 @@ const zh = {
   // What was seen
   stages: { report: '上报时', result: '处置后', check: '核查时' } as Record<string, string>,
   remove: '删除',
+  replace: '传错了',
+  replaceFile: (n: number): string => `处理后的第${n}张传错了`,
   removeFile: (n: number): string => `删除上报时的第${n}张`,
   picture: (stage: string, n: number): string => `${stage}，第${n}张`,
   document: '打开文件',
@@ -225,6 +228,7 @@ const zh = {
   askTheChecker: '办错了，要退回重办？',
   askTheCheckerHow: '请网格员选“核查不通过”，案件就会退回，那时可以换部门。',
   cityTicket: '12345工单',
+  phoneLater: '对方没有留电话。后来留了的，请带电话再登记一次，写上本件的编号，由调度员并案。',
   whoAnswersTicket:
     '调度员会把这张工单转给部门，咨询也由部门答复。答复会显示在这里，并写进带办理结果的表。您知道答案的，可以写在“补充说明”里。',
   cityDueFirst: (at: string): string => `市12345的期限是${at}，早于部门期限，请按市里的期限办理。`,
@@ -446,6 +450,7 @@ const en: typeof zh = {
   unused: 'Arrived too late to count',
   facts: {
     guest: 'not on the register',
+    fileRemoved: 'a wrong file was removed',
     automatic: 'dispatched automatically, based on earlier cases',
     guestWithoutPhone: 'not on the register, no phone number left',
     fromCategory: name => `was ${name}`,
@@ -529,6 +534,8 @@ const en: typeof zh = {
 
   stages: { report: 'When reported', result: 'After the work', check: 'At the check' },
   remove: 'Remove',
+  replace: 'Wrong file',
+  replaceFile: n => `Wrong file: picture ${n} of the result`,
   removeFile: n => `Remove picture ${n} of the report`,
 
   picture: (stage, n) => `${stage}, picture ${n}`,
@@ -540,6 +547,8 @@ const en: typeof zh = {
   askTheCheckerHow:
     'Ask the grid worker to fail the check, which sends the case back. It can then go to another department.',
   cityTicket: '12345 ticket',
+  phoneLater:
+    'They left no phone. If they give one later, take the report again with it and name this number; the dispatcher merges the two.',
   whoAnswersTicket:
     'The dispatcher passes this ticket to a department, even if it is only a question. The department’s answer appears here and in the results sheet. If you know the answer, add it to the case.',
   cityDueFirst: at => `The city’s deadline, ${at}, comes before the department’s. Work to the city’s.`,

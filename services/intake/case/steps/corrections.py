@@ -1,18 +1,20 @@
 """Changes to a case's place 更正地点, files 补充佐证 删除照片, words 补充说明 and result 更正答复. Pure."""
 
 from datetime import datetime
+from uuid import UUID
 
 from chassis.principal import Principal
-from chassis.refusal import Invalid
+from chassis.refusal import Forbidden, Invalid
 from contracts.intake.commands.cases import AddEvidence, CorrectPlace
 from contracts.intake.commands.corrections import AddText, CorrectResult, RemoveEvidence
 from contracts.intake.views.cases import Addition
-from contracts.vocabulary import Point
+from contracts.vocabulary import MediaKind, Point
 from services.distance import distance_m
 from services.intake.case import validation
 from services.intake.case.case import (
     Actor,
     Case,
+    Document,
     Outcome,
     Stage,
     actor_for,
@@ -20,11 +22,12 @@ from services.intake.case.case import (
     new_evidence,
     with_documents,
 )
-from services.intake.case.guards import GuardInput
+from services.intake.case.guards import VISIBLE_KINDS, GuardInput
 from services.intake.case.lifecycle import By, Step, transition
 from services.intake.case.steps import danger
 from services.intake.case.steps.placing import placed
 from services.intake.reference.values import Grid
+from services.refusals import EvidenceMissing
 
 
 def correct_place(
@@ -133,12 +136,37 @@ def add_text(
 
 
 def correct_result(case: Case, command: CorrectResult, principal: Principal, *, now: datetime) -> Outcome:
-    """更正答复: record a department's correction of its result, without a change of state or an event."""
+    """更正答复: record a department's correction of its result, without a change of state or an event.
+
+    The timeline keeps the id, kind and hash of a file that is removed.
+    """
     actor = actor_for(case, Step.CORRECT_RESULT, principal, command.expected_version, now=now)
     text = validation.cleaned(command.text, "text")
-    row = transition(case.state, Step.CORRECT_RESULT, GuardInput(by=actor.by, now=now, text=text))
+    documents = with_documents(case, validation.checked_evidence(command.evidence), Stage.RESULT)
+    facts = GuardInput(by=actor.by, now=now, text=text, files=len(documents))
+    row = transition(case.state, Step.CORRECT_RESULT, facts)
     detail = {"text": text, "department": principal.department or ""}
-    return advance(case, row, actor, changes={}, detail=detail, event_fields={})
+    if command.media is not None:
+        if principal.department_at(case.community) != case.lead:
+            raise Forbidden("only the lead removes a file of its result")
+        wrong = _removable(case, documents, command.media)
+        documents = tuple(each for each in documents if each != wrong)
+        detail |= {"removed": str(wrong.media_id), "kind": wrong.kind, "sha256": wrong.sha256}
+    return advance(case, row, actor, changes={"documents": documents}, detail=detail, event_fields={})
+
+
+def _removable(case: Case, documents: tuple[Document, ...], media_id: UUID) -> Document:
+    """Return a file of the latest result that the result can do without. Raises: Invalid, EvidenceMissing."""
+    own = [each for each in documents if (each.stage, each.cycle) == (Stage.RESULT, case.cycle)]
+    wrong = next((each for each in own if each.media_id == media_id), None)
+    if wrong is None:
+        raise Invalid(field="media")
+    left = {each.kind for each in own if each != wrong}
+    if wrong.kind is MediaKind.PHOTO and case.kind in VISIBLE_KINDS and MediaKind.PHOTO not in left:
+        raise EvidenceMissing(missing="photo")
+    if not left & {MediaKind.PHOTO, MediaKind.DOCUMENT}:
+        raise EvidenceMissing(missing="document")
+    return wrong
 
 
 def _evidence_stage(case: Case, actor: Actor) -> Stage:

@@ -45,7 +45,8 @@ const id = useId()
 const described = formOf(props.step)!
 const { fixed = {} } = props.view
 const isAnswered = keepsDepartments(props.step, props.view)
-const unasked = [...Object.keys(fixed), ...(isAnswered ? ['lead', 'co_handlers'] : [])]
+// A file is chosen on the page, beside its picture.
+const unasked = [...Object.keys(fixed), 'media', ...(isAnswered ? ['lead', 'co_handlers'] : [])]
 const outcome = computed(() => (isAnswered ? t.departmentsStay : t.outcomes[props.step]))
 const form = {
   ...described,

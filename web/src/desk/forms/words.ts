@@ -126,7 +126,7 @@ const zh = {
     resume_triage: '案件回到待分类，上报人以后仍可答复。',
     add_text: '正在办理的人会看到这段说明。保密的上报除外：补充的内容只给区指导中心。',
     remove_evidence: '案件中不再显示这张照片。',
-    correct_result: '写明哪句话写错了、哪张照片传错了。原答复保留，更正显示在它下面。',
+    correct_result: '写明错在哪里，可附上正确的照片。原答复保留，更正显示在它下面。点过“传错了”的照片不再显示。',
     urge: '本件已超期。办理人员和区指导中心会看到您的催办，每天可以催一次。',
     release_picture: '任何人都能在“身边事”看到它。请确认照片里没有人脸、车牌、门牌或室内。每件只公开一张。',
     withdraw_picture: '“身边事”不再显示这张照片，案件里仍然保留。',
@@ -525,7 +525,8 @@ const en: typeof zh = {
     add_text:
       'Whoever is handling the case will read this. For a confidential report, that is the district centre only.',
     remove_evidence: 'The case will no longer show it.',
-    correct_result: 'Say which words or which photo are wrong. The result stays, with your correction below it.',
+    correct_result:
+      'Say what is wrong, and add the right photo if need be. The result stays, with your correction below it. A file that you chose with “Wrong file” is no longer shown.',
     urge: 'This case is overdue. Those handling it and the guidance centre will see that you urge it. You can do so once a day.',
     release_picture:
       'Anybody will see it at Nearby. Make sure that it shows no face, number plate, door number or room. A case shows one photo.',
