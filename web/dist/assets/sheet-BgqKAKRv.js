@@ -1,0 +1,1 @@
+import{kn as e}from"./index-80HSaoOK.js";var t=e(null);export{t};
