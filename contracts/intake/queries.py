@@ -108,7 +108,8 @@ class ListCases(IntakeQuery[CasePage]):
 class FindCalls(IntakeQuery[CasePage]):
     """The latest fifty cases of the hotline that contain the words `q`, or that one of `callers` reported.
 
-    A confidential case is not found by its caller.
+    A clerk finds the cases of their community instead. By its caller, a case is found only if staff took it
+    and it is not confidential.
     """
 
     method: ClassVar[str] = "find_calls"

@@ -143,6 +143,17 @@ def test_the_hotline_finds_a_colleagues_call_by_number_words_address_and_caller(
         queries.get_case(intake.database, HOTLINE, GetCase(case_id=by_phone.case_id))
 
 
+def test_a_window_finds_by_the_caller_what_staff_took_and_nothing_that_she_reported_herself(
+    intake: Intake,
+) -> None:
+    caller = UUID(RESIDENT.subject)
+    reported(intake, RESIDENT)
+    call, visit = (reported(intake, each, caller=caller).case_id for each in (HOTLINE, CLERK))
+    page = queries.find_calls(intake.database, CLERK, FindCalls(q="12000000000", callers=(caller,)))
+    assert {each.case_id for each in page.items} == {call, visit}
+    assert calls(intake, "12000000000", caller) == [call]
+
+
 def test_the_hotline_follows_a_confidential_call_by_its_number_alone(intake: Intake) -> None:
     caller = uuid4()
     call = reported(intake, HOTLINE, caller=caller, address="赛鱼路 15 号", confidential=True)

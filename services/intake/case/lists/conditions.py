@@ -59,6 +59,7 @@ _READABLE = """CASE
     ELSE regexp_replace(w.{column}, %(indexed_number)s, ' ', 'g')
 END"""
 _IS_CALL = f"c.reported_by = '{By.HOTLINE}'"
+_IS_RELAYED = f"c.reported_by IN ('{By.HOTLINE}', '{By.CLERK}')"
 # The search index has no key for calls.
 _OF_CALL = f"EXISTS (SELECT FROM cases AS c WHERE c.case_id = w.case_id AND {_IS_CALL})"
 _FILTERED = ("state", "community", "grid", "category", "lead")
@@ -149,7 +150,7 @@ def filter_condition(listing: Listing, behind: Cursor | None) -> str:
     if listing.filters.unheard:
         terms.append(_UNHEARD if listing.visibility.confidential else "false")
     if listing.filters.callers:
-        terms += [_IS_CALL, "c.reporter_id = ANY(%(callers)s)"]
+        terms += [_IS_RELAYED, "c.reporter_id = ANY(%(callers)s)"]
     if behind is not None:
         terms.append(after_cursor("c", listing))
     return " AND ".join(terms) or "true"
