@@ -9,6 +9,7 @@ import msgspec
 
 from contracts.limits import described
 from contracts.registry.events import Tier
+from contracts.vocabulary import Name
 
 
 class Relation(StrEnum):
@@ -125,10 +126,11 @@ class ImportReport(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class EarlierValue(msgspec.Struct, frozen=True, kw_only=True):
-    """A field's masked value before a correction; null if it was empty."""
+    """A field's masked value before a correction; null if it was empty. `place` names a household."""
 
     field: str
     value: str | None
+    place: Name | msgspec.UnsetType = msgspec.UNSET
 
 
 class CorrectionView(msgspec.Struct, frozen=True, kw_only=True):

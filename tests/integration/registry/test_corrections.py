@@ -115,6 +115,13 @@ def test_a_correction_that_is_not_right_changes_nothing(
     assert earlier(estate, flower) == []
 
 
+def test_the_home_that_was_corrected_is_named(estate: Database, flower: UUID) -> None:
+    do(estate, correcting(flower, household=NEXT_DOOR, relation=Relation.SPOUSE))
+    (correction,) = list_corrections(estate, CLERK, ListCorrections(person_id=flower)).items
+    named = [(each.place.zh,) for each in correction.earlier if each.place]
+    assert named == rows(estate, f"SELECT name_zh FROM place WHERE code = '{HOME}'")  # noqa: S608
+
+
 def test_a_residence_does_not_begin_before_the_one_before_has_ended(estate: Database, flower: UUID) -> None:
     do(estate, moving(flower, NEXT_DOOR, date(2015, 1, 1)))
     assert do(estate, correcting(flower, since=date(2014, 12, 31)))[0]["code"] == "move_out_of_order"

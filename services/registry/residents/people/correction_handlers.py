@@ -1,5 +1,7 @@
 """Handlers that correct a person's record and list its past corrections."""
 
+import msgspec
+
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.principal import Principal
@@ -14,6 +16,7 @@ from contracts.registry.views.people import (
     PersonReceipt,
     Relation,
 )
+from services.registry.places.organisation.repository import PlaceStore
 from services.registry.residents.people import reads, repository
 from services.registry.residents.people.authority import managed_community, may_view
 from services.registry.residents.people.correction import (
@@ -108,6 +111,8 @@ def list_corrections(database: Database, principal: Principal, query: ListCorrec
         if not may_view(principal, reads.community_of(connection, query.person_id)):
             raise UnknownPerson
         found = repository.corrections_of(connection, query.person_id, limit=MOST)
+        homes = PlaceStore.find(connection, {home for _, each in found if (home := each.get("household"))})
+    names = {("household", code): each.value.name for code, each in homes.items()}
     return CorrectionPage(
         items=tuple(
             CorrectionView(
@@ -115,7 +120,11 @@ def list_corrections(database: Database, principal: Principal, query: ListCorrec
                 corrected_by=row.corrected_by,
                 reason=row.reason,
                 earlier=tuple(
-                    EarlierValue(field=field, value=mask_value(field, value))
+                    EarlierValue(
+                        field=field,
+                        value=mask_value(field, value),
+                        place=names.get((field, value or ""), msgspec.UNSET),
+                    )
                     for field, value in earlier.items()
                 ),
             )

@@ -98,7 +98,7 @@ function finish(what: string, isDeleted = false) {
       <h3>{{ t.history }}</h3>
       <ol>
         <li v-for="each in corrections" :key="each.at">
-          <p v-for="earlier in each.earlier" :key="earlier.field">{{ t.was(t.fields[earlier.field] ?? earlier.field, was(earlier.field, earlier.value)) }}</p>
+          <p v-for="earlier in each.earlier" :key="earlier.field">{{ t.was(t.fields[earlier.field] ?? earlier.field, earlier.place ? nameOf({ name_zh: earlier.place.zh, name_en: earlier.place.en }) : was(earlier.field, earlier.value)) }}</p>
           <p class="soft">{{ moment(each.at) }} · {{ each.reason }}</p>
         </li>
       </ol>
