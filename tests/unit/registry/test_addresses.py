@@ -217,6 +217,15 @@ def test_a_roster_without_homes_is_told_which_columns_would_do() -> None:
     assert refusal.value.fields["columns"] == "住址/门牌/户编码"
 
 
+def test_a_misspelt_estate_resembles_the_one_that_differs_in_one_character() -> None:
+    directory, estates = a_directory(), ("镜湖小区", "镜湖小区", "镜湖公馆", "镜湖公馆", "镜湖工馆")
+    rows = [f"1,{estate}{number}-1-101" for number, estate in enumerate(estates, start=1)]
+    placed("\n".join(["网格,住址", *rows]), directory, "c2")
+    found = preview(directory)
+    assert found is not None
+    assert {each.name: each.resembles for each in found.items}["镜湖工馆5号楼"] == "镜湖公馆"
+
+
 def test_the_preview_points_out_names_that_may_be_misspelt() -> None:
     directory = a_directory()
     estates = ("阳光花园", "阳光花园", "阳光花圆", "幸福花园", "和平东区", "和平西区")

@@ -63,7 +63,7 @@ def _similar_estates(directory: Directory, new: set[str]) -> dict[str, str]:
     for estate in iter_yielding(ranked):
         community, key = estate
         seen = first[community]
-        other = next((seen[each] for each in (key, *_ends(key), *_shortened(key)) if each in seen), None)
+        other = next((seen[each] for each in (key, *_shortened(key), *_ends(key)) if each in seen), None)
         if other is not None and estate not in on_record:
             similar[estate] = other
         for each in (key, *_shortened(key)):
