@@ -41,6 +41,22 @@ def test_a_phone_shows_a_waiting_danger_and_one_tap_does_not_dismiss_it(page: Pa
         page.get_by_role("button", name="是，排除这一件").click()
 
 
+def test_a_dismissal_on_a_phone_is_asked_about_and_its_undoing_outlasts_a_lost_network(page: Page) -> None:
+    page.route("**/api/v1/desks/dangers", lambda route: route.fulfill(json={"items": [DANGER]}))
+    page.route("**/danger/dismissal", lambda route: route.fulfill(json={}))
+    page.route("**/danger/confirmation", lambda route: route.abort())
+    page.set_viewport_size(SIZE)
+    page.goto("/desk/triage")
+    page.get_by_role("button", name="不是危险").click()
+    page.get_by_role("button", name="是，排除这一件").click()
+    undo = page.get_by_role("button", name="按错了，改为确认危险")
+    undo.click()
+    page.locator(".dangers").get_by_role("alert").wait_for()
+    page.route("**/danger/confirmation", lambda route: route.fulfill(json={}))
+    undo.click()
+    page.get_by_text("已确认危险").wait_for()
+
+
 @pytest.mark.parametrize(
     ("state", "said", "fields"), [("in_progress", "收回重派", 1), ("answered", "不再改派", 0)]
 )

@@ -7,6 +7,7 @@ import { url } from '../../api/routes'
 import { now } from '../../api/time'
 import type { OpenDanger } from '../../api/types'
 import { uuid } from '../../outbox/ids'
+import { wide } from '../../shell/router'
 import Sheet from '../../ui/Sheet.vue'
 import { since } from '../../words/time'
 import { inOneLanguage } from '../../words/title'
@@ -109,7 +110,9 @@ const pieces = computed(() => {
 
 const sending = attempt()
 const lastDecision = shallowRef<{ danger: OpenDanger; isConfirmed: boolean; isChange: boolean }>()
-watch(lastDecision, (_now, _before, onCleanup) => {
+// After a failure the line stays: it has the only button with which to try again.
+watch([lastDecision, () => sending.fault || sending.busy], ([, isUnsettled], _before, onCleanup) => {
+  if (isUnsettled) return
   const timer = setTimeout(() => (lastDecision.value = undefined), NOTICE_MS)
   onCleanup(() => clearTimeout(timer))
 })
@@ -138,7 +141,8 @@ const confirm = () => answer(first.value!, true)
 
 function dismiss() {
   const isNew = hasReplaced && Date.now() - shownAt < REPLACED_MS
-  if (!(isOfAnother.value || props.only || isNew) || isDoubted.value) return answer(first.value!, false)
+  if (!(isOfAnother.value || props.only || isNew || !wide.matches) || isDoubted.value)
+    return answer(first.value!, false)
   isDoubted.value = true
   shownAt = Date.now()
 }
@@ -182,7 +186,7 @@ if (!props.only) {
     </Sheet>
     <div v-if="flood.length"><Flood :dangers="flood" :name-of="nameOf" /></div>
     <p v-if="sending.fault" class="fault line" role="alert">{{ sending.fault }}</p>
-    <p v-else-if="lastDecision" class="line" role="status">
+    <p v-if="lastDecision" class="line" role="status">
       {{ (lastDecision.isConfirmed ? t.confirmed : t.dismissed)(lastDecision.danger.number) }}
       <a v-if="!only" :href="`/cases/${lastDecision.danger.case_id}`">{{ t.quoted(quote(lastDecision.danger)) }}</a>
       <a v-if="lastDecision.isChange || (!lastDecision.isConfirmed && !UNCLASSIFIED.includes(lastDecision.danger.state))" :href="`/cases/${lastDecision.danger.case_id}`">{{ t.checkDepartment }}</a>
