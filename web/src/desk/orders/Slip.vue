@@ -25,6 +25,11 @@ const sentBack = computed(() => noteOf(sentBackOnSlip(props.lines)))
 const text = computed(() =>
   cut(props.order.case?.text || nameOfCode(props.order.category), LONGEST - 2 * (added.value + sentBack.value).length),
 )
+const time = computed(() => {
+  const { completed_at: completed, due_at: due, state } = props.order
+  if (completed) return { label: t.completedAt, text: moment(completed) }
+  return { label: t.limit, text: due ? moment(due) : state === 'suspended' ? shared.stopped : '' }
+})
 const SIGNED = ['handler', 'head', 'reporter'] as const
 
 usePageClass('has-slip')
@@ -47,14 +52,14 @@ usePageClass('has-slip')
       </header>
       <table>
         <tbody>
-          <tr><th>{{ t.responsible }}</th><td>{{ nameOfCode(order.department) }}</td><th>{{ t.limit }}</th><td><strong>{{ order.due_at ? moment(order.due_at) : shared.stopped }}</strong></td></tr>
+          <tr><th>{{ t.responsible }}</th><td>{{ nameOfCode(order.department) }} {{ order.crew }}</td><th>{{ time.label }}</th><td><strong>{{ time.text }}</strong></td></tr>
           <tr><th>{{ shared.category }}</th><td>{{ nameOfCode(order.category) }}</td><th>{{ t.reportedAt }}</th><td>{{ order.case ? moment(order.case.reported_at) : '' }}</td></tr>
           <tr v-if="order.co_handlers.length"><th>{{ t.coHandlers }}</th><td colspan="3">{{ order.co_handlers.map(nameOfCode).join(' ') }}</td></tr>
           <tr><th>{{ t.where }}</th><td colspan="3"><strong>{{ place }}</strong></td></tr>
           <tr class="matter"><th>{{ t.matter }}</th><td colspan="3">{{ text }}</td></tr>
           <tr v-if="added"><th>{{ t.added }}</th><td colspan="3">{{ added }}</td></tr>
           <tr v-if="order.cycle > 1"><th>{{ words.rework(order.cycle) }}</th><td colspan="3"><strong>{{ sentBack }}</strong></td></tr>
-          <tr class="room"><th>{{ t.done }}</th><td colspan="3" /></tr>
+          <tr class="room"><th>{{ t.done }}</th><td colspan="3">{{ cut(order.result_text ?? '', LONGEST_NOTE) }}</td></tr>
         </tbody>
       </table>
       <div class="signed">
