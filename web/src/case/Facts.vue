@@ -1,7 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { CaseView, OrderView } from '../api/types'
+import { mapLink } from '../map/link'
 import OnMap from '../map/OnMap.vue'
+import { wide } from '../shell/router'
 import { may } from '../shell/session'
 import { moment } from '../words/time'
 import { words } from '../words/words'
@@ -55,6 +57,7 @@ const facts = computed(() => {
       {{ view.anonymous || view.confidential ? t.askTheCentre : t.askTheReporter }}
     </p>
     <p v-if="view?.supporters" class="soft">{{ t.supporters(view.supporters) }}</p>
+    <p v-if="isToDo && view?.point && !wide.matches"><a :href="mapLink(view.point)" target="_blank" rel="noreferrer">{{ t.openMap }}</a></p>
     <OnMap v-if="view" :point="view.point" :grid="view.grid" />
   </section>
 </template>

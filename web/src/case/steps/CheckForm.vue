@@ -1,10 +1,10 @@
 <script setup lang="ts">
-import { isInsideWechat } from '../../shell/wechat/inside'
 import { computed, onMounted, ref } from 'vue'
 import { FailCheckLimits, PassCheckLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { CaseView, Point } from '../../api/types'
 import { t as forms } from '../../desk/forms/words'
+import { mapLink } from '../../map/link'
 import { draft } from '../../outbox/draft'
 import { keep, waiting } from '../../outbox/outbox'
 import { unready } from '../../outbox/photo'
@@ -41,12 +41,7 @@ const addedSince = computed(() => addedSinceResult(props.lines))
 const isOverruling = computed(() => !!fields.value.passes && addedSince.value.length > 0)
 const whyPassLabel = computed(() => forms.fields['pass_check.reason'])
 const way = computed(() => here.value && props.case.point && wayTo(here.value, props.case.point))
-const map = computed(() => {
-  const point = props.case.point
-  if (point && isInsideWechat)
-    return `https://uri.amap.com/marker?position=${point.longitude_deg},${point.latitude_deg}&coordinate=wgs84`
-  return point && `geo:${point.latitude_deg},${point.longitude_deg}?q=${point.latitude_deg},${point.longitude_deg}`
-})
+const map = computed(() => props.case.point && mapLink(props.case.point))
 onMounted(async () => (here.value = await whereAmI()))
 
 /** How near the system wants a check to be made; it would refuse one from afar only once the phone has a network. */
