@@ -11,6 +11,7 @@ const props = defineProps<{
   names: TriagePage['names']
   selected: number
   canSplit: boolean
+  canAsk: boolean
   /** The name of the lead department, if the dispatcher has chosen one. */
   lead: string
 }>()
@@ -44,7 +45,7 @@ const isLikely = computed(() => (props.suggestions[0]?.share ?? 0) >= LIKELY_SHA
       <button v-if="selected > 1" type="button" class="button plain" @click="emit('merge')">{{ t.mergeSelected }} <Cap of="m" /></button>
       <button type="button" class="button plain" @click="emit('findMain')">{{ t.findMain }}</button>
       <button v-if="canSplit" type="button" class="button plain" @click="emit('split')">{{ t.split }} <Cap of="s" /></button>
-      <button type="button" class="button plain" @click="emit('ask')">{{ t.ask }} <Cap of="a" /></button>
+      <button v-if="canAsk" type="button" class="button plain" @click="emit('ask')">{{ t.ask }} <Cap of="a" /></button>
       <button type="button" class="button plain" @click="emit('refuse')">{{ t.refuse }} <Cap of="r" /></button>
     </div>
   </footer>

@@ -96,6 +96,7 @@ const heading = computed(() => {
 /** What the system knows of the open case, once it has been fetched. */
 const view = computed(() => opened.get(current.value?.case_id ?? '')?.view)
 const canSplit = computed(() => !selected.size && !!view.value && allows(view.value, 'split'))
+const canAsk = computed(() => !!selected.size || !view.value?.anonymous)
 const names = computed(() => reading.answer.value?.names ?? {})
 /** What is hardly likely is no help. */
 const LEAST_SHARE = 0.02
@@ -276,7 +277,7 @@ useKeys([
     name: () => t.nextSimilar,
     does: () => (marked.value = (marked.value + 1) % (similar.value.length || 1)),
   },
-  { keys: ['a'], name: () => t.ask, does: ask('question') },
+  { keys: ['a'], name: () => t.ask, does: () => canAsk.value && ask('question')() },
   { keys: ['r'], name: () => t.refuse, does: ask('refusal') },
   { keys: ['s'], name: () => t.split, does: () => canSplit.value && (splitting.value = true) },
   {
@@ -350,6 +351,7 @@ useKeys([
           :names="names"
           :selected="selected.size"
           :can-split="canSplit"
+          :can-ask="canAsk"
           :lead="lead?.name ?? ''"
           @choose-lead="choosingLead = true"
           @classify="classify"
