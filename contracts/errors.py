@@ -176,7 +176,7 @@ CODES: dict[str, Problem] = {
     ),
     "wrong_lookup_code": Problem(
         401,
-        "No report has this lookup code. A case's number is no lookup code, and an anonymous report has none",
+        "No report has this lookup code; check it. A case's number is not one. Anonymous reports have none",
         "没有找到这个查询码的上报，请核对。案件编号不是查询码，匿名上报不能查询",
     ),
     "internal": Problem(

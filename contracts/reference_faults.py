@@ -65,7 +65,7 @@ REASONS = {
     ),
     "has_residents": Text(
         "has residents or property on record; the community corrects their homes first",
-        "还登记着居民或房屋产权，不能删除；请社区先在这些居民的页面点“住址登记错了”",
+        "还登记着居民或房屋产权，不能删除；请社区先在这些居民的页面更正住址",
     ),
     "street_of_community": Text("is no community, so it has no street office", "不是社区，不能填所属街道"),
     # Categories

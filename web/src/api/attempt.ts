@@ -1,11 +1,12 @@
 import { reactive } from 'vue'
-import { words } from '../words/words'
+import { inChinese, words } from '../words/words'
 import { Problem } from './call'
 
 /** Return what to tell a person about an error: for a refusal, the server's title and its explanation. */
 export function explain(error: unknown): string {
   const title = (error instanceof Error && error.message) || words.unreachable
-  return error instanceof Problem && error.detail ? `${title} ${error.detail}` : title
+  if (!(error instanceof Problem && error.detail)) return title
+  return title + (/[.。]$/.test(title) ? ' ' : inChinese() ? '：' : ': ') + error.detail
 }
 
 /** The busy and error state of a form, or of anything else that a person waits for. */

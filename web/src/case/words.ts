@@ -345,7 +345,11 @@ const en: typeof zh = {
     correction: 'The category was corrected, and the limit with it.',
   },
   limit: (category, limit) => `The limit for ${category} is ${limit}.`,
-  within: (n, unit) => `${n} ${{ h: 'hours', wh: 'working hours', wd: 'working days', d: 'days' }[unit] ?? unit}`,
+  within: (n, unit) =>
+    `${n} ${{ h: 'hours', wh: 'working hours', wd: 'working days', d: 'days' }[unit] ?? unit}`.replace(
+      /^(1 .*)s$/,
+      '$1',
+    ),
 
   returned: 'Returned; the guidance centre redirects it',
   recalled: 'Recalled; the guidance centre redirects it',

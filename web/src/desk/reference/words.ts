@@ -35,7 +35,7 @@ const zh = {
   removeNow: '确认删除',
   buildings: '楼栋',
   buildingsHow:
-    '楼栋随居民名册导入。楼名写错的，点它改名，各单元和各户跟着改。同一栋楼成了两栋的，请社区在错的那栋的居民页面点“住址登记错了”，再到这里删除空楼。',
+    '楼栋随居民名册导入。楼名写错的，点它改名，各单元和各户跟着改。同一栋楼成了两栋的，请社区在错的那栋的居民页面点“更正”，选“住址登记错了”，再到这里删除空楼。',
   findBuilding: '楼名或网格',
   moreBuildings: (n: number): string => `还有${n}栋，请输入楼名或网格查找。`,
   buildingRenamed: (name: string): string => `已改名为“${name}”。`,

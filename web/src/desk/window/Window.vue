@@ -44,6 +44,7 @@ const codes = read(() => '/sessions/code-delivery', { canWait: true })
 const holder = ref<Holder>(null)
 const sending = attempt()
 const questions = ref<InstanceType<typeof Questions>>()
+const faultLine = ref<HTMLElement>()
 const sendButton = ref<HTMLButtonElement>()
 
 const kinds = computed(() => Object.keys(t.kinds).filter(each => isClerk || !FOR_HOUSEHOLDS.includes(each)))
@@ -145,7 +146,7 @@ const submit = () =>
       await lookingUp
       if (isCase.value && !fields.value.place.grid) await findNamed()
       sending.fault = lacking()
-      if (sending.fault) return
+      if (sending.fault) return void nextTick(() => faultLine.value?.scrollIntoView({ block: 'nearest' }))
       const { channel } = fields.value
       taken.value = await takeMatter(fields.value, { typed: caller.value, idOf }, grid.value)
       form.clear()
@@ -237,7 +238,7 @@ const submit = () =>
         </template>
         <!-- Leaving the phone's field changes the page's height, so the focus moves only once the click is complete. -->
         <div><button ref="sendButton" class="button main" :disabled="sending.busy" @mousedown.prevent @mouseup="sendButton?.focus()">{{ sending.busy ? ofCalls.saving : isReport ? ofCalls.save : t.save }}</button></div>
-        <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+        <p v-if="sending.fault" ref="faultLine" class="fault" role="alert">{{ sending.fault }}</p>
       </form>
       <aside class="beside">
         <Answers :text="fields.text" @chosen="useAnswer" />
