@@ -1,1 +1,0 @@
-import{kn as e}from"./index-80HSaoOK.js";var t=e(null);export{t};
