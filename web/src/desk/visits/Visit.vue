@@ -1,15 +1,16 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, defineAsyncComponent, ref } from 'vue'
 import { attempt } from '../../api/attempt'
 import { api } from '../../api/client'
 import { url, type Body, type Target } from '../../api/routes'
 import { now } from '../../api/time'
 import type { PersonRevealed, RecordSatisfied } from '../../api/types'
 import Cap from '../Cap.vue'
-import Actions from '../forms/Actions.vue'
 import CaseWork from '../queue/CaseWork.vue'
 import { take } from '../queue/step'
 import { t } from './words'
+
+const Actions = defineAsyncComponent(() => import('../forms/Actions.vue'))
 
 /** One return visit: the number to call, then what the reporter says. */
 const props = defineProps<{ id: string }>()
