@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/Letterhead-Sdl_q1M9.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index-ByyX71kC.js","assets/index-q8qsVHLL.css","assets/district-ukHXiUW3.js","assets/DistrictPhones-CoT6NC4U.js","assets/_plugin-vue_export-helper-BDNMzG2s.js","assets/Letterhead-DGgxqW1f.css"])))=>i.map(i=>d[i]);
-import{Pt as e,tn as t}from"./index-ByyX71kC.js";var n=t(()=>e(()=>import(`./Letterhead-Sdl_q1M9.js`).then(e=>e.n),__vite__mapDeps([0,1,2,3,4,5,6,7])));export{n as t};

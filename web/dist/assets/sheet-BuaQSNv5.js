@@ -1,1 +1,0 @@
-import{kn as e}from"./index-ByyX71kC.js";var t=e(null);export{t};
