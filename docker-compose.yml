@@ -77,6 +77,7 @@ services:
       - rabbitmq:/var/lib/rabbitmq
       - definitions:/definitions:ro
       - ./deploy/rabbitmq/rabbitmq.conf:/etc/rabbitmq/conf.d/20-qiaotou.conf:ro
+      - ./deploy/rabbitmq/advanced.config:/etc/rabbitmq/advanced.config:ro
       - ./deploy/rabbitmq/enabled_plugins:/etc/rabbitmq/enabled_plugins:ro
     depends_on:
       prepare: { condition: service_completed_successfully }

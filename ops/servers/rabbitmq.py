@@ -11,7 +11,7 @@ from pathlib import Path
 
 from contracts import naming, topology
 from ops import definitions
-from ops.cell import Cell
+from ops.cell import REPOSITORY, Cell
 from ops.errors import OperatorError
 from ops.ports import LOOPBACK, is_listening
 from ops.program import CELL_VARIABLE, CONFIGURATION_VARIABLE, Program, as_user, base_environment
@@ -45,6 +45,7 @@ log.console = true
 log.console.level = info
 log.file = false
 """
+_ADVANCED = REPOSITORY / "deploy" / "rabbitmq" / "advanced.config"
 _PLUGINS = ("rabbitmq_consistent_hash_exchange", "rabbitmq_prometheus")
 
 
@@ -111,10 +112,13 @@ class RabbitNode:
         self._write("rabbitmq-env.conf", "")
         self._write_definitions()
         self._write("rabbitmq.conf", configuration)
+        advanced = _ADVANCED.read_text("utf-8")
+        self._write("advanced.config", advanced)
         self._write("preload", erlang.PRELOAD)
         node = self._program("rabbitmq", str(self._script))
         node.environment["ERL_AFLAGS"] = "-eval file:eval(preload)"
-        node.environment[CONFIGURATION_VARIABLE] = sha256(f"{plugins}{configuration}".encode()).hexdigest()
+        written = f"{plugins}{configuration}{advanced}"
+        node.environment[CONFIGURATION_VARIABLE] = sha256(written.encode()).hexdigest()
         return self._epmd(), node
 
     def empty(self) -> None:

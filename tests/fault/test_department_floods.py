@@ -10,6 +10,7 @@ from collections.abc import Iterator
 import pytest
 
 from contracts import naming, topology
+from ops.cell import Cell
 from services.dispatch.work_order.replies.handlers import MOST
 from tests.support.departments import MISBEHAVING, DispatchService
 from tests.support.messages import rows
@@ -18,9 +19,10 @@ from tests.support.toy.process import eventually
 OWN, REPLIES_QUEUE = naming.department_queue(MISBEHAVING), naming.reply_queue(MISBEHAVING)
 # Measured on two cores: at most 0.6 s and 0.1 s. Behind the flood, answers would take minutes.
 SIGNED_WITHIN_S, ASKED_WITHIN_S = 6.0, 3.0
-# The broker's memory alarm blocks all publishers until the queue of 8 MiB messages is full and rests.
+# The others wait while the broker writes the first of the 8 MiB messages to a slow disk.
 BEHIND_HUGE_MESSAGES_S = 45.0
 HEAD_START_S, ROUNDS = 1.5, 4
+ALARM = "memory resource limit alarm set"
 
 pytestmark = pytest.mark.timed
 
@@ -72,9 +74,17 @@ def test_garbage_holds_up_no_other_department_and_only_samples_are_kept(dispatch
     assert 0 < kept <= 2 * MOST
 
 
-@pytest.mark.parametrize(
-    "misbehaviour", ["flood_without_a_name", "connections", "channels", "never_acks", "huge_messages"]
-)
+def test_huge_messages_raise_no_memory_alarm(dispatch: DispatchService, server_cell: Cell) -> None:
+    """The alarm would block every publisher. Seen failing with RabbitMQ's default credit of 400 messages."""
+    log = server_cell.logs / "rabbitmq.log"
+    before = log.read_text("utf-8").count(ALARM)
+    with dispatch.during("huge_messages"):
+        time.sleep(HEAD_START_S)
+        check_that_others_are_served(dispatch, within_s=BEHIND_HUGE_MESSAGES_S)
+    assert log.read_text("utf-8").count(ALARM) == before
+
+
+@pytest.mark.parametrize("misbehaviour", ["flood_without_a_name", "connections", "channels", "never_acks"])
 def test_other_departments_are_served_while_one_misbehaves(
     dispatch: DispatchService, misbehaviour: str
 ) -> None:
@@ -84,5 +94,4 @@ def test_other_departments_are_served_while_one_misbehaves(
             dispatch.offer(MISBEHAVING)
     with dispatch.during(misbehaviour):
         time.sleep(HEAD_START_S)
-        within_s = BEHIND_HUGE_MESSAGES_S if misbehaviour == "huge_messages" else SIGNED_WITHIN_S
-        check_that_others_are_served(dispatch, within_s=within_s)
+        check_that_others_are_served(dispatch)
