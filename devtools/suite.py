@@ -52,16 +52,15 @@ _FAULTS = shares("fault and fresh tests", *_FAULT, number=6)
 _INTEGRATIONS = shares("contract and integration tests", *_INTEGRATION, number=4)
 # Running cells cost CPU even while their tests wait, so more than three at a time make a run longer.
 _ALL_AT_A_TIME = 3
-# Parts that mostly wait run beside those that drive a browser, and the short ones fill the gaps at the end.
+# A part that drives a browser runs nearly all the time, beside parts that often wait: three of those would
+# leave a core idle. The short parts fill the gaps at the end.
 ALL = (
     (
-        *_END_TO_END[:2],
-        *_INTEGRATIONS[:2],
-        *_END_TO_END[2:],
-        *_FAULTS,
-        *_INTEGRATIONS[2:],
-        part("component tests", "tests/component", marks="", workers=1, QIAOTOU_WHOLE_TEST="1"),
+        *(_END_TO_END[1], _FAULTS[3], _INTEGRATIONS[2], _INTEGRATIONS[3], _FAULTS[4]),
+        *(_END_TO_END[0], _INTEGRATIONS[1], _FAULTS[2]),
+        *(_END_TO_END[2], _FAULTS[5], _INTEGRATIONS[0], _FAULTS[0], _FAULTS[1]),
         part("unit tests", checks.UNIT, marks="", workers=1, QIAOTOU_WHOLE_TEST="1"),
+        part("component tests", "tests/component", marks="", workers=1, QIAOTOU_WHOLE_TEST="1"),
     ),
     (part("timed tests", *_FAULT, marks="timed", workers=1),),
 )

@@ -99,3 +99,10 @@ def test_every_timed_test_is_in_a_folder_of_the_timed_part():
     )
     folders = {"/".join(path.relative_to(suite.REPOSITORY).parts[:2]) for path in timed}
     assert folders <= {word for part in suite.ALL[-1] for word in part.command}
+
+
+def test_every_share_runs_once() -> None:
+    names = [part.name for stage in suite.ALL for part in stage]
+    shared = {found.groups() for name in names if (found := re.fullmatch(r"(.*) \d+/(\d+)", name))}
+    wanted = [f"{name} {each}/{number}" for name, number in shared for each in range(1, int(number) + 1)]
+    assert sorted(name for name in names if "/" in name) == sorted(wanted)
