@@ -5,7 +5,7 @@ const zh = {
   invented: '数据都是虚构的',
   about: '桥头是社区治理平台：居民上报问题，部门限时办理，社区的事大家商量、表决。',
   tryIt: '体验',
-  tryItHow: '这是演示，数据都是虚构的。选一个身份直接进入。没人登录的部门会自动签收、办结。',
+  tryItHow: '这是演示，数据和手机号都是虚构的。不用验证码，选一个身份就能进入。没人登录的部门会自动签收、办结。',
   switchRole: '切换身份',
   duties: {
     resident: '上报、跟进、评价',
@@ -67,7 +67,7 @@ const en: typeof zh = {
   about: 'With Qiaotou, residents report problems, departments solve them on time, and communities discuss and vote.',
   tryIt: 'Try it',
   tryItHow:
-    'This is a demo, and all its data is invented. Choose a role. A department answers by itself while nobody plays it.',
+    'This is a demo, and its data and phone numbers are invented. Choose a role; no code is needed. A department answers by itself while nobody plays it.',
   switchRole: 'Switch role',
   duties: {
     resident: 'reports, follows, rates',
