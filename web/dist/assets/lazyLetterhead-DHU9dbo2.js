@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/Letterhead-XkZKi4ga.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index-C_s613hT.js","assets/index-q8qsVHLL.css","assets/district-6VQiVedv.js","assets/DistrictPhones-CkAxVrcE.js","assets/_plugin-vue_export-helper-BDNMzG2s.js","assets/Letterhead-DGgxqW1f.css"])))=>i.map(i=>d[i]);
-import{Pt as e,tn as t}from"./index-C_s613hT.js";var n=t(()=>e(()=>import(`./Letterhead-XkZKi4ga.js`).then(e=>e.n),__vite__mapDeps([0,1,2,3,4,5,6,7])));export{n as t};

@@ -1,1 +1,0 @@
-import{kn as e}from"./index-C_s613hT.js";var t=e(null);export{t};
