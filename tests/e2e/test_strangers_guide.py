@@ -65,13 +65,15 @@ def typed(commands: list[str], folder: Path, *, log: str, timeout_s: float) -> s
             start_new_session=True,
         )
         try:
-            status = shell.wait(timeout_s)
+            with contextlib.suppress(subprocess.TimeoutExpired):
+                shell.wait(timeout_s)
         finally:
             # What a failed walkthrough has left listening would take the next one's messages.
             with contextlib.suppress(ProcessLookupError):
                 os.killpg(shell.pid, signal.SIGKILL)
+            status = shell.wait()
     text = printed.read_text(encoding="utf-8")
-    assert status == 0, text
+    assert status == 0, f"ended with {status}, after at most {timeout_s} s:\n{text[-2000:]}"
     return text
 
 
