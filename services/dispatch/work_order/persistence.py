@@ -16,6 +16,7 @@ from services.dispatch.work_order.callers import Caller, caller_of
 from services.dispatch.work_order.decision import StepOutcome, ToDepartment
 from services.dispatch.work_order.errors import NotTheSandbox, UnknownOrder
 from services.dispatch.work_order.lifecycle import By, Step
+from services.dispatch.work_order.queue_locks import QueueLocks
 from services.dispatch.work_order.records import Entry, Timeline
 from services.dispatch.work_order.repository import EventCounts, Orders
 from services.dispatch.work_order.timers import timers_of
@@ -129,6 +130,7 @@ def to_department(addressed: ToDepartment, order: WorkOrder, uow: UnitOfWork) ->
     """Put a message about an order on a department's queue, if it has one."""
     if not uow.store(Departments).has_queue(addressed.department):
         return
+    uow.store(QueueLocks).append(addressed.department)
     uow.outbox.to_department(
         addressed.message,
         department=addressed.department,

@@ -26,6 +26,7 @@ from services.dispatch import metrics
 from services.dispatch.work_order.callers import department_of
 from services.dispatch.work_order.decision import offer_message
 from services.dispatch.work_order.persistence import to_department
+from services.dispatch.work_order.queue_locks import QueueLocks
 from services.dispatch.work_order.records import RefusedReplies, RefusedReply
 from services.dispatch.work_order.replies.outcomes import RECONCILED
 from services.dispatch.work_order.replies.reconciliation import ReconcileLimiter
@@ -81,6 +82,7 @@ def answer(request: Request, outcome: Outcome, uow: UnitOfWork) -> None:
 
 def _reconcile(sender: Sender, uow: UnitOfWork) -> None:
     """对账: reply with the number of open orders, and resend each in its current state."""
+    uow.store(QueueLocks).lock_alone(sender.department)
     orders = uow.store(Orders).open_to(sender.department)
     reply = ReplyAccepted(
         in_reply_to=sender.message_id, order_id=None, state=RECONCILED, open_orders=len(orders)
