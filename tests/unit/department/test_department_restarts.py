@@ -1,11 +1,12 @@
 """A program that crashes at one order is started again and again."""
 
+from types import SimpleNamespace
 from uuid import UUID
 
 import pytest
-from qiaotou_department import Order, lookup
+from qiaotou_department import Order, lookup, reconciling
 from qiaotou_department import department as subscriber
-from qiaotou_department.sender import SIGN
+from qiaotou_department.sender import RECONCILE, SIGN
 
 from tests.unit.department.fake_cell import FakeCell, a_change, a_refusal
 from tests.unit.department.test_department_subscriber import a_department, until_idle
@@ -92,6 +93,26 @@ def test_a_refused_reconcile_is_repeated_later(monkeypatch: pytest.MonkeyPatch) 
     department._reconciling.request()
     until_idle(department, cell)
     assert handled == [order_id]
+
+
+def test_orders_are_not_dropped_for_good_when_another_program_takes_the_answer(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    clock = SimpleNamespace(monotonic=lambda: 0.0)
+    monkeypatch.setattr(reconciling, "time", clock)
+    cell = FakeCell(silent=True)
+    order_id = cell.offer()
+    department = a_department(cell)
+    handled: list[UUID] = []
+    department.on_order(lambda order: handled.append(order.id))
+    department._reconciling.request()
+    until_idle(department, cell)
+    assert (handled, cell.types_said()) == ([], [RECONCILE])
+    for later in (reconciling.ANSWER_WITHIN_S, 10 * reconciling.ANSWER_WITHIN_S):
+        clock.monotonic = lambda later=later: later
+        department._stopping.clear()
+        until_idle(department, cell)
+        assert (handled, cell.types_said()) == ([order_id], [RECONCILE, RECONCILE])
 
 
 def test_a_refusal_is_heard_without_taking_the_orders_before_it() -> None:
