@@ -40,8 +40,9 @@ const orders = computed(() => {
   return search.value ? all : all.sort(byUrgency)
 })
 const groups = computed(() => {
-  const own = search.value ? [] : orders.value.filter(({ assignee }) => assignee === callerId())
-  const others = orders.value.filter(each => !own.includes(each))
+  const toDo = search.value ? orders.value : orders.value.filter(each => !isCompletedHere(each))
+  const own = search.value ? [] : toDo.filter(({ assignee }) => assignee === callerId())
+  const others = toDo.filter(each => !own.includes(each))
   return [
     { name: t.mine, orders: own },
     { name: own.length ? t.others : undefined, orders: others },
@@ -58,6 +59,9 @@ function kept(list: typeof signed): typeof signed {
 }
 
 type Order = OrderPage['items'][number]
+/** Its result waits on this phone, and is listed above. */
+const isCompletedHere = ({ order_id: id }: Order) =>
+  entries.value.some(({ kind, state, path }) => kind === 'complete' && state === 'waiting' && path.includes(id))
 const dueOf = ({ due_at: due }: Order) => (due ? Date.parse(due) : Number.MAX_SAFE_INTEGER)
 const byUrgency = (one: Order, other: Order) =>
   Number(!!other.danger) - Number(!!one.danger) || dueOf(one) - dueOf(other)

@@ -1,0 +1,33 @@
+import { expect, test, vi } from 'vitest'
+import { createApp } from 'vue'
+import Orders from '../src/phone/Orders.vue'
+
+const { frame } = vi.hoisted(() => ({
+  frame: () => ({
+    __esModule: true,
+    default: (_: object, { slots }: { slots: { default?: () => unknown } }) => slots.default?.(),
+  }),
+}))
+vi.mock('../src/phone/Frame.vue', frame)
+vi.mock('../src/ui/Listing.vue', frame)
+vi.mock('../src/case/steering/Tools.vue', frame)
+vi.mock('../src/outbox/outbox', async () => {
+  const { ref } = await import('vue')
+  const result = (id: string, state: string) => ({
+    ...{ key: id, kind: 'complete', state, title: '结果', keptAt: Date.now(), attachments: [], body: {} },
+    path: `/department/orders/${id}/completion`,
+  })
+  return { connection: ref('offline'), entries: ref([result('lamp', 'waiting'), result('drain', 'refused')]) }
+})
+vi.mock('../src/api/answers', async original => {
+  const { ref } = await import('vue')
+  const items = ['lamp', 'drain', 'bench'].map(id => ({ order_id: id, state: 'signed', excerpt: id }))
+  return { ...(await original<object>()), readList: () => ({ answer: ref({ items }), hasMore: () => false }) }
+})
+
+test('an order whose result waits to be sent is not listed as work to do', () => {
+  const page = document.createElement('div')
+  createApp(Orders).mount(page)
+  const listed = [...page.querySelectorAll('a[href^="/orders/"]')].map(each => each.getAttribute('href'))
+  expect(listed).toEqual(['/orders/drain', '/orders/bench'])
+})
