@@ -63,5 +63,7 @@ def supervise(desk: Page, instruction: str, due_on: date) -> None:
     desk.get_by_role("button", name="督办", exact=True).click()
     desk.get_by_label("督办要求").fill(instruction)
     desk.get_by_label("督办期限").fill(due_on.isoformat())
+    desk.reload()
+    expect(desk.get_by_label("督办要求")).to_have_value(instruction, timeout=WAIT_MS)
     desk.get_by_role("button", name="列入督办").click()
     expect(desk.get_by_role("region", name="催办和督办")).to_contain_text(instruction, timeout=WAIT_MS)

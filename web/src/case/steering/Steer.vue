@@ -28,9 +28,8 @@ const ofCase = read(() => url('/cases/{case_id}/supervision', { case_id: props.v
   canWait: true,
 }).answer
 const supervision = computed(() => props.order?.supervision ?? ofCase.value?.items.find(each => each.at_centre))
-const isWriting = ref(false)
 const hasUrged = ref(false)
-const form = draft(`supervision ${props.view.case_id}`, { text: '', due_on: '' }, [])
+const form = draft(`supervision ${props.view.case_id}`, { text: '', due_on: '', isWriting: false }, [])
 const fields = form.fields
 const sending = attempt()
 
@@ -51,8 +50,8 @@ useKeys([{ keys: ['u'], name: () => t.urge, does: () => void urge() }])
 
 function write() {
   const given = supervision.value
-  if (given && !fields.value.text) fields.value = { text: given.text, due_on: given.due_on }
-  isWriting.value = true
+  if (given && !fields.value.text) Object.assign(fields.value, { text: given.text, due_on: given.due_on })
+  fields.value.isWriting = true
 }
 
 async function supervise() {
@@ -62,7 +61,6 @@ async function supervise() {
     if (props.order) await take(url('/orders/{order_id}/supervision', props.order), body)
     else await take(url('/cases/{case_id}/supervision', props.view), body)
     form.clear()
-    isWriting.value = false
   })
 }
 </script>
@@ -70,7 +68,7 @@ async function supervise() {
 <template>
   <div v-if="!isOver || supervision" class="steer unprinted">
     <DutyPhone v-for="each in atWork" :key="each.department" :unit="unitOf(each.department, order!.community)" :name="names.department(each.department, order!.offered_at)" :editable="may('dispatcher')" />
-    <form v-if="isWriting" novalidate @submit.prevent="supervise">
+    <form v-if="fields.isWriting" novalidate @submit.prevent="supervise">
       <div class="field">
         <label for="instruction">{{ t.instruction }}</label>
         <textarea id="instruction" v-model="fields.text" class="input" rows="3" v-bind="SuperviseOrderLimits.text" />
@@ -81,7 +79,7 @@ async function supervise() {
       </div>
       <div class="wrap">
         <button class="button main" :disabled="sending.busy">{{ supervision ? t.save : t.start }}</button>
-        <button type="button" class="button plain" @click="isWriting = false">{{ t.cancel }}</button>
+        <button type="button" class="button plain" @click="fields.isWriting = false">{{ t.cancel }}</button>
       </div>
     </form>
     <div v-else class="wrap">
