@@ -74,13 +74,13 @@ def _password_field() -> Text:
     )
 
 
-def _email_field() -> Text:
+def _email_field(
+    description: str = "Where the link is sent, if there is a mail server.", *, required: bool = False
+) -> Text:
     return Text(
+        required=required,
         validate=validate.And(_length_validator(1, LONGEST_ADDRESS), _validate_email_address),
-        metadata={
-            "format": "email",
-            "description": "Where the link is sent, if there is a mail server.",
-        },
+        metadata={"format": "email", "description": description},
     )
 
 
@@ -100,6 +100,12 @@ class InvitationAddress(Strict):
 
     email = _email_field()
     remove_second_factor = Flag()
+
+
+class EmailAddress(Strict):
+    """The address for an account's messages."""
+
+    email = _email_field("Where messages are sent, if there is a mail server.", required=True)
 
 
 class InvitationToken(Strict):

@@ -20,6 +20,7 @@ from services import parked, retention, traces
 from services.registry import audit
 from services.registry.accounts import (
     colleagues,
+    email_addresses,
     grids,
     invitations,
     provider_queries,
@@ -129,6 +130,7 @@ QUERIES = QueryProcessor(
         *colleagues.QUERIES,
         *grids.QUERIES,
         *invitations.QUERIES,
+        *email_addresses.QUERIES,
         *second_factor_queries.QUERIES,
         *provider_queries.QUERIES,
         *codes.QUERIES,

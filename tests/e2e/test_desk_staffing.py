@@ -14,6 +14,7 @@ from tests.support import clock
 pytestmark = pytest.mark.slow
 
 NAME, CODE, LOGIN = "湿地保护站", "SDBHZ", "ouyangqingbo"
+ADDRESS = "ouyang@district.example"
 STAFF = f"姓名,岗位,部门\n欧阳清波,维修工,{NAME}\n司马湿地,保安,{NAME}\n欧阳清波,热线,\n"
 CORRECTED = f"姓名,岗位,部门\n欧阳清波,维修工,{NAME}\n"
 
@@ -28,6 +29,17 @@ def add_department(page: Page) -> None:
     page.get_by_role("button", name="添加部门").click()
     page.get_by_role("button", name=f"撤销{NAME}").wait_for()
     check(page)
+
+
+def set_and_remove_address(page: Page) -> None:
+    """Give the open account an address for alerts, find it again, and remove it."""
+    field = page.get_by_label("电子邮箱")
+    for before, after in (("", ADDRESS), (ADDRESS, ""), ("", "")):
+        page.get_by_role("button", name="通知邮箱").click()
+        expect(field).to_have_value(before)
+        field.fill(after)
+        page.get_by_role("button", name="保存").click()
+        expect(field).to_be_hidden()
 
 
 def test_a_department_added_in_the_browser_works_without_a_queue(
@@ -65,6 +77,9 @@ def test_a_department_added_in_the_browser_works_without_a_queue(
         page.emulate_media(media="screen")
         accepting = {"token": token, "password": PASSWORD}
         assert http_client.post(f"{district.base}/api/v1/invitations/accept", json=accepting).ok
+        page.goto(f"{district.base}/accounts")
+        page.get_by_text("欧阳清波").first.click()
+        set_and_remove_address(page)
 
         case_id = worker.post("/cases", a_report(category=None, evidence=[worker.photo()])).json()["case_id"]
         clock.drain(district)

@@ -12,6 +12,7 @@ from contracts.intake.views.notes import Colleagues
 from contracts.limits import Code, Cursor, PageSize, described
 from contracts.registry.queries.base import RegistryQuery, RegistryWritingQuery
 from contracts.registry.views.accounts import (
+    AccountEmail,
     AccountHistory,
     AccountView,
     DemoLogins,
@@ -104,6 +105,21 @@ class GetAccountHistory(RegistryQuery[AccountHistory]):
 
     method: ClassVar[str] = "account_history"
     account_id: UUID
+
+
+class GetAccountEmail(RegistryQuery[AccountEmail]):
+    """The e-mail address at which a member of staff gets messages."""
+
+    method: ClassVar[str] = "account_email"
+    account_id: UUID
+
+
+class SetAccountEmail(RegistryWritingQuery[AccountEmail]):
+    """Set the e-mail address at which a member of staff gets messages; null removes it."""
+
+    method: ClassVar[str] = "set_account_email"
+    account_id: UUID
+    email: str | None
 
 
 class IssueInvitation(RegistryWritingQuery[InvitationIssued]):

@@ -111,6 +111,13 @@ class StaffPage(msgspec.Struct, frozen=True, kw_only=True):
     next_cursor: str | None
 
 
+class AccountEmail(msgspec.Struct, frozen=True, kw_only=True):
+    """The address at which a member of staff gets messages, or null. None is sent without a mail server."""
+
+    email: str | None
+    has_mail_server: bool
+
+
 class InvitationIssued(msgspec.Struct, frozen=True, kw_only=True):
     """An invitation. Whoever opens its link sets the password of the account.
 

@@ -13,6 +13,7 @@ from contracts.registry.queries.accounts import (
     AcceptInvitation,
     AcceptSecondFactor,
     ChangePassword,
+    GetAccountEmail,
     GetAccountHistory,
     GetInvitee,
     GetStaffAccount,
@@ -20,8 +21,10 @@ from contracts.registry.queries.accounts import (
     ListAccounts,
     ListGrids,
     OfferSecondFactor,
+    SetAccountEmail,
 )
 from contracts.registry.views.accounts import (
+    AccountEmail,
     InvitationAccepted,
     InvitationIssued,
     Invitee,
@@ -46,6 +49,7 @@ from gateway.http.headers import command_id, derived_id
 from gateway.http.responses import answer
 from gateway.routing.routes import Routes
 from gateway.schemas.bodies import (
+    EmailAddress,
     InvitationAddress,
     InvitationToken,
     NewAccount,
@@ -67,6 +71,7 @@ routes.query("/grids", ListGrids, only(*(role for role in Role if role is not Ro
 routes.query("/accounts", ListAccounts, OPERATOR, problems=("malformed_cursor",))
 routes.query(_ACCOUNT, GetStaffAccount, OPERATOR, problems=("not_found",))
 routes.query(f"{_ACCOUNT}/history", GetAccountHistory, OPERATOR, problems=("not_found",))
+routes.query(f"{_ACCOUNT}/email", GetAccountEmail, OPERATOR, problems=("not_found",))
 
 
 @routes.view(
@@ -116,6 +121,28 @@ def issue_invitation(body: dict[str, Any], account_id: UUID) -> Response:
     with _ending_sessions(account_id):
         invitation = send_query(IssueInvitation(account_id=account_id, site=public_url(), **body))
     return answer(invitation, status=201)
+
+
+@routes.view(
+    "PUT",
+    f"{_ACCOUNT}/email",
+    OPERATOR,
+    body=EmailAddress,
+    answer=AccountEmail,
+    problems=("not_found", "account_closed"),
+    example={"email": "zhang.san@district.example"},
+)
+def set_account_email(body: dict[str, Any], account_id: UUID) -> Response:
+    """Set the address at which a member of staff gets messages. The password stays as it is."""
+    return answer(send_query(SetAccountEmail(account_id=account_id, **body)))
+
+
+@routes.view(
+    "DELETE", f"{_ACCOUNT}/email", OPERATOR, answer=AccountEmail, problems=("not_found", "account_closed")
+)
+def remove_account_email(account_id: UUID) -> Response:
+    """Stop sending e-mails to a member of staff, and delete the address."""
+    return answer(send_query(SetAccountEmail(account_id=account_id, email=None)))
 
 
 @routes.view(

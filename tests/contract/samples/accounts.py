@@ -20,6 +20,8 @@ QUERIES = (
     queries.ListAccounts(role=Role.CLERK, place="c01", closed=True, cursor="WzFd", limit=50),
     queries.GetStaffAccount(account_id=WORKER),
     queries.GetAccountHistory(account_id=WORKER),
+    queries.GetAccountEmail(account_id=WORKER),
+    queries.SetAccountEmail(account_id=WORKER, email="worker@district.example"),
     queries.ListColleagues(community="c01", grid="c01-g03"),
     queries.NameColleagues(account_ids=(WORKER,)),
     queries.ListGrids(community="c01"),

@@ -6,6 +6,7 @@ import type { AccountEntry, StaffAccount } from '../api/types'
 import Sheet from '../ui/Sheet.vue'
 import { moment } from '../words/time'
 import { words } from '../words/words'
+import AccountEmail from './AccountEmail.vue'
 import Appoint from './Appoint.vue'
 import CloseAccount from './CloseAccount.vue'
 import Reset from './Reset.vue'
@@ -18,6 +19,7 @@ const emit = defineEmits<{ changed: [] }>()
 
 const SHEETS = {
   change: () => t.change,
+  email: () => t.alertEmail,
   reset: () => (isInvited.value ? t.inviteAgain : t.resetPassword),
   close: () => t.closeAccount,
 }
@@ -58,6 +60,7 @@ function done() {
 
     <section v-if="account.state !== 'closed'" class="now">
       <button type="button" class="button" @click="open = 'change'">{{ t.change }}</button>
+      <button type="button" class="button" @click="open = 'email'">{{ t.alertEmail }}</button>
       <button type="button" class="button" @click="open = 'reset'">{{ isInvited ? t.inviteAgain : t.resetPassword }}</button>
       <button type="button" class="button end" @click="open = 'close'">{{ t.closeAccount }}</button>
     </section>
@@ -85,6 +88,7 @@ function done() {
 
     <Sheet :model-value="!!open" :title="open ? SHEETS[open]() : ''" @update:model-value="open = ''">
       <Appoint v-if="open === 'change'" :account="account" @done="done" />
+      <AccountEmail v-else-if="open === 'email'" :account="account" @done="done" />
       <Reset v-else-if="open === 'reset'" :account="account" @changed="emit('changed')" @done="open = ''" />
       <CloseAccount v-else-if="open === 'close'" :account="account" @done="done" />
     </Sheet>

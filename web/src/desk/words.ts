@@ -63,6 +63,9 @@ const zh = {
 
   // What can be done
   loginTaken: (login: string): string => `账号“${login}”已经有人在用，请换一个。`,
+  alertEmail: '通知邮箱',
+  alertEmailHow: '工单和夜间的紧急提醒会发到这个邮箱，留空则不再发送。密码不受影响。',
+  noMailServer: '尚未接入邮件服务器，暂时发不出邮件。接入方法见运维手册。',
   resetPassword: '重设密码',
   resetPasswordHow: '原密码和所有登录立即失效，本人用新的链接设置密码。',
   inviteAgain: '重新发送邀请',
@@ -204,6 +207,9 @@ const en: typeof zh = {
   save: 'Save',
 
   loginTaken: login => `The login “${login}” is taken. Choose another.`,
+  alertEmail: 'E-mail for alerts',
+  alertEmailHow: 'Orders and night alerts are sent here. Leave it empty to stop them. The password stays as it is.',
+  noMailServer: 'No e-mail is sent until a mail server is connected. The operator’s manual explains how.',
   resetPassword: 'Reset password',
   resetPasswordHow: 'The present password and all sessions end at once. A new link sets the next password.',
   inviteAgain: 'Invite again',
