@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/Letterhead-zEU7H2KQ.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index-Bv7nTSjm.js","assets/index-q8qsVHLL.css","assets/district-N2Z1E4HB.js","assets/DistrictPhones-D42cr7mB.js","assets/_plugin-vue_export-helper-BDNMzG2s.js","assets/Letterhead-DGgxqW1f.css"])))=>i.map(i=>d[i]);
-import{Pt as e,tn as t}from"./index-Bv7nTSjm.js";var n=t(()=>e(()=>import(`./Letterhead-zEU7H2KQ.js`).then(e=>e.n),__vite__mapDeps([0,1,2,3,4,5,6,7])));export{n as t};

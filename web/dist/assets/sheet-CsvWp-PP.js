@@ -1,0 +1,1 @@
+import{kn as e}from"./index-BwwQBtBD.js";var t=e(null);export{t};
