@@ -31,8 +31,10 @@ def add_department(page: Page) -> None:
     check(page)
 
 
-def set_and_remove_address(page: Page) -> None:
-    """Give the open account an address for alerts, find it again, and remove it."""
+def set_and_remove_address(page: Page, district: District) -> None:
+    """Give the new officer an address for alerts, find it again, and remove it."""
+    page.goto(f"{district.base}/accounts")
+    page.get_by_text("欧阳清波").first.click()
     field = page.get_by_label("电子邮箱")
     for before, after in (("", ADDRESS), (ADDRESS, ""), ("", "")):
         page.get_by_role("button", name="通知邮箱").click()
@@ -77,9 +79,7 @@ def test_a_department_added_in_the_browser_works_without_a_queue(
         page.emulate_media(media="screen")
         accepting = {"token": token, "password": PASSWORD}
         assert http_client.post(f"{district.base}/api/v1/invitations/accept", json=accepting).ok
-        page.goto(f"{district.base}/accounts")
-        page.get_by_text("欧阳清波").first.click()
-        set_and_remove_address(page)
+        set_and_remove_address(page, district)
 
         case_id = worker.post("/cases", a_report(category=None, evidence=[worker.photo()])).json()["case_id"]
         clock.drain(district)
