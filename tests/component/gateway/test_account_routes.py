@@ -89,6 +89,11 @@ def test_an_account_is_opened_once_a_key_and_its_invitation_is_shown(cell: Cell,
     assert first.command.appointments == (APPOINTMENT,)
 
 
+def test_half_an_address_is_refused_with_an_example(cell: Cell, operator: str) -> None:
+    response = cell.post(f"/accounts/{ACCOUNT}/invitations", {"email": "zhang@district"}, token=operator)
+    assert "name@example.com" in response.get_json()["detail"]
+
+
 def test_sessions_end_when_an_account_is_closed_or_its_password_is_lost(cell: Cell, operator: str) -> None:
     cell.rpc.tell("registry", "close_account", staff(state=AccountState.CLOSED))
     cell.rpc.tell("registry", "issue_invitation", INVITATION)
