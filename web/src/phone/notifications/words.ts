@@ -20,7 +20,7 @@ const zh = {
     registerPhone: '现在只能在桥头里看消息。想收短信，请到社区服务中心登记手机号。',
     noTexts: '本区还没有开通短信提醒，现在只能在桥头里看消息。',
     askForEmail:
-      '不打开桥头，您收不到任何提醒，夜间的紧急案件也一样。工作账号不收短信；想收电子邮件，请运维人员在您的账号上点“重设密码”并填上您的邮箱，您再按邮件设一个新密码。',
+      '不打开桥头，您收不到任何提醒，夜间的紧急案件也一样。工作账号不收短信；想收电子邮件，请运维人员在您的账号上点“通知邮箱”，填上您的邮箱。',
     noEmail: '关联之前，不打开桥头就收不到提醒，夜间的紧急案件也一样。工作账号不收短信，本区也还没有接通电子邮件。',
     noneConnected:
       '不打开桥头，您收不到任何提醒，夜间的紧急案件也一样，值班时请一直开着桥头。工作账号不收短信，本区也还没有接通电子邮件、企业微信或微信；请找区里的运维人员接通。',
@@ -68,7 +68,7 @@ const en: typeof zh = {
       'You only see messages here in Qiaotou. To get text messages, have your phone number registered at the service centre.',
     noTexts: 'The district sends no text messages yet, so you only see messages here in Qiaotou.',
     askForEmail:
-      "Nothing reaches you while Qiaotou is closed, not even an emergency at night. Staff accounts get no text messages. To get e-mail, ask the district's operator to press Reset password on your account and enter your address; you then choose a new password.",
+      "Nothing reaches you while Qiaotou is closed, not even an emergency at night. Staff accounts get no text messages. To get e-mail, ask the district's operator to enter your address under E-mail for alerts on your account.",
     noEmail:
       'Until you link it, nothing reaches you while Qiaotou is closed, not even an emergency at night. Staff accounts get no text messages, and the district has not connected e-mail.',
     noneConnected:
