@@ -1,1 +1,0 @@
-import{kn as e}from"./index-BwwQBtBD.js";var t=e(null);export{t};
