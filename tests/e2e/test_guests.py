@@ -88,6 +88,23 @@ def test_a_stranger_goes_from_the_doorway_to_a_followed_report_in_four_taps(dist
     page.get_by_role("link", name=text).wait_for()
 
 
+@pytest.mark.parametrize("change", ["匿名", "请为我保密", "building"])
+def test_the_scanned_doorway_is_dropped_for_secrecy_and_for_another_building(district, phone, change):
+    card = district.person("worker-c02-g01").get("/round/cards").json()["items"][0]
+    page = phone.open(f"/card/{card['code']}")
+    page.get_by_role("button", name="反映问题").click()
+    address = page.get_by_label("具体位置")
+    expect(address).not_to_have_value("")
+    if change == "building":
+        page.locator("#place").click()
+        page.get_by_role("dialog").get_by_role("combobox").fill("四矿小区15号楼")
+        page.get_by_role("option", name="四矿小区15号楼").first.click()
+    else:
+        page.get_by_label(change).check()
+    expect(address).to_have_value("")
+    expect(page.locator("#place")).to_contain_text("号楼")
+
+
 def test_a_stranger_who_tries_again_after_a_lost_network_is_still_asked_for_a_phone(district, phone):
     phone.context.route("**/sessions/**", lambda route: route.abort())
     page = begin_at_a_doorway(district, phone, "下水道堵了")

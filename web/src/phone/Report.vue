@@ -43,6 +43,8 @@ interface Fields extends HomeDraft {
   theirPhone: string
   settled: boolean
   confirmed: boolean
+  /** What the code at a doorway has filled in. */
+  scanned?: { grid: string; address: string }
 }
 /** A correction has an address and a draft of its own. */
 const form = draft<Fields>(
@@ -107,6 +109,14 @@ watch(mayFillHome, isAllowed => {
   if (!isAllowed && home && home.code === filledHome)
     Object.assign(fields.value, { grid: null, home: null, filledHome: null })
 })
+// So would the doorway that they scanned, which is also wrong for any other building.
+watch(
+  () => {
+    const { scanned, grid, confidential, anonymous } = fields.value
+    return grid !== scanned?.grid || confidential || anonymous
+  },
+  isDropped => isDropped && fields.value.address === fields.value.scanned?.address && (fields.value.address = ''),
+)
 const maySettle = computed(() => may('grid_worker') && chosen.value?.small)
 /** The tick stays for another category that can be settled, and counts for no other. */
 const isSettled = computed(() => fields.value.settled && !!maySettle.value)

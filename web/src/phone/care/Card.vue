@@ -20,6 +20,7 @@ const card = reading.answer
 // Whoever is on no register most likely lives at the first doorway that they scan.
 watch(card, found => found && !neighbourhood.value && chooseNeighbourhood(found.building))
 sessionStorage.doorway = location.pathname
+const reportAt = (scanned: { grid: string; address: string }) => goWith('/report', { ...scanned, scanned })
 </script>
 
 <template>
@@ -28,7 +29,7 @@ sessionStorage.doorway = location.pathname
       <div v-if="card" class="stack">
         <h1>{{ inWords(card.doorway) }}</h1>
         <Announced :place="card.building" />
-        <button type="button" class="button main" @click="goWith('/report', { grid: card.building, address: card.doorway.zh })">{{ t.reportHere }}</button>
+        <button type="button" class="button main" @click="reportAt({ grid: card.building, address: card.doorway.zh })">{{ t.reportHere }}</button>
         <a class="button" :href="account ? '/records' : '/follow'">{{ account ? t.ownReports : words.byLookupCode }}</a>
         <a class="button" :href="`/nearby?place=${card.building}`">{{ t.repairs }}</a>
         <a class="button" href="/near">{{ t.near }}</a>
