@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/Letterhead-FEZhqvI8.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index-Cm1Fp1h5.js","assets/index-q8qsVHLL.css","assets/district-HxRr0KJ_.js","assets/DistrictPhones-BuiZvizZ.js","assets/_plugin-vue_export-helper-BDNMzG2s.js","assets/Letterhead-DGgxqW1f.css"])))=>i.map(i=>d[i]);
-import{Pt as e,tn as t}from"./index-Cm1Fp1h5.js";var n=t(()=>e(()=>import(`./Letterhead-FEZhqvI8.js`).then(e=>e.n),__vite__mapDeps([0,1,2,3,4,5,6,7])));export{n as t};

@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/PlaceMap-mmWDgwzQ.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index-Cm1Fp1h5.js","assets/index-q8qsVHLL.css","assets/tiles-Ccmm-tkQ.js","assets/tiles-ltrEmLwk.css","assets/shapes-J2UzirAO.js","assets/_plugin-vue_export-helper-BDNMzG2s.js","assets/PlaceMap-CwMFREQZ.css"])))=>i.map(i=>d[i]);
-import{Nt as e,Pt as t,tn as n}from"./index-Cm1Fp1h5.js";var r=n({loader:()=>t(()=>import(`./PlaceMap-mmWDgwzQ.js`),__vite__mapDeps([0,1,2,3,4,5,6,7,8])),errorComponent:()=>e.noMapNow});export{r as t};

@@ -1,1 +1,0 @@
-import{kn as e}from"./index-Cm1Fp1h5.js";var t=e(null);export{t};

@@ -1,0 +1,1 @@
+import{kn as e}from"./index--CFgAteu.js";var t=e(null);export{t};
