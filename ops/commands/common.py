@@ -31,8 +31,13 @@ def cell_option(function: F) -> F:
 
 def up_command(folder: Path) -> str:
     """Return the command that starts the cell in this folder."""
+    return f"./qiaotou up{cell_argument(folder)}"
+
+
+def cell_argument(folder: Path) -> str:
+    """Return what follows a command so that it acts on the cell in this folder."""
     is_default = folder.resolve() == DEFAULT_FOLDER.resolve() and "QIAOTOU_FOLDER" not in os.environ
-    return "./qiaotou up" if is_default else f"./qiaotou up --cell {shlex.quote(str(folder))}"
+    return "" if is_default else f" --cell {shlex.quote(str(folder))}"
 
 
 def existing_cell(folder: Path) -> Cell:

@@ -8,7 +8,13 @@ from click.core import ParameterSource
 
 from chassis.config import MODES
 from ops.cell import Cell
-from ops.commands.common import cell_option, existing_cell, ignore_interrupts, interrupt_on_sigterm
+from ops.commands.common import (
+    cell_argument,
+    cell_option,
+    existing_cell,
+    ignore_interrupts,
+    interrupt_on_sigterm,
+)
 from ops.errors import OperatorError
 from ops.runtime import address, auto_replies, first_cases
 from ops.runtime.department_settings import api_url, load_command
@@ -128,10 +134,10 @@ def _show_summary(cell: Cell, display: Display, *, lan: bool) -> None:
 
 
 def _show_next_steps(cell: Cell, display: Display, found: list[Component]) -> None:
-    api = api_url(cell)
+    api, this_cell = api_url(cell), cell_argument(cell.folder)
     failing = [each.name for each in found if each.state != OK]
     if failing:
-        display.error(f"Not healthy: {', '.join(failing)}. Run ./qiaotou doctor for details.")
+        display.error(f"Not healthy: {', '.join(failing)}. Run ./qiaotou doctor{this_cell} for details.")
     display.print(f"API        {api}/api/v1     document  {api}/api/v1/openapi.json")
     display.print(f"Logs       {cell.logs}")
     if cell.mode == PRODUCTION:
@@ -141,7 +147,7 @@ def _show_next_steps(cell: Cell, display: Display, found: list[Component]) -> No
         display.print(f"Next       open {api}{tour}")
         display.print("           for programmers: the tour with curl in docs/integrator/tour.md, or")
         display.print(f"           {load_command(cell, 'CGJ')} && .venv/bin/qiaotou-department listen")
-    display.print("           ./qiaotou status | doctor | parked list | down")
+    display.print(f"           ./qiaotou status | doctor | parked list | down{this_cell}")
 
 
 def _wait_until_stopped(cell: Cell, display: Display) -> None:
