@@ -160,6 +160,42 @@ def test_without_text_messages_it_takes_two_taps_and_a_private_link_follows_it(d
         expect(page.get_by_role("button", name="尾号")).to_have_count(0)
 
 
+@pytest.mark.parametrize("is_lost", [False, True])
+def test_a_guest_whose_session_has_ended_sends_what_waits(district, browser, is_lost):
+    first, second = f"楼道灯不亮{a_word()}", f"井盖松了{a_word()}"
+    with handset(browser, district.base, service_workers="block") as phone:
+        phone.context.route(
+            "**/sessions/code-delivery", lambda route: route.fulfill(json={"by_phone": False})
+        )
+        page = begin_at_a_doorway(district, phone, first)
+        page.get_by_role("link", name=first).wait_for()
+        shown = page.get_by_role("region", name="您的查询码").locator(".code")
+        code = shown.inner_text()
+        page.close()
+        phone.context.clear_cookies()
+        if is_lost:
+            # As after a restore from an earlier backup, the system does not know her code.
+            unknown = json.dumps({"lookup_code": "0000-0000-0000-0000"})
+            phone.context.route("**/sessions/lookup", lambda route: route.continue_(post_data=unknown))
+        page = phone.open("/report")
+        page.fill("#text", second)
+        page.locator("#place").click()
+        page.get_by_role("option").first.click()
+        page.locator("form button.main").click()
+        page.get_by_role("heading", name="我的上报").wait_for()
+        page.get_by_role("button", name="登录", exact=True).click()
+        page.get_by_role("button", name="不留手机号，继续使用").click()
+        if is_lost:
+            page.get_by_text("请重新反映一次").wait_for()
+            page.get_by_role("button", name="换新查询码").click()
+        page.get_by_role("link", name=second).wait_for()
+        expect(page.get_by_role("link", name=first)).to_have_count(0 if is_lost else 1)
+        assert (
+            page.get_by_role("region", name="您的查询码").locator(".code").inner_text() != code
+        ) == is_lost
+    assert len(found(district.person("dispatcher"), second)) == 1
+
+
 def test_a_confidential_report_does_not_tell_that_its_reporter_is_on_no_register(district):
     guest, dispatcher = signed_in(district, a_strangers_number()), district.person("dispatcher")
     path = "/cases/" + guest.post("/cases", a_report(confidential=True)).json()["case_id"]

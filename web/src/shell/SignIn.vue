@@ -37,6 +37,7 @@ ask(
   () => api.get('/sessions/provider'),
   ({ name }) => (provider.value = name),
 )
+const Resume = defineAsyncComponent(() => import('./guest/Resume.vue'))
 const WindowSignIn = defineAsyncComponent(() => import('./window/WindowSignIn.vue'))
 const windowForm = ref<{ signIn(): Promise<void> }>()
 const atWindow = ref(false)
@@ -108,6 +109,7 @@ function run(enter: () => Promise<void>) {
         <h1>{{ words.qiaotou }}</h1>
         <p v-if="account" class="soft">{{ words.signedOut }}</p>
       </header>
+      <Resume v-if="account?.guest === 'lookup_code'" />
       <div v-if="farewell" class="farewell" role="status">
         <p>{{ farewell.reason === 'closed' ? words.accountClosed : words.signedOutEverywhere }}</p>
         <p v-if="farewell.lost">{{ words.unsentDeleted(farewell.lost) }}</p>

@@ -1,15 +1,36 @@
+import { callerId } from '../../api/call'
 import { api } from '../../api/client'
 import { now } from '../../api/time'
 import type { Account } from '../../api/types'
+import { allEntries, amend } from '../../outbox/store'
 import { deviceName } from '../device'
 import { eraseCopies, lookupCodes } from '../erasure'
-import { account, enter, type SentCode } from '../session'
+import { account, enter, leaveAccount, type SentCode } from '../session'
 
 /** Begin as a guest who leaves no phone number. */
 export async function enterAsGuest(): Promise<void> {
   const opened = await api.post('/sessions/guests', { body: { device: deviceName() } })
   remember(opened.account, opened.lookup_code)
   await enter(opened.account)
+}
+
+/** Replace a guest whom the system has lost with a new one, who sends the reports that still wait. */
+export async function beginAnew(): Promise<void> {
+  const lost = callerId()
+  const opened = await api.post('/sessions/guests', { body: { device: deviceName() } })
+  const own = (await allEntries()).filter(({ owner }) => owner === lost)
+  const reports = own.filter(({ kind, state }) => kind === 'report' && state !== 'arrived').map(({ key }) => key)
+  for (const { key } of own.filter(each => reports.includes(each.after ?? each.key)))
+    await amend(key, ({ attachments }) => ({
+      owner: opened.account.account_id,
+      attachments: attachments.map(each => ({ ...each, mediaId: null })),
+      sent: null,
+    }))
+  await eraseCopies(lost)
+  localStorage.lookupCodes = JSON.stringify({ ...lookupCodes(), [lost]: undefined })
+  remember(opened.account, opened.lookup_code)
+  await leaveAccount(opened.account)
+  location.assign('/records')
 }
 
 export async function enterByLookupCode(code: string): Promise<void> {

@@ -5,6 +5,9 @@ const zh = {
   confirm: '确认并提交',
   withoutPhone: '不留手机号，直接提交',
   again: '再试一次',
+  resume: '不留手机号，继续使用',
+  recordsLost: '系统里找不到您之前的上报了，请重新反映一次。还没发出的上报不会丢，换新查询码后自动发送。',
+  beginAnew: '换新查询码，继续',
   yourCode: '您的查询码',
   keepCode: '请截图保存。换了手机或浏览器，凭它也能查看进展。不要发给别人。',
   leaveNumber: '想让办理人员给您打电话，请打开那件事，点“补充说明”，写上“联系电话”和号码。查进展仍要用查询码。',
@@ -31,6 +34,10 @@ const en: typeof zh = {
   confirm: 'Confirm and send',
   withoutPhone: 'Send without a number',
   again: 'Try again',
+  resume: 'Go on without a number',
+  recordsLost:
+    'The system has lost your earlier reports; please report them again. Unsent ones go out under a new code.',
+  beginAnew: 'Go on with a new code',
   yourCode: 'Your lookup code',
   keepCode: 'Take a screenshot. The code opens your reports on any phone, so do not pass it on.',
   leaveNumber:
