@@ -1,1 +1,0 @@
-import{Zt as e,ct as t,dn as n,ft as r,nn as i}from"./index--CFgAteu.js";import{i as a}from"./address-BqTP18Ta.js";var o=i({__name:`Moved`,setup(i){return t(a(r.value.includes(`handed`)?{handed_over:!0,sort:`due`}:{}),`replaceState`),(t,r)=>(n(),e(`div`))}});export{o as default};

@@ -1,1 +1,0 @@
-import{Zt as e,ct as t,dn as n,nn as r}from"./index--CFgAteu.js";var i=r({__name:`Moved`,setup(r){return t(`/cockpit/review`,`replaceState`),(t,r)=>(n(),e(`div`))}});export{i as default};

@@ -1,1 +1,0 @@
-import{Jt as e,Pn as t,Zt as n,dn as r,en as i,jn as a,nn as o}from"./index--CFgAteu.js";import{t as s}from"./Register-CW92O-MD.js";import{t as c}from"./words-CzzAIwGL.js";var l={class:`stack`},u={class:`soft`},d=o({__name:`Representatives`,setup(o){return(o,d)=>(r(),n(`article`,l,[e(`h2`,null,t(a(c).register),1),e(`p`,u,t(a(c).registerHow),1),i(s)]))}});export{d as default};

@@ -1,1 +1,0 @@
-import{Wt as e,Zt as t,dn as n,mn as r,nn as i}from"./index--CFgAteu.js";var a=[`href`],o=i({__name:`RowLink`,props:{to:{}},setup(i){let o=i,s=()=>location.hash=o.to;return(o,c)=>(n(),t(`a`,{href:`#${i.to}`,onClick:e(s,[`prevent`,`stop`])},[r(o.$slots,`default`)],8,a))}});export{o as t};

@@ -1,1 +1,0 @@
-import{G as e,Pn as t,Zt as n,dn as r,jn as i,nn as a}from"./index--CFgAteu.js";import{t as o}from"./words-Ci2Uyd69.js";var s={class:`soft`},c=a({__name:`WindowLimits`,setup(a){let c=e(()=>`/sessions/code-delivery`);return(e,a)=>{var l;return r(),n(`p`,s,t((l=i(c).answer.value)!=null&&l.by_phone?i(o).limits:i(o).limitsWithoutCodes),1)}}});export{c as default};

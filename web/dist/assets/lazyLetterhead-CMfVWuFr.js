@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/Letterhead-Bu3VaALN.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index--CFgAteu.js","assets/index-q8qsVHLL.css","assets/district-sEOXi6gX.js","assets/DistrictPhones-zL_D6imJ.js","assets/_plugin-vue_export-helper-BDNMzG2s.js","assets/Letterhead-DGgxqW1f.css"])))=>i.map(i=>d[i]);
-import{Pt as e,tn as t}from"./index--CFgAteu.js";var n=t(()=>e(()=>import(`./Letterhead-Bu3VaALN.js`).then(e=>e.n),__vite__mapDeps([0,1,2,3,4,5,6,7])));export{n as t};

@@ -1,0 +1,1 @@
+import{jn as e}from"./index-g3c1dRMo.js";var t=e(null);export{t};

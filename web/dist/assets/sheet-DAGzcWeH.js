@@ -1,1 +1,0 @@
-import{kn as e}from"./index--CFgAteu.js";var t=e(null);export{t};

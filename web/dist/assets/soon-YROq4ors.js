@@ -1,1 +1,0 @@
-import{kn as e,tn as t}from"./index--CFgAteu.js";function n(n){let r=e(t(n));return n().then(e=>r.value=e.default,()=>{}),r}export{n as t};

@@ -1,1 +1,0 @@
-import{t as e}from"./attempt-BDSncs3A.js";import{F as t,_t as n,yt as r}from"./index--CFgAteu.js";function i(i){let a=e({concurrent:!0});async function o(e,o){let s;return await a.run(()=>r(e,{body:o,key:t()}),e=>s=e instanceof n?e.code:`unreachable`),i(),s}return{act:o,sending:a}}export{i as t};
