@@ -4,7 +4,7 @@ import { read } from '../../api/answers'
 import { attempt, explain } from '../../api/attempt'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
-import { now } from '../../api/time'
+import { ticking } from '../../api/ticking'
 import { uuid } from '../../outbox/ids'
 import { may } from '../../shell/session'
 import Listing from '../../ui/Listing.vue'
@@ -63,7 +63,8 @@ const upheld = computed(() => {
   const corrected = assembly.value?.agenda.flatMap(({ earlier = [] }) => earlier.map(each => each.objection_id))
   return assembly.value?.objections.find(each => each.upheld && !corrected?.includes(each.objection_id))?.objection_id
 })
-const isOnDisplay = computed(() => now() < Date.parse(assembly.value!.certifiable_from ?? ''))
+const clock = ticking()
+const isOnDisplay = computed(() => clock.value < Date.parse(assembly.value!.certifiable_from ?? ''))
 const isCounted = computed(() => assembly.value?.agenda.every(({ passed }) => passed !== null))
 const others = computed(() => {
   const steps: Record<string, string[]> = {
@@ -125,7 +126,7 @@ const publish = () =>
         </details>
         <form v-if="assembly.state === 'convened'" class="stack" @submit.prevent="begin">
           <div class="field"><label for="present">{{ hasRegister ? t.presentOnPaper : t.present }}</label><input id="present" v-model.number="typed" class="input" type="number" :min="assembly.signed_in" :max="entitled(assembly.counts)"></div>
-          <label v-if="now() > Date.parse(assembly.held_at) + LATE_MS" class="tick"><input v-model="isEnteredLater" type="checkbox"><span>{{ t.enteredLater(moment(assembly.held_at)) }}<small class="soft">{{ t.enteredLaterHow }}</small></span></label>
+          <label v-if="clock > Date.parse(assembly.held_at) + LATE_MS" class="tick"><input v-model="isEnteredLater" type="checkbox"><span>{{ t.enteredLater(moment(assembly.held_at)) }}<small class="soft">{{ t.enteredLaterHow }}</small></span></label>
           <button class="button main" :disabled="sending.busy || missing > 0">{{ t.open }}</button>
         </form>
       </section>

@@ -1,10 +1,10 @@
 <script setup lang="ts">
-import { computed, defineAsyncComponent, onScopeDispose, ref, shallowReactive, shallowRef, watch } from 'vue'
+import { computed, defineAsyncComponent, ref, shallowReactive, shallowRef, watch } from 'vue'
 import { read, refreshAll } from '../../api/answers'
 import { attempt } from '../../api/attempt'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
-import { now } from '../../api/time'
+import { ticking } from '../../api/ticking'
 import type { OpenDanger } from '../../api/types'
 import { uuid } from '../../outbox/ids'
 import { wide } from '../../shell/router'
@@ -83,9 +83,7 @@ watch(
   { immediate: true },
 )
 
-const clock = ref(now())
-const ticking = setInterval(() => (clock.value = now()), 1000)
-onScopeDispose(() => clearInterval(ticking))
+const clock = ticking()
 
 const standing = computed(() => {
   const { status, state, lead, moves_to: movesTo, confirms_at: at } = first.value!

@@ -3,7 +3,7 @@ import { computed, ref, useId } from 'vue'
 import { attempt } from '../../api/attempt'
 import { Problem } from '../../api/call'
 import { url } from '../../api/routes'
-import { now } from '../../api/time'
+import { ticking } from '../../api/ticking'
 import type { HearingView, RegisterForHearing } from '../../api/types'
 import { t as ofPhones } from '../../phone/topics/words'
 import { take } from '../queue/step'
@@ -25,8 +25,9 @@ const chosen = ref<Choice>()
 const capacity = ref<RegisterForHearing['capacity']>('interested')
 const side = ref<RegisterForHearing['side']>()
 const sending = attempt()
+const clock = ticking()
 const isOpen = computed(
-  () => props.hearing.state === 'registration' && now() < Date.parse(props.hearing.registration_until!),
+  () => props.hearing.state === 'registration' && clock.value < Date.parse(props.hearing.registration_until!),
 )
 
 const pick = ({ account, name, home, bornIn }: Resident) =>

@@ -1,8 +1,8 @@
-import { computed, onScopeDispose, ref, type ComputedRef, type Ref } from 'vue'
+import { computed, onScopeDispose, type ComputedRef, type Ref } from 'vue'
 import { read, type Reading } from '../../api/answers'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
-import { now } from '../../api/time'
+import { ticking } from '../../api/ticking'
 import type { HearingView } from '../../api/types'
 import { floorOf, leftMs, type Floor } from './floor'
 
@@ -15,7 +15,7 @@ export interface Following {
   floor: ComputedRef<Floor>
   /** How much time the speaker has left; the clock goes on without a network. */
   left: ComputedRef<number>
-  at: Ref<number>
+  at: Readonly<Ref<number>>
 }
 
 /** Follow a hearing while it is held. */
@@ -23,9 +23,9 @@ export function followHearing(id: () => string): Following {
   const reading = read(() => url('/hearings/{hearing_id}', { hearing_id: id() }), {
     ask: address => api.get(address, { timeoutS: PATIENCE_S }),
   })
-  const at = ref(now())
-  const timers = [setInterval(() => void reading.refresh(), POLL_MS), setInterval(() => (at.value = now()), TICK_MS)]
-  onScopeDispose(() => timers.forEach(clearInterval))
+  const at = ticking(TICK_MS)
+  const polling = setInterval(() => void reading.refresh(), POLL_MS)
+  onScopeDispose(() => clearInterval(polling))
 
   const floor = computed(() => floorOf(reading.answer.value ?? { speeches: [] }))
   const left = computed(() =>
