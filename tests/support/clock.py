@@ -28,10 +28,12 @@ def ahead(cell: RunningCell) -> timedelta:
 def advance(cell: RunningCell, by: timedelta) -> datetime:
     """Advance the time of all services together, once no message is in flight; return the new time.
 
-    Timers run within seconds, so tests have to wait for their effects. Other tests of the cell continue at
-    the new time unless it is reset.
+    It waits until the gateway tells phones so. Timers run within seconds, so tests have to wait for their
+    effects. Other tests of the cell continue at the new time unless it is reset.
     """
-    return clock.of(cell.cell).advance(by).now
+    moved = clock.of(cell.cell).advance(by).now
+    time.sleep(READ_AGAIN_S)
+    return moved
 
 
 def reset(cell: RunningCell) -> None:
