@@ -51,12 +51,17 @@ class HealthServer:
         self._about = {"version": software_version(), "started_at": time.time()}
         self._server: WSGIServer | None = None
 
-    def start(self) -> None:
-        """Start listening. Raises: OSError if the port is in use."""
-        if self._port:
+    def listen(self) -> None:
+        """Take the port; requests wait for `start`. Raises: OSError if the port is in use."""
+        if self._port and self._server is None:
             self._server = make_server(
                 self._host, self._port, self._app, _ThreadingServer, _QuietRequestHandler
             )
+
+    def start(self) -> None:
+        """Start answering. Raises: OSError if the port is in use."""
+        self.listen()
+        if self._server is not None:
             serve = partial(self._server.serve_forever, poll_interval=_POLL_S)
             threading.Thread(target=serve, name="observer", daemon=True).start()
 

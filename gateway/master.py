@@ -25,7 +25,9 @@ class Master:
     def __init__(self, settings: GatewaySettings, *, workers_at: str) -> None:
         registry = CollectorRegistry()
         multiprocess.MultiProcessCollector(registry)  # type: ignore[no-untyped-call]
-        registry.register(GunicornCollector(os.getpid()))
+        self._pid = os.getpid()
+        self._forks_left = settings.workers
+        registry.register(GunicornCollector(self._pid))
         self._url = f"http://{workers_at}/api/v1/healthz"
         self._seen: dict[str, bool] = {}
         self._until = 0.0
@@ -41,9 +43,20 @@ class Master:
         )
 
     def start(self) -> None:
-        """Start the server and the monitoring of the other processes."""
-        self._health_server.start()
-        self._watch.start()
+        """Take the port now, and start the server and the monitoring once the workers are forked.
+
+        A worker inherits the locks that a thread holds at its fork, such as the C library's for looking up a
+        host name, and would wait for them for ever.
+        """
+        self._health_server.listen()
+        os.register_at_fork(after_in_parent=self._count_fork)
+
+    def _count_fork(self) -> None:
+        """Start the threads after the last of the first workers was forked."""
+        self._forks_left -= 1
+        if self._forks_left == 0 and os.getpid() == self._pid:
+            self._health_server.start()
+            self._watch.start()
 
     def stop(self) -> None:
         """Stop the server in this process."""

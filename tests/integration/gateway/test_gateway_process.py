@@ -6,6 +6,7 @@ import signal
 import socket
 import time
 from collections.abc import Iterator
+from pathlib import Path
 
 import pytest
 
@@ -54,6 +55,27 @@ def test_metrics_of_both_workers_are_one(gateway: Gateway) -> None:
         assert gateway.ask("GET", "/api/v1/openapi.json")[0] == 200
     assert gateway.answered("/api/v1/openapi.json") == before + 40
     assert len(gateway.workers()) == 2
+
+
+def test_the_master_monitors_nothing_until_its_workers_are_forked(
+    gateway_database: Database, rabbitmq_node: RabbitNode, tmp_path: Path
+) -> None:
+    with socket.create_server(("127.0.0.1", 0)) as observed:
+        observed.settimeout(90)
+        started = Gateway(
+            tmp_path,
+            database_url=gateway_database.engine.url.render_as_string(hide_password=False).replace(
+                "+psycopg", ""
+            ),
+            amqp_uri=rabbitmq_node.url("gateway"),
+            observed=f"intake=127.0.0.1:{observed.getsockname()[1]}",
+            workers="4",
+        )
+        try:
+            observed.accept()[0].close()
+            assert len(started.workers()) == 4
+        finally:
+            started.kill()
 
 
 def test_health_is_that_of_a_worker(gateway: Gateway) -> None:
