@@ -7,6 +7,7 @@ be parsed are answered with a problem document as well.
 
 import contextlib
 import errno
+import faulthandler
 import os
 import select
 import socket
@@ -84,6 +85,10 @@ class Worker(BaseWorker):  # type: ignore[misc]
             self.notify()
             self._check_deadlines()
             time.sleep(_POLL_S)
+        if self._connections:
+            log.warning("http.unfinished", connections=len(self._connections))
+            # Files and lines of each thread, without values.
+            faulthandler.dump_traceback()
 
     def is_parent_alive(self) -> bool:
         """Return whether to keep running. If the master has died, stop so that a new one can use the port."""

@@ -107,6 +107,28 @@ def test_who_has_sent_a_request_in_time_is_answered_however_long_the_threads_are
         assert heard(second, end=b"/second")
 
 
+def test_a_worker_that_stops_with_a_request_unanswered_says_where_it_hangs(
+    capfd: pytest.CaptureFixture[str],
+) -> None:
+    entered, free = threading.Event(), threading.Event()
+
+    def hanging(environ: dict[str, Any], start: Any) -> Iterable[bytes]:
+        entered.set()
+        assert free.wait(20)
+        return echo(environ, start)
+
+    with ExitStack() as clients:
+        with serving(hanging, graceful_timeout=0.2) as (_, port):
+            client = clients.enter_context(connected(port))
+            client.sendall(GET % b"canary")
+            assert entered.wait(20)
+        free.set()
+        assert heard(client, end=b"/canary")
+    written = capfd.readouterr().err
+    assert " in hanging\n" in written
+    assert "canary" not in written
+
+
 def test_who_sends_no_whole_request_in_time_is_let_go(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(workers, "HEAD_S", 0.2)
     with serving(echo) as (_, port), connected(port) as client:
