@@ -15,9 +15,11 @@ _SIDE = "[东西南北中左右前后甲乙丙丁]{1,2}"
 _WAY = f"(?P<way>{_LABEL}|{_SIDE})号?(?P<kind>单元|门洞|门|梯|排)"
 _IS_LABEL = re.compile(f"{_SIDE}|(?:{_SIDE})?{_LABEL}")
 _GAPS = re.compile(r"[\s,、/_~‐-―−-]+")
+# `3号楼附1号` is a building if a doorway or a flat follows, and else a flat.
+_ANNEX = f"附{_LABEL}号(?:楼|-?(?:[0-9]|{_NUMERAL}))"
 _NUMBERED = re.compile(
     f"(?P<estate>(?:(?!单元).)*?)第?(?P<number>[0-9]+-[0-9]+(?!楼)|{_LABEL})-?"
-    "(?P<kind>号楼|号?[栋幢座]楼?|#楼|#(?=.)|楼)(?P<rest>.*)"
+    f"(?P<kind>号楼|号?[栋幢座]楼?|#楼|#(?=.)|楼)(?!楼?{_ANNEX})(?P<rest>.*)"
 )
 _IN_A_STREET = re.compile(
     f"(?P<estate>(?:(?!单元).)*?)(?P<number>{_LABEL})(?P<kind>号)院?-?(?P<rest>{_LABEL}.*)"
@@ -28,9 +30,10 @@ _NAMED = re.compile(f"(?P<estate>.+?)-?(?P<rest>(?:{_WAY}|[0-9]|{_NUMERAL}[号�
 _DOORWAY = re.compile(f"第?{_WAY}-?(?P<flat>.*)")
 _SHORT_DOORWAY = re.compile(f"(?P<way>{_LABEL})-(?P<flat>.+)")
 _LAST_DOORWAY = re.compile(f"{_WAY}$")
-_FLOOR = re.compile(f"([0-9]+|{_NUMERAL})[层楼]-?(.+)")
+_FLOOR = re.compile(f"(?P<below>负|地下|B)?(?P<floor>[0-9]+|{_NUMERAL})[层楼]-?(?P<flat>.+)")
 _FLAT = re.compile(
-    f"((?:负|地下室?|附|{_SIDE})?{_LABEL}(?:[-附之]{_LABEL})?(?:{_SIDE})?|{_SIDE})(?:号?[室户房院]|[号门#])?"
+    f"((?:负|半?地下室?|附|{_SIDE})?{_LABEL}(?:(?:[-附之]|号附){_LABEL})?(?:{_SIDE})?|{_SIDE}|半?地下室|阁楼)"
+    "(?:号?[室户房院]|[号门#])?"
 )
 _REMARK = re.compile(r"\([^()]*\)$")
 # What a spreadsheet makes of 3-2-1 and of 2-1.
@@ -119,7 +122,8 @@ def address_of(text: str) -> Address:
 
 
 def _estate_of(text: str) -> str:
-    return re.sub("(?<![0-9A-Z])-|-(?![0-9A-Z])", "", text)
+    text = re.sub("(?<![0-9A-Z])-|-(?![0-9A-Z])", "", text)
+    return re.sub(f"({_LABEL})(?:号?[栋幢]楼?|#楼?)附$", r"\1号楼附", text)
 
 
 def _doorway_and_flat(text: str) -> tuple[str, str]:
@@ -137,11 +141,11 @@ def flat_of(text: str) -> str | None:
     """Return the number of a flat: `101` for `1层101室`, and `5层东` for `五楼东户`; None if it is none."""
     floor = ""
     if found := _FLOOR.fullmatch(text):
-        floor, text = in_digits(found[1]), found[2]
+        floor, text = ("负" if found["below"] else "") + in_digits(found["floor"]), found["flat"]
     found = _FLAT.fullmatch(text)
     if found is None:
         return None
-    flat = in_digits(found[1])
+    flat = in_digits(found[1]).replace("号附", "附")
     names_its_floor = len(flat) >= _SHORTEST_WITH_FLOOR and flat.startswith(floor)
     return flat if not floor or names_its_floor else f"{floor}层{flat}"
 
