@@ -192,7 +192,8 @@ def _show_manifest(found: Manifest, display: Display) -> None:
         (name, f"{each.size_bytes / _MIB:.1f} MiB", each.sha256[:16])
         for name, each in sorted(found.files.items())
     ]
-    display.table(f"{found.cell}, {found.ended_at:%Y-%m-%d %H:%M:%S %Z}", ("file", "size", "SHA-256"), rows)
+    ended = f"{found.ended_at.astimezone(SHANGHAI):%Y-%m-%d %H:%M:%S} (Beijing time)"
+    display.table(f"{found.cell}, {ended}", ("file", "size", "SHA-256"), rows)
 
 
 def _show_ballots(found: Manifest, keys_file: Path, display: Display) -> None:
