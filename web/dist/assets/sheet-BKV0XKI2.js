@@ -1,1 +1,0 @@
-import{jn as e}from"./index-g3c1dRMo.js";var t=e(null);export{t};

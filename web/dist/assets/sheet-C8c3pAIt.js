@@ -1,0 +1,1 @@
+import{jn as e}from"./index-BIV4k46i.js";var t=e(null);export{t};
