@@ -132,6 +132,7 @@ def test_without_text_messages_it_takes_two_taps_and_a_private_link_follows_it(d
         page = another.open(f"/follow#{code.lower().replace('-', '')}")
         page.get_by_role("link", name=text).wait_for()
         assert "#" not in page.url
+        expect(page.get_by_role("region", name="您的查询码").locator(".code")).to_have_text(code)
 
         secret = f"隔壁在楼顶加盖{a_word()}"
         page = another.open("/report")

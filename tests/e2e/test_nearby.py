@@ -82,6 +82,18 @@ def test_a_passer_by_finds_a_matter_signs_in_to_join_it_and_urges_it(district, r
     posted(district.person(f"worker-{GRID}"), f"/cases/{case}/withdrawal", {})
 
 
+def test_a_passer_by_joins_a_matter_without_a_phone_number(district, running_cell, phone):
+    case = an_overdue_matter(district, running_cell)
+    page = phone.open(f"/nearby/{case}")
+    page.get_by_role("button", name="我也遇到").click()
+    page.get_by_role("button", name="不留手机号，继续使用").click()
+    expect(page.get_by_text("已记下您也遇到了")).to_be_visible()
+    expect(page.get_by_text("2人反映")).to_be_visible()
+    page.get_by_role("button", name="撤回“我也遇到”").click()
+    expect(page.get_by_text("1人反映")).to_be_visible()
+    posted(district.person(f"worker-{GRID}"), f"/cases/{case}/withdrawal", {})
+
+
 def test_an_operator_makes_a_category_public_and_is_not_offered_private_ones(district, sit_down):
     desk = sit_down("operator", "/reference")
     desk.get_by_role("button", name="公开类别").click()

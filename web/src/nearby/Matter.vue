@@ -4,6 +4,7 @@ import { read } from '../api/answers'
 import { Problem } from '../api/call'
 import { href, url } from '../api/routes'
 import Frame from '../phone/Frame.vue'
+import WithoutPhone from '../shell/guest/WithoutPhone.vue'
 import { account, may } from '../shell/session'
 import SignIn from '../shell/SignIn.vue'
 import Listing from '../ui/Listing.vue'
@@ -42,6 +43,7 @@ const facts = computed(() => {
     <aside class="why" :aria-label="t.title">
       <button type="button" class="button plain" @click="isSigningIn = false">‹ {{ words.back }}</button>
       <p>{{ t.signInFirst }}</p>
+      <WithoutPhone class="guest" />
     </aside>
     <SignIn />
   </template>
@@ -70,15 +72,16 @@ const facts = computed(() => {
 
 <style scoped>
 .why {
-  display: flex;
+  display: grid;
+  grid-template-columns: auto 1fr;
   align-items: center;
   gap: var(--gap-2);
   max-width: 40rem;
   margin: 0 auto;
   padding: var(--gap-3) var(--gap-4) 0;
 }
-.why .button {
-  flex: none;
+.guest {
+  grid-column: 1 / -1;
 }
 dl {
   display: grid;

@@ -35,7 +35,7 @@ export async function beginAnew(): Promise<void> {
 
 export async function enterByLookupCode(code: string): Promise<void> {
   const opened = await api.post('/sessions/lookup', { body: { lookup_code: code, device: deviceName() } })
-  remember(opened.account, code.toUpperCase())
+  remember(opened.account, asIssued(code))
   await changeTo(opened.account)
 }
 
@@ -44,6 +44,16 @@ export async function enterByPhone(sent: SentCode): Promise<void> {
   const opened = await api.post('/sessions/residents', { body: { ...sent, as_guest: true, device: deviceName() } })
   await changeTo(opened.account)
 }
+
+/** Return a code that the system has accepted as it was issued, whatever gaps and look-alikes were typed. */
+const asIssued = (typed: string): string =>
+  typed
+    .normalize('NFKC')
+    .toUpperCase()
+    .replace(/[^0-9A-Z]/g, '')
+    .replace(/O/g, '0')
+    .replace(/[IL]/g, '1')
+    .replace(/(.{4})(?=.)/g, '$1-')
 
 function remember({ account_id }: Account, code: string): void {
   const known = lookupCodes()
