@@ -111,5 +111,7 @@ def test_a_tap_that_undoes_the_automatic_secrecy_is_pointed_out(page: Page) -> N
     page.locator("#text").fill("隔壁有违建")
     box = page.get_by_role("checkbox", name="请为我保密")
     expect(box).to_be_checked()
+    expect(page.get_by_text("这条上报会为您保密")).to_be_in_viewport()
     box.click()
     expect(page.get_by_text("现在没有保密")).to_be_visible()
+    expect(page.get_by_text("这条上报会为您保密")).to_have_count(0)

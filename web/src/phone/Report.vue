@@ -244,6 +244,7 @@ usePageClass('has-sticky-buttons')
         />
         <p v-if="fault && !lacksPlace" id="fault" class="fault" role="alert">{{ fault }}</p>
         <Warning v-if="!fields.danger" :text="fields.text" />
+        <p v-if="asksForSecrecy && fields.confidential && !isSettled" class="soft" role="status">{{ words.keptSecret }}</p>
       </div>
 
       <Recorder v-model="shots.sounds!" />

@@ -86,19 +86,15 @@ export const en: typeof zh = {
     'reprisal',
   ],
   dangerNow: 'A life may be in danger. Please act now.',
+  keptSecret: 'This report will be confidential. You can change that below.',
   notConfidential: 'It is not confidential now. Tick it again if it should be.',
   confidentialHow: 'Departments, the community and the grid worker read only the guidance centre’s version.',
   anonymous: 'Anonymous',
   anonymousHow:
     'The case does not say who reported it, and is confidential. You cannot follow, add to or withdraw it, and nobody calls you.',
   sentAnonymously: number => `Anonymous, number ${number}; no progress is shown`,
-  isOfAnother: 'Somebody else reported this. You see its progress, but not their words or photos.',
   markConfidential: 'Mark as confidential',
   liftConfidentiality: 'Lift confidentiality',
-  reallyMark:
-    'From now on, departments, the community and the grid worker will read only the guidance centre’s version. Mark it?',
-  reallyLift:
-    'Departments, the community and the grid worker will see the report and its photos. Lift confidentiality?',
   nearby: 'Reported near by already',
   join: 'Me too',
   joinedDraft: 'You joined another report, so what is below was not sent. Report it if it adds something.',

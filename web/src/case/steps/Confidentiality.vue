@@ -6,6 +6,7 @@ import type { CaseView } from '../../api/types'
 import { entries, keep } from '../../outbox/outbox'
 import { caseTitle } from '../../words/title'
 import { words } from '../../words/words'
+import { t } from '../words'
 
 /** 保密: change who reads a report, also without a network. */
 const props = defineProps<{ case: CaseView }>()
@@ -31,7 +32,7 @@ function send(step: 'confidentiality' | 'confidentiality/lifting', question: str
 
 <template>
   <template v-if="!isSent">
-    <button v-if="allows(props.case, 'mark_confidential')" type="button" class="button plain" @click="send('confidentiality', words.reallyMark)">{{ words.markConfidential }}</button>
-    <button v-if="allows(props.case, 'lift_confidentiality')" type="button" class="button plain" @click="send('confidentiality/lifting', words.reallyLift)">{{ words.liftConfidentiality }}</button>
+    <button v-if="allows(props.case, 'mark_confidential')" type="button" class="button plain" @click="send('confidentiality', t.reallyMark)">{{ words.markConfidential }}</button>
+    <button v-if="allows(props.case, 'lift_confidentiality')" type="button" class="button plain" @click="send('confidentiality/lifting', t.reallyLift)">{{ words.liftConfidentiality }}</button>
   </template>
 </template>
