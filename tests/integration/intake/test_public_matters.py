@@ -233,3 +233,18 @@ def test_the_hotline_urges_an_overdue_call_and_no_other_case(intake: Intake) -> 
     assert "urge" in steps(intake, call, colleague)
     assert [do(intake, urge, each, colleague) for each in (call, other)] == ["ok", "not_found"]
     assert [each.role for each in urgings(intake, call)] == ["hotline"]
+
+
+def test_the_window_urges_an_overdue_case_of_its_community_unless_it_is_confidential(intake: Intake) -> None:
+    case, secret = reported(intake, category=None), reported(intake, category=None, confidential=True)
+    urge = commands.UrgeCase
+    assert do(intake, urge, case, CLERK) == "not_overdue"
+    move_clock(intake, timedelta(days=20))
+    assert "urge" in steps(intake, case, CLERK)
+    assert do(intake, urge, case, somebody("clerk", community="c02")) == "not_found"
+    assert [do(intake, urge, each, CLERK) for each in (case, case, secret)] == [
+        "ok",
+        "urged_today",
+        "not_found",
+    ]
+    assert [each.role for each in urgings(intake, case)] == ["clerk"]

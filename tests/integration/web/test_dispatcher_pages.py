@@ -77,3 +77,22 @@ def test_a_dispatcher_reads_the_next_danger_before_answering_the_first(page: Pag
     expect(page.locator("[data-danger]")).to_contain_text("有人困在电梯里")
     with page.expect_request(f"**/cases/{second['case_id']}/danger/confirmation"):
         page.locator("[data-danger] .main").click()
+
+
+def test_dangers_that_were_answered_together_keep_the_names_of_their_places(page: Page) -> None:
+    second = DANGER | {"case_id": AN_ID.replace(AN_ID[:8], "0" * 8)}
+    answer = {"items": [DANGER, second], "names": {DANGER["grid"]: {"zh": "河边网格", "en": "Riverside"}}}
+    page.route("**/api/v1/desks/dangers", lambda route: route.fulfill(json=answer))
+    page.route("**/danger/dismissal", lambda route: route.fulfill(json={}))
+    page.goto("/desk/triage")
+    page.get_by_role("button", name="一并答复同类的2件").click()
+    group = page.get_by_role("dialog")
+    expect(group.get_by_role("checkbox")).to_have_count(2)
+    for box in group.get_by_role("checkbox").all():
+        box.check()
+    answer.update(items=[], names={})
+    with page.expect_response("**/desks/dangers") as read_again:
+        group.get_by_role("button", name="不是危险 · 2").click()
+    read_again.value.finished()
+    expect(group.get_by_role("button", name="改为确认危险")).to_have_count(2)
+    expect(group.get_by_text("河边网格")).to_have_count(2)

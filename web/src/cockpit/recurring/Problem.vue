@@ -12,6 +12,7 @@ import { go } from '../../shell/router'
 import { may } from '../../shell/session'
 import Listing from '../../ui/Listing.vue'
 import { moment } from '../../words/time'
+import { inOneLanguage } from '../../words/title'
 import { inWords, words } from '../../words/words'
 import Due from './Due.vue'
 import { byMonth } from './months'
@@ -123,8 +124,8 @@ const rejoin = () =>
         <h3>{{ t.cases }}</h3>
         <ol>
           <li v-for="each in problem.cases.slice(0, most)" :key="each.case_id" class="entry">
-            <label v-if="form === 'split'"><input v-model="ticked" type="checkbox" :value="each.case_id" /> {{ each.excerpt }}</label>
-            <a v-else :href="`/cases/${each.case_id}`">{{ each.excerpt || each.number }}</a>
+            <label v-if="form === 'split'"><input v-model="ticked" type="checkbox" :value="each.case_id" /> {{ inOneLanguage(each.excerpt) }}</label>
+            <a v-else :href="`/cases/${each.case_id}`">{{ inOneLanguage(each.excerpt) || each.number }}</a>
             <span class="soft">{{ [moment(each.reported_at), each.building && inWords(each.building.name), each.closed_at && t.closed(moment(each.closed_at))].filter(Boolean).join(' · ') }}</span>
           </li>
         </ol>

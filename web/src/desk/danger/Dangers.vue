@@ -69,7 +69,10 @@ const isOfAnother = computed(() => !!props.chosen?.length && !props.chosen.inclu
 const isDoubted = ref(false)
 watch([() => first.value?.case_id, () => props.chosen?.join()], () => (isDoubted.value = false))
 const quote = ({ text }: OpenDanger): string => (text.length > QUOTED ? `${text.slice(0, QUOTED)}…` : text || t.noWords)
-const nameOf = (code: string): string => named(reading.answer.value?.names, code)
+/** Answered dangers stay in their group's list, and later answers no longer name their places. */
+const names = shallowRef(reading.answer.value?.names)
+watch(reading.answer, answer => (names.value = { ...names.value, ...answer?.names }))
+const nameOf = (code: string): string => named(names.value, code)
 
 let [shownAt, hasReplaced] = [0, false]
 watch(

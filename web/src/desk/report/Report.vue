@@ -11,6 +11,7 @@ import Listing from '../../ui/Listing.vue'
 import { usePageClass } from '../../ui/pageClass'
 import { percent } from '../../words/rate'
 import { moment } from '../../words/time'
+import { inOneLanguage } from '../../words/title'
 import { tableAddress, type TableFilters } from '../cases/address'
 import { mounted } from '../print/sheet'
 import Frame from '../Frame.vue'
@@ -88,7 +89,7 @@ const longest = computed(() =>
 )
 const allLate = computed(() => `${late.value?.length ?? 0}${late.value?.length === LISTED ? '+' : ''}`)
 const matterOf = (each: { excerpt?: string | null; category: string | null }) =>
-  each.excerpt || nameOfCode(each.category)
+  inOneLanguage(each.excerpt ?? '') || nameOfCode(each.category)
 const lateBy = (due: string) => howLong((work.value?.late_cases ? Date.parse(work.value.at) : now()) - Date.parse(due))
 
 const lateElsewhere = computed(() =>

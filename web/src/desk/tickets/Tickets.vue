@@ -5,6 +5,7 @@ import type { TicketCase } from '../../api/types'
 import { may } from '../../shell/session'
 import Listing from '../../ui/Listing.vue'
 import { moment } from '../../words/time'
+import { inOneLanguage } from '../../words/title'
 import { named, words } from '../../words/words'
 import Frame from '../Frame.vue'
 import SheetImport from './SheetImport.vue'
@@ -27,7 +28,7 @@ const stateOf = ({ state, lead }: TicketCase): string =>
         <Listing :reading="open" :empty="!open.answer.value?.items.length" :nothing="t.noneWaiting">
           <ul>
             <li v-for="each in open.answer.value?.items" :key="each.case_id">
-              <a :href="`/cases/${each.case_id}`">{{ each.excerpt || each.number }}</a>
+              <a :href="`/cases/${each.case_id}`">{{ inOneLanguage(each.excerpt ?? '') || each.number }}</a>
               <span :class="{ late: isLate(each) }">{{ each.due_at ? (isLate(each) ? t.wasDue : t.dueBy)(moment(each.due_at)) : '' }}</span>
               <span class="soft">{{ each.ticket }}</span>
               <span class="soft">{{ stateOf(each) }}</span>
