@@ -1,1 +1,0 @@
-import{jn as e}from"./index-BIV4k46i.js";var t=e(null);export{t};
