@@ -25,7 +25,8 @@ class UrgeCase(CaseCommand):
 
     Each is recorded. The first of a day is also told to those who are late, and to the dispatchers.
     A dispatcher urges any case that a department is at work on, and the department is always told.
-    An inspector urges any overdue case, which is always told too. The hotline urges for its callers.
+    An inspector urges any overdue case, which is always told too. The hotline urges for its callers,
+    and a clerk for the community, except in a confidential case.
     """
 
     method: ClassVar[str] = "urge_case"

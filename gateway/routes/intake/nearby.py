@@ -95,7 +95,7 @@ routes.command(
 routes.command(
     f"{CASE}/urging",
     commands.UrgeCase,
-    only(Role.RESIDENT, Role.GRID_WORKER, Role.HOTLINE, Role.DISPATCHER, Role.INSPECTOR),
+    only(Role.RESIDENT, Role.GRID_WORKER, Role.CLERK, Role.HOTLINE, Role.DISPATCHER, Role.INSPECTOR),
     problems=(*_STEP, "not_overdue", "not_with_department", "urged_today"),
 )
 routes.command(

@@ -49,14 +49,17 @@ def may_urge(case: Case, wait: Wait | None, account: UUID | None, *, follows: bo
     return follows and is_overdue(case, wait, now) and account not in urged_today_by(case, now)
 
 
-def _takes_its_calls(case: Case, principal: Principal) -> bool:
-    """Return whether the caller is the hotline, which urges for somebody who rings again."""
-    return principal.has(By.HOTLINE) and case.access_scope.is_call
+def _desk_of(case: Case, principal: Principal) -> By | None:
+    """Return the role in which the caller urges for somebody who rings again or comes to the window."""
+    if principal.has(By.HOTLINE) and case.access_scope.is_call:
+        return By.HOTLINE
+    serves = principal.has(By.CLERK) and case.community in principal.communities
+    return By.CLERK if serves and not case.confidential else None
 
 
 def staff_may_urge(case: Case, wait: Wait | None, principal: Principal, now: datetime) -> bool:
-    """Return whether the caller may urge: a dispatcher any order, inspector and hotline overdue cases."""
-    watches = principal.has(By.INSPECTOR) or _takes_its_calls(case, principal)
+    """Return whether the caller may urge: a dispatcher any order, other staff overdue cases."""
+    watches = principal.has(By.INSPECTOR) or _desk_of(case, principal) is not None
     is_open = principal.has(By.DISPATCHER) and is_with_department(case, wait)
     is_open = is_open or (watches and is_overdue(case, wait, now))
     return is_open and principal.account not in urged_today_by(case, now)
@@ -65,14 +68,14 @@ def staff_may_urge(case: Case, wait: Wait | None, principal: Principal, now: dat
 def urge(
     joined: SupportedCase, wait: Wait | None, command: UrgeCase, principal: Principal, *, now: datetime
 ) -> Outcome:
-    """催办: urge as reporter, follower, hotline, dispatcher or inspector.
+    """催办: urge as reporter, follower, hotline, clerk, dispatcher or inspector.
 
     Raises: NotFound, NotOverdue, NotWithDepartment, UrgedToday, StaleVersion.
     """
     case, account, inspects = joined.case, own_account(principal), principal.has(By.INSPECTOR)
     dispatches = principal.has(By.DISPATCHER) and not (inspects and is_overdue(case, wait, now))
     staff = By.DISPATCHER if dispatches else By.INSPECTOR if inspects else None
-    staff = staff or (By.HOTLINE if _takes_its_calls(case, principal) else None)
+    staff = staff or _desk_of(case, principal)
     if not staff and not case.is_reported_by(account) and not joined.entry_of(account):
         raise NotFound
     check_version(case, command.expected_version)
