@@ -115,7 +115,8 @@ class Directory:
         names = (f"{way}{'排' if address.is_bungalow else '单元'}", f", doorway {way}") if way else ("", "")
         doorway = self._part(Tier.DOORWAY, building, way, *names)
         is_house = not address.number and flat[-1].isdigit()
-        return self._part(Tier.HOUSEHOLD, doorway, flat, f"{flat}号" if is_house else flat, f", {flat}")
+        name = re.sub("(?<=[0-9])附", "号附", flat) + "号" if is_house else flat
+        return self._part(Tier.HOUSEHOLD, doorway, flat, name, f", {flat}")
 
     def _part(self, tier: Tier, whole: Site, number: str, zh: str, en: str) -> Site:
         parts = self.parts_of(whole)
