@@ -35,6 +35,9 @@ _THREADS = 8
 _PAUSE_S = 0.02
 # It collects events before it handles them, and dates its messages by the events.
 _NOT_AWAITED = ("notify",)
+# Governance collects events too. Of a sample case it only notes that it exists, so it is awaited only before
+# and after community life.
+_NOT_AWAITED_BETWEEN_CASES = (*_NOT_AWAITED, "governance")
 # Repeated work begins this much later, so that the clock is not behind what was stored before a kill.
 _ATTEMPT = timedelta(minutes=2)
 Work = list[Callable[[], None]]
@@ -67,15 +70,19 @@ def _open(cell: Cell) -> None:
 
 def _load(cell: Cell, journal: Journal) -> None:
     now = datetime.fromisoformat(journal.once("now", datetime.now(UTC).isoformat))
-    clock = cell_clock.of(cell)
+    clock, between_cases = cell_clock.of(cell), cell_clock.of(cell)
     with (
         demo_users(cell) as users,
         clock.connected(pause_s=_PAUSE_S, ignored=_NOT_AWAITED),
+        between_cases.connected(pause_s=_PAUSE_S, ignored=_NOT_AWAITED_BETWEEN_CASES),
         ThreadPoolExecutor(_THREADS) as pool,
     ):
         grouping = pool.submit(_import_grouping)
-        for at, work in sorted(_schedule(now, users, journal).items()):
-            journal.once(at.isoformat(), partial(_play, clock, at, work, pool, journal))
+        life, before = life_before(now, users), None
+        for at, work in sorted(_schedule(now, life, users, journal).items()):
+            moved = clock if before is None or before in life or at in life else between_cases
+            journal.once(at.isoformat(), partial(_play, moved, at, work, pool, journal))
+            before = at
         clock.reset(backwards=True, within_s=PATIENCE_S)
         journal.once("hotline", partial(hotline.add, users, now))
         with closing(
@@ -87,9 +94,11 @@ def _load(cell: Cell, journal: Journal) -> None:
         list(pool.map(partial(_empty_queue, cell), DepartmentList(cell).codes()))
 
 
-def _schedule(now: datetime, users: Users, journal: Journal) -> dict[datetime, Work]:
-    """Return the work for each time of the cell clock; all of it is idempotent."""
-    schedule: dict[datetime, Work] = defaultdict(list, life_before(now, users))
+def _schedule(
+    now: datetime, life: dict[datetime, Work], users: Users, journal: Journal
+) -> dict[datetime, Work]:
+    """Return the work for each time of the cell clock, `life` included; all of it is idempotent."""
+    schedule: dict[datetime, Work] = defaultdict(list, {at: list(work) for at, work in life.items()})
     for turn in last_days(now, reference_data.read()):
         schedule[turn.at].append(TurnTaker(turn, users, journal).take)
     return schedule
