@@ -86,18 +86,20 @@ class _Broker(kombu.Connection):  # type: ignore[misc]
         return _Transport
 
 
-def connect(uri: str) -> BusConnection:
+def connect(uri: str, *, heartbeats: bool = True) -> BusConnection:
     """Connect to the first node that answers in `amqp[s]://user:password@host:port/vhost[;…]`.
 
     Each node is tried once, in order. The result never reconnects by itself, as `kombu.Connection` would:
     delivery tags and confirms are only valid on the connection that issued them.
+
+    With `heartbeats` the caller has to send them, or the broker closes the connection when it is idle.
 
     Raises: BROKER_ERRORS, of the last node that was tried. A refused login is raised at once.
     """
     urls = [_normalised(url) for url in node_urls(uri)]
     broker = _Broker(
         urls,
-        heartbeat=HEARTBEAT_S,
+        heartbeat=HEARTBEAT_S if heartbeats else 0,
         connect_timeout=CONNECT_TIMEOUT_S,
         transport_options={"read_timeout": IO_TIMEOUT_S, "write_timeout": IO_TIMEOUT_S},
     )

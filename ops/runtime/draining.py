@@ -153,7 +153,7 @@ def monitored_traffic(
                 for service in SERVICES
                 if service not in ignored
             }
-            bus = connect(broker.url("operator"))
+            bus = connect(broker.url("operator"), heartbeats=False)
             stack.callback(bus.collect)
             traffic = TrafficMonitor(opened, bus, pause_s=pause_s)
         yield traffic

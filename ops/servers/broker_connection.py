@@ -23,7 +23,7 @@ class QueueState(NamedTuple):
 def connected(url: str) -> Iterator[BusConnection]:
     """Yield a connection to the broker. Raises: OperatorError."""
     with _translate_broker_errors():
-        connection = connect(url)
+        connection = connect(url, heartbeats=False)
         try:
             yield connection
         finally:

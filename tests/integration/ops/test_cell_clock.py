@@ -10,6 +10,7 @@ import msgspec
 import psycopg
 import pytest
 
+from chassis.bus import connection as bus_connection
 from chassis.bus.inbound import Inbound
 from chassis.bus.publisher import Message, Publisher
 from chassis.context import Context
@@ -104,6 +105,18 @@ def test_the_clock_is_moved_alike_in_every_service(district: District) -> None:
     assert abs(reading.now - datetime.now(UTC) - 3 * DAY) < timedelta(seconds=5)
     with district.opened("notify") as database, database.writing(Context(correlation_id="")) as uow:
         assert abs(uow.now - reading.now) < timedelta(seconds=5)
+
+
+def test_a_long_pause_between_two_moves_does_not_cost_the_connection(
+    district: District, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(bus_connection, "HEARTBEAT_S", 1)
+    clock = district.clock()
+    with clock.connected():
+        # The broker closes a connection after three missed heartbeats.
+        time.sleep(5)
+        clock.advance(DAY)
+    assert district.offsets() == {DAY}
 
 
 def test_it_is_advanced_from_where_it_stands(district: District) -> None:
