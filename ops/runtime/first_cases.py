@@ -32,7 +32,7 @@ def request(cell: Cell) -> None:
 
 
 def load(cell: Cell, display: Display) -> None:
-    """Load the sample data if it was requested and is not complete."""
+    """Load the sample data if it was requested and is not complete. Raises: OperatorError."""
     log = cell.logs / "first-cases.log"
     told = {CELL_VARIABLE: str(cell.folder), GATEWAY_HOST: os.environ.get(GATEWAY_HOST, "")}
     for left in reversed(range(_ATTEMPTS)):
@@ -41,8 +41,11 @@ def load(cell: Cell, display: Display) -> None:
         try:
             with display.stage("Adding sample data"):
                 run_module(("demo.first_cases", str(cell.folder)), told, log=log)
-        except OperatorError:
+        except OperatorError as error:
             if not cell.samples_journal.exists():
                 display.warning(f"That failed; {log} says why. Everything else works.")
             elif not left:
-                display.warning(f"That failed; {log} says why. ./qiaotou up continues it.")
+                raise OperatorError(
+                    f"The sample data is not complete; {log} says why. The cell is still running: "
+                    "repeat the command to continue."
+                ) from error
