@@ -14,6 +14,7 @@ import Kept from './Kept.vue'
 
 const AskPlace = defineAsyncComponent(() => import('../case/steps/AskPlace.vue'))
 const GuestStanding = defineAsyncComponent(() => import('../shell/guest/Standing.vue'))
+const Warning = defineAsyncComponent(() => import('./warning/Warning.vue'))
 const WindowLimits = defineAsyncComponent(() => import('../shell/window/WindowLimits.vue'))
 
 const cases = readList(url('/cases', { mine: true }))
@@ -47,6 +48,11 @@ const isUnsent = computed(() =>
   ),
 )
 const isTicked = computed(() => kept.value.some(({ state, body }) => state !== 'arrived' && body.danger))
+const unsentWords = computed(() =>
+  kept.value
+    .flatMap(({ kind, state, body }) => (kind === 'report' && state !== 'arrived' && body.text) || [])
+    .join('。'),
+)
 </script>
 
 <template>
@@ -54,6 +60,7 @@ const isTicked = computed(() => kept.value.some(({ state, body }) => state !== '
     <h1>{{ words.records }}</h1>
     <Emergency v-if="hasDanger || isUnsent" :calm="!hasDanger && !hasEarlierDanger && !isTicked" :reason="isUnsent ? words.dangerUnsent : words.dangerHeard" />
     <Emergency v-else-if="hasEarlierDanger" :reason="words.dangerOpen" />
+    <Warning v-else-if="unsentWords" :text="unsentWords" />
     <AskPlace v-if="latest && lacksPlace(latest)" v-show="!isUnsent" :key="latest.case_id" :of="latest.case_id" />
     <Kept :entries="kept" />
     <Listing :reading="cases" :empty="!cases.answer.value?.items.length && !kept.length" :nothing="words.nothingYet">
