@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
+from tests.e2e.desk import reload_with_draft
 from tests.support.tampering import AN_ID
 
 pytestmark = pytest.mark.slow
@@ -61,6 +62,18 @@ def test_a_bad_rating_takes_only_taps(page: Page) -> None:
     assert "还没修好" in str(sent.value.post_data_json)
 
 
+def test_an_objection_that_was_never_sent_is_offered_at_the_rating(page: Page) -> None:
+    open_case(page, "add_text", state="answered", step=4)
+    page.get_by_role("button", name="修错了或没修好").click()
+    page.get_by_label("哪里没修好").fill("5单元还黑着")
+    reload_with_draft(page, "5单元还黑着")
+    open_case(page, "record_satisfied", state="checked", step=4)
+    page.get_by_role("button", name="5单元还黑着").click()
+    with page.expect_request("**/visits/dissatisfied") as sent:
+        page.get_by_role("button", name="发送", exact=True).click()
+    assert "5单元还黑着" in str(sent.value.post_data_json)
+
+
 def test_a_question_says_what_silence_leads_to(page: Page) -> None:
     open_case(page, "answer_question", state="awaiting_reporter", step=1, question="哪一栋？")
     expect(page.get_by_text("到时没有回答")).to_be_visible()
@@ -80,6 +93,17 @@ def test_the_warning_of_an_earlier_danger_is_not_taken_for_the_latest_report(pag
     page.route("**/api/v1/cases?*", lambda route: route.fulfill(json={"items": [CASE, danger]}))
     page.goto("/records")
     expect(page.locator(".emergency")).to_contain_text("此前上报的险情")
+
+
+def test_the_advice_about_gas_stays_while_the_report_is_on_its_way(page: Page) -> None:
+    page.route("**/api/v1/me", lambda route: route.fulfill(json={"account": ACCOUNT | {"community": "c02"}}))
+    page.route("**/api/v1/cases", lambda _: None)
+    page.goto("/report")
+    page.locator("#text").fill("天然气跑气了")
+    with page.expect_request("**/api/v1/cases"):
+        page.locator(".last button").click()
+    page.get_by_role("heading", name="我的上报").wait_for()
+    expect(page.locator(".emergency .advice")).to_be_visible()
 
 
 def test_the_first_page_has_the_emergency_numbers_and_the_form_shows_its_text_box(page: Page) -> None:

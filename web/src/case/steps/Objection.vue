@@ -2,18 +2,18 @@
 import { nextTick, ref } from 'vue'
 import { AnswerQuestionLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
-import { draft } from '../../outbox/draft'
 import { keep } from '../../outbox/outbox'
 import { unready } from '../../outbox/photo'
 import Recorder from '../../phone/voice/Recorder.vue'
 import Photos from '../../ui/Photos.vue'
 import { t } from '../handling/words'
+import { objectionDraft } from './objectionDraft'
 import Phrases from './Phrases.vue'
 
 /** The reporter's objection to a result that has not been checked: tapped, spoken or typed. It is added to the report. */
 const props = defineProps<{ of: string; label: string; confidential: boolean }>()
 
-const form = draft(`objection ${props.of}`, { text: '', isOpen: false }, ['evidence', 'sounds'])
+const form = objectionDraft(props.of)
 const { fields, shots } = form
 const fault = ref('')
 const box = ref<HTMLElement>()

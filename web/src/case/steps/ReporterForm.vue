@@ -16,6 +16,7 @@ import { t as handling } from '../handling/words'
 import { addedSinceResult, type Line } from '../story'
 import { t } from '../words'
 import Phrases from './Phrases.vue'
+import UnsentObjection from './UnsentObjection.vue'
 
 /** What whoever reported a case can say about it now: answer a question, rate the result, dispute it. */
 const props = defineProps<{ case: CaseView; lines: Line[] }>()
@@ -51,6 +52,12 @@ const take = (text: string) => (fields.value.text = `${fields.value.text}\n${tex
 /** After a choice or a recording, the rest of the form may lie below the screen. */
 const button = ref<HTMLElement>()
 const showRest = () => nextTick(() => button.value?.scrollIntoView({ block: 'center' }))
+
+function takeObjection(text: string) {
+  take(text)
+  fields.value.solved = false
+  void showRest()
+}
 
 /** Keep a step to be sent, and go to the top of the page, which says what becomes of it. */
 const send = <T extends Target<'post'>>(path: T, submission: Pick<Submission<NoInfer<T>>, 'kind' | 'body'>) =>
@@ -104,6 +111,7 @@ function submit() {
         <label><input v-model="fields.solved" class="unseen" type="radio" name="solved" :value="true"><span class="button">{{ words.solved }}</span></label>
         <label><input v-model="fields.solved" class="unseen" type="radio" name="solved" :value="false"><span class="button">{{ words.notSolved }}</span></label>
       </div>
+      <UnsentObjection v-if="!fields.solved" :of="props.case.case_id" class="offer" @taken="takeObjection" />
       <p v-if="fields.solved === null" class="soft">{{ handling.ifUnrated }}</p>
       <fieldset v-if="fields.solved" class="field">
         <legend>{{ words.score }}</legend>

@@ -1,0 +1,5 @@
+import { draft } from '../../outbox/draft'
+
+/** Return the reporter's unfinished objection to the result of a case. */
+export const objectionDraft = (caseId: string) =>
+  draft(`objection ${caseId}`, { text: '', isOpen: false }, ['evidence', 'sounds'])
