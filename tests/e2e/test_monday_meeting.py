@@ -49,7 +49,7 @@ def test_the_head_compares_a_month_and_prints_the_meeting_and_the_departments_sh
     check(page)
     with page.expect_download() as download:
         page.get_by_role("button", name="导出 Excel").click()
-    assert {"结案", "有效上报"} <= {row["指标"] for row in exported_rows(download.value)}
+    assert re.fullmatch(r"\d+/\d+", exported_rows(download.value)[0]["满意率（件数）"])
     page.get_by_label("部门", exact=True).select_option(archived["lead"])
     sheet = printed(page, "打印部门月报", tmp_path / "sheet.pdf")
     assert re.search(r"满意率\s+[\d.]+%（\d+/\d+）", sheet)

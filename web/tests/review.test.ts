@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import type { PeriodReview, ReviewedGroup } from '../src/api/types'
+import type { PeriodReview, ReviewedGroup, Workload } from '../src/api/types'
 import { changesOf } from '../src/desk/report/changes'
-import { comparedRows } from '../src/desk/report/exporting'
+import { reviewTable } from '../src/desk/report/exporting'
 import { around, beside, compared, periodOf } from '../src/desk/report/period'
 
 const share = (numerator: number, denominator: number) => ({ numerator, denominator })
@@ -59,11 +59,36 @@ test('the largest change comes first, and chance is no news', () => {
   ])
 })
 
-test('the export names unclassified cases, rounds down as the screen does, and leaves a rate of no cases empty', () => {
+const inMay = (...groups: Partial<ReviewedGroup>[]) => ({
+  ...review(...groups),
+  since: '2026-05-01',
+  until: '2026-06-01',
+})
+const exported = (periods: PeriodReview[], work: Partial<Workload> = {}) => {
+  const { headings, rows } = reviewTable(periods, [{ communities: [], departments: [], ...work } as Workload], false)
+  return rows.map(row => Object.fromEntries(row.map((cell, at) => [headings[at], cell])))
+}
+
+test('the export has one row for a group, rounds down as the screen does, and leaves a rate of no cases empty', () => {
   const of = { scope: 'category', group: '-' }
-  const rows = comparedRows([review({ ...of, reported: 49, on_time: share(2, 3) }), review({ ...of, reported: 2 })])
-  expect(rows.slice(0, 2)).toEqual([
-    ['类别', '未分类', '有效上报', 49, 2],
-    ['类别', '未分类', '按期办结率（%）', 66.6, undefined],
+  const rows = exported([inMay({ ...of, reported: 49, on_time: share(2, 3) }), inMay({ ...of, reported: 2 })])
+  expect(rows).toMatchObject([
+    { 名称: '全区' },
+    {
+      名称: '未分类',
+      比上期增减: 47,
+      '按期办结率（%）': 66.6,
+      '按期办结率（件数）': '2/3',
+      '上期按期办结率（%）': undefined,
+    },
+  ])
+})
+
+test('the export has a community whose cases are all older, and adds up the district', () => {
+  const communities = [3, 4].map(open => ({ group: `c0${open}`, reported: 0, closed: 1, open, late: 0 }))
+  expect(exported([inMay(), inMay()], { communities })).toMatchObject([
+    { 现在在办: 7 },
+    { 现在在办: 3 },
+    { 现在在办: 4 },
   ])
 })

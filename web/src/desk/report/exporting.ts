@@ -1,57 +1,90 @@
 import { save } from '../../api/client'
-import type { PeriodReview, Share, Workload } from '../../api/types'
+import type { GroupWork, PeriodReview, Share, Workload } from '../../api/types'
 import { rateOf } from '../../words/rate'
 import { Workbook, type Cell } from '../cases/workbook/workbook'
 import { nameOfCode, readNames } from '../queue/names'
-import { groupOf, RATES, SCOPES } from './changes'
+import { groupOf, RATES } from './changes'
 import { plus, type Days } from './period'
-import type { Reviews } from './review'
+import { countsOf, type Reviews } from './review'
 import { t } from './words'
 
-const WIDTH = 32
-const datesOf = ({ since, until }: Days): string => `${since}–${plus(until, -1)}`
-const headOf = (scope: string, group: string): Cell[] =>
-  scope === 'district' ? [t.district, t.district] : [t.scopes[scope], nameOfCode(group)]
-const partsOf = (share: Share | null | undefined): Cell[] =>
-  share?.denominator ? [rateOf(share.numerator, share.denominator), share.numerator, share.denominator] : []
+interface Group {
+  scope: string
+  group: string
+}
+type Column = [heading: string, cell: (of: Group) => Cell]
 
-/** Return the totals of the district, each community and each department, with a column for each period. */
-export function totalRows(periods: readonly Workload[], isPast: boolean): Cell[][] {
-  const counts = [
-    ['reported', t.reported],
-    ['closed', t.closed],
-    ['open', isPast ? t.openThen : t.openNow],
-    ['late', isPast ? t.lateThen : t.lateNow],
-  ] as const
-  return ['district', 'community', 'department'].flatMap(scope => {
-    const lists = periods.map(each => (scope === 'department' ? each.departments : each.communities))
-    const groups = scope === 'district' ? ['*'] : [...new Set(lists.flat().map(each => each.group))]
-    return groups.flatMap(group => {
-      const own = lists.map(list => list.filter(each => group === '*' || each.group === group))
-      return counts.map(([count, name]) => [
-        ...headOf(scope, group),
-        name,
-        ...own.map(list => list.reduce((sum, each) => sum + each[count], 0)),
-      ])
-    })
-  })
+const DISTRICT: Group = { scope: 'district', group: '*' }
+/** Room for a filter's button, in Latin letters. */
+const MARGIN = 4
+
+const datesOf = ({ since, until }: Days): string => `${since}–${plus(until, -1)}`
+const inPeriod = (figure: string, at: number): string => (at ? t.inPeriod(figure, t.periods[at]!) : figure)
+const percentOf = (share: Share | null | undefined): Cell =>
+  share?.denominator ? rateOf(share.numerator, share.denominator) : undefined
+/** Categories have no workload. */
+const workIn = ({ communities, departments }: Workload, scope: string): GroupWork[] | undefined =>
+  ({ district: communities, community: communities, department: departments })[scope]
+/** A Chinese character is as wide as two Latin letters. */
+const widthOf = (cell: Cell): number => String(cell ?? '').replace(/[^ -~]/g, '  ').length
+
+function reportColumns(periods: PeriodReview[]): Column[] {
+  const count = (at: number, of: Group) => groupOf(periods[at]!, of).reported
+  return [
+    ...periods.map(
+      (each, at): Column => [`${inPeriod(t.figures.reported!, at)} ${datesOf(each)}`, of => count(at, of)],
+    ),
+    [t.difference, of => count(0, of) - count(1, of)],
+  ]
 }
 
-/** Return every figure of every group, with a column for each period. A rate of no cases stays empty. */
-export function comparedRows(periods: PeriodReview[]): Cell[][] {
-  const all = periods.flatMap(each => each.groups)
-  return ['district', ...SCOPES].flatMap(scope =>
-    [...new Set(all.filter(each => each.scope === scope).map(each => each.group))].flatMap(group => {
-      const found = periods.map(each => (each.groups.length ? groupOf(each, { scope, group }) : null))
-      const rates = RATES.filter(rate => rate !== 'returns' || scope === 'department').flatMap(rate =>
-        t.shareParts.map((part, at) => [t.figures[rate]! + part, ...found.map(each => partsOf(each?.[rate])[at])]),
-      )
-      return [[t.figures.reported, ...found.map(each => each?.reported)], ...rates].map(row => [
-        ...headOf(scope, group),
-        ...row,
-      ])
-    }),
+function workColumns(work: readonly Workload[], isPast: boolean): Column[] {
+  const counts = [
+    ['reported', t.reported, t.reported],
+    ['closed', t.closed, t.closed],
+    ['open', t.openNow, t.openThen],
+    ['late', t.lateNow, t.lateThen],
+  ] as const
+  return counts.flatMap(([count, now, then]) =>
+    work.map(
+      (period, at): Column => [
+        inPeriod(isPast || at ? then : now, at),
+        of =>
+          workIn(period, of.scope)
+            ?.filter(each => of === DISTRICT || each.group === of.group)
+            .reduce((sum, each) => sum + each[count], 0),
+      ],
+    ),
   )
+}
+
+const rateColumns = (periods: PeriodReview[]): Column[] =>
+  RATES.flatMap((rate): Column[] => [
+    [t.inCases(t.figures[rate]!), of => countsOf(groupOf(periods[0]!, of)[rate])],
+    ...periods.map(
+      (each, at): Column => [inPeriod(t.inPercent(t.figures[rate]!), at), of => percentOf(groupOf(each, of)[rate])],
+    ),
+  ])
+
+/** Return a row for the district and for each community, department and category. A rate of no cases stays empty. */
+export function reviewTable(
+  periods: PeriodReview[],
+  work: readonly Workload[],
+  isPast: boolean,
+): { headings: string[]; rows: Cell[][] } {
+  const columns = [...reportColumns(periods), ...workColumns(work, isPast), ...rateColumns(periods)]
+  const groups = ['community', 'department', 'category'].flatMap(scope => {
+    const reviewed = periods.flatMap(each => each.groups).filter(each => each.scope === scope)
+    const codes = [...reviewed, ...work.flatMap(each => workIn(each, scope) ?? [])].map(each => each.group)
+    return [...new Set(codes)].sort().map(group => ({ scope, group }))
+  })
+  return {
+    headings: [...t.headings, ...columns.map(([heading]) => heading)],
+    rows: [DISTRICT, ...groups].map(of => [
+      ...(of === DISTRICT ? [t.district, t.district] : [t.scopes[of.scope], nameOfCode(of.group)]),
+      ...columns.map(([, cell]) => cell(of)),
+    ]),
+  }
 }
 
 /** Save a period's totals and comparisons as an .xlsx file. */
@@ -63,8 +96,13 @@ export async function exportReview(
 ): Promise<void> {
   await readNames()
   const periods = [shown, before, lastYear].flatMap(each => each ?? [])
-  const names = [...t.headings, ...periods.map((each, at) => `${t.periods[at]} ${datesOf(each)}`)]
-  const workbook = new Workbook(names.map(name => ({ name, width: WIDTH })))
-  workbook.add([...totalRows(work, isPast), ...comparedRows(periods)])
+  const { headings, rows } = reviewTable(periods, work, isPast)
+  const workbook = new Workbook(
+    headings.map((name, at) => ({
+      name,
+      width: MARGIN + Math.max(widthOf(name), ...rows.map(row => widthOf(row[at]))),
+    })),
+  )
+  workbook.add(rows)
   save(await workbook.finish(), `${title}-${datesOf(shown)}.xlsx`)
 }

@@ -27,9 +27,13 @@ function cellOf(value: Cell, at: string, style: number): string {
   return `<c r="${at}" s="${style}" t="inlineStr"><is><t xml:space="preserve">${escaped(value)}</t></is></c>`
 }
 
-const letterOf = (column: number): string => String.fromCharCode('A'.charCodeAt(0) + column)
+const LETTERS = 26
+const letterOf = (column: number): string =>
+  column < 0
+    ? ''
+    : letterOf(Math.floor(column / LETTERS) - 1) + String.fromCharCode('A'.charCodeAt(0) + (column % LETTERS))
 
-/** An .xlsx file with one sheet of up to 26 columns, to which rows are added as they come. */
+/** An .xlsx file with one sheet, to which rows are added as they come. */
 export class Workbook {
   private readonly sheet: Entry
   private rows = 0
