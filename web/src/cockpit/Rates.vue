@@ -21,6 +21,8 @@ const isWhole = ref(false)
 const kind = computed(() => KINDS[props.of])
 const lines = computed(() => linesOf(props.overview[props.of], props.overview[kind.value.figure]))
 const shown = computed(() => (isWhole.value ? lines.value : lines.value.slice(0, FIRST)))
+/** The only one with enough cases would be first however badly it does. */
+const hasRanks = computed(() => lines.value.filter(({ rate }) => rate?.rank).length > 1)
 const behind = (group: string) =>
   casesOf({
     figure: kind.value.figure,
@@ -40,7 +42,7 @@ const behind = (group: string) =>
       </thead>
       <tbody>
         <tr v-for="{ group, open, late, rate } in shown" :key="group">
-          <td>{{ rate?.rank ?? '—' }}</td>
+          <td>{{ (hasRanks && rate?.rank) || '—' }}</td>
           <th scope="row" class="name" :title="nameOfCode(group)">{{ of === 'communities' ? shortName(group) : nameOfCode(group) }}</th>
           <td class="soft">
             <Figure v-if="rate?.denominator" :value="rate.denominator" :of="`${nameOfCode(group)} ${kind.name()}`" :formula="t.formulas[kind.figure]" :path="behind(group)">{{ number(rate.numerator) }}/{{ number(rate.denominator) }}</Figure>
