@@ -29,6 +29,24 @@ def test_the_first_click_after_correcting_a_phone_number_submits(browser: Browse
         expect(fault).to_contain_text("请选择楼栋或网格。")
 
 
+def test_the_next_call_cannot_be_typed_into_a_form_that_is_being_sent(browser: Browser, client: str) -> None:
+    account = {"account_id": AN_ID, "display_name": "李明", "roles": ["hotline"]}
+    with browser.new_context(locale="zh-CN", service_workers="block") as context:
+        page, held = context.new_page(), []
+        page.route("**/api/v1/me", lambda route: route.fulfill(json={"account": account}))
+        page.route("**/api/v1/reference/**", lambda route: route.fulfill(json={"items": []}))
+        page.route("**/people/callers", lambda route: held.insert(0, route))
+        page.goto(f"{client}/desk/window")
+        page.get_by_label("对方的电话").fill("13912345678")
+        text = page.get_by_label("反映什么问题")
+        with page.expect_request("**/people/callers"):
+            text.fill("路灯不亮")
+        page.get_by_role("button", name="登记并上报").click()
+        expect(text).not_to_be_editable()
+        held[0].fulfill(status=404, json={"code": "not_found"})
+        expect(text).to_be_editable()
+
+
 def test_a_tap_brings_the_text_box_out_from_under_the_report_button(browser: Browser, client: str) -> None:
     with browser.new_context(locale="zh-CN", service_workers="block") as context:
         page = context.new_page()

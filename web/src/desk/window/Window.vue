@@ -186,14 +186,14 @@ const submit = () =>
         <div v-if="asksPhone" class="pair">
           <div class="field">
             <label for="phone">{{ ofCalls.phone }} <small class="soft">{{ ofForms.optional }}</small></label>
-            <input id="phone" v-model="caller.phone" class="input" type="tel" v-bind="PhoneNumberLimits.phone" autocomplete="off" aria-describedby="phone-how" @change="changePhone">
+            <input id="phone" v-model="caller.phone" class="input" :readonly="sending.busy" type="tel" v-bind="PhoneNumberLimits.phone" autocomplete="off" aria-describedby="phone-how" @change="changePhone">
             <p id="phone-how" class="soft" role="status">{{ resident ? onRecord(resident.name) : ofCalls.phoneHow }}</p>
           </div>
           <div>
             <label v-if="resident" class="tick"><input v-model="caller.isOther" type="checkbox"><span>{{ ofCalls.isOther }}<small class="soft">{{ ofCalls.isOtherHow }}</small></span></label>
             <div v-if="!isResident" class="field">
               <label for="name">{{ ofCalls.name }} <small class="soft">{{ ofForms.optional }}</small></label>
-              <input id="name" v-model="caller.name" class="input" v-bind="NoteCallerLimits.name" autocomplete="off" aria-describedby="name-how">
+              <input id="name" v-model="caller.name" class="input" :readonly="sending.busy" v-bind="NoteCallerLimits.name" autocomplete="off" aria-describedby="name-how">
               <p id="name-how" class="soft">{{ holder === 'several' ? ofCalls.nameOfSeveral : ofCalls.nameHow }}</p>
             </div>
           </div>
@@ -207,14 +207,14 @@ const submit = () =>
         </fieldset>
         <div class="field">
           <label for="text">{{ fields.kind === 'report' ? ofCalls.text : t.text }}</label>
-          <textarea id="text" v-model="fields.text" class="input" rows="3" v-bind="ReportCaseLimits.text" :required="!(isCase && fields.danger)" aria-describedby="text-how" />
+          <textarea id="text" v-model="fields.text" class="input" :readonly="sending.busy" rows="3" v-bind="ReportCaseLimits.text" :required="!(isCase && fields.danger)" aria-describedby="text-how" />
           <p id="text-how" class="soft">{{ ofCalls.textHow }}</p>
         </div>
         <label v-if="canSettle(fields)" class="tick"><input v-model="fields.settled" type="checkbox"><span>{{ fields.kind === 'question' ? t.answeredNow : t.settled }}</span></label>
         <template v-if="isSettled(fields) && fields.kind === 'question'">
           <div class="field">
             <label for="answer">{{ t.answer }}</label>
-            <textarea id="answer" v-model="fields.answer" class="input" rows="3" v-bind="RecordQuestionLimits.answer" :required="!fields.household" />
+            <textarea id="answer" v-model="fields.answer" class="input" :readonly="sending.busy" rows="3" v-bind="RecordQuestionLimits.answer" :required="!fields.household" />
           </div>
           <label class="tick"><input v-model="fields.shared" type="checkbox"><span>{{ t.share }}<small class="soft">{{ t.shareHow }}</small></span></label>
         </template>
