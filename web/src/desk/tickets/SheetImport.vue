@@ -92,7 +92,7 @@ const results = () => working.run(() => downloadResults(file.value!, report.valu
         </ul>
       </details>
       <template v-if="!report.missing.length">
-        <p class="counts" role="status">{{ counts }} {{ report.left ? t.left(report.left) : '' }}</p>
+        <p class="counts" role="status">{{ counts }} {{ report.left ? (working.busy ? t.left : t.stopped)(report.left) : '' }}</p>
         <p v-if="report.rescheduled" class="counts" role="status">{{ (isImported || report.left ? t.rescheduled : t.toReschedule)(report.rescheduled) }}</p>
         <p v-for="each in report.dangers" :key="each.case_id" class="fault" role="alert">{{ t.row(each.row) }} {{ t.danger(each.ticket) }} <a :href="`/cases/${each.case_id}`">{{ t.open }}</a></p>
         <section v-if="unplaced.length">
@@ -118,7 +118,7 @@ const results = () => working.run(() => downloadResults(file.value!, report.valu
         </section>
         <p v-if="lacksPhones" class="fault" role="alert">{{ t.noPhones }}</p>
         <div class="wrap">
-          <button v-if="ready" type="button" class="button main" :disabled="working.busy" @click="take">{{ t.take(ready) }}</button>
+          <button v-if="ready || report.left" type="button" class="button main" :disabled="working.busy" @click="take">{{ report.left ? t.resume : t.take(ready) }}</button>
           <button v-if="kind === 'tickets' && (isImported || report.known)" type="button" class="button" :disabled="working.busy" @click="results">{{ t.results }}</button>
         </div>
       </template>

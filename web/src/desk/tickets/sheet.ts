@@ -70,7 +70,8 @@ export function useSheet(kind: Kind) {
 
   /** A long file takes several requests, each of which says what is left. */
   async function importAll(): Promise<void> {
-    let before: SheetReport | undefined
+    // An import that broke off keeps the dangers and warnings of the rows that it has taken.
+    let before = report.value?.left ? report.value : undefined
     do {
       const part = await send(false, before?.next_start)
       const made = part.new! + (before?.new ?? 0)

@@ -35,6 +35,8 @@ const zh = {
   toReschedule: (n: number): string =>
     `以前导入的工单中，${n}件的期限与这张表不同，导入后以这张表为准。如果这是旧表，请不要导入。`,
   rescheduled: (n: number): string => `已更新${n}件工单的市里期限。`,
+  stopped: (n: number): string => `导入中断了，还剩${n}行。请点下面的“继续导入”，已导入的不会重复。`,
+  resume: '继续导入',
   left: (n: number): string => `还剩${n}行，请不要关闭页面。`,
   working: '正在处理…',
   take: (n: number): string => `导入${n}行`,
@@ -132,6 +134,8 @@ const en: typeof zh = {
   toReschedule: n =>
     `Known tickets with a different deadline: ${n}. Importing applies this file’s deadlines, so do not import an outdated file.`,
   rescheduled: n => `City’s deadlines updated: ${n}.`,
+  stopped: n => `The import stopped with ${n} to go. Choose Continue below; no row is imported twice.`,
+  resume: 'Continue',
   left: n => `${n} to go; keep this page open.`,
   working: 'Working…',
   take: n => (n === 1 ? 'Import one row' : `Import ${n} rows`),

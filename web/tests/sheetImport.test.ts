@@ -1,0 +1,18 @@
+import { expect, test, vi } from 'vitest'
+import { useSheet } from '../src/desk/tickets/sheet'
+
+const post = vi.hoisted(() => vi.fn())
+vi.mock('../src/api/client', () => ({ api: { post } }))
+
+test('an import that broke off goes on with the counts, dangers and warnings of its first rows', async () => {
+  const early = { faults: [{ row: 5, cause: 'phone' }], dangers: [{ row: 2 }] }
+  post
+    .mockResolvedValueOnce({ rows: 60, new: 25, faulty: 0, left: 35, ...early })
+    .mockRejectedValueOnce(new Error('no network'))
+    .mockResolvedValueOnce({ rows: 60, new: 35, faulty: 0, left: 0, faults: [], dangers: [] })
+  const { file, report, importAll } = useSheet('tickets')
+  file.value = new File([''], 'tickets.csv')
+  await expect(importAll()).rejects.toThrow('no network')
+  await importAll()
+  expect(report.value).toMatchObject({ new: 60, known: 0, ...early })
+})
