@@ -79,6 +79,14 @@ def test_a_dispatcher_reads_the_next_danger_before_answering_the_first(page: Pag
         page.locator("[data-danger] .main").click()
 
 
+def test_a_search_for_one_character_says_that_it_filters_nothing(page: Page) -> None:
+    page.goto("/desk/triage")
+    page.get_by_role("searchbox").fill("水")
+    expect(page.get_by_text("至少两个字")).to_be_visible()
+    page.get_by_role("searchbox").fill("喷水")
+    expect(page.get_by_text("至少两个字")).to_have_count(0)
+
+
 def test_dangers_that_were_answered_together_keep_the_names_of_their_places(page: Page) -> None:
     second = DANGER | {"case_id": AN_ID.replace(AN_ID[:8], "0" * 8)}
     answer = {"items": [DANGER, second], "names": {DANGER["grid"]: {"zh": "河边网格", "en": "Riverside"}}}

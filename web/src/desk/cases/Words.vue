@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { onScopeDispose, ref, watch } from 'vue'
+import { computed, onScopeDispose, ref, watch } from 'vue'
 import { ListCasesQueryLimits } from '../../api/lengths'
 import type { TableFilters } from './address'
 import { changed } from './view'
@@ -42,7 +42,9 @@ function leave(event: KeyboardEvent) {
   search()
   field.value?.blur()
 }
-defineExpose({ focus: () => field.value?.focus() })
+/** Why what was typed narrows nothing. */
+const hint = computed(() => (typed.value.trim() && !sought() ? t.findHow : ''))
+defineExpose({ hint, focus: () => field.value?.focus() })
 </script>
 
 <template>

@@ -27,7 +27,7 @@ const toggle = ({ registration_id, present }: Participant) =>
 <template>
   <section v-if="expected.length" class="participants" :aria-label="t.checkIn">
     <h3>{{ hearing.state === 'open' ? t.late : t.present(hearing.present, hearing.panel) }}</h3>
-    <SearchField v-model="search" :label="t.findName" />
+    <SearchField v-model="search" :label="t.findName" is-local />
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
     <p v-if="!shown.length" role="status">{{ t.notOnPanel }}</p>
     <ul>

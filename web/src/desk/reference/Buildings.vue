@@ -62,7 +62,7 @@ function remove(building: PlaceView) {
       <p class="soft">{{ t.buildingsHow }}</p>
     </header>
     <section>
-      <SearchField v-model="search" :label="t.findBuilding" />
+      <SearchField v-model="search" :label="t.findBuilding" is-local />
       <p role="status">{{ done }}</p>
       <Listing :reading="buildings" :empty="!found.length" :nothing="t.nothingFound">
         <ul>

@@ -315,6 +315,7 @@ useKeys([
         <div class="narrowing">
           <Words ref="field" v-model="filters" />
           <button type="button" class="button plain" :aria-expanded="areFiltersShown" @click="areFiltersShown = !areFiltersShown">{{ filterCount ? t.filtered(filterCount) : t.filter }} <Cap of="q" /></button>
+          <p v-if="field?.hint" class="whole soft" role="status">{{ field.hint }}</p>
           <Filters v-if="areFiltersShown" v-model="filters" at-triage class="whole" />
           <p v-if="filterCount || selected.size" class="whole">
             <button type="button" class="button plain" @click="toggleAll">{{ t.selectAll }} <Cap of="*" /></button>
