@@ -91,7 +91,7 @@ export const en: typeof zh = {
   confidentialHow: 'Departments, the community and the grid worker read only the guidance centre’s version.',
   anonymous: 'Anonymous',
   anonymousHow:
-    'The case does not say who reported it, and is confidential. You cannot follow, add to or withdraw it, and nobody calls you.',
+    'The case does not say who reported it, and is confidential. Leave out your name and flat. You cannot follow, add to or withdraw it, and nobody calls you.',
   sentAnonymously: number => `Anonymous, number ${number}; no progress is shown`,
   markConfidential: 'Mark as confidential',
   liftConfidentiality: 'Lift confidentiality',

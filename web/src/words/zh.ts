@@ -163,7 +163,8 @@ export const zh = {
   notConfidential: '现在没有保密。要保密，请再点一次。',
   confidentialHow: '部门、社区和网格员只看到区指导中心转写的内容。',
   anonymous: '匿名',
-  anonymousHow: '案件不记是谁上报的，并且保密。您收不到进展，不能补充或撤回，也不会有人回访。',
+  anonymousHow:
+    '案件不记是谁上报的，并且保密。请不要写自己的姓名和住址。您收不到进展，不能补充或撤回，也不会有人回访。',
   sentAnonymously: (number: string): string => `匿名上报，编号${number}，不显示进展`,
   markConfidential: '设为保密',
   liftConfidentiality: '取消保密',
