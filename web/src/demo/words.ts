@@ -56,7 +56,7 @@ const zh = {
   } as Record<string, string>,
   examples: {
     report: '小区门口的路灯两晚不亮了，老人看不清台阶。',
-    complete: '已更换灯泡，路灯恢复照明。',
+    complete: '已派人到现场处理，问题已经解决。',
     check: '昨晚巡查时已到现场看过。',
   } as Record<string, string>,
 }
@@ -118,7 +118,7 @@ const en: typeof zh = {
   },
   examples: {
     report: 'The street lamp at our gate has been out for two nights.',
-    complete: 'We replaced the bulb, and the lamp works again.',
+    complete: 'Our crew went there and put it right.',
     check: 'I looked at it on my round last night.',
   },
 }
