@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/Letterhead-ydy5VfcY.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index-DAtVSxgJ.js","assets/index-q8qsVHLL.css","assets/district-LmMc-6YY.js","assets/DistrictPhones-B8etZkbn.js","assets/_plugin-vue_export-helper-BDNMzG2s.js","assets/Letterhead-DGgxqW1f.css"])))=>i.map(i=>d[i]);
-import{It as e,rn as t}from"./index-DAtVSxgJ.js";var n=t(()=>e(()=>import(`./Letterhead-ydy5VfcY.js`).then(e=>e.n),__vite__mapDeps([0,1,2,3,4,5,6,7])));export{n as t};
