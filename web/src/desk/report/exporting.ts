@@ -34,7 +34,7 @@ function reportColumns(periods: PeriodReview[]): Column[] {
     ...periods.map(
       (each, at): Column => [`${inPeriod(t.figures.reported!, at)} ${datesOf(each)}`, of => count(at, of)],
     ),
-    [t.difference, of => count(0, of) - count(1, of)],
+    [t.change, of => count(0, of) - count(1, of)],
   ]
 }
 
