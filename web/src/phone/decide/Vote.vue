@@ -118,7 +118,7 @@ onScopeDispose(() => clearInterval(timer))
           </section>
           <section v-else-if="isOpen && !kept.length && !unused && mine.answer.value" class="card">
             <h2>{{ mine.answer.value.items.length ? t.usedTitle : t.notOnRoll }}</h2>
-            <p>{{ mine.answer.value.items.length ? t.used : t.notOnRollHow }}</p>
+            <p>{{ mine.answer.value.items.length ? t.used : vote.roll_kind === 'owners' ? t.ownersOnly : t.notOnRollHow }}</p>
           </section>
           <section v-for="each in mine.answer.value?.items.filter(({ read_as }) => read_as)" :key="each.entitlement_id" class="card">
             <h2>{{ t.readAs(each.read_as!.map(option => t.options[option]).join()) }}</h2>

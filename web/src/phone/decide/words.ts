@@ -109,6 +109,7 @@ const zh = {
   usedTitle: '这一票已经投过了',
   used: '这台手机上没有它的回执：可能是同住的人、共有人或受托人投的，或是您在别处投的。',
   notOnRoll: '这次表决的名册里没有您',
+  ownersOnly: '这件事由业主（产权人）表决，租户和同住的家人不投票。如果您是业主，请告诉居委会。',
   notOnRollHow: '如果应该有您，请告诉居委会。',
   proofNeeded: '几个人共用这个手机号，投票前请用身份证号后四位重新登录。',
   signInAgain: '重新登录',
@@ -234,6 +235,7 @@ const en: typeof zh = {
   usedTitle: 'This vote has been used',
   used: 'This phone has no receipt for it: somebody you live with, a co-owner or who votes for you was quicker, or you did it elsewhere.',
   notOnRoll: 'You are not on the roll of this vote',
+  ownersOnly: 'Only owners vote on this, not tenants or family members. If you own a flat here, tell the committee.',
   notOnRollHow: 'If you should be, tell the residents’ committee.',
   proofNeeded:
     'Several people share this phone number. Sign in again with the last four digits of your identity number to vote.',
