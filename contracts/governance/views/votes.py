@@ -267,6 +267,7 @@ class VoteActions(msgspec.Struct, frozen=True, kw_only=True):
     """The steps that the caller may take on a vote.
 
     `next` is the step that advances the vote; it is null while the vote is waiting and at its end.
+    `study` is the opinion of the Party organisation, which only the vote's own committee gets.
     """
 
     vote_id: UUID
@@ -274,6 +275,7 @@ class VoteActions(msgspec.Struct, frozen=True, kw_only=True):
     next: str | None
     actions: tuple[DecisionAction, ...]
     preliminary: PreliminaryResult | None = None
+    study: str | None = None
 
 
 class VotePage(msgspec.Struct, frozen=True, kw_only=True):

@@ -132,13 +132,18 @@ def vote_actions(database: Database, principal: Principal, query: ListVoteAction
         next=next_step(vote, context),
         actions=actions_of(vote, context, principal, now=now),
         preliminary=_preliminary(vote, principal),
+        study=vote.study if _is_own_committee(vote, principal) else None,
     )
+
+
+def _is_own_committee(vote: Vote, principal: Principal) -> bool:
+    return principal.has(Role.COMMITTEE) and principal.scope.get("community") == vote.community
 
 
 def _preliminary(vote: Vote, principal: Principal) -> PreliminaryResult | None:
     """Return a result that is not published yet to the vote's own committee and to the guidance centre."""
-    at_home = principal.has(Role.COMMITTEE) and principal.scope.get("community") == vote.community
-    if vote.state is not State.PRELIMINARY or not (at_home or principal.has(Role.DISPATCHER)):
+    may_see = _is_own_committee(vote, principal) or principal.has(Role.DISPATCHER)
+    if vote.state is not State.PRELIMINARY or not may_see:
         return None
     assert vote.totals is not None, "it has been counted"
     assert vote.outcome is not None, "it has been counted"

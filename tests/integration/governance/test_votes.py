@@ -117,6 +117,15 @@ def test_a_vote_goes_from_its_draft_to_the_cases_that_it_becomes(database: Datab
     assert len(view(database).items) == 2
 
 
+def test_only_its_own_committee_reads_the_study_of_a_vote(database: Database) -> None:
+    ask(database, drafting(important=True))
+    step(database, asks.RecordStudy, studied_on=TODAY, text=REASON)
+    others = ({"scope": {"community": "c38"}}, {"roles": frozenset({"resident"})})
+    readers = (COMMITTEE, *(msgspec.structs.replace(COMMITTEE, **each) for each in others))
+    found = [queries.vote_actions(database, who, ListVoteActions(vote_id=VOTE)).study for who in readers]
+    assert found == [REASON, None, None]
+
+
 def test_an_important_matter_is_studied_before_its_rule_is_bound(database: Database) -> None:
     ask(database, drafting(important=True))
     assert step(database, asks.BindRule, rule=RESIDENTS)["code"] == "not_studied"

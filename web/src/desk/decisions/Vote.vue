@@ -142,6 +142,10 @@ async function refresh() {
         <summary>{{ t.roll(vote.roll.count) }}</summary>
         <Roll v-if="rollIsOpen" :key="vote.roll.roll_id" :vote="vote" />
       </details>
+      <details v-if="offered.answer.value?.study">
+        <summary>{{ t.study }}</summary>
+        <p>{{ offered.answer.value.study }}</p>
+      </details>
       <details v-if="others.actions?.length" class="others">
         <summary>{{ t.others }}</summary>
         <Actions v-model="other" :view="others" :without="[action?.step ?? '', clarification?.step ?? '', recount?.step ?? '', 'object', 'answer_objection']" @done="refresh" />

@@ -132,6 +132,7 @@ const zh = {
     floor_taken: '有人正在发言',
     signed_before: '笔录已经有人签署',
   } as Record<string, string>,
+  study: '查看研究意见',
   others: '其他操作',
   correctRegister: '对名册的异议成立。名册来自居民档案：请先在档案里补登或更正这个人，再回来重新编制名册。',
   openRegister: '打开居民档案',
@@ -318,6 +319,7 @@ const en: typeof zh = {
     floor_taken: 'Somebody is speaking',
     signed_before: 'Somebody has signed the minutes',
   },
+  study: 'The Party organisation’s opinion',
   others: 'Other steps',
   correctRegister:
     'The objection is upheld. Add or correct the person in the register first, then make the roll again.',
