@@ -1,1 +1,0 @@
-import{jn as e}from"./index-Clza6LCT.js";var t=e(null);export{t};
