@@ -95,7 +95,7 @@ const nextStep = computed(() => (props.view ? nextStepOf(props.view, props.order
 const spoken = computed(() => {
   const { view } = props
   const said = decisiveOf(lines.value, view?.state ?? '')?.quotes ?? []
-  const help = view && needsAdvice(view) ? [words.gas, words.dangerSpoken] : []
+  const help = view && needsAdvice(view) ? [words.gas, t.dangerSpoken] : []
   const question = view?.mine && allows(view, 'answer_question') ? [words.question, view.question] : []
   return [...help, text.value, state.value, nextStep.value, ...question, ...said.map(quote => quote.text)]
     .filter(Boolean)

@@ -126,7 +126,6 @@ export const en: typeof zh = {
   emergency: { 119: 'Fire', 120: 'Ambulance', 110: 'Police' },
   dangerHeard: 'A life may be in danger. Call for help now; do not wait for our answer:',
   dangerOpen: 'The danger that you reported earlier is still an open case. If anybody is at risk, call now:',
-  dangerSpoken: 'A life may be in danger. Call now: 119 for fire, 120 for an ambulance, 110 for the police',
   dangerUnsent: 'This has not arrived yet. If somebody is in danger, call:',
   gas: 'If you smell gas: touch no switch, light no flame, and go outside before you call.',
   dangerReported: 'The guidance centre has been alerted',
@@ -269,7 +268,6 @@ export const en: typeof zh = {
   },
   sign: 'Sign',
   complete: 'Complete',
-  contactChannels: { phone: 'By phone', door: 'In person', app: 'By message', no_answer: 'Rang, no answer' },
 
   messages: 'Messages',
   announcement: 'Announcement',

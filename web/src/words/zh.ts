@@ -97,7 +97,6 @@ export const zh = {
   emergency: { 119: '火警', 120: '急救', 110: '报警' },
   dangerHeard: '您说的情况可能有生命危险，请马上打电话求助，不要等待答复：',
   dangerOpen: '您此前上报的险情还没有结案。如果仍有危险，请马上打电话：',
-  dangerSpoken: '可能有生命危险，请马上打电话：火警119，急救120，报警110',
   dangerUnsent: '还没有送达。如果有人有危险，请直接打电话：',
   gas: '如果闻到燃气味：不要开关电器，不要用火，先到室外再打电话。',
   dangerReported: '险情已报给区指导中心',
@@ -278,7 +277,6 @@ export const zh = {
   } as Record<string, string>,
   sign: '签收',
   complete: '办结',
-  contactChannels: { phone: '电话', door: '上门', app: '消息', no_answer: '电话未接通' } as Record<string, string>,
 
   // Messages
   messages: '消息',

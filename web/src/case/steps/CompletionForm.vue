@@ -58,7 +58,7 @@ async function complete() {
     <fieldset class="field">
       <legend>{{ t.contacted }}</legend>
       <div class="choice pairs">
-        <label v-for="(channel, key) in words.contactChannels" :key="key"><input v-model="fields.contact" class="unseen" type="radio" name="contact" :value="key"><span class="button">{{ channel }}</span></label>
+        <label v-for="(channel, key) in t.contactChannels" :key="key"><input v-model="fields.contact" class="unseen" type="radio" name="contact" :value="key"><span class="button">{{ channel }}</span></label>
       </div>
     </fieldset>
     <p v-if="isSent && lacks.length" class="fault" role="alert">{{ lacks.join(' ') }}</p>
