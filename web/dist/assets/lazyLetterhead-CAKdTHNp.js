@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/Letterhead-D6J1WspD.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index-CPSDdX7V.js","assets/index-q8qsVHLL.css","assets/district-mqQAtx1N.js","assets/DistrictPhones-CxOhYPUF.js","assets/_plugin-vue_export-helper-BDNMzG2s.js","assets/Letterhead-DGgxqW1f.css"])))=>i.map(i=>d[i]);
-import{It as e,rn as t}from"./index-CPSDdX7V.js";var n=t(()=>e(()=>import(`./Letterhead-D6J1WspD.js`).then(e=>e.n),__vite__mapDeps([0,1,2,3,4,5,6,7])));export{n as t};

@@ -1,1 +1,0 @@
-import{jn as e}from"./index-CPSDdX7V.js";var t=e(null);export{t};

@@ -1,0 +1,1 @@
+import{jn as e}from"./index-CuWfl-gb.js";var t=e(null);export{t};
