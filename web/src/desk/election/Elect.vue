@@ -30,11 +30,12 @@ watch(office, (chosen, before) => {
   if (title.value === t.titles[before]) title.value = t.titles[chosen]
   if (text.value === t.texts[before]) text.value = t.texts[chosen]
 })
-const seats = ref(USUAL_SEATS)
 /** Each post has a ballot of its own, and so is an election of its own. */
 const POSTS = { all: USUAL_SEATS, director: 1, deputies: 1, members: 3 }
-const post = ref<keyof typeof POSTS>('all')
-watch(post, chosen => (seats.value = POSTS[chosen]))
+const post = ref<keyof typeof POSTS>('director')
+const usualSeats = (): number => (office.value === 'committee' ? POSTS[post.value] : USUAL_SEATS)
+const seats = ref(usualSeats())
+watch([office, post], () => (seats.value = usualSeats()))
 const kind = ref<'adults' | 'households'>('adults')
 const day = ref(dayIn(USUAL_DAYS))
 const sending = attempt()
@@ -92,7 +93,7 @@ const submit = () =>
     <Concerned v-if="office === 'representatives' && group === SOME" is-part @chosen="chosenPlaces = $event" />
     <label class="asked">{{ t.title }}<input v-model.trim="title" class="input" v-bind="DraftVoteLimits.title" required></label>
     <label class="asked">{{ t.text }}<textarea v-model.trim="text" class="input" v-bind="DraftVoteLimits.text" required /></label>
-    <label class="asked">{{ t.seats }}<input v-model.number="seats" class="input" type="number" min="1" :max="MOST_SEATS[office]" required></label>
+    <label class="asked">{{ t.seats }}<input v-model.number="seats" class="input" type="number" min="1" :max="office === 'committee' && post === 'director' ? 1 : MOST_SEATS[office]" required></label>
     <fieldset class="beside">
       <legend>{{ t.whoVotes }}</legend>
       <label v-for="(name, each) in t.kinds" :key="each"><input v-model="kind" type="radio" name="kind" :value="each"> {{ name }}</label>
