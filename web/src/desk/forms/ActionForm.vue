@@ -24,6 +24,7 @@ import {
   type Answers,
   type View,
 } from './form'
+import LeadChange from './LeadChange.vue'
 import { t } from './words'
 
 /**
@@ -191,6 +192,7 @@ const showFaults = () => void nextTick(() => focusFirst('.faulty'))
       :needed="needed.has(field.name)"
       :fault="faults[field.name]"
     />
+    <LeadChange v-if="step === 'correct_category' && !isAnswered && view.lead" :of="view.case_id!" :lead="view.lead" :answers="answers" @keep="answers.lead = $event" />
     <label v-if="confirmed !== null" class="confirm"><input v-model="confirmed" type="checkbox"> {{ t.meant }}</label>
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
     <div class="ends">

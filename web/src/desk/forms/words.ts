@@ -114,6 +114,10 @@ const zh = {
     'topic.correct_title': '更正标题',
     'hearing.cancel': '取消听证会',
   } as Record<string, string>,
+  leadIsDesignated: (lead: string): string => `${lead}是本案的指定主办。`,
+  leadChanges: (from: string, to: string): string => `更正后，主办将由${from}改为${to}。`,
+  keepLead: '仍由原部门办理',
+  leadStays: (lead: string): string => `主办不变，仍是${lead}。`,
   departmentsStay:
     '部门已经办结，现在只改类别，不再改派。问题如果没有解决，核查不通过或回访不满意后案件会退回，那时可以换部门。',
   /** What the step leads to. */
@@ -512,6 +516,10 @@ const en: typeof zh = {
     'topic.correct_title': 'Correct the title',
     'hearing.cancel': 'Cancel the hearing',
   },
+  leadIsDesignated: lead => `${lead} is the designated lead of this case.`,
+  leadChanges: (from, to) => `This correction moves the case from ${from} to ${to}.`,
+  keepLead: 'Keep the current lead',
+  leadStays: lead => `${lead} remains the lead.`,
   departmentsStay:
     'The department has answered, so only the category changes. If the problem remains, a failed check or an unhappy reporter sends the case back, and you can then choose another department.',
   outcomes: {

@@ -1,0 +1,34 @@
+import { expect, test, vi } from 'vitest'
+import { createApp } from 'vue'
+import type { CategoryView } from '../src/api/types'
+import ActionForm from '../src/desk/forms/ActionForm.vue'
+import { categories } from '../src/shell/session'
+import { fakeServer, json } from './server'
+
+const WAIT = { timeout: 4000 }
+const departments = [
+  { code: 'CGJ', name_zh: '城管局' },
+  { code: 'GDS', name_zh: '供电所' },
+]
+
+test.each([true, false])(
+  'a correction names the lead that it replaces, and can keep it (designated: %s)',
+  async designated => {
+    categories.value = [{ code: '0101', parent: '01', department: 'CGJ' } as CategoryView]
+    const orders = [{ department: 'GDS', state: 'signed', designated }]
+    const server = fakeServer(({ path }) => json({ items: path.endsWith('/orders') ? orders : departments }))
+    const given = { category: '0101', reason: '类别选错了' }
+    const view = { case_id: `${designated}`, state: 'in_progress', lead: 'GDS', given }
+    const page = document.createElement('div')
+    createApp(ActionForm, { step: 'correct_category', view }).mount(page)
+    await vi.waitFor(() => {
+      expect(page.textContent).toContain('由供电所改为城管局')
+      expect(page.textContent.includes('指定主办')).toBe(designated)
+    }, WAIT)
+    page.querySelector<HTMLElement>('.lead-change button')!.click()
+    await vi.waitFor(() => expect(page.textContent).toContain('主办不变'), WAIT)
+    page.querySelector('form')!.dispatchEvent(new Event('submit'))
+    const sent = await vi.waitUntil(() => server.received.find(each => each.method === 'POST'), WAIT)
+    expect(sent.body).toEqual({ ...given, lead: 'GDS' })
+  },
+)
