@@ -18,7 +18,7 @@ import { t } from './words'
 
 /**
  * The dangers that no dispatcher has answered, one at a time, and first that of a case which is `chosen` on the page.
- * With `only`, that of one case, and without keys.
+ * The others are quoted below it. With `only`, that of one case, and without keys.
  */
 const props = defineProps<{ only?: string; chosen?: string[] }>()
 const emit = defineEmits<{ answered: [caseId: string]; asks: [isAsking: boolean] }>()
@@ -57,6 +57,17 @@ const first = computed(
     open.value[0],
 )
 const leaf = () => (leafedTo.value = open.value[(open.value.indexOf(first.value!) + 1) % open.value.length]!.case_id)
+/** With which answer each was first listed: added words can make a new danger of an old report. */
+const arrivals = shallowRef(new Map<string, number>())
+let listings = 0
+watch(reading.answer, answer => {
+  listings += 1
+  arrivals.value = new Map(answer?.items.map(({ case_id: id }) => [id, arrivals.value.get(id) ?? listings]))
+})
+const arrivalOf = (danger: OpenDanger): number => arrivals.value.get(danger.case_id) ?? 0
+const newestFirst = (one: OpenDanger, other: OpenDanger): number =>
+  arrivalOf(other) - arrivalOf(one) || Date.parse(other.reported_at) - Date.parse(one.reported_at)
+const others = computed(() => open.value.filter(each => each !== first.value).sort(newestFirst))
 const alike = computed(() =>
   open.value.filter(
     each => each.words && each.words === first.value?.words && each.community === first.value.community,
@@ -182,6 +193,13 @@ if (!props.only) {
       </p>
       <p v-else-if="chosen?.length" class="which">{{ isOfAnother ? t.ofAnother : t.ofChosen }}</p>
     </section>
+    <!-- The key scrolls the list back to its top when a new one arrives. -->
+    <div v-if="first && others.length" :key="others[0]!.case_id" class="other-dangers" role="group" :aria-label="t.more(others.length)">
+      <p v-for="each in others" :key="each.case_id">
+        <span :id="`danger-${each.case_id}`"><mark v-if="newestFirst(each, first) < 0">{{ t.newer }}</mark> {{ [quote(each), each.rule, nameOf(each.grid), since(Date.parse(each.reported_at))].filter(Boolean).join(' · ') }}</span>
+        <button type="button" class="button plain" :aria-describedby="`danger-${each.case_id}`" @click="leafedTo = each.case_id">{{ t.showThis }}</button>
+      </p>
+    </div>
     <Sheet v-if="!only && (first || group)" :model-value="!!group" :title="t.together(group?.length ?? 0)" @update:model-value="group = undefined">
       <Group v-if="group" :dangers="group" :open="open" :name-of="nameOf" @answered="markAnswered" />
     </Sheet>
@@ -208,6 +226,15 @@ if (!props.only) {
   padding: var(--gap-3) var(--gap-4);
   border-left: 6px solid var(--seal);
   background: var(--seal-pale);
+}
+.other-dangers {
+  max-height: 7rem;
+  padding-inline: var(--gap-4);
+  overflow: auto;
+  border-top: 1px solid var(--seal);
+  border-left: 6px solid var(--seal);
+  background: var(--seal-pale);
+  overflow-wrap: anywhere;
 }
 .about {
   display: grid;
