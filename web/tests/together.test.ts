@@ -57,3 +57,18 @@ test('a group of dangers shows every text, and dismisses only those that are tic
   await vi.waitFor(() => expect(page.textContent).toContain('N3已排除'), WAIT)
   expect(server.received.map(each => each.path)).toEqual(['/cases/2/danger/dismissal', '/cases/3/danger/dismissal'])
 })
+
+test('a group repeats a dismissal that got no answer, and says which dangers still wait', async () => {
+  const keysOf = (id: number) => server.received.filter(each => each.path.includes(`/${id}/`)).map(each => each.key)
+  const server = fakeServer(
+    ({ path }): Response =>
+      path.includes('/1/') || server.received.length === 1 ? refusal(503, 'unavailable') : json({}),
+  )
+  const page = show(Group, { dangers: reports.slice(0, 3), open: reports, nameOf: String })
+  page.querySelectorAll('button')[1]!.click()
+  await vi.waitFor(() => expect(page.textContent).toContain('这里还有1件'), WAIT)
+  expect(page.textContent).toContain('N0已排除')
+  expect(keysOf(0)).toEqual(Array(2).fill(keysOf(0)[0]))
+  expect(page.querySelector('[role=alert]')!.closest('li')!.textContent).toContain('水管爆裂')
+  expect(page.textContent).toContain('另有1件险情不在这个列表里')
+})
