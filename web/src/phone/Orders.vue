@@ -21,6 +21,7 @@ import Row from './Row.vue'
 
 /** The orders of a department that somebody has to do something about; words find those of the past too. */
 const Tools = defineAsyncComponent(() => import('../case/steering/Tools.vue'))
+const MissingTexts = defineAsyncComponent(() => import('../case/steering/MissingTexts.vue'))
 const search = ref('')
 const first = readList(() =>
   url('/department/orders', search.value ? { q: search.value } : { state: 'offered', order: 'due' }),
@@ -34,7 +35,9 @@ watch(
   () => (mine.value = scope.run(() => kept(readList(url('/department/orders', { mine: true, order: 'due' }), 100)))),
   { once: true },
 )
-const pages = computed(() => (search.value ? [first] : [mine.value, first, signed]).map(list => list?.answer.value))
+const lists = computed(() => (search.value ? [first] : [mine.value, first, signed]))
+const pages = computed(() => lists.value.map(list => list?.answer.value))
+const refresh = () => Promise.all(lists.value.map(async list => list?.refresh()))
 const orders = computed(() => {
   const all = [...new Map(pages.value.flatMap(page => page?.items ?? []).map(each => [each.order_id, each])).values()]
   return search.value ? all : all.sort(byUrgency)
@@ -85,6 +88,7 @@ const stateOf = (order: Order) =>
     <Kept :entries="entries.filter(({ state }) => state !== 'arrived')" />
     <LastCompletion v-if="!search" :orders="orders" />
     <SearchField v-model="search" :label="words.casesFind" />
+    <MissingTexts v-if="orders.some(order => order.excerpt === null)" :orders="orders" :refresh="refresh" />
     <Listing :reading="first" :empty="!orders.length" :nothing="search ? words.nothingFound : words.nothingToDo">
       <section v-for="group in groups" :key="group.name ?? ''" :aria-label="group.name">
         <h2 v-if="group.name">{{ group.name }}</h2>

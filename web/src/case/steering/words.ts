@@ -1,6 +1,8 @@
 import { bilingual } from '../../words/words'
 
 const zh = {
+  missingTexts: (n: number): string =>
+    `有${n}张工单的内容和地址暂时没有加载出来，正在自动重试。急需时请致电区指导中心。`,
   title: '催办和督办',
   urge: '催办',
   urgedCentre: '已催办，区指导中心会收到消息。',
@@ -76,6 +78,8 @@ const zh = {
 }
 
 const en: typeof zh = {
+  missingTexts: n =>
+    `The text and address of ${n === 1 ? '1 order' : `${n} orders`} have not loaded yet. This page keeps trying; if it is urgent, call the guidance centre.`,
   title: 'Urging and supervision',
   urge: 'Urge',
   urgedCentre: 'Urged. The guidance centre gets a message.',

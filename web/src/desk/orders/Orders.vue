@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, defineAsyncComponent, ref } from 'vue'
 import { read, readList } from '../../api/answers'
 import { explain } from '../../api/attempt'
 import { callerId } from '../../api/call'
@@ -30,6 +30,7 @@ const FILTERS: Record<string, Filter<'/department/orders'> & Record<string, stri
   completed: { state: 'completed' },
   returned: { state: 'returned' },
 }
+const MissingTexts = defineAsyncComponent(() => import('../../case/steering/MissingTexts.vue'))
 const colleagues = read(() => '/department/colleagues', { canWait: true }).answer
 const views = computed(() =>
   Object.fromEntries([
@@ -118,6 +119,7 @@ function done(what: string) {
       <SearchField ref="field" v-model="search" :label="t.find" />
       <Filters v-if="!search" v-model="filter" list="department_orders" :views="views" by="community" />
       <Tools />
+      <MissingTexts v-if="items.some(order => order.excerpt === null)" :orders="items" :refresh="orders.refresh" />
       <p v-if="lastCompleted" class="soft">{{ t.lastCompleted }} <a :href="`/orders/${lastCompleted}`">{{ t.openIt }}</a></p>
     </template>
     <template #bulk><button type="button" class="button main" :disabled="!toSign.length" @click="sign">{{ t.signAll(toSign.length) }} <Cap of="s" /></button></template>

@@ -1,0 +1,46 @@
+import { afterEach, expect, test, vi } from 'vitest'
+import { createApp } from 'vue'
+import AtDesk from '../src/desk/orders/Orders.vue'
+import OnPhone from '../src/phone/Orders.vue'
+import { fakeServer, json } from './server'
+
+const { frame } = vi.hoisted(() => ({
+  frame: () => ({
+    __esModule: true,
+    default: (_: object, { slots }: { slots: Record<string, () => unknown> }) => (slots.list ?? slots.default)?.(),
+  }),
+}))
+vi.mock('../src/phone/Frame.vue', frame)
+vi.mock('../src/desk/Panes.vue', frame)
+vi.mock('../src/desk/orders/Order.vue', frame)
+vi.mock('../src/case/steering/Tools.vue', frame)
+vi.mock('../src/phone/day', () => ({ keepOrders: () => {} }))
+
+const WAIT = { timeout: 4000 }
+afterEach(() => void vi.useRealTimers())
+
+test.each([
+  ['desk', AtDesk],
+  ['phone', OnPhone],
+])('orders that came without their texts say so, and get them later: %s', async (_, list) => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+  const items = ['signed', 'returned'].map(state => ({
+    order_id: state,
+    state,
+    excerpt: null as string | null,
+    offered_at: '2026-03-02T01:00:00Z',
+  }))
+  fakeServer(({ path }) => json({ items: path.startsWith('/department/orders') ? items : [], next_cursor: null }))
+  const page = document.createElement('div')
+  const app = createApp(list)
+  app.mount(page)
+  await vi.waitFor(() => expect(page.textContent).toContain('1张工单的内容和地址'), WAIT)
+  await vi.advanceTimersByTimeAsync(10_000)
+  items[0]!.excerpt = '路灯不亮'
+  await vi.waitFor(() => {
+    vi.advanceTimersByTime(3000)
+    expect(page.textContent).toContain('路灯不亮')
+  }, WAIT)
+  expect(page.textContent).not.toContain('内容和地址')
+  app.unmount()
+})
