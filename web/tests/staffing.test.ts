@@ -204,3 +204,34 @@ test('a department with a doubted name is added once it is called a different on
     { name_zh: '区城管局', distinct: true },
   ])
 })
+
+/** Import one person, whose account is opened although the answer is lost. */
+async function loseImport() {
+  const { handler } = server
+  let isOpened = false
+  server.handler = request => {
+    if (request.path.startsWith('/accounts') && !isOpened) return json({ items: [], next_cursor: null })
+    if (request.path !== '/staff-lists') return handler(request)
+    if (isOpened) return json({ faults: [], people: [{ ...person, rows: [2], outcome: 'known' }] })
+    isOpened = (request.body as FormData).get('dry_run') === 'false'
+    return isOpened ? refusal(504, 'no_answer') : handler(request)
+  }
+  show(StaffFile)
+  chooseFile()
+  ;(await found(t.load(1))).click()
+  await vi.waitUntil(() => document.querySelector('.list [role=alert]'), { timeout: 4000 })
+}
+
+test('an import that is repeated after a lost answer counts its accounts and makes their slips', async () => {
+  await loseImport()
+  ;(await found(t.load(1))).click()
+  await found(t.print(1))
+  expect(text()).toContain(t.loaded(1, 0))
+})
+
+test('a file that is chosen again after a lost answer leads to the slips', async () => {
+  await loseImport()
+  chooseFile()
+  await found(t.again(1))
+  await shown(t.knownWaiting(1))
+})

@@ -4,12 +4,13 @@ import { attempt } from '../../api/attempt'
 import { api } from '../../api/client'
 import { href } from '../../api/routes'
 import type { ListedPerson, ListedStaff } from '../../api/types'
+import { isFinal } from '../../outbox/delivery'
 import { isLocal, readPlaces, readStaff, slips, staff } from '../staff'
 import { t as accounts } from '../words'
 import { dropSlips, issue, issuing, progress, TIMEOUT_S } from './issuing'
 import Listed from './Listed.vue'
 import Slips from './Slips.vue'
-import { waitsForPassword, wasMailed } from './slips'
+import { waitsForPassword, wasMailed, withLostOutcomes } from './slips'
 import Unlisted from './Unlisted.vue'
 import { t } from './words'
 
@@ -43,6 +44,8 @@ const waiting = computed(() =>
     each => waitsForPassword(each) && !slips.value.some(slip => slip.account_id === each.account_id),
   ),
 )
+const waits = (person: ListedPerson): boolean => waiting.value.some(each => each.account_id === person.account_id)
+const knownWaiting = computed(() => found.value?.people.filter(each => each.outcome !== 'new' && waits(each)).length)
 const waitingMailed = computed(() => waiting.value.filter(wasMailed).length)
 const toInvite = computed(() => waiting.value.filter(each => withMailed.value || !wasMailed(each)))
 
@@ -51,7 +54,7 @@ async function choose(event: Event) {
   found.value = undefined
   ending.value = []
   sending.fault = ''
-  if (file.value) await send(true)
+  if (file.value) await sending.run(check)
 }
 
 /** A browser says nothing when the same file is chosen again, although it may have been corrected. */
@@ -61,20 +64,39 @@ function forget(event: Event) {
   found.value = undefined
 }
 
-async function send(isOnlyChecked: boolean) {
+function upload(isOnlyChecked: boolean): Promise<ListedStaff> {
   const body = new FormData()
   body.append('dry_run', String(isOnlyChecked))
   if (ending.value.length) body.append('ending', ending.value.join(','))
   body.append('file', file.value!)
-  await sending.run(async () => {
-    const [answer] = await Promise.all([api.post('/staff-lists', { body, timeoutS: TIMEOUT_S }), readPlaces(true)])
-    found.value = answer
-    ending.value = []
-    isLoaded.value = !isOnlyChecked
-    if (isOnlyChecked) return
-    await issue(answer.people.filter(each => each.outcome === 'new' && !each.mailed).map(each => each.account_id!))
-    emit('saved')
-  })
+  return api.post('/staff-lists', { body, timeoutS: TIMEOUT_S })
+}
+
+/** An import of this file got no answer, and may have been carried out. */
+let isUnsure = false
+
+async function check() {
+  const [answer] = await Promise.all([upload(true), readPlaces(true), reading.run(readStaff)])
+  found.value = answer
+  isLoaded.value = isUnsure = false
+}
+
+async function load() {
+  const answer = await upload(false)
+  if (isUnsure) await readStaff()
+  found.value = isUnsure ? withLostOutcomes(answer, found.value!) : answer
+  const opened = found.value.people.filter(each => each.outcome === 'new' && !each.mailed && (!isUnsure || waits(each)))
+  ending.value = []
+  isLoaded.value = true
+  isUnsure = false
+  await issue(opened.map(each => each.account_id!))
+  emit('saved')
+}
+
+function loadFailed(error: unknown) {
+  if (isFinal(error)) return
+  isUnsure = true
+  sending.fault = t.notSure
 }
 
 async function issueAgain() {
@@ -108,10 +130,11 @@ void reading.run(() => Promise.all([readStaff(), readPlaces(true)]))
       <template v-if="found">
         <p v-if="isLoaded" role="status">{{ t.loaded(fresh, extended) }} {{ ended ? t.endedPosts(ended) : '' }} {{ mailed ? t.mailed(mailed) : '' }}</p>
         <p v-else role="status">{{ t.preview(fresh, extended, known) }}</p>
+        <p v-if="knownWaiting">{{ t.knownWaiting(knownWaiting) }}</p>
         <p v-if="found.faults.length" class="fault">{{ t.faultsBelow(found.faults.length) }}</p>
         <p v-if="merged.length && !isLoaded" class="fault" role="status">{{ t.namesakes(merged) }}</p>
         <Unlisted v-model="ending" :people="found.people" :is-loaded="isLoaded" :disabled="sending.busy" />
-        <button v-if="changing || ending.length" type="button" class="button main" :disabled="sending.busy || issuing.busy" @click="send(false)">{{ ending.length ? t.loadAndEnd(changing, ending.length) : t.load(changing) }}</button>
+        <button v-if="changing || ending.length" type="button" class="button main" :disabled="sending.busy || issuing.busy" @click="sending.run(load, loadFailed)">{{ ending.length ? t.loadAndEnd(changing, ending.length) : t.load(changing) }}</button>
       </template>
     </div>
 

@@ -13,6 +13,8 @@ const zh = {
   preview: (fresh: number, extended: number, known: number): string =>
     `将开通${fresh}个账号，${extended}人增加任职，${known}人已有账号。`,
   loaded: (fresh: number, extended: number): string => `已开通${fresh}个账号，${extended}人增加了任职。`,
+  notSure: '没有收到导入结果，账号可能已经开通。请再点一次下面的按钮：不会重复开通，邀请单照常生成。',
+  knownWaiting: (n: number): string => `名单里有${n}人此前已开通，但尚未设置密码。没拿到邀请单的，可以在下方重新生成。`,
   mailed: (n: number): string => `${n}人的邀请已交给邮件服务器发送。`,
   load: (n: number): string => `导入${n}人`,
   loadAndEnd: (people: number, posts: number): string => `${people ? `导入${people}人，并` : ''}结束${posts}项任职`,
@@ -64,6 +66,10 @@ const en: typeof zh = {
   preview: (fresh, extended, known) =>
     `Accounts to open: ${fresh}. People with further appointments: ${extended}. Already there: ${known}.`,
   loaded: (fresh, extended) => `Accounts opened: ${fresh}. People with further appointments: ${extended}.`,
+  notSure:
+    'No answer came, so the accounts may already be open. Press the button below again: none is opened twice, and you get the slips.',
+  knownWaiting: n =>
+    `People on this list with an account but no password: ${n}. If they never got a slip, make new ones below.`,
   mailed: n => `Invitations handed to the mail server: ${n}.`,
   load: n => (n === 1 ? 'Import 1 person' : `Import ${n} people`),
   loadAndEnd: (people, posts) =>
