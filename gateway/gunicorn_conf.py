@@ -13,6 +13,7 @@ from typing import Any
 sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
 
 import chassis.without_rich  # noqa: F401
+from gateway.media.storage import METRICS_PREFIX
 from gateway.settings import GatewaySettings
 
 _settings = GatewaySettings.from_env()
@@ -20,7 +21,7 @@ _settings = GatewaySettings.from_env()
 # Workers write their metrics to files here. This has to be set before prometheus_client is imported. The
 # folder is emptied at each start, because counts of an earlier run would be added.
 _NUMBER = f"-{_settings.process}" if _settings.process else ""
-_FOLDER = Path(_settings.media_dir) / f".metrics-{_settings.http_bind.rpartition(':')[2]}{_NUMBER}"
+_FOLDER = Path(_settings.media_dir) / f"{METRICS_PREFIX}{_settings.http_bind.rpartition(':')[2]}{_NUMBER}"
 shutil.rmtree(_FOLDER, ignore_errors=True)
 _FOLDER.mkdir(mode=0o700, parents=True)
 os.environ["PROMETHEUS_MULTIPROC_DIR"] = str(_FOLDER)

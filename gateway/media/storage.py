@@ -16,6 +16,8 @@ DIRECTORY_MODE = 0o700
 FILE_MODE = 0o600
 # Files that are incomplete or being processed. They are obsolete after a day.
 INCOMING = "incoming"
+# The start of the names of the folders in which running gateways keep their metrics.
+METRICS_PREFIX = ".metrics-"
 _PIECE_BYTES = 256 * 1024
 
 

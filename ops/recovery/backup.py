@@ -12,7 +12,7 @@ import msgspec
 import psycopg
 
 from chassis.version import software_version
-from gateway.media.storage import INCOMING
+from gateway.media.storage import INCOMING, METRICS_PREFIX
 from ops.cell import DATABASES, Cell
 from ops.department_list import DepartmentList
 from ops.errors import OperatorError
@@ -116,7 +116,7 @@ class Backup:
         stage, ended_at = self._display.stage, self._now()
         # After the database, so that every upload it knows has its file.
         with stage("Copying media"):
-            archive.pack(self._cell.media, folder / manifest.MEDIA, without=[INCOMING])
+            pack_media(self._cell.media, folder / manifest.MEDIA)
         if DepartmentList(self._cell).path.exists():
             archive.write(folder / manifest.ROSTER, DepartmentList(self._cell).path.read_bytes())
         held = keys.of_cell(self._cell)
@@ -188,6 +188,12 @@ def verify(folder: Path, *, keys_file: Path | None = None) -> Manifest:
         keys.read(keys_file).for_backup(found).check(found)
     manifest.check_files(folder, found)
     return found
+
+
+def pack_media(media: Path, target: Path) -> None:
+    """Write the media folder into an archive, without the gateway's working files."""
+    metrics = [each.name for each in media.glob(f"{METRICS_PREFIX}*")]
+    archive.pack(media, target, without=[INCOMING, *metrics])
 
 
 def _rename_completed(folder: Path, out: Path) -> None:
