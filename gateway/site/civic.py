@@ -120,6 +120,8 @@ def vote(words: Words, vote_id: UUID) -> dict[str, Any]:
         "doubt": _subject_warning(words, found.doubted_subjects),
         "elected": results.verdict_of_election(words, found),
         "sentences": results.sentences(words, found),
+        "sequel": results.sequel(words, found),
+        "turnout_needed": results.turnout_needed(words, found),
         "lines": results.lines(words, found),
         "replaced": results.replaced(words, found),
         "concerned": _names_of(words, found.concerned),

@@ -1,5 +1,6 @@
 """The result of a vote in words: "同意8户，占参加投票的72.7%，未达四分之三"."""
 
+import math
 import re
 from datetime import datetime
 from fractions import Fraction
@@ -7,7 +8,8 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from contracts.governance.views.rules import Judged, Outcome
+from contracts.governance.views.elections import ELECTING
+from contracts.governance.views.rules import Comparison, Inequality, Judged, Outcome, Subject
 from contracts.governance.views.votes import EarlierCount, VoteView
 from contracts.vocabulary import RollKind
 from gateway.site.words import Words
@@ -98,6 +100,45 @@ def verdict_of_election(words: Words, vote: VoteView) -> str | None:
     names = {each.code: each.name for each in vote.candidates}
     elected = ("、" if words.is_chinese else ", ").join(names[code] for code in vote.elected.elected)
     return words("elected_are", names=elected) if elected else words("nobody_elected")
+
+
+def sequel(words: Words, vote: VoteView) -> str | None:
+    """Return what follows a count that has failed or has left seats vacant, or else None."""
+    if vote.outcome is None or vote.void_reason:
+        return None
+    if vote.run_off is not None:
+        return words("run_off_follows", seats=vote.run_off.seats)
+    if vote.outcome.passed:
+        return None
+    if vote.subject in ELECTING:
+        return words("elect_again")
+    if not vote.outcome.valid:
+        return words("vote_again")
+    return words("stays_in_office" if vote.subject is Subject.RECALL else "not_carried_out")
+
+
+def turnout_needed(words: Words, vote: VoteView) -> str | None:
+    """Return the turnout that a vote's rule demands; None once the vote has a result or is void."""
+    if vote.rule_data is None or vote.outcome is not None or vote.void_reason:
+        return None
+    demands = (each for each in vote.rule_data.valid_if if each.left.name in ("p", "P_heads", "P_area"))
+    shares = ("，" if words.is_chinese else " and ").join(_turnout(words, vote, each) for each in demands)
+    return words("turnout_needed", shares=shares) if shares else None
+
+
+def _turnout(words: Words, vote: VoteView, demand: Inequality) -> str:
+    needed, is_strict = Fraction(demand.right.times, demand.left.times), demand.op is Comparison.MORE
+    share = words(_FRACTIONS[needed]) if needed in _FRACTIONS else str(needed)
+    bar = words("above" if is_strict else "at_least", share=share)
+    if demand.left.name == "P_area":
+        return words("turnout_area", bar=bar)
+    unit = "households" if vote.roll_kind is RollKind.HOUSEHOLDS else "people"
+    text = words(f"turnout_{unit}", bar=bar)
+    if vote.roll is None or not vote.roll.count:
+        return text
+    exact = needed * vote.roll.count
+    fewest = math.floor(exact) + 1 if is_strict else math.ceil(exact)
+    return text + words(f"fewest_{unit}", count=f"{fewest:,}")
 
 
 def percent(part: int, whole: int, *, needed: Fraction) -> float:

@@ -163,6 +163,18 @@ elected_are: { zh: "{names}当选", en: "Elected: {names}" }
 nobody_elected: { zh: "无人当选", en: "Nobody was elected" }
 tied: { zh: "票数相同，须再次投票", en: "Tied; another vote decides" }
 spoiled: { zh: "废票", en: "Invalid" }
+vote_again: { zh: "此事尚未决定，居委会可以重新组织表决，届时另行公告。", en: "The matter is still open. The committee can announce a new vote." }
+elect_again: { zh: "须重新选举，日期由居委会另行公告。", en: "The election must be held again. The committee will announce the day." }
+not_carried_out: { zh: "按此结果，该事项不予实施。协商修改方案后，可以再次提请表决。", en: "On this result the proposal does not go ahead. It can be revised and put to a new vote." }
+stays_in_office: { zh: "按此结果，罢免不成立，当事人继续任职。", en: "On this result the recall fails, and the member stays in office." }
+next_round: { zh: "居委会已发起下一轮投票。", en: "The committee has begun the next round." }
+run_off_follows: { zh: "空缺的{seats}个名额将另行选举，日期由居委会公告。", en: "Seats still to fill: {seats}. The committee will announce a run-off." }
+turnout_needed: { zh: "参加投票的{shares}，结果才有效。", en: "The result is valid only with a turnout of {shares}." }
+turnout_area: { zh: "面积须{bar}", en: "{bar} of the floor area" }
+turnout_people: { zh: "人数须{bar}", en: "{bar} of the voters" }
+turnout_households: { zh: "户数须{bar}", en: "{bar} of the households" }
+fewest_people: { zh: "（至少{count}人）", en: " ({count} or more)" }
+fewest_households: { zh: "（至少{count}户）", en: " ({count} or more)" }
 result_is_void: { zh: "本次表决已宣告无效，以下计票结果不生效。", en: "This vote was declared void. The count below has no effect." }
 corrections: { zh: "更正记录", en: "Corrections" }
 ballots_for: { zh: "{name}{number}票", en: "{name} {number}" }

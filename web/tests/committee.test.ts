@@ -1,7 +1,10 @@
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest'
 import { createApp, nextTick, type Component } from 'vue'
+import Vote from '../src/desk/decisions/Vote.vue'
 import Elect from '../src/desk/election/Elect.vue'
+import NewVote from '../src/desk/vote/NewVote.vue'
 import { account } from '../src/shell/session'
+import voteView from '../../tests/contract/golden/governance.vote_view.json'
 import { fakeServer, json, refusal } from './server'
 
 afterEach(() => vi.dynamicImportSettled())
@@ -20,6 +23,9 @@ function show(component: Component, props: Record<string, unknown>, answers: Rec
   }
 }
 
+const showVote = (changes: object, actions: object[] = []) =>
+  show(Vote, { voteId: 'v' }, { '/votes/v': { ...voteView, ...changes }, '/votes/v/actions': { actions } })
+
 test('an election form that is left as it is elects the director', async () => {
   const { page, sent } = show(Elect, {}, {})
   page.querySelector('form')!.dispatchEvent(new Event('submit'))
@@ -27,4 +33,28 @@ test('an election form that is left as it is elects the director', async () => {
   page.querySelector('[value=representatives]')!.dispatchEvent(new Event('change'))
   await nextTick()
   expect(page.querySelector<HTMLInputElement>('[type=number]')!.value).toBe('5')
+})
+
+test.each([
+  ['question', false, {}, '可以重新组织表决'],
+  ['question', true, {}, '不予实施'],
+  ['recall', true, {}, '继续任职'],
+  ['election', false, {}, '须重新选举，日期'],
+  ['election', true, { run_off: { seats: 2 } }, '空缺的2个名额'],
+])('a failed %s says what follows (quorum %s)', async (subject, valid, more, said) => {
+  await showVote({ subject, outcome: { valid, passed: false, inequalities: [] }, ...more }).says(said)
+})
+
+test('the turnout that a lift needs is shown in its form and during the vote', async () => {
+  const valid_if = ['area', 'heads'].map(of => ({ left: [3, `P_${of}`], op: '>=', right: [2, `T_${of}`] }))
+  const rule = { code: 'CN-OWNERS.major', notice_days: 15, valid_if }
+  const said = '参加投票的面积须达到三分之二，人数须达到三分之二（至少8人），结果才有效。'
+  const answers = {
+    '/topics/subjects': { items: [{ code: 'rebuilding', of_owners: true, major: true }] },
+    '/decision-rules': { items: [{ rule }] },
+    '/rolls/preview?places=c02': { owners: 12 },
+  }
+  await show(NewVote, { matter: { title: '电梯', subject: 'rebuilding', places: [] } }, answers).says(said)
+  const roll = { ...voteView.roll, count: 12 }
+  await showVote({ state: 'open', outcome: null, roll_kind: 'owners', roll, rule_data: rule }).says(said)
 })

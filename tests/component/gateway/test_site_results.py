@@ -7,8 +7,8 @@ import pytest
 from msgspec.structs import replace
 
 from contracts.governance.queries import GetVote
-from contracts.governance.views.elections import CandidateView, NominatedBy
-from contracts.governance.views.rules import Counts
+from contracts.governance.views.elections import CandidateView, NominatedBy, RunOff
+from contracts.governance.views.rules import Counts, Subject
 from contracts.governance.views.votes import EarlierCount, Totals, VoteCorrection
 from contracts.registry.queries.reference import NamePlaces
 from contracts.registry.views.reference import PlacePath
@@ -118,3 +118,35 @@ def test_the_staircase_that_votes_is_named(cell):
     doorway = PlacePath(code="d1", tier="doorway", name_zh="3号楼1单元", name_en="", grid=None, within=())
     cell.rpc.tell("registry", NamePlaces.method, (doorway,))
     assert "范围 3号楼1单元" in shown(cell, places=("d1",))
+
+
+@pytest.mark.parametrize(
+    ("took_part", "changes", "said"),
+    [
+        (9, {}, "可以重新组织表决"),
+        (20, {}, "不予实施"),
+        (20, {"subject": Subject.RECALL}, "继续任职"),
+        (9, {"subject": Subject.ELECTION}, "须重新选举"),
+        (20, {"run_off": RunOff(rule="CN-2026.run_off", candidates=(), seats=2)}, "空缺的2个名额"),
+        (9, {"followed_by": _VIEW.vote_id}, "已发起下一轮投票"),
+    ],
+)
+def test_a_failed_vote_says_what_follows(cell, took_part, changes, said):
+    outcome = decide(RULE["CN-2026.residents"], Counts(n=30, p=took_part, y=3))
+    assert said in shown(cell, outcome=outcome, **changes)
+
+
+def test_a_vote_that_passed_says_nothing_of_failure_or_needed_turnout(cell):
+    assert not re.search("按此结果|重新组织|才有效", shown(cell))
+
+
+@pytest.mark.parametrize(
+    ("rule", "kind", "said"),
+    [
+        ("CN-OWNERS.major", RollKind.OWNERS, "面积须达到三分之二，人数须达到三分之二（至少8人）"),
+        ("CN-2026.residents", RollKind.HOUSEHOLDS, "户数须超过半数（至少7户）"),
+    ],
+)
+def test_the_turnout_that_is_needed_is_shown_before_the_count(cell, rule, kind, said):
+    roll = replace(_VIEW.roll, count=12)
+    assert said in shown(cell, outcome=None, totals=None, rule_data=RULE[rule], roll_kind=kind, roll=roll)

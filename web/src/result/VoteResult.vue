@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { VoteView } from '../api/types'
-import { countOf, lines, sentences, verdict, type Count } from './wording'
+import { countOf, lines, sentences, sequel, verdict, type Count } from './wording'
 import { t } from './words'
 
 /** A vote's count in words and bars, and the counts that it has replaced. A count without effect has no bars. */
@@ -28,6 +28,7 @@ const replaced = computed(() =>
         <progress v-if="hasEffect" :value="ballots" :max="count.totals.ballots || 1" aria-hidden="true" />
       </li>
     </ul>
+    <p v-if="sequel(vote)">{{ sequel(vote) }}</p>
     <p v-for="({ sentence, reason }, at) in replaced" :key="at" class="soft">{{ sentence }} {{ reason }}</p>
   </div>
 </template>

@@ -1,5 +1,5 @@
 /** A vote's count in words. The public site says the same in `gateway/site/results.py`. */
-import type { PreliminaryResult, VoteView } from '../api/types'
+import type { DecisionRule, PreliminaryResult, VoteView } from '../api/types'
 import { percentOf } from './percent'
 import { t } from './words'
 
@@ -27,6 +27,31 @@ export function verdict(vote: Vote, { outcome, elected }: Count): string {
   if (!outcome.valid) return t.noQuorum
   if (elected) return t.electedAre(elected.elected.map(code => nameIn(vote, code)))
   return outcome.passed ? t.passed : t.notPassed
+}
+
+/** Return what follows a published count that has failed or has left seats vacant, or else nothing. */
+export function sequel({ outcome, subject, run_off, followed_by, void_reason }: VoteView): string {
+  if (followed_by) return t.nextRound
+  if (!outcome || void_reason) return ''
+  if (run_off) return t.runOffFollows(run_off.seats)
+  if (outcome.passed) return ''
+  if (subject === 'election' || subject === 'run_off') return t.electAgain
+  if (!outcome.valid) return t.voteAgain
+  return subject === 'recall' ? t.staysInOffice : t.notCarriedOut
+}
+
+/** Return the turnout that a rule demands, also as a number if the size of the roll is known. */
+export function turnoutNeeded(rule: DecisionRule, kind: Vote['roll_kind'], size?: number | null): string {
+  const shares = rule.valid_if.flatMap(({ left: [below, part], op, right: [above] }) => {
+    if (!['p', 'P_heads', 'P_area'].includes(part)) return []
+    const fraction = `${above}/${below}`
+    const bar = t[op === '>' ? 'above' : 'atLeast'](true, t.shares[fraction] ?? fraction)
+    if (part === 'P_area') return t.turnoutArea(bar)
+    const [share, fewest] =
+      kind === 'households' ? [t.turnoutHouseholds, t.fewestHouseholds] : [t.turnoutPeople, t.fewestPeople]
+    return share(bar) + (size ? fewest(Math.ceil((size * above + Number(op === '>')) / below)) : '')
+  })
+  return shares.length ? t.turnoutNeeded(shares) : ''
 }
 
 /** Return one sentence for each share that the rule demands. */

@@ -4,6 +4,7 @@ import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { DecisionAction } from '../../api/types'
 import Concerns from '../../result/Concerns.vue'
+import Turnout from '../../result/Turnout.vue'
 import { countOf } from '../../result/wording'
 import { dayOf, moment } from '../../words/time'
 import { may } from '../../shell/session'
@@ -105,6 +106,7 @@ async function refresh() {
       <h2>{{ vote.title }}</h2>
       <p v-if="vote.text !== vote.title">{{ vote.text }}</p>
       <Concerns :vote="vote" />
+      <Turnout :vote="vote" />
       <p v-if="vote.subject !== 'question' && vote.roll && !vote.opens_at">{{ t.electionDay(dayOf(vote.roll.as_of)) }}</p>
       <p v-if="isElection(vote) && !count">{{ t.seats(vote.seats) }}</p>
       <p v-if="vote.void_reason && !count" class="fault">{{ vote.void_reason }}</p>

@@ -3,6 +3,7 @@ import { computed, shallowRef } from 'vue'
 import type { VoteView } from '../../api/types'
 import Letterhead from '../../district/Letterhead.vue'
 import Concerns from '../../result/Concerns.vue'
+import Turnout from '../../result/Turnout.vue'
 import { wholeRoll, type OnRoll } from '../decisions/onRoll'
 import { optionName } from '../papers/choices'
 import Issuer from '../print/Issuer.vue'
@@ -34,6 +35,7 @@ const period = computed(() => t.period(when(props.vote.opens_at!), when(props.vo
         <p v-if="vote.candidates.length">{{ t.candidates(vote.candidates.filter(each => !each.withdrawn).map(each => each.name)) }}</p>
         <p>{{ period }}</p>
         <p>{{ t.onRoll(vote.roll!.count ?? 0) }} {{ isNamed ? t.isNamed : t.isSecret }}</p>
+        <Turnout :vote="vote" />
         <SheetFoot :vote="vote">{{ t.howToVote }}</SheetFoot>
       </section>
     </PrintOut>

@@ -4,6 +4,7 @@ import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { EntitlementView } from '../../api/types'
 import Concerns from '../../result/Concerns.vue'
+import Turnout from '../../result/Turnout.vue'
 import VoteResult from '../../result/VoteResult.vue'
 import { countOf } from '../../result/wording'
 import { id } from '../../shell/router'
@@ -128,6 +129,7 @@ onScopeDispose(() => clearInterval(timer))
           <p v-else-if="vote.void_reason" class="fault">{{ vote.void_reason }}</p>
           <p class="text">{{ vote.text }}</p>
           <Concerns :vote="vote" />
+          <Turnout :vote="vote" />
           <DoubtedSubjects v-if="vote.doubted_subjects?.length" :codes="vote.doubted_subjects" />
           <Objection v-if="may('resident')" :vote="vote" />
           <a v-if="isPublished" class="button" :href="`/recount/${of}`">{{ t.seeAll }}</a>
