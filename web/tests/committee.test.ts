@@ -58,3 +58,13 @@ test('the turnout that a lift needs is shown in its form and during the vote', a
   const roll = { ...voteView.roll, count: 12 }
   await showVote({ state: 'open', outcome: null, roll_kind: 'owners', roll, rule_data: rule }).says(said)
 })
+
+test.each([
+  ['revoke_mandate', false],
+  ['object', false],
+  ['correct_notice', true],
+])('other steps are offered only if one has a button there (%s)', async (step, isOffered) => {
+  const { page, says } = showVote({ state: 'open', outcome: null }, [{ step }])
+  await says('正在投票')
+  expect(page.textContent!.includes('其他操作')).toBe(isOffered)
+})

@@ -74,6 +74,14 @@ const remedy = (state: string, step: string): DecisionAction | undefined =>
   action.value?.lacks?.some(({ code }) => code === 'objection_upheld') && vote.value?.state === state
     ? offered.answer.value?.actions.find(each => each.step === step && isOffered(each))
     : undefined
+const shownAbove = computed(() => [
+  ...[action, clarification, recount].map(each => each.value?.step ?? ''),
+  'object',
+  'answer_objection',
+])
+const hasOthers = computed(() =>
+  others.value.actions?.some(({ step }) => formOf(step) && !shownAbove.value.includes(step)),
+)
 const takesObjections = computed(() => others.value.actions?.some(({ step }) => step === 'object'))
 const rollIsOpen = ref(false)
 const until = computed(() => {
@@ -148,9 +156,9 @@ async function refresh() {
         <summary>{{ t.study }}</summary>
         <p>{{ offered.answer.value.study }}</p>
       </details>
-      <details v-if="others.actions?.length" class="others">
+      <details v-if="hasOthers" class="others">
         <summary>{{ t.others }}</summary>
-        <Actions v-model="other" :view="others" :without="[action?.step ?? '', clarification?.step ?? '', recount?.step ?? '', 'object', 'answer_objection']" @done="refresh" />
+        <Actions v-model="other" :view="others" :without="shownAbove" @done="refresh" />
       </details>
     </div>
     <Path class="path" :stages="pathOf(vote)" :is-over="isOver" />
