@@ -1,9 +1,11 @@
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest'
 import { createApp, nextTick, type Component } from 'vue'
+import Hearing from '../src/desk/decisions/Hearing.vue'
 import Vote from '../src/desk/decisions/Vote.vue'
 import Elect from '../src/desk/election/Elect.vue'
 import NewVote from '../src/desk/vote/NewVote.vue'
 import { account } from '../src/shell/session'
+import hearingView from '../../tests/contract/golden/governance.hearing_view.json'
 import voteView from '../../tests/contract/golden/governance.vote_view.json'
 import { fakeServer, json, refusal } from './server'
 
@@ -67,4 +69,30 @@ test.each([
   const { page, says } = showVote({ state: 'open', outcome: null }, [{ step }])
   await says('正在投票')
   expect(page.textContent!.includes('其他操作')).toBe(isOffered)
+})
+
+function showHearing(state: string, action: { step: string; lacks?: object[] }, adopted: boolean | null) {
+  const assembly = { kind: 'assembly', about: 'a', title: '代表会议', cancelled: false, adopted }
+  const led_to = state === 'follow_up' ? 'to_assembly' : null
+  const answers = {
+    '/hearings/h': { ...hearingView, topic_id: 't', report: '多数赞成。', state, led_to },
+    '/hearings/h/actions': { state, steps: [], next: action.step, actions: [action, { step: 'to_assembly' }] },
+    '/hearings/h/steps': { state: 'to_assembly' },
+    '/topics/t/course': { proceedings: [assembly], work: [] },
+  }
+  return show(Hearing, { hearingId: 'h' }, answers)
+}
+
+test.each([
+  ['report_published', { step: 'dispatch' }],
+  ['follow_up', { step: 'archive', lacks: [{ code: 'work_not_done' }] }],
+])('a hearing waits for its assembly (%s)', async (state, action) => {
+  await showHearing(state, action, null).says('等待议决结果')
+})
+
+test('a hearing whose assembly has decided goes on to its follow-up', async () => {
+  const { page, says, sent } = showHearing('report_published', { step: 'dispatch' }, true)
+  await says('“代表会议”已作出决定')
+  page.querySelector<HTMLElement>('.next button')!.click()
+  await vi.waitFor(() => expect(sent()).toMatchObject([{ step: 'to_assembly' }, { step: 'begin_follow_up' }]), 4000)
 })

@@ -18,7 +18,7 @@ def golden(name: str) -> dict[str, object]:
     return json.loads((GOLDEN / f"governance.{name}.json").read_text(encoding="utf-8"))
 
 
-@pytest.mark.parametrize(("cancelled", "step"), [(False, "提交居民会议"), (True, "交办")])
+@pytest.mark.parametrize(("cancelled", "step"), [(False, "等待议决结果"), (True, "交办")])
 def test_work_is_not_proposed_once_an_assembly_has_the_topic(
     browser: Browser, client: str, cancelled: bool, step: str
 ) -> None:

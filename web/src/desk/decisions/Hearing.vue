@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef, watch } from 'vue'
 import { read } from '../../api/answers'
+import { attempt } from '../../api/attempt'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { TopicCourse } from '../../api/types'
@@ -13,6 +14,7 @@ import Floor from '../hearing/Floor.vue'
 import { readParticipants } from '../hearing/participants'
 import Prints from '../hearing/Prints.vue'
 import { dayAndTime, t as ofHearings } from '../hearing/words'
+import { take } from '../queue/step'
 import Course from './Course.vue'
 import './decisions.css'
 import { givenForHearing } from './defaults'
@@ -38,19 +40,24 @@ const other = ref('')
 
 const course = shallowRef<TopicCourse | null>(null)
 watch(hearing, async shown => {
-  if (shown?.state === 'report_published')
+  if (shown && (shown.state === 'report_published' || shown.led_to === 'to_assembly'))
     course.value = await api.get(url('/topics/{topic_id}/course', shown)).catch(() => null)
 })
 /** Once an assembly or a vote has the topic, handing work on from here would order it twice. */
-const deciding = computed(() =>
-  course.value?.proceedings.find(({ kind, cancelled }) => ['assembly', 'vote'].includes(kind) && !cancelled),
-)
+const deciding = computed(() => {
+  const all = course.value?.proceedings.filter(
+    ({ kind, cancelled }) => ['assembly', 'vote'].includes(kind) && !cancelled,
+  )
+  return all?.find(({ adopted }) => adopted !== null) ?? all?.pop()
+})
 const next = computed(() =>
   offered.value?.next === 'dispatch' && deciding.value ? 'to_assembly' : offered.value?.next,
 )
 const action = computed(() => offered.value?.actions.find(({ step }) => step === next.value))
 /** What comes next happens by itself, unless lots have to be drawn. */
 const waiting = computed(() => {
+  if (deciding.value?.adopted === null && (next.value === 'to_assembly' || action.value?.lacks?.length))
+    return { title: t.awaitsDecision, lines: [t.putOn(deciding.value.title), t.afterDecision] }
   if (!hearing.value?.automatic || !action.value) return null
   const { registered, seats, registration_until: until, held_at: held } = hearing.value
   const { step, not_before: notBefore, lacks } = action.value
@@ -71,7 +78,6 @@ function written(step: string): Answers {
   if (step === 'hearing.edit') return { title: offered.value!.title, ...offered.value!.draft }
   if (step === 'hearing.correct_title') return { title: offered.value!.title }
   if (step === 'hearing.write_minutes') return { text: people.value.minutes?.text ?? '' }
-  if (step === 'hearing.to_assembly' && deciding.value) return { reason: t.putOn(deciding.value.title) }
   const { venue = '', draw_source = '' } = hearing.value ?? {}
   if (step === 'hearing.correct_venue') return { venue }
   return step === 'hearing.notice' ? { venue, draw_source } : {}
@@ -94,6 +100,19 @@ async function refresh() {
   await readAgain()
   emit('changed')
 }
+
+/** Record the referral that has taken place already. Only an automatic hearing then begins its follow-up by itself. */
+const sending = attempt()
+const followUp = () =>
+  sending.run(async () => {
+    const steps = url('/hearings/{hearing_id}/steps', { hearing_id: props.hearingId })
+    try {
+      const { state } = await take(steps, { step: 'to_assembly', reason: t.putOn(deciding.value!.title) })
+      if (state === 'to_assembly') await take(steps, { step: 'begin_follow_up' })
+    } finally {
+      await refresh()
+    }
+  })
 </script>
 
 <template>
@@ -107,6 +126,11 @@ async function refresh() {
     <div class="now">
       <Floor v-if="offered.state === 'open'" :hearing-id="hearingId" :panel="people.panel" @changed="readAgain" />
       <section v-if="waiting" class="next" :aria-label="t.next"><h3>{{ waiting.title }}</h3><p v-for="line in waiting.lines" :key="line">{{ line }}</p></section>
+      <section v-else-if="deciding && next === 'to_assembly'" class="next" :aria-label="t.next">
+        <h3>{{ t.decidedBy(deciding.title) }}</h3>
+        <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+        <button type="button" class="button main" :disabled="sending.busy" @click="followUp">{{ t.followUp }}</button>
+      </section>
       <Next v-else-if="action" :key="action.step" :action="action" :form="`hearing.${action.step}`" :view="view" @done="refresh" />
       <section v-else class="next" :aria-label="t.next"><h3>{{ t.hearingStates[offered.state] }}</h3></section>
       <p v-if="hearing && action?.step === 'lock_seats' && !waiting">{{ ofHearings.drawnBy(hearing.draw_source) }}</p>
