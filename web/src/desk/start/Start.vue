@@ -12,6 +12,7 @@ import ActionForm from '../forms/ActionForm.vue'
 import { take } from '../queue/step'
 import Concerned from './Concerned.vue'
 import { ELECTION, obstacle, PROCEDURES, proposal, type Matter, type Procedure } from './matter'
+import { inThisTab } from './tab'
 import { t } from './words'
 
 const Begin = defineAsyncComponent(() => import('../consultation/Begin.vue'))
@@ -26,7 +27,7 @@ const emit = defineEmits<{ begun: [procedure: Procedure, id: string] }>()
 const id = useId()
 const community = account.value!.community!
 const { title = '', text = '', subject = '', topic_id = '' } = props.topic ?? {}
-const { fields, clear } = draft(`matter ${topic_id}`, { title, text, subject }, [])
+const { fields, clear } = draft(topic_id ? `matter ${topic_id}` : inThisTab('matter '), { title, text, subject }, [])
 const places = ref<string[]>([])
 const subjects = read(() => '/topics/subjects').answer
 const procedure = ref<Procedure>()
