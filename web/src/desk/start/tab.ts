@@ -9,6 +9,7 @@ const hold = (): void => localStorage.setItem(`tab ${own}`, String(Date.now()))
 function choose(): number {
   let tab = Number(sessionStorage.tab ?? 0)
   const [load] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[]
+  // eslint-disable-next-line compat/compat -- read only where it exists
   const isSameTab = load?.type === 'reload' || ('wasDiscarded' in document && document.wasDiscarded)
   if (sessionStorage.tab && isSameTab) return tab
   while (isHeld(tab)) tab++
