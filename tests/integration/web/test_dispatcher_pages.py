@@ -70,7 +70,11 @@ def test_a_correction_offers_another_department_only_until_the_answer(
 
 
 def test_a_dispatcher_reads_the_next_danger_before_answering_the_first(page: Page) -> None:
-    second = DANGER | {"case_id": AN_ID.replace(AN_ID[:8], "0" * 8), "text": "有人困在电梯里", "words": "困在电梯"}
+    second = DANGER | {
+        "case_id": AN_ID.replace(AN_ID[:8], "0" * 8),
+        "text": "有人困在电梯里",
+        "words": "困在电梯",
+    }
     page.route("**/api/v1/desks/dangers", lambda route: route.fulfill(json={"items": [DANGER, second]}))
     page.goto("/desk/triage")
     page.get_by_role("button", name="先看下一件").click()

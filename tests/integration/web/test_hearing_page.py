@@ -20,7 +20,7 @@ def golden(name: str) -> dict[str, object]:
 
 @pytest.mark.parametrize(("cancelled", "step"), [(False, "等待议决结果"), (True, "交办")])
 def test_work_is_not_proposed_once_an_assembly_has_the_topic(
-    browser: Browser, client: str, cancelled: bool, step: str
+    browser: Browser, client: str, *, cancelled: bool, step: str
 ) -> None:
     heard = {"state": "report_published"}
     actions = [{"step": each} for each in ("dispatch", "to_assembly")]
@@ -28,7 +28,9 @@ def test_work_is_not_proposed_once_an_assembly_has_the_topic(
     answers = {
         "me": {"account": ACCOUNT},
         f"hearings/{AN_ID}": golden("hearing_view") | heard | {"report": "多数赞成。"},
-        f"hearings/{AN_ID}/actions": golden("hearing_actions") | heard | {"next": "dispatch", "actions": actions},
+        f"hearings/{AN_ID}/actions": golden("hearing_actions")
+        | heard
+        | {"next": "dispatch", "actions": actions},
         "topics/*/course": {"proceedings": [assembly | {"adopted": None}], "work": []},
     }
     with browser.new_context(locale="zh-CN", service_workers="block") as context:

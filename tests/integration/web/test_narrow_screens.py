@@ -39,7 +39,9 @@ def test_a_long_name_leaves_room_for_the_tabs_of_a_desk(page: Page, client: str)
 
 
 @pytest.mark.parametrize(("role", "desk"), [("inspector", "/cockpit"), ("committee", "/desk/decisions")])
-def test_the_first_page_of_a_phone_leads_to_ones_own_desk(page: Page, client: str, role: str, desk: str) -> None:
+def test_the_first_page_of_a_phone_leads_to_ones_own_desk(
+    page: Page, client: str, role: str, desk: str
+) -> None:
     sign_in(page, role)
     page.goto(client)
     expect(page.locator(f"main a[href='{desk}']")).to_be_in_viewport()

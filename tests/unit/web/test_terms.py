@@ -25,7 +25,9 @@ def shown_texts() -> list[tuple[str, str]]:
         for path in WORD_LISTS
         for text in QUOTED.findall(path.read_text(encoding="utf-8"))
     ]
-    return texts + [(path.name, line) for path in PROSE for line in path.read_text(encoding="utf-8").splitlines()]
+    return texts + [
+        (path.name, line) for path in PROSE for line in path.read_text(encoding="utf-8").splitlines()
+    ]
 
 
 def test_the_glossary_has_one_term_for_lateness() -> None:
