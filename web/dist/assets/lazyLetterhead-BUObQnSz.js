@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/Letterhead-CcTkFrWx.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index-CuWfl-gb.js","assets/index-q8qsVHLL.css","assets/district-BGTrQ_QK.js","assets/DistrictPhones-A_oqANjp.js","assets/_plugin-vue_export-helper-BDNMzG2s.js","assets/Letterhead-DGgxqW1f.css"])))=>i.map(i=>d[i]);
-import{It as e,rn as t}from"./index-CuWfl-gb.js";var n=t(()=>e(()=>import(`./Letterhead-CcTkFrWx.js`).then(e=>e.n),__vite__mapDeps([0,1,2,3,4,5,6,7])));export{n as t};
