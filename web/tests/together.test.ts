@@ -72,3 +72,13 @@ test('a group repeats a dismissal that got no answer, and says which dangers sti
   expect(page.querySelector('[role=alert]')!.closest('li')!.textContent).toContain('水管爆裂')
   expect(page.textContent).toContain('另有1件险情不在这个列表里')
 })
+
+test('the main case is of the commonest category, and the rarest stands first', () => {
+  const crowd = ['repair', 'repair', 'burst', 'burst', 'burst', 'heating'].map((category, at) => ({
+    ...reports[0],
+    ...{ case_id: `${at}`, reported_at: `2026-03-02T0${at}:00:00Z`, suggestions: [{ category }] },
+  }))
+  const page = show(MergeSelection, { reports: crowd, nameOf: String })
+  expect(page.querySelector<HTMLElement>('[data-main]')!.dataset.main).toBe('2')
+  expect([...page.querySelectorAll('input')].map(each => each.value)).toEqual(['5', '0', '1', '3', '4'])
+})

@@ -11,15 +11,22 @@ import { t } from './words'
 const props = defineProps<{ reports: TriageItem[]; nameOf: (code: string) => string }>()
 const emit = defineEmits<{ merge: [main: TriageItem, reports: TriageItem[]] }>()
 
-const main = shallowRef(likeliestMain(props.reports)!)
+const categoryOf = (report: TriageItem) => report.suggestions?.[0]?.category
+const counts = new Map<string | undefined, number>()
+for (const category of props.reports.map(categoryOf))
+  if (category) counts.set(category, (counts.get(category) ?? 0) + 1)
+/** How many of the reports seem to be of this one's category. */
+const countOf = (report: TriageItem): number => counts.get(categoryOf(report)) ?? 0
+const most = Math.max(0, ...counts.values())
+const main = shallowRef(likeliestMain(props.reports.filter(each => most < 2 || countOf(each) === most))!)
 const ticked = ref(props.reports.map(each => each.case_id))
-/** It seems to be of another category than the main case. Those stand first, where they are seen. */
+/** It seems to be of another category than the main case. Those stand first, the rarest on top. */
 const isOdd = ({ suggestions: [likeliest] = [] }: TriageItem): boolean =>
   !!likeliest && likeliest.category !== (main.value.suggestions?.[0] ?? likeliest).category
 const others = computed(() =>
   props.reports
     .filter(each => each.case_id !== main.value.case_id)
-    .sort((one, other) => Number(isOdd(other)) - Number(isOdd(one))),
+    .sort((one, other) => Number(isOdd(other)) - Number(isOdd(one)) || countOf(one) - countOf(other)),
 )
 const chosen = computed(() => others.value.filter(each => ticked.value.includes(each.case_id)))
 const leftOut = computed(() => dangersLeftOut(main.value, chosen.value))
