@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, inject, nextTick, onMounted, ref, useId } from 'vue'
+import { refreshAll } from '../../api/answers'
 import { attempt } from '../../api/attempt'
 import { call, signedOut, type Faults } from '../../api/call'
 import { isOffline } from '../../api/network'
@@ -159,6 +160,10 @@ function refused(error: unknown) {
   }
   pending = null
   formDraft.renewKey()
+  if (error.code === 'stale_version') {
+    refreshAll()
+    sending.fault = t.hasChanged
+  }
   if (error.code === 'please_confirm') confirmed.value = false
   const about = fieldOf(form, error)
   if (about) {
