@@ -16,3 +16,18 @@ test('an import that broke off goes on with the counts, dangers and warnings of 
   await importAll()
   expect(report.value).toMatchObject({ new: 60, known: 0, ...early })
 })
+
+test.each([
+  ['tickets.csv', { 2: 'g02' }],
+  ['another.csv', {}],
+])('the grids that were picked follow their addresses into the corrected file (%s)', async (name, grids) => {
+  const unplaced = (...addresses: string[]) => ({
+    faults: addresses.map((address, at) => ({ row: at + 2, cause: 'place', address })),
+  })
+  post.mockResolvedValueOnce(unplaced('东街', '西街')).mockResolvedValueOnce(unplaced('西街', '南街'))
+  const { open, chosen } = useSheet('tickets')
+  await open(new File([''], 'tickets.csv'))
+  chosen.grids = { 2: 'g01', 3: 'g02' }
+  await open(new File([''], name))
+  expect(chosen.grids).toEqual(grids)
+})

@@ -30,6 +30,7 @@ export function useSheet(kind: Kind) {
   const isImported = ref(false)
   const chosen = reactive({ columns: {} as Record<string, string>, grids: {} as Record<string, string> })
   let importId = ''
+  const unplaced = () => report.value?.faults?.filter(({ cause }) => cause === 'place') ?? []
 
   function send(dryRun: boolean, start = 0): Promise<SheetReport> {
     const common = { columns: chosen.columns, dry_run: dryRun }
@@ -51,12 +52,19 @@ export function useSheet(kind: Kind) {
   }
 
   async function open(picked: File): Promise<void> {
+    const earlier = picked.name === file.value?.name ? unplaced() : []
+    const { grids } = chosen
     report.value = undefined
     Object.assign(chosen, { columns: {}, grids: {} })
     importId = uuid()
     // A copy: what is imported is what was checked, even if the file is saved again meanwhile.
     file.value = new File([await picked.arrayBuffer()], picked.name)
     await check()
+    // Rows move when a file is corrected, so a picked grid follows its address, if that had only one.
+    for (const { row, address } of unplaced()) {
+      const [grid, ...others] = new Set(earlier.filter(each => each.address === address).map(each => grids[each.row]))
+      if (address && grid && !others.length) chosen.grids[row] = grid
+    }
   }
 
   async function choose(field: string, heading: string): Promise<void> {
