@@ -31,7 +31,7 @@ const nothing = computed(() => {
       </header>
       <section>
         <p v-if="/^\d{6}$/.test(search)" role="status">{{ t.digitsRepeat }}</p>
-        <Found :search="search" :nothing="nothing">
+        <Found :key="search" :search="search" :nothing="nothing">
           <template #otherwise><Progress v-if="number" :key="number" :number="number" /></template>
         </Found>
       </section>

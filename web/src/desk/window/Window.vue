@@ -249,7 +249,7 @@ const submit = () =>
         <template v-if="known && asksPhone">
           <section>
             <h3>{{ ofCalls.earlier }}</h3>
-            <Found :search="known" :nothing="questions?.hasFound ? '' : ofCalls.noneEarlier" />
+            <Found :key="known" :search="known" :nothing="questions?.hasFound ? '' : ofCalls.noneEarlier" />
           </section>
           <Questions ref="questions" :search="known" />
           <p v-if="isClerk" class="soft">{{ ofCalls.askHotline }}</p>

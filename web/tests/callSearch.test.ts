@@ -1,0 +1,23 @@
+import { expect, test, vi } from 'vitest'
+import { createApp } from 'vue'
+import Find from '../src/desk/calls/FindCalls.vue'
+import { fakeServer, json } from './server'
+
+const WAIT = { timeout: 4000 }
+vi.mock('../src/desk/Frame.vue', () => ({
+  default: (_: object, { slots }: { slots: { default: () => unknown } }) => slots.default(),
+}))
+
+test('the case of an earlier caller is not shown while a search is under way', async () => {
+  const earlier = { case_id: 'c', excerpt: '路灯不亮', state: 'reported', reported_at: '2026-03-02T01:00:00Z' }
+  const server = fakeServer(({ path }) =>
+    path.startsWith('/cases') ? json({ items: [earlier] }) : new Promise(() => undefined),
+  )
+  const page = document.createElement('div')
+  createApp(Find).mount(page)
+  await vi.waitUntil(() => page.querySelector('a[href="/cases/c"]'), WAIT)
+  page.querySelector('input')!.value = '井盖'
+  page.querySelector('input')!.dispatchEvent(new Event('input'))
+  await vi.waitUntil(() => server.received.some(({ path }) => path === '/calls/search'), WAIT)
+  expect(page.querySelector('a[href="/cases/c"]')).toBeNull()
+})
