@@ -39,6 +39,15 @@ function row(
 
 const named = (homes: HomeView[]): Map<string, HomeView> => new Map(homes.map(each => [each.code, each]))
 
+/** Return entries by name. An owner may have other flats than those that are `known`. */
+async function rows(entries: RollEntryView[], known = new Map<string, HomeView>()): Promise<OnRoll[]> {
+  const unknown = entries.flatMap(each => each.places).filter(code => !known.has(code))
+  const homes = new Map(known)
+  for (const place of new Set(unknown.flatMap(code => buildingOf(code)?.code ?? [])))
+    for (const home of (await homesAt(place)).items) homes.set(home.code, home)
+  return entries.map(each => row(each, homes))
+}
+
 type Vote = Pick<VoteView, 'place' | 'roll' | 'subject'>
 
 /** Return whether a roll is read with full names: that of an election or a recall, by those who post it. */
@@ -61,18 +70,14 @@ async function entriesOf(vote: Vote, place: string | null): Promise<RollEntryVie
 /** Return all that a roll has in a building, in the order of its flats. */
 export async function inBuilding(vote: Vote, building: string): Promise<OnRoll[]> {
   const homes = named((await homesAt(building)).items)
-  return (await entriesOf(vote, building)).map(each => row(each, homes))
+  return rows(await entriesOf(vote, building), homes)
 }
 
 /** Return a whole roll, in the order of its flats. */
 export async function wholeRoll(vote: Vote): Promise<OnRoll[]> {
-  const entries = await entriesOf(vote, null)
-  const buildings = new Set(entries.flatMap(each => each.places.flatMap(code => buildingOf(code)?.code ?? [])))
-  const homes: HomeView[] = []
-  for (const building of buildings) homes.push(...(await homesAt(building)).items)
-  const names = named(homes)
+  const all = await rows(await entriesOf(vote, null))
   const order = new Intl.Collator('zh', { numeric: true })
-  return entries.map(each => row(each, names)).sort((one, other) => order.compare(one.name, other.name))
+  return all.sort((one, other) => order.compare(one.name, other.name))
 }
 
 /** Return whether a building or a home is where a vote is held: in its community, or in its grid. After their end, in one's own. */
@@ -101,7 +106,7 @@ export async function find(vote: Vote, text: string): Promise<Matches> {
     for (const home of items) known.set(home.code, home)
   const codes = [...known.keys()]
   const pages = await Promise.all(codes.slice(0, MOST_HOMES).map(home => entriesOf(vote, home)))
-  const found = new Map(pages.flat().map(each => [each.entitlement_id, row(each, known)]))
+  const found = new Map((await rows(pages.flat(), known)).map(each => [each.id, each]))
   const isNamed = ({ electors }: OnRoll): number => Number(electors.includes(text))
   // The first one gets the focus, so it must be the person who was looked for, and not a housemate.
   const items = [...found.values()].sort((one, other) => isNamed(other) - isNamed(one))
