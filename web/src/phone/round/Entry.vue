@@ -6,7 +6,7 @@ import { localDay } from '../../api/time'
 import { WriteEntryLimits } from '../../api/lengths'
 import type { DiaryEntryView, WriteEntry } from '../../api/types'
 import { draft } from '../../outbox/draft'
-import { keep, pendingCaseUrl, type Submission } from '../../outbox/outbox'
+import { entries, keep, pendingCaseUrl, type Submission } from '../../outbox/outbox'
 import { go, id } from '../../shell/router'
 import { usePageClass } from '../../ui/pageClass'
 import { dayOf } from '../../words/time'
@@ -61,6 +61,11 @@ const earlier = read(() => lastEntries(fields.value.household || null), { stored
 const readAgain = () => [earlier, round, homes].forEach(each => void each.refresh())
 const home = computed(() => homes.answer.value?.items.find(({ code }) => code === fields.value.household))
 const promise = computed(() => round.answer.value?.items.find(({ commitment_id: each }) => each === promised))
+const unsent = computed(() =>
+  entries.value.filter(
+    ({ kind, state, body }) => kind === 'diary' && state === 'waiting' && body.household === household,
+  ),
+)
 /** What this page can end: the promise, or the regular visits. */
 const ending = computed(() => promised ?? (household && home.value?.visits))
 const isConfidential = computed(() => fields.value.confidential || !!promise.value?.confidential)
@@ -123,6 +128,7 @@ usePageClass('has-sticky-buttons')
         <h1>{{ nameOf(home) || t.write }}</h1>
         <p v-if="home?.visits_about" class="soft">{{ home.visits_about }}</p>
         <p v-if="home?.visits_due_on" class="soft">{{ t.plan(home.visits_every_days!, dayOf(home.visits_due_on)) }}</p>
+        <p v-if="unsent.length"><a href="/diary">{{ t.unsentHere(unsent.length) }}</a></p>
       </header>
       <p v-if="promise" class="card"><label class="tick"><input v-model="fields.isKept" type="checkbox"><span>{{ t.isKept }}<small class="soft">{{ promise.about }}</small></span></label></p>
       <Household v-if="!household || (isCorrected && !promised)" v-model="fields.household" :none="t.noHome" @update:model-value="fields.person = null" />

@@ -32,14 +32,21 @@ const unsent = computed(() => unsentStep(id, waiting.value))
 
 async function handIn() {
   const path = url('/round/{commitment_id}/submission', { commitment_id: id })
-  await keep({ kind: 'errand', path, title: errand.value!.about, body: { office: fields.value.office.trim() } })
+  const office = fields.value.office.trim()
+  await keep({ kind: 'errand', path, title: `${t.withOffice(office)} · ${errand.value!.about}`, body: { office } })
   go('/today')
 }
 
 async function finish() {
   const path = url('/round/{commitment_id}/completion', { commitment_id: id })
   const times = { done_at: Date.now() }
-  await keep({ kind: 'errand', path, title: errand.value!.about, body: { signed: true }, times })
+  await keep({
+    kind: 'errand',
+    path,
+    title: `${t.errandFinished} · ${errand.value!.about}`,
+    body: { signed: true },
+    times,
+  })
   go('/today')
 }
 
