@@ -85,6 +85,7 @@ def test_a_spoken_answer_brings_its_button_into_sight(page: Page) -> None:
     expect(page.get_by_role("timer")).not_to_contain_text(re.compile("60|59"))
     page.keyboard.press("Enter")
     expect(page.locator("audio")).to_be_attached()
+    expect(page.locator(".recorder [aria-live]")).to_have_text(re.compile("^有生命危险请先打119"))
     expect(page.get_by_role("button", name="发送")).to_be_in_viewport(ratio=1)
 
 
@@ -124,10 +125,12 @@ def test_a_confidential_objection_is_not_promised_to_the_grid_worker(page: Page)
 def test_one_tap_says_that_a_danger_is_at_home(page: Page) -> None:
     places = [{"code": name, "name_zh": name, "name_en": name} for name in ("3号楼", "3号楼1单元101")]
     page.route("**/api/v1/me/home", lambda route: route.fulfill(json={"items": places}))
+    page.route("**/additions", lambda _: None)
     open_case(page, "add_text", state="classified", step=2, danger=True, address="")
     with page.expect_request("**/additions") as sent:
         page.get_by_role("button", name="就在我家").click()
     assert "具体位置：3号楼1单元101" in str(sent.value.post_data_json)
+    expect(page.get_by_text("已记下位置：3号楼1单元101")).to_be_visible()
 
 
 def test_a_tap_that_undoes_the_automatic_secrecy_is_pointed_out(page: Page) -> None:

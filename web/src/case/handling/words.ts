@@ -18,6 +18,7 @@ const zh = {
   whereExactly: '具体在哪里？',
   whereHow: '已经上报。请先保证安全，再写上或说出小区、楼号、单元或附近的标志，方便来人找到。',
   tellPlace: '告知位置',
+  placeNoted: (place: string): string => `已记下位置：${place}`,
   inRecording: '请听录音。',
   needsPlace: '请写几个字，或按住按钮说出位置。',
   phrases: ['还没修好', '修错地方了', '请再来看看'],
@@ -59,6 +60,7 @@ const en: typeof zh = {
   whereHow:
     'Your report has arrived. Once you are safe, name the building, the doorway or a landmark, so that help finds it.',
   tellPlace: 'Send the place',
+  placeNoted: place => `Place noted: ${place}`,
   inRecording: 'Please listen to the recording.',
   needsPlace: 'Write a few words, or hold the button and say where it is.',
   phrases: ['It is still not fixed', 'The wrong thing was fixed', 'Please come and look again'],

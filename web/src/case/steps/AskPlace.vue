@@ -20,6 +20,7 @@ const isPlace = (text: unknown): boolean => PLACE_LABELS.some(label => String(te
 const form = draft(`place ${props.of}`, { place: '' }, ['sounds'])
 const { fields, shots } = form
 const fault = ref('')
+const told = ref('')
 const timeline = read(() => url('/cases/{case_id}/timeline', { case_id: props.of })).answer
 const home = may('resident') && !account.value?.guest ? read(() => '/me/home', { isPrivate: true }).answer : null
 const flat = computed(() => home?.value?.items[1])
@@ -42,6 +43,7 @@ async function submit() {
   const text = PLACE_LABELS[inChinese() ? 0 : 1] + place
   const path = url('/cases/{case_id}/additions', { case_id: props.of })
   await keep({ kind: 'answer', path, title: text, caseId: props.of, body: { text }, shots: { evidence }, draft: form })
+  told.value = place
 }
 </script>
 
@@ -57,6 +59,7 @@ async function submit() {
     <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
     <button class="button" :disabled="unready > 0">{{ t.tellPlace }}</button>
   </form>
+  <p v-else-if="told" class="card" role="status">{{ t.placeNoted(told) }}</p>
 </template>
 
 <style scoped>

@@ -102,7 +102,7 @@ onScopeDispose(() => {
     </button>
     <p class="below">
       <strong v-if="state === 'recording'" role="timer">{{ t.listening(leftS) }}</strong>
-      <span v-else class="soft" aria-live="polite">{{ hint }}</span>
+      <span v-else class="soft" aria-live="polite"><b v-if="sounds.length">{{ t.ringFirst }}</b>{{ hint }}</span>
       <button v-if="state !== 'recording' && sounds.length < MOST" type="button" class="button plain" @click="pick">{{ t.attach }}</button>
     </p>
     <input v-if="isPicking" ref="picker" type="file" accept="audio/*,.m4a,.amr" hidden @change="attach">
@@ -150,6 +150,9 @@ svg {
   align-items: center;
   justify-content: space-between;
   min-height: var(--touch);
+}
+b {
+  color: var(--ink);
 }
 .fault {
   overflow-wrap: anywhere;
