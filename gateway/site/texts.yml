@@ -139,7 +139,7 @@ ballots: { zh: "选票", en: "Ballots" }
 area: { zh: "面积（平方米）", en: "Area (m²)" }
 on_roll: { zh: "名册上", en: "On the roll" }
 took_part: { zh: "参加投票", en: "Took part" }
-open_mode: { zh: "记名投票：谁怎样投的，会公布。", en: "An open vote: it is published who voted how." }
+open_mode: { zh: "记名投票：谁怎样投的有记录，不保密。", en: "An open vote: who voted how is on record, and not secret." }
 doubted: { zh: "此事项可能涉及“{subjects}”。这类事项须先听证或由业主按法定比例表决，本次未按此办理。", en: "This may be about “{subjects}”, which needs a hearing or a majority of the owners. This vote is not held to that." }
 secret_mode: { zh: "无记名投票：公布谁投了票，不公布投了什么。", en: "A secret vote: it is published who voted, not how." }
 how_counted: { zh: "计票方法", en: "How it is counted" }
