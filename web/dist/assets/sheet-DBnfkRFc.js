@@ -1,0 +1,1 @@
+import{jn as e}from"./index-nirWrVUY.js";var t=e(null);export{t};

@@ -1,1 +1,0 @@
-import{jn as e}from"./index-bu7Zo1dh.js";var t=e(null);export{t};
