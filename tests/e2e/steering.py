@@ -6,6 +6,7 @@ from pathlib import Path
 from playwright.sync_api import Page, expect
 
 from tests.e2e.conftest import District
+from tests.e2e.desk import reload_with_draft
 from tests.e2e.phone import WAIT_MS, add_photos
 from tests.e2e.sorting import a_colleague
 
@@ -63,7 +64,7 @@ def supervise(desk: Page, instruction: str, due_on: date) -> None:
     desk.get_by_role("button", name="督办", exact=True).click()
     desk.get_by_label("督办要求").fill(instruction)
     desk.get_by_label("督办期限").fill(due_on.isoformat())
-    desk.reload()
+    reload_with_draft(desk, due_on.isoformat())
     expect(desk.get_by_label("督办要求")).to_have_value(instruction, timeout=WAIT_MS)
     desk.get_by_role("button", name="列入督办").click()
     expect(desk.get_by_role("region", name="催办和督办")).to_contain_text(instruction, timeout=WAIT_MS)
