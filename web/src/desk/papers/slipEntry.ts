@@ -83,8 +83,11 @@ export function useEntering(voteId: string, slips: Reading<Slips>, envelopes?: r
     isSending = true
     const next = () => [...lines.value].reverse().find(({ state }) => state === 'waiting')
     try {
-      for (let line = next(); line; line = next()) await deliver(line)
-      await slips.refresh()
+      do {
+        for (let line = next(); line; line = next()) await deliver(line)
+        await slips.refresh()
+        // A slip may have been released during the refresh.
+      } while (next())
     } catch {
       schedule(AGAIN_AFTER_MS)
     } finally {
