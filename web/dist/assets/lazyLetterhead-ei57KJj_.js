@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/Letterhead-DtFB_pUX.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index-nirWrVUY.js","assets/index-q8qsVHLL.css","assets/district-CAj-TmPC.js","assets/DistrictPhones-6SBW0Nk8.js","assets/_plugin-vue_export-helper-BDNMzG2s.js","assets/Letterhead-DGgxqW1f.css"])))=>i.map(i=>d[i]);
-import{It as e,rn as t}from"./index-nirWrVUY.js";var n=t(()=>e(()=>import(`./Letterhead-DtFB_pUX.js`).then(e=>e.n),__vite__mapDeps([0,1,2,3,4,5,6,7])));export{n as t};

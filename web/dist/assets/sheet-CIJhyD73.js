@@ -1,0 +1,1 @@
+import{jn as e}from"./index-D8xLNY3M.js";var t=e(null);export{t};
