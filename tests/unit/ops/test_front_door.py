@@ -59,6 +59,18 @@ def test_a_python_built_with_optimizations_is_preferred(machine: Path) -> None:
     assert "plain" in tried
 
 
+@pytest.mark.parametrize(("pip_exits", "expected"), [(0, ["bare", "pip"]), (1, ["bare", "pip", "ensurepip"])])
+def test_ensurepip_is_used_only_where_the_pythons_own_pip_fails(machine, pip_exits, expected):
+    log = machine / "steps"
+    answers = (
+        f"*interpreter.py) echo plain;; *--without-pip*) echo bare >>{log};; "
+        f'"-m venv"*) echo ensurepip >>{log};; *--require-hashes*) echo pip >>{log}; exit {pip_exits};;'
+    )
+    _program(machine, "python3", f'case "$*" in {answers} esac')
+    _failing(machine)
+    assert log.read_text().split() == expected
+
+
 @pytest.mark.parametrize(
     ("settings", "uv_exits", "expected"),
     [
