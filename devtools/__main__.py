@@ -1,4 +1,4 @@
-"""`python -m devtools check|test|test-all [ARGUMENTS]`: the entry point of `./qiaotou check` and `test`."""
+"""`python -m devtools check|test[-all][-extended] [ARGUMENTS]`: `./qiaotou check` and `test`."""
 
 import sys
 from collections.abc import Sequence
@@ -16,7 +16,9 @@ def main(verb: str, arguments: Sequence[str]) -> int:
     try:
         if verb == "check":
             return checks.check(display)
-        return suite.run(display, arguments=arguments, everything=verb == "test-all")
+        return suite.run(
+            display, arguments=arguments, everything="-all" in verb, extended="-extended" in verb
+        )
     except OperatorError as error:
         display.error(str(error))
     except KeyboardInterrupt:

@@ -18,6 +18,7 @@ from ops.servers import debian
 # A test that hangs fails by name after a quarter of an hour, and the run goes on.
 PYTEST = (*checks.PYTHON, "pytest", "-q", "--tb=short", "--no-showlocals", "--durations=10", "--timeout=900")
 _INTEGRATION, _FAULT = ("tests/contract", "tests/integration"), ("tests/fault", "tests/fresh")
+_REGULAR, _EXTENDED = "not extended and not timed", "extended and not timed"
 _COUNT = re.compile(r"(\d+) (passed|failed|skipped|error)")
 # In pytest's output: where a test failed, why, and its name.
 _FAILURE = re.compile(r"(?m)^(?:tests/\S+:\d+: in |E  |FAILED |ERROR ).*")
@@ -30,10 +31,10 @@ def part(name: str, *selection: str, marks: str, workers: int = 2, **variables: 
     return Job(name, (*PYTEST, *spread, "-m", marks, *selection), variables)
 
 
-def shares(name: str, *selection: str, number: int) -> tuple[Job, ...]:
+def shares(name: str, *selection: str, number: int, marks: str = _REGULAR) -> tuple[Job, ...]:
     """Return jobs that divide the files among them, in the same way in every run."""
     return tuple(
-        part(f"{name} {each}/{number}", f"--share={each}/{number}", *selection, marks="not timed", workers=1)
+        part(f"{name} {each}/{number}", f"--share={each}/{number}", *selection, marks=marks, workers=1)
         for each in range(1, number + 1)
     )
 
@@ -48,34 +49,42 @@ QUICK = (
     ),
 )
 _END_TO_END = shares("end-to-end tests", "tests/e2e", number=3)
-_FAULTS = shares("fault and fresh tests", *_FAULT, number=6)
+_FAULTS = shares("fault and fresh tests", *_FAULT, number=4)
 _INTEGRATIONS = shares("contract and integration tests", *_INTEGRATION, number=4)
 # Running cells cost CPU even while their tests wait, so more than three at a time make a run longer.
-_ALL_AT_A_TIME = 3
+_AT_A_TIME = 3
 # A part that drives a browser runs nearly all the time, beside parts that often wait: three of those would
 # leave a core idle. The short parts fill the gaps at the end.
 ALL = (
     (
-        *(_END_TO_END[1], _FAULTS[3], _INTEGRATIONS[2], _INTEGRATIONS[3], _FAULTS[4]),
-        *(_END_TO_END[0], _INTEGRATIONS[1], _FAULTS[2]),
-        *(_END_TO_END[2], _FAULTS[5], _INTEGRATIONS[0], _FAULTS[0], _FAULTS[1]),
+        *(_END_TO_END[0], _FAULTS[0], _INTEGRATIONS[0], _FAULTS[1]),
+        *(_END_TO_END[1], _INTEGRATIONS[1], _FAULTS[2]),
+        *(_END_TO_END[2], _INTEGRATIONS[2], _INTEGRATIONS[3], _FAULTS[3]),
         part("unit tests", checks.UNIT, marks="", workers=1, QIAOTOU_WHOLE_TEST="1"),
         part("component tests", "tests/component", marks="", workers=1, QIAOTOU_WHOLE_TEST="1"),
+    ),
+)
+EXTENDED = (
+    (
+        part("extended end-to-end tests", "tests/e2e", marks=_EXTENDED, workers=1),
+        *shares("extended fault and fresh tests", *_FAULT, number=6, marks=_EXTENDED),
+        part("extended integration tests", *_INTEGRATION, marks=_EXTENDED, workers=1),
     ),
     (part("timed tests", *_FAULT, marks="timed", workers=1),),
 )
 
 
-def run(display: Display, *, arguments: Sequence[str], everything: bool) -> int:
+def run(display: Display, *, arguments: Sequence[str], everything: bool, extended: bool = False) -> int:
     """Run the checks and the tests, or only the tests that `arguments` name; return the exit code."""
     began = time.monotonic()
     _install_packages(display)
     if arguments:
         return _run_in_cell(display, arguments)
-    results = jobs.run(checks.STATIC if everything else checks.every_check(), display)
+    stages = [*(ALL if everything else ()), *(EXTENDED if extended else ())]
+    results = jobs.run(checks.STATIC if stages else checks.every_check(), display)
     if all(each.passed for each in results):
-        for stage in ALL if everything else QUICK:
-            results += jobs.run(stage, display, verbose=True, at_a_time=_ALL_AT_A_TIME if everything else 2)
+        for stage in stages or QUICK:
+            results += jobs.run(stage, display, verbose=True, at_a_time=_AT_A_TIME if stages else 2)
     display.print("\nAll parts:")
     for result in results:
         jobs.show(result, display)

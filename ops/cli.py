@@ -153,11 +153,13 @@ def check() -> None:
 
 
 @main.command(context_settings=_PASSED_ON, hidden=not IS_CHECKOUT)
-@click.option("--all", "everything", is_flag=True, help="Include the slow tests.")
+@click.option("--all", "everything", is_flag=True, help="Include the slow tests, as CI does.")
+@click.option("--extended", is_flag=True, help="Run the longest tests, which --all leaves out.")
 @click.argument("arguments", nargs=-1, type=click.UNPROCESSED)
-def test(arguments: tuple[str, ...], *, everything: bool) -> None:
+def test(arguments: tuple[str, ...], *, everything: bool, extended: bool) -> None:
     """Run the tests in a cell of their own; ARGUMENTS are passed on to pytest, e.g. paths."""
-    _exec_devtools("devtools", ["test-all" if everything else "test", *arguments])
+    verb = "test-all" if everything else "test"
+    _exec_devtools("devtools", [f"{verb}-extended" if extended else verb, *arguments])
 
 
 @main.command(context_settings=_PASSED_ON, add_help_option=False, hidden=not IS_CHECKOUT)

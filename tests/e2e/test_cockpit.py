@@ -190,6 +190,7 @@ def test_every_number_opens_its_cases_and_its_formula(district: District, cockpi
 
 @pytest.mark.parametrize("language", list(DARK))
 @pytest.mark.parametrize(("path", "sizes"), [(PAGE, (DESK, PHONE)), (WALL, (SCREEN, PHONE))])
+@pytest.mark.extended
 def test_a_cockpit_has_no_barriers(
     district: District, cockpit: Page, path: str, sizes: tuple[dict[str, int], ...], language: str
 ) -> None:

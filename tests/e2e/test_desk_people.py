@@ -100,6 +100,7 @@ def test_the_guidance_centre_sees_every_community_behind_masks_and_changes_nothi
     ],
     ids=["english at night", "elder and usual"],
 )
+@pytest.mark.extended
 def test_a_person_a_household_and_a_building_have_no_barriers(
     district: District, desk: Page, language: str, styles: list[dict[str, bool]], headings: tuple[str, ...]
 ) -> None:

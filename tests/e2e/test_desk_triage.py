@@ -62,6 +62,7 @@ def cpu_s(devtools: CDPSession) -> float:
     return float(next(each["value"] for each in metrics if each["name"] == "ThreadTime"))
 
 
+@pytest.mark.extended
 def test_more_than_a_hundred_reports_are_sorted_by_keyboard_alone_without_waiting(
     district: District, sit_down: SitDown
 ) -> None:

@@ -145,6 +145,7 @@ def test_a_correction_stays_open_while_the_page_refreshes(district: Any, sit_dow
     assert page.get_by_label("结束投票").count() == 1
 
 
+@pytest.mark.extended
 def test_a_committee_leads_a_hearing_that_a_program_has_drafted_step_by_step(
     district: Any, sit_down: SitDown
 ) -> None:

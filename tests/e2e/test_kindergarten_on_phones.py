@@ -30,7 +30,7 @@ from tests.e2e.test_kindergarten import (
     refused,
 )
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.extended]
 
 HOUSEHOLDS, INTERESTED = 40, 4
 TITLE = "小区内兴办幼儿园"

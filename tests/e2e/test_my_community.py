@@ -103,6 +103,7 @@ def test_categories_follow_everyday_words_without_a_network(district: District, 
 
 
 @pytest.mark.parametrize("language", ["zh-CN", "en"])
+@pytest.mark.extended
 def test_a_residents_pages_hold_with_letters_twice_as_large(
     district: District, browser: Browser, language: str
 ) -> None:

@@ -97,6 +97,7 @@ def _orders(trail: Trail) -> dict[str, str]:
 
 @pytest.mark.parametrize("language", LANGUAGES)
 @pytest.mark.parametrize("screen", list(SCREENS))
+@pytest.mark.extended
 def test_a_screen_has_no_barriers_in_usual_and_large_letters(
     phones: Callable[[str], Handset], things: dict[str, str], screen: str, language: str
 ) -> None:

@@ -12,7 +12,7 @@ from tests.e2e.phone import Handset
 from tests.e2e.test_kindergarten import COMMITTEE, DISPATCHER, GRID, Neighbourhood
 from tests.e2e.walking import Trail
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.extended]
 
 COMMUNITY_NAME, GRID_NAME = "段南沟", "段南沟第二网格"
 

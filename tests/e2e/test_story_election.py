@@ -20,7 +20,7 @@ from tests.e2e.test_desk_votes import ENOUGH, come_later, take
 from tests.e2e.test_kindergarten import CLERK, COMMITTEE, GRID, Neighbourhood, made, state_when
 from tests.support import clock
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.extended]
 
 TITLE = "第二网格居民代表选举"
 

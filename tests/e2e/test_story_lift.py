@@ -16,7 +16,7 @@ from tests.e2e.test_kindergarten import COMMITTEE, Neighbourhood, state_when
 from tests.e2e.test_story_election import answer_an_objection_to_the_result, cast_all, days_until
 from tests.support import clock
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.extended]
 
 TITLE, DOORWAY = "1单元加装电梯", "c02-g02-s11-d1"
 YES, NO = "1", "2"

@@ -9,7 +9,7 @@ from tests.e2e.conftest import District
 from tests.e2e.relaying import Relay
 from tests.e2e.relays import RELAYS
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.extended]
 
 
 @pytest.mark.parametrize("name", RELAYS)

@@ -25,6 +25,8 @@ from tests.support import clock
 from tests.support.cells import own_cell, start
 from tests.support.tencent import CODE, tencent_server
 
+pytestmark = pytest.mark.extended
+
 KILLED = ["notify"] * 5 + ["sink"] * 5 + ["registry"] * 5 + ["rabbitmq"]
 RUBBISH = "0101"
 BURST = "供水主管爆裂，停水到今晚8点。小区东门有送水车，行动不便的居民请联系网格员送水上门。"

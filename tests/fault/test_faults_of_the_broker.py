@@ -27,6 +27,8 @@ from tests.support.gateway_reports import (
 from tests.support.prometheus import Prometheus
 from tests.support.toy.process import eventually
 
+pytestmark = pytest.mark.extended
+
 STOPPED_S = 60.0
 # A refusal comes at once, so without a pause there would be thousands to repeat afterwards.
 PAUSE_S = 3.0

@@ -25,6 +25,8 @@ from tests.support.gateway_reports import (
 )
 from tests.support.toy.process import eventually
 
+pytestmark = pytest.mark.extended
+
 BACK_WITHIN_S = 30.0
 WAITS_FOR_THE_LOG = "SELECT FROM pg_locks WHERE NOT granted AND relation = 'command_log'::regclass"
 

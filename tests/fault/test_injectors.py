@@ -24,6 +24,8 @@ from ops.waiting import wait_until
 from services.registry.demo import PASSWORD
 from tests.support.cells import RunningCell, fault_target
 
+pytestmark = pytest.mark.extended
+
 LASTS_S = 1.0
 # One service is enough here: its faults are the same for all of them. Those of the broker are injected in
 # `test_faults_of_the_broker.py`.

@@ -36,6 +36,8 @@ from tests.support.migrations import Release
 from tests.support.servers import connect
 from tests.support.toy.process import eventually
 
+pytestmark = pytest.mark.extended
+
 PASSWORD = "qiaotou-demo-2012"
 # The arguments of `tests.support.next_release`, whose import would replace this process's sockets.
 READS, WRITES = "reads", "writes"

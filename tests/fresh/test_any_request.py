@@ -20,6 +20,8 @@ from gateway.policy import POLICY
 from tests.e2e.conftest import District
 from tests.support.cells import own_cell, start
 
+pytestmark = pytest.mark.extended
+
 LOGINS = {
     Role.RESIDENT: "resident",
     Role.GRID_WORKER: "worker-c01-g01",

@@ -13,6 +13,8 @@ from ops.program import processes_of
 from ops.waiting import wait_until
 from tests.support.servers import remove, temporary_cell
 
+pytestmark = pytest.mark.extended
+
 ROOT = Path(__file__).resolve().parents[2]
 # Processes of the servers, and more.
 STARTED = 8

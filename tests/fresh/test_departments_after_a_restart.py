@@ -18,6 +18,8 @@ from ops.servers.broker_access import accepts_login
 from ops.servers.servers import Servers
 from tests.support.cells import own_cell, start
 
+pytestmark = pytest.mark.extended
+
 ADDED, ROTATED, REMOVED = "LYJ", "CGJ", "TYJ"
 URI = "QIAOTOU_AMQP_URI"
 

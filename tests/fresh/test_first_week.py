@@ -23,7 +23,11 @@ from tests.support.servers import remove, temporary_cell
 from tests.support.sms_provider import SmsProvider, sms_provider
 from tests.support.tls import certificate
 
-pytestmark = [pytest.mark.slow, pytest.mark.filterwarnings("ignore:Requiring AUTH while not requiring TLS")]
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.filterwarnings("ignore:Requiring AUTH while not requiring TLS"),
+    pytest.mark.extended,
+]
 
 PASSWORD, NEW_PASSWORD = "a sentence for the first day", "another sentence, for the second"
 PHONE = "13812345678"

@@ -26,8 +26,6 @@ RESIDENT = {"login": "resident", "password": "qiaotou-demo-2012"}
 # A package client's own settings stay: they say where this machine's packages come from.
 KEPT = ("PATH", "LANG", "TMPDIR")
 
-pytestmark = pytest.mark.timed
-
 
 @pytest.fixture(scope="module")
 def clone(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Path]:
@@ -88,9 +86,13 @@ def started(clone: Path) -> tuple[Path, float, str]:
     return clone, time.monotonic() - began, ran.stdout
 
 
+@pytest.mark.timed
 def test_up_ends_well_within_two_minutes(started: tuple[Path, float, str]) -> None:
-    _, seconds, shown = started
-    assert seconds < WITHIN_S
+    assert started[1] < WITHIN_S
+
+
+def test_up_names_the_processes_and_the_logins(started: tuple[Path, float, str]) -> None:
+    _, _, shown = started
     for word in ("postgres", "rabbitmq", "intake", "gateway", "dispatcher", "worker-c02-g02"):
         assert word in shown
 

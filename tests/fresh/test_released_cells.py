@@ -193,6 +193,7 @@ def test_the_archive_is_published_and_recomputed_by_the_verifier_of_then(
 @pytest.mark.parametrize(
     "released", RELEASES[:1], ids=lambda each: each.version, indirect=True, scope="module"
 )
+@pytest.mark.extended
 def test_the_cell_goes_on_elsewhere_from_a_backup(district: District, tmp_path: Path) -> None:
     """The oldest release is enough: every cell has today's schema by now, and that one the fewest keys."""
 

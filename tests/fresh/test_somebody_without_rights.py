@@ -16,6 +16,8 @@ import pytest
 from ops.cell import REPOSITORY
 from ops.program import processes_of
 
+pytestmark = pytest.mark.extended
+
 # The machine's own servers, which nobody may touch.
 OTHERS = ("/etc/rabbitmq", "/var/lib/rabbitmq", "/etc/postgresql", "/usr/sbin/policy-rc.d")
 NOBODY = "nobody"

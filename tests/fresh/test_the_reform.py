@@ -21,6 +21,8 @@ from tests.e2e.desk import check, open_desk
 from tests.e2e.phone import handset, has_no_barriers, show_as
 from tests.support import reform
 
+pytestmark = pytest.mark.extended
+
 PAGE = "/desk/organisation"
 OFFER, PAYEE = "会修电扇和台灯，周六有空", "欧阳大娘"
 # The demo's resident lives in the second community.

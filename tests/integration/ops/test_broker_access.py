@@ -151,6 +151,7 @@ def test_nobody_comes_in_after_removal(station: Station, known: Known) -> None:
     open_still.collect()
 
 
+@pytest.mark.extended
 def test_a_restarted_broker_brings_back_neither_an_old_password_nor_who_was_removed(
     station: Station, foreign: Known
 ) -> None:

@@ -9,6 +9,8 @@ from playwright.sync_api import Browser, expect
 from bench.recount import BALLOTS, make_bundle
 from tests.e2e.phone import SIZE, handset
 
+pytestmark = pytest.mark.extended
+
 LIMIT_S, PAUSE_MS = 60, 1000
 # A turn of the page's own thread should follow the last one at once.
 WATCH = """() => {

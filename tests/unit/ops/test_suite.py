@@ -30,12 +30,14 @@ def run(tmp_path, monkeypatch):
     monkeypatch.setenv("PYTEST_DISABLE_PLUGIN_AUTOLOAD", "1")
     monkeypatch.setenv("PYTEST_PLUGINS", "pytest_timeout")
 
-    def whole(*parts, static=(), timed=()):
+    def whole(*parts, static=(), timed=(), everything=True, extended=True):
         monkeypatch.setattr(checks, "STATIC", static)
-        monkeypatch.setattr(suite, "ALL", (parts, timed))
+        monkeypatch.setattr(suite, "ALL", (parts,))
+        monkeypatch.setattr(suite, "EXTENDED", (timed,))
         display = Display()
         display.console = Console(file=io.StringIO(), width=100)
-        return suite.run(display, arguments=(), everything=True), display.console.file.getvalue()
+        code = suite.run(display, arguments=(), everything=everything, extended=extended)
+        return code, display.console.file.getvalue()
 
     return whole
 
@@ -91,18 +93,26 @@ def test_every_test_file_belongs_to_a_part_of_the_whole_run_or_is_run_by_hand():
     assert {"/".join(path.parts[:2]) for path in files} == folders | by_hand
 
 
-def test_every_timed_test_is_in_a_folder_of_the_timed_part():
-    timed = (
-        path
-        for path in suite.REPOSITORY.glob("tests/*/**/*.py")
-        if re.search(r"mark\.timed", path.read_text("utf-8"))
+@pytest.mark.parametrize(("mark", "stage"), [("extended", 0), ("timed", 1)])
+def test_every_marked_test_is_in_a_folder_of_its_stage(mark, stage):
+    marked = (
+        path for path in suite.REPOSITORY.glob("tests/*/**/*.py") if f"mark.{mark}" in path.read_text("utf-8")
     )
-    folders = {"/".join(path.relative_to(suite.REPOSITORY).parts[:2]) for path in timed}
-    assert folders <= {word for part in suite.ALL[-1] for word in part.command}
+    folders = {"/".join(path.relative_to(suite.REPOSITORY).parts[:2]) for path in marked}
+    assert folders <= {word for part in suite.EXTENDED[stage] for word in part.command}
+
+
+@pytest.mark.parametrize(
+    ("everything", "extended", "expected"), [(True, False, "a"), (False, True, "e"), (True, True, "ae")]
+)
+def test_each_flag_adds_its_own_parts(run, tmp_path, everything, extended, expected):
+    regular, longest = (Job(name, ["sh", "-c", f"printf {name} >>ran"]) for name in "ae")
+    run(regular, timed=[longest], everything=everything, extended=extended)
+    assert (tmp_path / "ran").read_text() == expected
 
 
 def test_every_share_runs_once() -> None:
-    names = [part.name for stage in suite.ALL for part in stage]
+    names = [part.name for stage in (*suite.ALL, *suite.EXTENDED) for part in stage]
     shared = {found.groups() for name in names if (found := re.fullmatch(r"(.*) \d+/(\d+)", name))}
     wanted = [f"{name} {each}/{number}" for name, number in shared for each in range(1, int(number) + 1)]
     assert sorted(name for name in names if "/" in name) == sorted(wanted)
