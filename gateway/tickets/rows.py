@@ -35,6 +35,12 @@ _CLOCK = re.compile(
 _SERIAL = re.compile(r"\d{5}([.,]\d+)")
 _END_OF_DAY, _NOON = timedelta(days=1, seconds=-1), 12
 _NO = frozenset({"否", "不保密", "不需要", "公开", "no", "n", "false", "0", "×"})
+_SECRECY = re.compile(
+    r"保密|匿名|(不愿|不想|不要|不便|勿|别).?(透露|泄露|公开).{0,4}(姓名|身份|电话|个人信息)"
+)
+_NO_SECRECY = re.compile(
+    r"(不|不[需用必]要?|[不未]要求|无[需须]|非)(保密|匿名)|(保密|匿名)(?=:[否不无]|局|协议)"
+)
 _CONTROL = re.compile(r"[\x00-\x08\x0b-\x1f]|_x000D_")
 
 
@@ -179,7 +185,9 @@ def _words(line: Line, column: str, longest: int) -> str:
 
 
 def _is_confidential(line: Line) -> bool:
-    """Return whether secrecy is asked for: whatever is not a clear no counts as yes."""
+    """Return whether secrecy is asked for: in the text, or by anything but a clear no in its column."""
+    if _SECRECY.search(_NO_SECRECY.sub("", half_width(compact(line.text("text") or "")))):
+        return True
     said = line.text("confidential")
     return said is not None and compact(said).lower() not in _NO
 

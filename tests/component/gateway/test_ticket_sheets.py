@@ -121,6 +121,29 @@ def test_a_deadline_without_an_hour_ends_with_its_day_and_secrecy_needs_no_exact
     assert (ticket.due_at, ticket.confidential) == (datetime(2026, 3, 7, 23, 59, 59, tzinfo=SHANGHAI), True)
 
 
+@pytest.mark.parametrize(
+    ("words", "expected"),
+    [
+        ("（市民要求保密）", True),
+        ("请对个人信息 保 密", True),
+        ("市民匿名反映", True),
+        ("不愿透露姓名", True),
+        ("请勿泄露其个人信息", True),
+        ("是否保密：是", True),
+        ("地址无需保密，电话要保密", True),
+        ("是否保密：否", False),
+        ("是否保密：不保密", False),
+        ("市民不要求保密", False),
+        ("信息无需保密", False),
+        ("就在保密局对面", False),
+        ("物业不愿透露收费标准", False),
+    ],
+)
+@pytest.mark.parametrize("columns", [{}, {"是否保密": "否"}])
+def test_a_ticket_whose_text_asks_for_secrecy_is_confidential(words, expected, columns):
+    assert one(诉求内容=f"楼顶有人加盖房屋。{words}", **columns).confidential is expected
+
+
 def test_the_callers_name_and_any_phone_are_taken_out_of_the_texts() -> None:
     ticket = one(
         来电人="欧阳明", 诉求内容="欧阳明（139 0000 0001）反映路灯不亮", 事发地址="2号楼 13900000002"
