@@ -13,7 +13,7 @@ from contracts.governance.views.hearings import HearingState, HearingSummary
 from contracts.governance.views.votes import VoteSummary
 from contracts.intake.queries import CountReportedCases, GetFigures
 from contracts.registry.queries.announcements import ListPublicAnnouncements
-from gateway.app_services import app_services, send_query
+from gateway.app_services import app_services, send_query, system_time
 from gateway.site.latest_results import latest_results
 from gateway.site.pages import page
 from gateway.site.rates import FIGURES, format_figure
@@ -21,6 +21,8 @@ from gateway.site.words import Words
 
 _RATES = ("acceptance", "on_time", "satisfaction")
 _WORK, _COMING, _LOOKED_AT = 6, 8, 50
+# An announcement that nobody has ended then moves to the foot of the page, unless it warns of a danger.
+_NEWS_FOR = timedelta(days=7)
 # A picture with more dots is no pile of matters any more.
 _MOST_DOTS = 3000
 # How much wider than high the dots are together.
@@ -59,6 +61,8 @@ def front(words: Words, community: str | None = None) -> dict[str, Any]:
     here = community if community in names else None
     votes = send_query(ListVotes(community=here, limit=_LOOKED_AT)).items
     assemblies = send_query(ListAssemblies(community=here, limit=_LOOKED_AT)).items
+    announcements = send_query(ListPublicAnnouncements(place=here)).items
+    news = [each for each in announcements if each.danger or system_time() - each.made_at < _NEWS_FOR]
     return {
         "since": found.since,
         "last": found.until - timedelta(days=1),
@@ -69,7 +73,8 @@ def front(words: Words, community: str | None = None) -> dict[str, Any]:
             (FIGURES[name], figures[name], format_figure(figures[name])) for name in _RATES if name in figures
         ],
         "work": send_query(ListDecidedWork(community=here, limit=_WORK)).items,
-        "announcements": send_query(ListPublicAnnouncements(place=here)).items,
+        "announcements": news,
+        "earlier_announcements": [each for each in announcements if each not in news],
         "coming": _upcoming_events(here, votes=votes, assemblies=assemblies),
         "results": latest_results(words, votes, assemblies),
         "communities": sorted(set((app_services().places.get() or {}).values())),

@@ -36,6 +36,7 @@ latest_results: { zh: "最新表决、选举和会议结果", en: "Latest result
 point_result: { zh: "{verdict}：{question}（{present}票中{yes}票赞成）", en: "{verdict}: {question} ({yes} of {present} present in favour)" }
 decided: { zh: "决定了什么，办得怎样", en: "What was decided, and what became of it" }
 announcement: { zh: "通知", en: "Announcement" }
+earlier_announcements: { zh: "较早的通知", en: "Earlier announcements" }
 warning: { zh: "紧急通知", en: "Warning" }
 places_in_all: { zh: "共{count}处", en: "{count} places in all" }
 near: { zh: "近期的投票和听证", en: "Votes and hearings to come" }

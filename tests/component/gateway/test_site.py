@@ -25,7 +25,7 @@ from contracts.governance.views.topics import TopicPage, TopicState, TopicView
 from contracts.governance.views.votes import VotePage, VoteView
 from contracts.intake.views.figures import Figures, FigureView, GroupFigures
 from contracts.intake.views.review import CaseTotals, FigureRows
-from contracts.registry.views.announcements import PublicAnnouncements
+from contracts.registry.views.announcements import PublicAnnouncement, PublicAnnouncements
 from gateway.site.rates import FIGURES, format_figure
 from gateway.site.words import TEXTS
 from tests.component.gateway.cell import CASE_ID, THEN, Cell
@@ -88,6 +88,20 @@ def public(cell: Cell) -> Cell:
 def opened(cell: Cell, path: str, language: str = "zh-CN") -> TestResponse:
     headers = {"Accept": "text/html", "Accept-Language": language}
     return cell.client.get(f"/public{path}", headers=headers, buffered=True)
+
+
+@pytest.mark.parametrize(("days", "danger", "leads"), [(6, False, True), (7, False, False), (30, True, True)])
+def test_an_announcement_leads_the_first_page_for_a_week_and_a_warning_until_it_ends(
+    public: Cell, *, days: int, danger: bool, leads: bool
+) -> None:
+    made_at = THEN - timedelta(days=days)
+    ongoing = PublicAnnouncement(
+        announcement_id=CASE_ID, places=(), text="东门封闭", danger=danger, made_at=made_at
+    )
+    public.rpc.tell("registry", "public_announcements", PublicAnnouncements(items=(ongoing,)))
+    page = opened(public, "/").text
+    assert page.count("东门封闭") == 1
+    assert (page.index("东门封闭") < page.index("<h1>")) is leads
 
 
 def test_the_first_page_says_how_the_district_does(public: Cell) -> None:
