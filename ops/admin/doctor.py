@@ -23,6 +23,7 @@ from ops.ports import is_free
 from ops.program import processes_of
 from ops.runtime.delivery import environment_of, problems, settings_of
 from ops.runtime.identity import provider_of
+from ops.runtime.mode import PRODUCTION
 from ops.runtime.status import OK, components
 from ops.runtime.supervision import Supervisor
 from ops.servers import debian
@@ -151,7 +152,7 @@ def _check_running_cell(cell: Cell) -> Iterator[Finding]:
     if any(each.name == "postgres" and each.state != OK for each in found):
         yield Finding(WARN, "other checks", "need the database; run ./qiaotou doctor again once it responds")
         return
-    yield _run_check("working days", lambda: check_calendar(CellCalendar(servers.databases)))
+    yield _run_check("working days", lambda: check_calendar(CellCalendar(servers.databases), mode=cell.mode))
     yield _run_check("messages to people", lambda: check_delivery(cell, servers))
     for service in SERVICES:
         yield _run_check(f"{service} lag", lambda service=service: _check_lag(servers, service))  # type: ignore[misc]
@@ -198,13 +199,13 @@ def _process_environment(cell: Cell, process: str) -> dict[str, str]:
     return environment_of(Supervisor(cell).processes()[process].pid)
 
 
-def check_calendar(calendar: CellCalendar) -> Finding:
-    """Check that the calendar years that are needed now are published and known to every service."""
+def check_calendar(calendar: CellCalendar, *, mode: str) -> Finding:
+    """Check that every service has the calendar, and in production that the years needed are published."""
     years = calendar.years()
     published = _format_year_ranges(each.year for each in years if not each.provisional)
     provisional = _format_year_ranges(each.year for each in years if each.provisional)
     text = f"{published} published, {provisional} provisional"
-    if missing := calendar.missing():
+    if mode == PRODUCTION and (missing := calendar.missing()):
         advice = "./qiaotou calendar load, with --file where chinesecalendar does not have it yet"
         return Finding(
             WARN, "working days", f"{text}; {_format_year_ranges(missing)} is needed now: {advice}"
