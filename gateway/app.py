@@ -61,6 +61,7 @@ from gateway.media.upload import UploadRepository, Uploads
 from gateway.media.video import Videos
 from gateway.place_names import PlaceNames
 from gateway.policy import compile_policy
+from gateway.restores import Restores, SqlRestores
 from gateway.routes import ALL
 from gateway.routing import document, hooks
 from gateway.settings import GatewaySettings
@@ -118,6 +119,7 @@ def install_services(
     videos: VideoRenderer | None = None,
     filters: Filters | None = None,
     holds: Holds | None = None,
+    restores: Restores | None = None,
     names: Cached[Mapping[str, Name]] | None = None,
     clock: SystemClock | None = None,
     register: ResidentRegister | None = None,
@@ -178,6 +180,7 @@ def install_services(
             nearby=PageCache(age_s=_NEARBY_AGE_S),
             filters=filters or SqlFilters(database),
             holds=holds or SqlHolds(database),
+            restores=restores or SqlRestores(database),
             allowances=Allowances(database, key, at_once=max(1, settings.threads // 4)),
             health=Health({"database": lambda: _is_reachable(database), "broker": rpc.connected}),
             thread_pool=ThreadPool(_POOL_THREADS),

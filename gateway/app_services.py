@@ -33,6 +33,7 @@ from gateway.media.storage import Storage
 from gateway.media.transfer import Transfers
 from gateway.media.upload import Uploads
 from gateway.place_names import PlaceNames
+from gateway.restores import Restores
 from gateway.settings import GatewaySettings
 from gateway.thread_pool import ThreadPool
 
@@ -87,6 +88,7 @@ class AppServices(msgspec.Struct, frozen=True, kw_only=True):
     nearby: PageCache
     filters: Filters
     holds: Holds
+    restores: Restores
     allowances: Allowances
     health: Health
     thread_pool: ThreadPool

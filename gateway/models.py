@@ -114,3 +114,10 @@ connected_departments = sa.Table(
     metadata,
     sa.Column("code", sa.Text, primary_key=True),
 )
+
+restores = sa.Table(
+    "restores",
+    metadata,
+    sa.Column("restored_at", _TIME, primary_key=True),
+    sa.Column("known_until", _TIME),
+)

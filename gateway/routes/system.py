@@ -5,8 +5,9 @@ from flask import Response, current_app
 
 from gateway.answers import Health
 from gateway.app_services import app_services
-from gateway.auth.access import PUBLIC
+from gateway.auth.access import PUBLIC, SIGNED_IN
 from gateway.http.responses import JSON, answer
+from gateway.restores import RecentRestores
 from gateway.routing import document
 from gateway.routing.routes import Routes
 
@@ -24,6 +25,12 @@ def healthz() -> Response:
     checks = app_services().health.checks()
     well = all(checks.values())
     return answer(Health(status="ok" if well else "failing", checks=checks), status=200 if well else UNWELL)
+
+
+@routes.view("GET", "/restores", SIGNED_IN, answer=RecentRestores)
+def recent_restores() -> Response:
+    """Return when the system was restored from a backup in the last fourteen days, and what may be lost."""
+    return answer(app_services().restores.recent())
 
 
 @routes.view("GET", "/openapi.json", PUBLIC, answer=dict[str, msgspec.Raw])

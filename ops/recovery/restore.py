@@ -136,7 +136,7 @@ def resume_databases(
 ) -> RollbackResult:
     """Prepare restored databases for an empty broker.
 
-    `known_until`, if given, is the time up to which nothing was lost, and is sent to the departments.
+    `known_until`, if given, is the time up to which nothing was lost, and is told to departments and staff.
     `ballots` are the secret ballots that were kept apart from the backup. Raises: OperatorError.
     """
     period_keys.allow_earlier_periods(cell)
@@ -145,7 +145,8 @@ def resume_databases(
         servers.databases.create()
         migrate(servers)
     with display.stage("Scheduling lost messages"):
-        rolled_back = roll_forward({service: servers.databases.url(service) for service in DATABASES})
+        urls = {service: servers.databases.url(service) for service in DATABASES}
+        rolled_back = roll_forward(urls, known_until=known_until)
         module = ("services.dispatch.restored", *told, *DepartmentList(cell).codes())
         run_module(module, environment(cell, servers, "dispatch", mode=mode), log=cell.logs / "restore.log")
     ballot_box.put_back(servers, ballots)

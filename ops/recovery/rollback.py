@@ -60,6 +60,7 @@ _END_SESSIONS = (
     "UPDATE sessions SET revoked_at = clock_timestamp() WHERE kind = 'staff' AND revoked_at IS NULL"
 )
 _FORGET_TRANSFERS = "DELETE FROM transfers"
+_RECORD_RESTORE = "INSERT INTO restores (restored_at, known_until) VALUES (clock_timestamp(), %s)"
 _SKIP_NUMBERS = """
 INSERT INTO case_number (day, last) VALUES (%s, %s)
 ON CONFLICT (day) DO UPDATE SET last = greatest(case_number.last, excluded.last)
@@ -76,11 +77,11 @@ class RollbackResult(NamedTuple):
     sessions: int
 
 
-def roll_forward(urls: Mapping[str, str]) -> RollbackResult:
+def roll_forward(urls: Mapping[str, str], *, known_until: datetime | None) -> RollbackResult:
     """Prepare restored databases for an empty broker. It is safe to run again.
 
     Unprocessed events are marked to be sent again, a new epoch begins, case numbers that may have been given
-    out are skipped, and staff sessions are ended.
+    out are skipped, and staff sessions are ended. Staff are told that work after `known_until` may be lost.
     """
     with ExitStack() as stack:
         open_ = {name: stack.enter_context(psycopg.connect(url)) for name, url in urls.items()}
@@ -96,6 +97,7 @@ def roll_forward(urls: Mapping[str, str]) -> RollbackResult:
         _skip_case_numbers(services["intake"])
         sessions = open_["gateway"].execute(_END_SESSIONS).rowcount
         open_["gateway"].execute(_FORGET_TRANSFERS)
+        open_["gateway"].execute(_RECORD_RESTORE, (known_until,))
     return RollbackResult(epoch, sent_again, sessions)
 
 

@@ -6,6 +6,7 @@ import time
 from collections import Counter
 from collections.abc import Callable, Iterator
 from contextlib import closing, suppress
+from datetime import datetime
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -21,10 +22,13 @@ from fault.load.loops import REST, Loops, Pace
 from fault.load.participants import CATEGORIES, sign_in_participants
 from gateway.media.storage import received_file
 from ops.program import processes_of
+from ops.recovery import manifest
 from ops.recovery.backup import Backup
 from ops.recovery.restore import Restore
 from ops.runtime.display import Display
 from ops.waiting import wait_until
+from tests.e2e import http_client
+from tests.e2e.district import new_session
 from tests.support.cells import RunningCell, own_cell, start
 
 BEFORE, AFTER, ANEW = 20, 60, 10
@@ -221,6 +225,17 @@ def test_departments_are_told_of_the_restore_first(restored: RestoredCell, depar
     first = next(at for at, each in enumerate(received) if each.epoch > 1 and each.source == "dispatch")
     assert received[first].type == CellRestored.type
     assert all(each.type != CellRestored.type for each in received[:first])
+
+
+def test_staff_are_told_since_when_their_work_may_be_lost(restored: RestoredCell) -> None:
+    token = new_session(restored.cell.base, "dispatcher")
+    answer = http_client.get(
+        f"{restored.cell.base}/api/v1/restores", headers={"Authorization": f"Bearer {token}"}
+    )
+    (restore,) = answer.json()["items"]
+    began_at = manifest.read(restored.folder / "out").began_at
+    assert datetime.fromisoformat(restore["known_until"]) == began_at
+    assert datetime.fromisoformat(restore["restored_at"]) > began_at
 
 
 def test_departments_go_on_receiving_orders(restored: RestoredCell) -> None:

@@ -33,6 +33,7 @@ from tests.component.gateway.fakes import (
     MemorySessions,
     MemoryTransfers,
     MemoryUploads,
+    NoRestores,
 )
 
 _ACCOUNTS = UUID("00000000-0000-5000-8000-000000000001")
@@ -87,6 +88,7 @@ class Cell:
             videos=self.videos,
             filters=MemoryFilters(),
             holds=self.holds,
+            restores=NoRestores(),
             names=Cached(lambda: NAMES),
             clock=SystemClock(lambda: THEN),
             register=register or ResidentRegister(),

@@ -24,6 +24,7 @@ from gateway.media.inspection import FileType
 from gateway.media.transfer import Transfer
 from gateway.media.upload import Upload
 from gateway.media.video import RenderedVideo
+from gateway.restores import RecentRestores
 
 T = TypeVar("T")
 
@@ -259,6 +260,13 @@ class MemoryHolds:
 
     def of(self, case_ids: Sequence[UUID]) -> dict[UUID, Hold]:
         return {each: self.held[each] for each in case_ids if each in self.held}
+
+
+class NoRestores:
+    """A cell that was never restored."""
+
+    def recent(self) -> RecentRestores:
+        return RecentRestores(items=())
 
 
 class MemoryFilters:

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { defineAsyncComponent, onMounted, onUnmounted, ref } from 'vue'
 import Ended from '../shell/Ended.vue'
+import Restored from '../shell/restore/Restored.vue'
 import { go, path } from '../shell/router'
 import { account, may } from '../shell/session'
 import Sheet from '../ui/Sheet.vue'
@@ -75,6 +76,7 @@ if (may('dispatcher')) void import('./triage/decisions').then(({ resume }) => re
     </header>
     <div>
       <Ended />
+      <Restored />
       <PendingDangers v-if="may('dispatcher')" />
     </div>
     <main>

@@ -6,6 +6,7 @@ import { url } from '../../api/routes'
 import type { CommitmentView, Doorsteps } from '../../api/types'
 import { localDay } from '../../api/time'
 import { entries, waiting } from '../../outbox/outbox'
+import Restored from '../../shell/restore/Restored.vue'
 import { wide } from '../../shell/router'
 import { may } from '../../shell/session'
 import Listing from '../../ui/Listing.vue'
@@ -95,6 +96,7 @@ const addressOf = ({ kind, commitment_id: id, household }: CommitmentView) =>
 <template>
   <Frame>
     <h1>{{ words.today }}</h1>
+    <Restored />
     <p v-if="round.answer.value?.written.entries" class="soft">{{ t.done(round.answer.value.written) }}</p>
     <Watches />
     <div class="links first">
