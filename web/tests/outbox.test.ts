@@ -1,4 +1,4 @@
-import { IDBFactory, IDBObjectStore } from 'fake-indexeddb'
+import { IDBDatabase, IDBFactory, IDBObjectStore } from 'fake-indexeddb'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { effectScope } from 'vue'
 import { url } from '../src/api/routes'
@@ -61,6 +61,7 @@ beforeEach(() => {
   // Pages of earlier tests must not hear this one.
   vi.stubGlobal('self', {})
   localStorage.clear()
+  sessionStorage.clear()
   history.replaceState(null, '', '/form')
 })
 afterEach(() => void vi.useRealTimers())
@@ -345,4 +346,21 @@ test('a draft whose key was refused has its new key after a reload', async () =>
   form.renewKey()
   expect(form.key()).not.toBe(refused)
   await vi.waitFor(async () => expect((await stored())?.key).toBe(form.key()))
+})
+
+test('what is typed just before a reload is in its draft, though the disk had not taken it yet', async () => {
+  fakeServer(accept)
+  const form = (await openPage()).draft()
+  await idle()
+  // The page ends before this transaction does.
+  const slow = vi
+    .spyOn(IDBDatabase.prototype, 'transaction')
+    .mockReturnValue({ objectStore: () => ({ put() {} }) } as never)
+  form.fields.value.text = 'the second doorway'
+  await idle()
+  slow.mockRestore()
+  const again = (await openPage()).draft()
+  await idle()
+  expect([again.fields.value.text, again.key()]).toEqual(['the second doorway', form.key()])
+  expect(sessionStorage).toHaveLength(0)
 })

@@ -35,6 +35,21 @@ function nameOf(title: string): string {
 }
 
 /**
+ * Store a draft's text. A reload ends the writes that still wait for the disk, one for each letter, so the tab has the
+ * latest until it is written.
+ */
+async function save(name: string, stored?: StoredDraft<unknown>): Promise<void> {
+  const text = JSON.stringify(stored ?? null)
+  try {
+    sessionStorage.setItem(name, text)
+  } catch {
+    // The disk may take it all the same.
+  }
+  await learn(name, stored)
+  if (sessionStorage.getItem(name) === text) sessionStorage.removeItem(name)
+}
+
+/**
  * Keep an unfinished form: opening the camera may clear the page out of a small phone. Text is written at each letter,
  * a photo once, when it has been taken. With `anew`, the text of an earlier draft is dropped.
  */
@@ -54,7 +69,9 @@ export function draft<Fields extends object>(
   let last = ''
 
   async function read(): Promise<void> {
-    if (anew) await learn(`draft ${name}`, undefined)
+    const unwritten = sessionStorage.getItem(`draft ${name}`)
+    if (anew) await save(`draft ${name}`)
+    else if (unwritten) await save(`draft ${name}`, JSON.parse(unwritten) ?? undefined)
     const [stored, taken] = await Promise.all([
       fact<StoredDraft<Fields>>(`draft ${name}`),
       fact<Shots>(`files ${name}`),
@@ -76,7 +93,7 @@ export function draft<Fields extends object>(
     const isBlank = text === nothing && !Object.values(shots.value).some(each => each.length) && !name.endsWith(key)
     if (last === (isBlank ? '' : text)) return
     last = isBlank ? '' : text
-    void learn(`draft ${name}`, isBlank ? undefined : { key, said: JSON.parse(text) })
+    void save(`draft ${name}`, isBlank ? undefined : { key, said: JSON.parse(text) })
   }
 
   async function writeFiles(): Promise<void> {
@@ -120,7 +137,7 @@ export function draft<Fields extends object>(
       ;[key, last] = [uuid(), '']
       fields.value = JSON.parse(nothing)
       shots.value = noShots()
-      void learn(`draft ${name}`, undefined)
+      void save(`draft ${name}`)
       void learnFiles(name, noShots(), [])
     },
   }
