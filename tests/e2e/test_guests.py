@@ -141,8 +141,10 @@ def test_without_text_messages_it_takes_two_taps_and_a_private_link_follows_it(d
         page.get_by_role("option").first.click()
         page.get_by_label("匿名").check()
         page.locator("form button.main").click()
-        page.get_by_role("button", name="从这部手机上删除").click()
+        page.get_by_text("匿名上报，编号").wait_for()
         expect(page.get_by_text(secret)).to_have_count(0)
+        page.get_by_role("button", name="从这部手机上删除").click()
+        expect(page.get_by_text("匿名上报，编号")).to_have_count(0)
         assert len(found(district.person("dispatcher"), secret)) == 1
 
         second, other = Stranger(district, "127.0.0.1"), f"井盖松了{a_word()}"

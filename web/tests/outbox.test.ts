@@ -364,3 +364,22 @@ test('what is typed just before a reload is in its draft, though the disk had no
   expect([again.fields.value.text, again.key()]).toEqual(['the second doorway', form.key()])
   expect(sessionStorage).toHaveLength(0)
 })
+
+test('only the number of an anonymous report stays once it has arrived', async () => {
+  const server = fakeServer(offline)
+  const page = await openPage()
+  const body = { text: 'secret words', address: 'secret flat', anonymous: true, channel: 'app' }
+  await write(page, body.text, page.draft(), { body, shots: { evidence: [{ ...photo(), preview: 'secret picture' }] } })
+  const unsent = page.entries.value[0]!
+  expect(unsent.title).toBe(body.text)
+  server.handler = accept
+  await page.send()
+  expect(page.entries.value).toMatchObject([{ number: 'N1', body: { anonymous: true } }])
+  expect(JSON.stringify(await page.store.allEntries())).not.toContain('secret')
+  expect(await page.store.bytesOf('photo')).toBeUndefined()
+
+  // As an earlier release has left it.
+  await page.store.settle({ ...unsent, state: 'arrived', number: 'N1' })
+  const later = await openPage('bert')
+  expect(JSON.stringify(await later.store.allEntries())).not.toContain('secret')
+})

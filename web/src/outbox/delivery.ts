@@ -51,12 +51,22 @@ const including = (versions: Version[] = [], version: Version): Version[] => [
 /** What is about a household stays on the device only until it has arrived. */
 const OF_HOUSEHOLDS: Kind[] = ['diary', 'visits', 'errand']
 
+/** Whoever holds the phone next must not learn what was reported anonymously. */
+export const withoutWords = ({ kind, attachments }: Entry): Partial<Entry> => ({
+  title: words.entryKinds[kind],
+  body: { anonymous: true },
+  sent: null,
+  form: null,
+  attachments: attachments.map(each => ({ ...each, preview: '', mediaId: null })),
+})
+
 function arrived(entry: Entry, receipt: Receipt | undefined): Entry {
   const isOfHousehold = OF_HOUSEHOLDS.includes(entry.kind) || !!entry.form?.address.startsWith('/diary')
   return {
     ...entry,
     ...((entry.isPrivate || isOfHousehold) && { body: {}, sent: null, form: null }),
     ...(isOfHousehold && { title: words.entryKinds[entry.kind] }),
+    ...(!!entry.body.anonymous && withoutWords(entry)),
     state: 'arrived',
     problem: null,
     unanswered: [],

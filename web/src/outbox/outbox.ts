@@ -1,6 +1,7 @@
 import { computed, shallowRef } from 'vue'
 import { signedOut } from '../api/call'
 import type { Body, Target, Url } from '../api/routes'
+import { withoutWords } from './delivery'
 import type { Draft } from './draft'
 import { uuid } from './ids'
 import { Lane, type Progress } from './lane'
@@ -77,6 +78,9 @@ export const connection = computed((): Progress | 'signed-out' => {
 /** Look after the outbox of an account from now on. */
 export async function attend(account: string): Promise<void> {
   owner = account
+  // Earlier releases kept these words.
+  for (const { key, state, body, sent } of await store.allEntries())
+    if (state === 'arrived' && body.anonymous && (sent || body.text)) await store.amend(key, withoutWords)
   await refresh()
   await prune()
   void send()
