@@ -6,10 +6,14 @@ import { since } from '../words/time'
 import { caseTitle } from '../words/title'
 import { named, words } from '../words/words'
 import { isLiveDanger } from './danger'
+import { t } from './home/words'
 import Row from './Row.vue'
 
-/** The cases of a list: what was reported, when, and where it stands; for the staff also in which grid. */
-const props = defineProps<{ page: CasePage | null; grids?: boolean }>()
+/**
+ * The cases of a list: what was reported, when, and where it stands; for the staff also in which grid. Among one's `own`,
+ * those that somebody else has reported are marked.
+ */
+const props = defineProps<{ page: CasePage | null; grids?: boolean; own?: boolean }>()
 
 const isLate = ({ due_at: due }: CasePage['items'][number]) => !!due && Date.parse(due) < now()
 const noteOf = ({ grid, category, excerpt, reported_at: reportedAt }: CasePage['items'][number]) => {
@@ -29,7 +33,9 @@ const noteOf = ({ grid, category, excerpt, reported_at: reportedAt }: CasePage['
       :note="noteOf(each)"
       :state="[isLiveDanger(each) && words.danger, stateInList(each), isLate(each) && words.late].filter(Boolean).join(' · ')"
       :tone="isLiveDanger(each) || isLate(each) ? 'late' : 'done'"
-    />
+    >
+      <p v-if="own && !each.mine" class="soft">{{ t.followed }}</p>
+    </Row>
   </ul>
 </template>
 

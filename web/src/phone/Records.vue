@@ -64,7 +64,7 @@ const unsentWords = computed(() =>
     <AskPlace v-if="latest && lacksPlace(latest)" v-show="!isUnsent" :key="latest.case_id" :of="latest.case_id" />
     <Kept :entries="kept" />
     <Listing :reading="cases" :empty="!cases.answer.value?.items.length && !kept.length" :nothing="words.nothingYet">
-      <CaseRows :page="cases.answer.value" />
+      <CaseRows :page="cases.answer.value" own />
     </Listing>
     <GuestStanding v-if="account?.guest" :has-reported="!!latest" />
     <WindowLimits v-if="account?.by_window_code" />
