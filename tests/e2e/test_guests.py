@@ -105,6 +105,21 @@ def test_the_scanned_doorway_is_dropped_for_secrecy_and_for_another_building(dis
     expect(page.locator("#place")).to_contain_text("号楼")
 
 
+def test_a_stranger_reports_a_gas_leak_without_a_place_and_is_asked_for_it_afterwards(district, phone):
+    text = f"楼道里有很浓的煤气味{a_word()}"
+    phone.context.clear_permissions()
+    page = phone.open("/report")
+    page.fill("#text", text)
+    page.get_by_text("来不及也可以直接上报").wait_for()
+    page.locator("form button.main").click()
+    page.get_by_role("button", name="不留手机号，直接提交").click()
+    page.locator("#where").wait_for()
+    dispatcher = district.person("dispatcher")
+    (danger,) = (each for each in dispatcher.get("/desks/dangers").json()["items"] if each["text"] == text)
+    dispatcher.post(f"/cases/{danger['case_id']}/danger/dismissal", {})
+    assert danger["address"].startswith("未选地点，网格为暂填")
+
+
 def test_a_stranger_who_tries_again_after_a_lost_network_is_still_asked_for_a_phone(district, phone):
     phone.context.route("**/sessions/**", lambda route: route.abort())
     page = begin_at_a_doorway(district, phone, "下水道堵了")

@@ -53,3 +53,19 @@ def test_a_named_building_is_offered_in_place_of_the_home(browser: Browser, clie
         expect(flat).to_have_count(0)
         page.get_by_role("button", name="就在红楼").click()
         expect(page.locator("#place")).to_have_text("红楼")
+
+
+def test_a_danger_at_somebody_elses_is_sent_without_a_place_and_says_so(
+    browser: Browser, client: str
+) -> None:
+    with browser.new_context(viewport=SIZE, locale="zh-CN", service_workers="block") as context:
+        page = context.new_page()
+        page.route("**/api/v1/me", lambda route: route.fulfill(json={"account": ACCOUNT}))
+        page.route("**/api/v1/healthz", lambda route: route.fulfill(json={}))
+        page.route("**/api/v1/reference/**", lambda route: route.fulfill(json={"items": []}))
+        page.goto(f"{client}/report")
+        page.get_by_role("checkbox", name="替").check()
+        page.get_by_role("checkbox", name="生命危险").check()
+        with page.expect_request("**/api/v1/cases") as sent:
+            page.locator("form button.main").click()
+        assert "网格为暂填" in (sent.value.post_data_json or {})["address"]

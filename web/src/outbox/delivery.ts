@@ -21,7 +21,7 @@ interface Receipt {
  * Send one entry, its files first, and note the answer. Throws what no change of the entry would help: no network, a
  * server that is away, a session that has ended.
  */
-export async function deliver({ key }: Entry): Promise<void> {
+export async function deliver({ key }: Pick<Entry, 'key'>): Promise<void> {
   const hasSentFiles = (await store.find(key))?.attachments.some(({ mediaId }) => mediaId)
   try {
     const entry = await prepare(key)
@@ -35,6 +35,7 @@ export async function deliver({ key }: Entry): Promise<void> {
     const { code, message: title, detail } = error
     // The system deletes files that no request has named for a week.
     if (code === 'unknown_media' && hasSentFiles) return sendFilesAgain(key)
+    if (code === 'place_unclear' && (await guessPlace(key))) return deliver({ key })
     if (code === 'key_reused' && (await settleEarlierVersion(key))) return
     await store.amend(key, () => ({ state: 'refused', sent: null, unanswered: [], problem: { code, title, detail } }))
   }
@@ -106,6 +107,20 @@ async function settleEarlierVersion(key: string): Promise<boolean> {
     return true
   }
   return false
+}
+
+/** Give a grid to a danger that has none, under a new key: the system remembers its refusal. Return whether it is one. */
+async function guessPlace(key: string): Promise<boolean> {
+  const body = (await store.find(key))?.body
+  const place = body && !body.grid && (await (await import('../place/guess')).guessedPlace(body))
+  if (!place) return false
+  // Its owner may have chosen a place meanwhile.
+  await store.amend(key, kept =>
+    kept.sent && !kept.body.grid
+      ? { body: { ...kept.body, ...place }, requestKey: uuid(), sent: null, unanswered: [] }
+      : {},
+  )
+  return true
 }
 
 async function sendFilesAgain(key: string): Promise<void> {

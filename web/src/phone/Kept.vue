@@ -7,6 +7,7 @@ import { relearn } from '../shell/session'
 import { since } from '../words/time'
 import { words } from '../words/words'
 import Row from './Row.vue'
+import { t } from '../outbox/words'
 
 /** What is still on this phone: it waits to be sent or was refused, and can be changed or deleted. */
 defineProps<{ entries: Entry[] }>()
@@ -16,7 +17,7 @@ const isHeld = ({ state, problem }: Entry) => state === 'refused' && !problem
 const stateOf = (entry: Entry) =>
   isSending(entry) ? words.sending : isHeld(entry) ? words.held : words.entryStates[entry.state]
 const askAndDiscard = (entry: Entry) =>
-  confirm(entry.unanswered?.length ? words.reallyDiscardSent : words.reallyDiscard) && discard(entry)
+  confirm(entry.unanswered?.length ? t.reallyDiscardSent : t.reallyDiscard) && discard(entry)
 
 /** Open the form with what was kept; nothing of it is sent meanwhile. */
 async function correct(entry: Entry) {
@@ -26,7 +27,7 @@ async function correct(entry: Entry) {
 </script>
 
 <template>
-  <section v-if="entries.length" :aria-label="words.onThisPhone">
+  <section v-if="entries.length" :aria-label="t.onThisPhone">
     <ul aria-live="polite">
       <Row
         v-for="entry in entries"
@@ -37,7 +38,7 @@ async function correct(entry: Entry) {
         :state="stateOf(entry)"
         :tone="entry.state === 'refused' ? 'late' : 'waits'"
       >
-        <p v-if="entry.body.anonymous && entry.number" class="soft">{{ words.sentAnonymously(entry.number) }}</p>
+        <p v-if="entry.body.anonymous && entry.number" class="soft">{{ t.sentAnonymously(entry.number) }}</p>
         <template v-if="entry.problem"><p class="soft">{{ entry.problem.title }}</p><p class="soft">{{ entry.problem.detail }}</p></template>
         <template #actions>
           <div v-if="entry.state !== 'arrived'" class="actions">
@@ -45,7 +46,7 @@ async function correct(entry: Entry) {
             <button v-if="isHeld(entry)" type="button" class="button" @click="release(entry)">{{ words.sendUnchanged }}</button>
             <button type="button" class="button" @click="askAndDiscard(entry)">{{ words.discard }}</button>
           </div>
-          <div v-else-if="entry.body.anonymous" class="actions"><button type="button" class="button" @click="discard(entry)">{{ words.forget }}</button></div>
+          <div v-else-if="entry.body.anonymous" class="actions"><button type="button" class="button" @click="discard(entry)">{{ t.forget }}</button></div>
         </template>
       </Row>
     </ul>

@@ -5,9 +5,8 @@ import { draft } from '../outbox/draft'
 import { entries, keep } from '../outbox/outbox'
 import { unready } from '../outbox/photo'
 import type { HomeDraft } from '../place/ownHome'
-import { fieldsOf, gridIn, nowhere, ownGrids, pointOf, type Home, type Place } from '../place/place'
+import { fieldsOf, gridIn, nowhere, ownGrids, pointOf, withDoubt, type Home, type Place } from '../place/place'
 import PlaceField from '../place/PlaceField.vue'
-import Position from '../place/Position.vue'
 import { prefilled } from '../shell/prefill'
 import { go, id } from '../shell/router'
 import { account, categories, isOffered, may, refreshFacts } from '../shell/session'
@@ -31,6 +30,7 @@ const Recorder = defineAsyncComponent(() => import('./voice/Recorder.vue'))
 const Nearby = defineAsyncComponent(() => import('./Nearby.vue'))
 const OwnHome = defineAsyncComponent(() => import('../place/OwnHome.vue'))
 const PlaceFromWords = defineAsyncComponent(() => import('../place/PlaceFromWords.vue'))
+const Position = defineAsyncComponent(() => import('../place/Position.vue'))
 const Identify = defineAsyncComponent(() => import('../shell/guest/Identify.vue'))
 
 interface Fields extends HomeDraft {
@@ -78,6 +78,7 @@ const isChoosing = ref(false)
 const isIdentifying = ref(false)
 const named = ref<readonly Home[]>([])
 const fault = ref('')
+const isWarned = ref(false)
 
 const kinds = computed(() => categories.value.filter(kind => kind.parent && isOffered(kind)))
 const chosen = computed(() => kinds.value.find(({ code }) => code === fields.value.category))
@@ -157,6 +158,14 @@ const asksForSecrecy = computed(() =>
 )
 watch(asksForSecrecy, asks => asks && (fields.value.confidential = true))
 
+const isPlaced = computed(() => !!(hasHome.value || ownGrids().length || place.value.grid || pointOf(place.value)))
+/** An emergency is sent without a place: the outbox finds it a grid if the system does not. */
+const isDanger = computed(() => fields.value.danger || isWarned.value)
+const placeHint = computed(() => {
+  if (isDanger.value && !isPlaced.value) return words.placeIfKnown
+  return hasHome.value && !pointOf(place.value) && !named.value.length ? words.nearHome : ''
+})
+
 const missing = (): string => {
   const { text, danger, confirmed } = fields.value
   const needsNoWords = isSettled.value
@@ -166,9 +175,7 @@ const missing = (): string => {
   if (needsPicture.value) return words.needsPicture
   if (showsBoth.value && !(shots.value.evidence!.length && shots.value.after!.length)) return words.needsPhotos
   if (isSettled.value && !confirmed) return words.needsAgreement
-  const isPlaced =
-    hasHome.value || ownGrids().length || place.value.grid || pointOf(place.value) || shots.value.evidence!.length
-  return isPlaced ? '' : words.needsPlace
+  return isPlaced.value || isDanger.value || shots.value.evidence!.length ? '' : words.needsPlace
 }
 
 const lacksPlace = computed(() => fault.value === words.needsPlace)
@@ -188,6 +195,8 @@ async function send() {
   const { category, danger, forOther, theirPhone } = fields.value
   const text = fields.value.text.trim() + (forOther ? words.forOtherNote(theirPhone.trim()) : '')
   const common = { ...fieldsOf(place.value), text, category: isClosed.value ? null : category }
+  // The system would take the reporter's own home.
+  if (forOther && isDanger.value && !isPlaced.value) common.address = withDoubt(common.address)
   const { after } = shots.value
   const evidence = [...shots.value.evidence!, ...shots.value.sounds!]
   const secrecy = fields.value.anonymous
@@ -243,7 +252,7 @@ usePageClass('has-sticky-buttons')
           @input="uncover"
         />
         <p v-if="fault && !lacksPlace" id="fault" class="fault" role="alert">{{ fault }}</p>
-        <Warning v-if="!fields.danger" :text="fields.text" />
+        <Warning v-if="!fields.danger" :text="fields.text" @warns="isWarned = $event" />
         <p v-if="asksForSecrecy && fields.confidential && !isSettled" class="soft" role="status">{{ words.keptSecret }}</p>
       </div>
 
@@ -277,7 +286,7 @@ usePageClass('has-sticky-buttons')
 
       <Nearby v-if="account && !id && !isSettled" :category="fields.category" :point="pointOf(place)" :grid="gridIn(place)" :text="fields.text" @joined="joined" />
 
-      <PlaceField v-model="place" :simple="simple" :hint="hasHome && !pointOf(place) && !named.length ? words.nearHome : ''">
+      <PlaceField v-model="place" :simple="simple" :hint="placeHint">
         <p v-if="lacksPlace" class="fault" role="alert">{{ fault }}</p>
         <PlaceFromWords v-model="place" :text="fields.text" :near="account?.grid ?? null" @named="named = $event" />
         <OwnHome v-if="mayFillHome" :named="named" :draft="fields" @changed="Object.assign(fields, $event)" />

@@ -1,4 +1,5 @@
 import type { CaseSummary } from '../api/types'
+import { GUESSED } from '../words/title'
 
 /** The last of the six steps in which nobody has dealt with the matter yet: 处置. */
 const HANDLING = 3
@@ -15,4 +16,4 @@ export const needsAdvice = ({ danger, step, mine }: Pick<CaseSummary, 'danger' |
 
 /** Return whether help may not find a danger that the reader has reported. A chosen building is part of the address. */
 export const lacksPlace = (each: Pick<CaseSummary, 'danger' | 'step' | 'mine' | 'address'>): boolean =>
-  !!each.mine && isLiveDanger(each) && !each.address
+  !!each.mine && isLiveDanger(each) && (!each.address || each.address === GUESSED)

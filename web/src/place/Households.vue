@@ -4,12 +4,13 @@ import { attempt, explain } from '../api/attempt'
 import { api } from '../api/client'
 import { url } from '../api/routes'
 import { readHomes } from '../phone/round/stored'
-import { t } from '../phone/round/words'
+import { t as ofRound } from '../phone/round/words'
 import { may } from '../shell/session'
 import Finder from '../ui/Finder.vue'
 import { nameOf, words } from '../words/words'
 import { isAddress } from './address'
 import type { Home } from './place'
+import { t } from './words'
 
 /** One of the households of a building. A grid worker has them without a network. */
 const { building } = defineProps<{ building: string }>()
@@ -26,7 +27,7 @@ if (!own)
 
 const homes = computed(() => listed.value ?? own?.answer.value?.items.filter(each => each.building === building))
 const items = computed(() => [
-  { key: '', name: words.noHousehold, hint: '', home: null },
+  { key: '', name: t.noHousehold, hint: '', home: null },
   ...(homes.value ?? []).map(({ code, name_zh, name_en }) => {
     const home = { code, name_zh, name_en }
     return { key: code, name: nameOf(home), hint: '', home }
@@ -36,6 +37,6 @@ const fault = computed(() => loading.fault || (own?.problem.value ? explain(own.
 </script>
 
 <template>
-  <Finder v-if="homes" :items="items" :label="words.search" :way="{ finds: isAddress, hint: t.findHomeHow }" @chosen="emit('chosen', $event.home)" />
-  <p v-else class="soft" role="status">{{ fault ? [fault, words.writeTheFlat].join(' ') : words.loading }}</p>
+  <Finder v-if="homes" :items="items" :label="words.search" :way="{ finds: isAddress, hint: ofRound.findHomeHow }" @chosen="emit('chosen', $event.home)" />
+  <p v-else class="soft" role="status">{{ fault ? [fault, t.writeTheFlat].join(' ') : words.loading }}</p>
 </template>

@@ -4,6 +4,7 @@ import { api } from '../api/client'
 import { words } from '../words/words'
 import { homeChanges, isFilled, type HomeDraft } from './ownHome'
 import type { Home } from './place'
+import { t } from './words'
 
 /** Fills in the reporter's own flat, and says so. Without a network the place stays empty. */
 const { draft, named } = defineProps<{ draft: HomeDraft; named: readonly Home[] }>()
@@ -25,6 +26,6 @@ watchEffect(
 </script>
 
 <template>
-  <p v-if="isFilled(draft)" role="status">{{ words.homeFilled }}</p>
+  <p v-if="isFilled(draft)" role="status">{{ t.homeFilled }}</p>
   <button v-else-if="own[1] && !draft.grid" type="button" class="button" @click="emit('changed', { grid: own[0]!.code, home: own[1], filledHome: null })">{{ words.atHome }}</button>
 </template>

@@ -1,8 +1,9 @@
 <script setup lang="ts">
 import { computed, onMounted, onScopeDispose, ref, watch } from 'vue'
 import { whereAmI } from '../phone/place'
-import { nameOf, words } from '../words/words'
+import { nameOf } from '../words/words'
 import { surroundings, type Place } from './place'
+import { t } from './words'
 
 /** Takes the phone's position once a report is `begun`, and shows it, so that a wrong one is noticed and dropped. */
 const props = defineProps<{
@@ -46,14 +47,14 @@ onScopeDispose(() => clearInterval(timer))
 
 <template>
   <div v-if="!place.grid && (isLocated || !place.point)" class="position">
-    <p v-if="near === 'outside'" class="soft" role="status">{{ words.outsideDistrict }}</p>
+    <p v-if="near === 'outside'" class="soft" role="status">{{ t.outsideDistrict }}</p>
     <template v-else-if="isLocated">
-      <p role="status">{{ near ? words.phoneIsNear(nameOf(near)) : words.myPlaceKnown }}</p>
-      <button type="button" class="button plain" @click="drop">{{ words.notHere }}</button>
+      <p role="status">{{ near ? t.phoneIsNear(nameOf(near)) : t.myPlaceKnown }}</p>
+      <button type="button" class="button plain" @click="drop">{{ t.notHere }}</button>
     </template>
     <template v-else-if="begun">
-      <p v-if="isUnknown" class="soft" role="status">{{ words.placeUnknown }}</p>
-      <button type="button" class="button plain" @click="locate">{{ words.useMyPlace }}</button>
+      <p v-if="isUnknown" class="soft" role="status">{{ t.placeUnknown }}</p>
+      <button type="button" class="button plain" @click="locate">{{ t.useMyPlace }}</button>
     </template>
   </div>
 </template>

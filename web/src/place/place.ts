@@ -3,6 +3,7 @@ import { ReportCaseLimits } from '../api/lengths'
 import type { PlaceView, Point } from '../api/types'
 import { offset } from '../phone/place'
 import { account, isOffered, may, places } from '../shell/session'
+import { GUESSED } from '../words/title'
 
 export interface Home {
   code: string
@@ -129,3 +130,9 @@ function addressWith(chosen: Pick<Home, 'name_zh'> | null, typed: string): strin
   const whole = chosen && !typed.includes(chosen.name_zh) ? `${chosen.name_zh} ${typed}`.trim() : typed
   return whole.length > ReportCaseLimits.address.maxlength ? typed : whole
 }
+
+/** Return an address which tells its readers not to trust the grid. */
+export const withDoubt = (address = ''): string =>
+  address.endsWith(GUESSED)
+    ? address
+    : `${address.slice(0, ReportCaseLimits.address.maxlength - GUESSED.length - 1)} ${GUESSED}`.trim()

@@ -1,0 +1,20 @@
+import { bilingual } from '../words/words'
+
+const zh = {
+  forget: '从这部手机上删除',
+  onThisPhone: '还在手机里',
+  reallyDiscard: '删除后无法找回。确定删除吗？',
+  reallyDiscardSent: '删除后无法找回。它也可能已经送达，联网后请再查看一下。确定删除吗？',
+  sentAnonymously: (number: string): string => `匿名上报，编号${number}，不显示进展`,
+}
+
+const en: typeof zh = {
+  forget: 'Remove from this phone',
+  onThisPhone: 'Still on this phone',
+  reallyDiscard: 'This cannot be undone. Delete it?',
+  reallyDiscardSent: 'This cannot be undone. It may also have arrived already: check once you are online. Delete it?',
+  sentAnonymously: number => `Anonymous, number ${number}; no progress is shown`,
+}
+
+/** The texts of the list of what is still on a phone. */
+export const t = bilingual(zh, en)

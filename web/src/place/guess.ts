@@ -1,0 +1,23 @@
+/** The system takes no report without a grid, and an emergency must not wait for one. */
+import { Unreachable } from '../api/call'
+import { adviceFor } from '../phone/warning/advice'
+import { places, refreshFacts } from '../shell/session'
+import { neighbourhood } from './chosen'
+import { placesNamed } from './named'
+import { gridOf, nearFirst, offeredPlaces, withDoubt } from './place'
+
+/**
+ * Return the likeliest grid for a danger that the system could not place, and an address that says so; null for any other
+ * report. Throws: Unreachable, while the grids are not known.
+ */
+export async function guessedPlace(report: { text?: string; address?: string; danger?: boolean }) {
+  const { text = '', address = '', danger } = report
+  if (!danger && !adviceFor(text)) return null
+  if (!places.value.length) await refreshFacts()
+  if (!places.value.length) throw new Unreachable()
+  const named = (await placesNamed({ text, address, near: null })).map(gridOf)
+  const offered = offeredPlaces().filter(({ tier }) => tier === 'grid')
+  const grids = nearFirst(offered, null, neighbourhood.value).map(({ code }) => code)
+  const grid = grids.find(code => named.includes(code)) ?? grids[0]
+  return grid ? { grid, address: withDoubt(address) } : null
+}
