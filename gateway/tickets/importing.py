@@ -12,11 +12,14 @@ from chassis.rpc_client import RemoteRefusal
 from contracts.dispatch.queries import ListOrdersOfCase
 from contracts.intake.commands.hotline import AddHistory, ChangeTicketDeadline, ImportTicket, RememberColumns
 from contracts.intake.hotline_queries import FindTickets
+from contracts.intake.queries import GetTimeline
+from contracts.intake.views.cases import TimelineEntry
 from contracts.intake.views.hotline import HistoricalCase, SheetKind, TicketCase, TicketReceipt, ticket_key
 from contracts.limits import EXCERPT_CHARACTERS
 from contracts.registry.commands.people import NoteCaller
 from contracts.registry.events import Tier
 from contracts.registry.queries.reference import ListCategories, ListDepartments, ListPlaces
+from contracts.vocabulary import Name, Role
 from gateway.app_services import app_services, send_command, send_query
 from gateway.gazetteer import Gazetteer
 from gateway.http.headers import derived_id
@@ -248,10 +251,30 @@ def results_of(sheet: Sheet) -> bytes:
     for row, number in numbers.items():
         key = ticket_key(number)
         if (ticket := known.get(key)) is not None and owners.setdefault(key, row) == row:
-            lead = ticket.lead or ""
-            department = names[lead].zh if lead in names else lead
-            written[row] = results.cells_of(ticket, department=department, result=_result_of(ticket))
+            written[row] = _cells_of(ticket, names)
     return results.workbook_of(sheet, written)
+
+
+def _cells_of(ticket: TicketCase, names: Mapping[str, Name]) -> tuple[str, ...]:
+    if ticket.state == "cancelled" and (last_words := _last_words(ticket)):
+        return results.ended_by_hotline(ticket, last_words)
+    lead = ticket.lead or ""
+    department = names[lead].zh if lead in names else lead
+    return results.cells_of(ticket, department=department, result=_result_of(ticket))
+
+
+def _last_words(ticket: TicketCase) -> TimelineEntry | None:
+    """Return what the hotline last added before it withdrew a case. A withdrawal has no words of its own."""
+    if ticket.handled_as != ticket.case_id:
+        return None
+    steps = [
+        each
+        for each in send_query(GetTimeline(case_id=ticket.case_id)).entries
+        if each.step == "restore" or (each.role == Role.HOTLINE and each.step in {"add_text", "withdraw"})
+    ]
+    is_ended = [each.step for each in steps[-2:]] == ["add_text", "withdraw"]
+    # The timeline of a confidential case comes without its words.
+    return steps[-2] if is_ended and "text" in steps[-2].detail else None
 
 
 def _result_of(ticket: TicketCase) -> str:

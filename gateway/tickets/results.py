@@ -2,6 +2,7 @@
 
 import io
 from collections.abc import Mapping, Sequence
+from datetime import datetime
 
 from openpyxl import Workbook
 from openpyxl.cell.cell import ILLEGAL_CHARACTERS_RE
@@ -10,6 +11,7 @@ from openpyxl.utils import get_column_letter
 
 from chassis.local_time import SHANGHAI
 from chassis.tables.cells import Cell
+from contracts.intake.views.cases import TimelineEntry
 from contracts.intake.views.hotline import TicketCase
 from contracts.terms import TERMS
 from gateway.tickets.rows import SheetCause
@@ -49,9 +51,18 @@ def cells_of(ticket: TicketCase, *, department: str, result: str) -> tuple[str, 
         TERMS.life_cycles["case"].states[ticket.state].zh,
         department,
         f"不予受理：{REFUSALS[ticket.refusal]}" if ticket.refusal else result,
-        f"{ticket.closed_at.astimezone(SHANGHAI):%Y-%m-%d %H:%M}" if ticket.closed_at else "",
+        _minute(ticket.closed_at),
         "" if ticket.score is None else str(ticket.score),
     )
+
+
+def ended_by_hotline(ticket: TicketCase, words: TimelineEntry) -> tuple[str, ...]:
+    """Return what a ticket that the hotline has returned, answered or withdrawn says under `HEADINGS`."""
+    return (ticket.number, "热线已处理", "", words.detail["text"], _minute(words.at), "")
+
+
+def _minute(at: datetime | None) -> str:
+    return f"{at.astimezone(SHANGHAI):%Y-%m-%d %H:%M}" if at else ""
 
 
 def not_imported(cause: SheetCause | None) -> tuple[str, ...]:

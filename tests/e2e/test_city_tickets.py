@@ -36,6 +36,16 @@ def check_phone_warning(desk: Page, heading: str) -> None:
     desk.get_by_text("再导入一次也补不上电话").wait_for(state="detached")
 
 
+def return_to_city(desk: Page, case: str) -> None:
+    desk.goto(case)
+    desk.get_by_role("button", name="退回市平台").click()
+    desk.get_by_label("退回理由").fill("属郊区管辖。")
+    expect(desk.get_by_role("button", name="撤回", exact=True)).to_have_count(0)
+    check(desk)
+    desk.get_by_role("button", name="退回市平台").click()
+    desk.get_by_text("这张工单已撤回").wait_for()
+
+
 def test_sixty_tickets_go_in_twice_make_sixty_cases_and_come_back_with_results(
     district: District, browser: Browser, tmp_path: Path
 ) -> None:
@@ -72,6 +82,8 @@ def test_sixty_tickets_go_in_twice_make_sixty_cases_and_come_back_with_results(
         (order,) = hotline.get(f"/cases/{first['case_id']}/orders").json()["items"]
         assert ticket_seen_by_department(district, order["order_id"]) == f"{prefix}0001"
 
+        return_to_city(desk, f"{district.base}/cases/{made[f'{prefix}0003']['case_id']}")
+        desk.goto(f"{district.base}/desk/tickets")
         hand_in(desk, content)
         desk.get_by_text("共60行：0行可以导入，60行以前导入过。").wait_for()
         with desk.expect_download() as download:
@@ -80,8 +92,6 @@ def test_sixty_tickets_go_in_twice_make_sixty_cases_and_come_back_with_results(
         download.value.save_as(tmp_path / "back.xlsx")
         desk.locator(f'a[href="/cases/{first["case_id"]}"]').click()
         desk.get_by_text(f"{prefix}0001 · ").wait_for()
-        desk.goto(f"{district.base}/cases/{made[f'{prefix}0002']['case_id']}")
-        desk.get_by_text("咨询也由部门答复").wait_for()
 
         at_window = trail.case(trail.report(CLERK, **trail.caller(CLERK), category=None))
         desk.goto(f"{district.base}/desk/search")
@@ -94,6 +104,7 @@ def test_sixty_tickets_go_in_twice_make_sixty_cases_and_come_back_with_results(
         f"{order['result_text']}\n更正：换的是电缆。",
         "已上报",
     )
+    assert (back[2][9], back[2][11]) == ("热线已处理", "退回市平台：属郊区管辖。")
     # Other tests work through the same triage desk.
     refusals = [
         {"case_id": each["case_id"], "reason": "other_district", "channel": "hotline_12345"}

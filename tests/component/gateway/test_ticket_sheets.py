@@ -15,6 +15,7 @@ from chassis.local_time import SHANGHAI
 from chassis.tables.errors import UnfitFile
 from contracts.intake.commands.hotline import ChangeTicketDeadline, RememberColumns
 from contracts.intake.hotline_queries import FindTickets
+from contracts.intake.queries import GetTimeline
 from contracts.intake.views.hotline import SheetKind
 from contracts.vocabulary import RefusalReason
 from gateway.gazetteer import Gazetteer
@@ -233,6 +234,37 @@ def test_a_row_that_was_not_imported_says_why_and_never_shows_the_case_of_anothe
         (None, "未导入：编号与上面的行重复"),
         (None, "未导入：未确定所在网格"),
     ]
+
+
+@pytest.mark.parametrize(
+    ("story", "words"),
+    [
+        ("hotline add_text 又来电, hotline add_text 属郊区, hotline withdraw", "属郊区"),
+        ("hotline add_text 属郊区, dispatcher add_text 已核实, hotline withdraw", "属郊区"),
+        ("hotline add_text 又来电, reporter withdraw", None),
+        ("hotline add_text 属郊区, hotline withdraw, hotline restore, hotline withdraw", None),
+        ("hotline add_text 属郊区, hotline withdraw, reporter restore, system lapse", None),
+        ("hotline add_text, hotline withdraw", None),
+    ],
+)
+def test_the_city_reads_the_words_with_which_the_hotline_withdrew_a_ticket(monkeypatch, story, words):
+    at, empty = (
+        datetime(2026, 3, 2, 9, tzinfo=SHANGHAI),
+        dict.fromkeys(("lead", "refusal", "closed_at", "score")),
+    )
+    ticket = SimpleNamespace(ticket="A1", number="N1", state="cancelled", case_id=1, handled_as=1, **empty)
+    entries = [
+        SimpleNamespace(at=at, role=role, step=step, detail={"text": text[0]} if text else {})
+        for role, step, *text in map(str.split, story.split(","))
+    ]
+    answers = {FindTickets: SimpleNamespace(items=[ticket]), GetTimeline: SimpleNamespace(entries=entries)}
+    monkeypatch.setattr(importing, "send_query", lambda query: answers.get(type(query), ()))
+    monkeypatch.setattr(importing, "app_services", lambda: SimpleNamespace(names=SimpleNamespace(get=dict)))
+    back = importing.results_of(read(text_file([["工单编号", "诉求内容"], ["A1", "路灯不亮"]])))
+    _, row = load_workbook(io.BytesIO(back)).worksheets[0].values
+    assert row[3:7] == (
+        ("热线已处理", None, words, "2026-03-02 09:00") if words else ("已撤销", None, None, None)
+    )
 
 
 def test_every_reason_for_a_refusal_has_words_for_the_city() -> None:

@@ -134,9 +134,14 @@ const hasNotes = props.layout !== 'pane' && isAtTheCase && hasDesk.value
 
 /** While the notice of a danger asks for the dispatcher's answer, the steps do not offer it again. */
 const isAskedAbove = ref(false)
-const isElsewhere = (name: string) => (isAskedAbove.value && name.endsWith('_danger')) || (steers && name === 'urge')
+/** The hotline withdraws a ticket in a form of its own, with words for the city. */
+const isTicket = computed(() => may('hotline') && !!props.view?.city_ticket)
+const isElsewhere = (name: string) =>
+  (isAskedAbove.value && name.endsWith('_danger')) ||
+  (steers && name === 'urge') ||
+  (isTicket.value && name === 'withdraw')
 const withSteps = computed(() =>
-  props.view && (isAskedAbove.value || steers)
+  props.view && (isAskedAbove.value || steers || isTicket.value)
     ? { ...props.view, actions: props.view.actions?.filter(each => !isElsewhere(each.step)) ?? [] }
     : props.view,
 )

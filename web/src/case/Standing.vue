@@ -20,12 +20,13 @@ const ending = computed(() => {
   const { state, refusal, lawful_channel: channel, cancelled_for: cause, closure, score, resolved } = props.view
   if (state === 'refused')
     return [t.refused(forms.values.reason![refusal!]!), t.askInstead(forms.values.channel![channel!]!)]
-  if (state === 'cancelled') return [t.cancelled[cause!]]
+  if (state === 'cancelled')
+    return [props.view.city_ticket && cause === 'withdrawn' ? t.ticketWithdrawn : t.cancelled[cause!]]
   if (state === 'merged') return [t.merged]
   if (score) return [`${resolved ? words.solved : words.notSolved} · ${scoreOf(score)}`]
   return closure ? [t.closures[closure]] : []
 })
-const isTicketToTriage = computed(() => may('hotline') && !!props.view.city_ticket && props.view.state === 'reported')
+const TicketEnding = defineAsyncComponent(() => import('../desk/tickets/Ending.vue'))
 const lacksPhone = computed(() => {
   const { view } = props
   return view.anonymous && !view.confidential && !may('dispatcher') && !ending.value.length && allows(view, 'add_text')
@@ -62,7 +63,7 @@ const whoReads = computed(() => {
     </div>
     <p v-if="isSentBack && view.confidential && !line.quotes.length" class="soft">{{ t.reasonWithheld }}</p>
   </section>
-  <p v-if="isTicketToTriage" class="standing unprinted">{{ t.whoAnswersTicket }}</p>
+  <TicketEnding v-if="view.city_ticket && may('hotline')" :view="view" />
   <p v-if="lacksPhone" class="standing unprinted">{{ t.phoneLater }}</p>
   <p v-if="isAsked && !ending.length" class="standing back">{{ t.noAnswer }}</p>
   <CallToAsk v-if="isAsked && !ending.length" :view="view" />

@@ -232,8 +232,7 @@ const zh = {
   askTheCheckerHow: '请网格员选“核查不通过”，案件就会退回，那时可以换部门。',
   cityTicket: '12345工单',
   phoneLater: '对方没有留电话。后来留了的，请带电话再登记一次，写上本件的编号，由调度员并案。',
-  whoAnswersTicket:
-    '调度员会把这张工单转给部门，咨询也由部门答复。答复会显示在这里，并写进带办理结果的表。您知道答案的，可以写在“补充说明”里。',
+  ticketWithdrawn: '这张工单已撤回，不再转部门办理。',
   cityDueFirst: (at: string): string => `市12345的期限是${at}，早于部门期限，请按市里的期限办理。`,
   cityDeadlineChanged: (at: string, was: string | null): string =>
     was ? `${at}更新期限，原为${was}` : `${at}补上期限`,
@@ -562,8 +561,7 @@ const en: typeof zh = {
   cityTicket: '12345 ticket',
   phoneLater:
     'They left no phone. If they give one later, take the report again with it and name this number; the dispatcher merges the two.',
-  whoAnswersTicket:
-    'The dispatcher passes this ticket to a department, even if it is only a question. The department’s answer appears here and in the results sheet. If you know the answer, add it to the case.',
+  ticketWithdrawn: 'This ticket was withdrawn, and no department will handle it.',
   cityDueFirst: at => `The city’s deadline, ${at}, comes before the department’s. Work to the city’s.`,
   cityDeadlineChanged: (at, was) => (was ? `deadline changed ${at} (was ${was})` : `deadline added ${at}`),
   madeAt: when => `written ${when}`,

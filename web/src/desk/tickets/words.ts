@@ -1,5 +1,10 @@
 import { bilingual } from '../../words/words'
 
+type Ending = { name: string; asks: string; begins: string }
+
+// The city reads these, so they are Chinese whatever the writer's language.
+const BEGINS = { back: '退回市平台：', answer: '热线答复：', withdraw: '撤回：' }
+
 const zh = {
   title: '12345工单',
   file: { tickets: '市平台的工单表', history: '原系统导出的表' },
@@ -70,6 +75,20 @@ const zh = {
   noneWaiting: '没有未办结的工单。',
   dueBy: (at: string): string => `市里期限 ${at}`,
   wasDue: (at: string): string => `已过市里期限 ${at}`,
+  mayEnd: '不属本区或只是咨询的工单，部门签收前可以由热线直接处理；其余的由调度员转给部门。',
+  dispatcherEnds: '保密件和已有别人反映的事，热线不能退回或直接答复。需要退回的，请联系调度员。',
+  endings: {
+    back: { name: '退回市平台', asks: '退回理由', begins: BEGINS.back },
+    answer: { name: '直接答复', asks: '答复内容', begins: BEGINS.answer },
+    withdraw: { name: '撤回', asks: '撤回原因', begins: BEGINS.withdraw },
+  } as Record<string, Ending>,
+  endingHow:
+    '这段话会记入案件，并写进反馈给市平台的表，不会发给来电人。案件随即撤回，不再转部门；弄错了可以“恢复受理”。',
+  endsDanger: '这件事可能有生命危险，撤回后本区不会再有人去。请先确认已经有人处置。',
+  needsWords: '请先写下要告诉市平台的话。',
+  endingUnsure: '没有收到系统的回应。您写的都还在，请再点一次，不会重复记录。',
+  notEnded: (why: string): string => `您写的话已记入案件，但案件没能撤回，仍在办理，请联系调度员。${why}`,
+  neverMind: '取消',
   history: '历史案件',
   historyHow: '原系统已办结的案件。工作人员查找时能找到；不派单、不封存，也不计入任何统计。',
   fromBefore: '原系统的历史案件',
@@ -169,6 +188,23 @@ const en: typeof zh = {
   noneWaiting: 'No ticket is open.',
   dueBy: at => `City’s deadline ${at}`,
   wasDue: at => `Past the city’s deadline, ${at}`,
+  mayEnd:
+    'Until a department signs for it, you can return a ticket that belongs elsewhere or answer one that is only a question. The dispatcher passes on the rest.',
+  dispatcherEnds:
+    'The hotline cannot return or answer a ticket that is confidential or that others have also reported. To have it returned, ask the dispatcher.',
+  endings: {
+    back: { name: 'Return to the city', asks: 'Why it goes back', begins: BEGINS.back },
+    answer: { name: 'Answer it yourself', asks: 'Your answer', begins: BEGINS.answer },
+    withdraw: { name: 'Withdraw', asks: 'Why you withdraw it', begins: BEGINS.withdraw },
+  },
+  endingHow:
+    'Your words go on the case and into the results for the city, but not to the caller. The case is then withdrawn; Restore undoes that.',
+  endsDanger:
+    'A life may be in danger, and nobody from this district will come. First make sure that help is on its way.',
+  needsWords: 'First write what the city should be told.',
+  endingUnsure: 'The system did not answer. Your words are still here: press again, and nothing is recorded twice.',
+  notEnded: why => `Your words are on the case, but it could not be withdrawn and goes on. Ask the dispatcher. ${why}`,
+  neverMind: 'Cancel',
   history: 'Historical cases',
   historyHow:
     'The closed cases of a previous system. Staff find them when they search; they are never dispatched, sealed or counted.',

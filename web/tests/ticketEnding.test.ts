@@ -1,0 +1,58 @@
+import { expect, test, vi } from 'vitest'
+import { createApp, h, nextTick } from 'vue'
+import type { CaseView } from '../src/api/types'
+import Standing from '../src/case/Standing.vue'
+import { fakeServer, json, offline, refusal } from './server'
+
+vi.mock('../src/shell/session', async original => ({
+  ...(await original()),
+  may: (role: string) => role === 'hotline',
+}))
+
+const WAIT = { timeout: 10_000 }
+
+/** Show a ticket's case, choose a way to end it and type the words. */
+async function fill(id: string, way: string, text: string) {
+  const view = { case_id: id, state: 'reported', city_ticket: { number: 'DH1' }, actions: [{ step: 'withdraw' }] }
+  const page = document.createElement('div')
+  createApp(() => h(Standing, { view: view as CaseView, lines: [] })).mount(page)
+  const button = () => [...page.querySelectorAll('button')].find(each => each.textContent === way)
+  ;(await vi.waitUntil(button, WAIT)).click()
+  await nextTick()
+  const box = page.querySelector('textarea')!
+  box.value = text
+  box.dispatchEvent(new Event('input'))
+  const says = (words: string) => vi.waitFor(() => expect(page.textContent).toContain(words), WAIT)
+  return { says, submit: () => page.querySelector('form')!.dispatchEvent(new Event('submit')) }
+}
+
+test('a ticket is returned once, whichever answer is lost', { timeout: 20_000 }, async () => {
+  const server = fakeServer(() => (server.received.length % 2 ? offline() : json({})))
+  const { says, submit } = await fill('a', '退回市平台', '属郊区管辖')
+  for (const sent of [1, 3]) {
+    submit()
+    await vi.waitUntil(() => server.received.length === sent, WAIT)
+    await says('再点一次')
+  }
+  submit()
+  await says('可以由热线')
+  const [words, wordsAgain, withdrawal, withdrawalAgain, ...others] = server.received
+  expect(words).toMatchObject({ path: '/cases/a/additions', body: { text: '退回市平台：属郊区管辖' } })
+  expect(withdrawal!.path).toBe('/cases/a/withdrawal')
+  expect([wordsAgain, withdrawalAgain, others]).toEqual([words, withdrawal, []])
+})
+
+test('an answer that comes too late says that the case goes on', async () => {
+  fakeServer(({ path }) => (path.endsWith('withdrawal') ? refusal(409, 'others_follow') : json({})))
+  const { says, submit } = await fill('b', '直接答复', '周六上午可以办')
+  submit()
+  await says('仍在办理')
+})
+
+test('no ticket is ended without words', async () => {
+  const server = fakeServer(() => json({}))
+  const { says, submit } = await fill('c', '撤回', ' ')
+  submit()
+  await says('请先写下')
+  expect(server.received).toEqual([])
+})
