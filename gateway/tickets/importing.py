@@ -1,8 +1,8 @@
 """Imports a sheet's rows through the services, and fetches the results of tickets."""
 
 import time
-from collections.abc import Callable, Mapping, Sequence
-from datetime import datetime
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from datetime import date, datetime, timedelta
 from functools import partial
 from uuid import UUID
 
@@ -12,7 +12,7 @@ from chassis.rpc_client import RemoteRefusal
 from contracts.dispatch.queries import ListOrdersOfCase
 from contracts.intake.commands.hotline import AddHistory, ChangeTicketDeadline, ImportTicket, RememberColumns
 from contracts.intake.hotline_queries import FindTickets
-from contracts.intake.queries import GetTimeline
+from contracts.intake.queries import GetCase, GetTimeline, ListCases
 from contracts.intake.views.cases import TimelineEntry
 from contracts.intake.views.hotline import HistoricalCase, SheetKind, TicketCase, TicketReceipt, ticket_key
 from contracts.limits import EXCERPT_CHARACTERS
@@ -33,6 +33,7 @@ _WITHIN_S = 20.0
 # With the longest texts, these still fit into one message; and reports wait for one such part at most.
 _PART, _PART_TIMEOUT_S = 200, 30.0
 _MOST_FAULTS, _SAMPLES = 2_000, 3
+_PAGE = 100
 _WITH_RESULT = frozenset({"answered", "checked", "closed", "archived"})
 
 
@@ -253,6 +254,25 @@ def results_of(sheet: Sheet) -> bytes:
         if (ticket := known.get(key)) is not None and owners.setdefault(key, row) == row:
             written[row] = _cells_of(ticket, names)
     return results.workbook_of(sheet, written)
+
+
+def results_of_day(day: date) -> bytes:
+    """Return a workbook with the result of each ticket that was imported on a day, by the city's number."""
+    # Only a case's own view says whether it was made of a ticket.
+    views = (send_query(GetCase(case_id=each)) for each in _reported_on(day))
+    known = _cases_of([each.city_ticket.number for each in views if each.city_ticket is not msgspec.UNSET])
+    names = app_services().names.get() or {}
+    return results.list_of({known[key].ticket: _cells_of(known[key], names) for key in sorted(known)})
+
+
+def _reported_on(day: date) -> Iterator[UUID]:
+    query = ListCases(since=day, until=day + timedelta(days=1), limit=_PAGE)
+    while True:
+        page = send_query(query)
+        yield from (each.case_id for each in page.items)
+        if page.next_cursor is None:
+            return
+        query = msgspec.structs.replace(query, cursor=page.next_cursor)
 
 
 def _cells_of(ticket: TicketCase, names: Mapping[str, Name]) -> tuple[str, ...]:

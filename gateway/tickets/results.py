@@ -98,6 +98,14 @@ def workbook_of(sheet: Sheet, results: Mapping[int, Sequence[str]]) -> bytes:
     return _saved(grid, heading_row)
 
 
+def list_of(results: Mapping[str, Sequence[str]]) -> bytes:
+    """Return an .xlsx file with a row for each ticket's number, and its `results` under `HEADINGS`."""
+    table = [("工单编号", *HEADINGS), *((number, *cells) for number, cells in results.items())]
+    return _saved(
+        {(row, at): Cell(text) for row, cells in enumerate(table, 1) for at, text in enumerate(cells)}, 1
+    )
+
+
 def _saved(grid: Mapping[tuple[int, int], Cell], heading_row: int) -> bytes:
     book, widths = Workbook(), dict[int, int]()
     page, wrapped = book.worksheets[0], Alignment(wrap_text=True, vertical="top")

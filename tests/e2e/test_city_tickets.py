@@ -2,7 +2,7 @@
 
 import io
 from datetime import date
-from pathlib import Path
+from typing import Any
 from uuid import uuid4
 
 import pytest
@@ -36,18 +36,26 @@ def check_phone_warning(desk: Page, heading: str) -> None:
     desk.get_by_text("再导入一次也补不上电话").wait_for(state="detached")
 
 
-def return_to_city(desk: Page, case: str) -> None:
-    desk.goto(case)
+def return_to_city(desk: Page, case_id: str) -> None:
+    desk.locator(f'a[href="/cases/{case_id}"]').click()
     desk.get_by_role("button", name="退回市平台").click()
     desk.get_by_label("退回理由").fill("属郊区管辖。")
     expect(desk.get_by_role("button", name="撤回", exact=True)).to_have_count(0)
     check(desk)
     desk.get_by_role("button", name="退回市平台").click()
     desk.get_by_text("这张工单已撤回").wait_for()
+    desk.get_by_role("link", name="12345工单").click()
+
+
+def downloaded(desk: Page, button: str, name: str) -> list[tuple[Any, ...]]:
+    with desk.expect_download() as download:
+        desk.get_by_role("button", name=button).click()
+    assert download.value.suggested_filename == name
+    return list(load_workbook(io.BytesIO(download.value.path().read_bytes())).worksheets[0].values)
 
 
 def test_sixty_tickets_go_in_twice_make_sixty_cases_and_come_back_with_results(
-    district: District, browser: Browser, tmp_path: Path
+    district: District, browser: Browser
 ) -> None:
     prefix, hotline, trail = f"DH{uuid4().hex[:8].upper()}", district.person("hotline"), Trail(district)
     rows = tickets(60, ["桥头一区2栋"], prefix=prefix, day=date(2026, 3, 2))
@@ -82,14 +90,13 @@ def test_sixty_tickets_go_in_twice_make_sixty_cases_and_come_back_with_results(
         (order,) = hotline.get(f"/cases/{first['case_id']}/orders").json()["items"]
         assert ticket_seen_by_department(district, order["order_id"]) == f"{prefix}0001"
 
-        return_to_city(desk, f"{district.base}/cases/{made[f'{prefix}0003']['case_id']}")
-        desk.goto(f"{district.base}/desk/tickets")
+        return_to_city(desk, made[f"{prefix}0003"]["case_id"])
         hand_in(desk, content)
         desk.get_by_text("共60行：0行可以导入，60行以前导入过。").wait_for()
-        with desk.expect_download() as download:
-            desk.get_by_role("button", name="下载带办理结果的表").click()
-        assert download.value.suggested_filename == "转办-办理结果.xlsx"
-        download.value.save_as(tmp_path / "back.xlsx")
+        back = downloaded(desk, "下载带办理结果的表", "转办-办理结果.xlsx")[2:]
+        desk.get_by_text("没有原文件？").click()
+        day = desk.get_by_label("导入日期").input_value()
+        of_day = downloaded(desk, "下载办理结果", f"12345-{day}-办理结果.xlsx")
         desk.locator(f'a[href="/cases/{first["case_id"]}"]').click()
         desk.get_by_text(f"{prefix}0001 · ").wait_for()
 
@@ -97,7 +104,6 @@ def test_sixty_tickets_go_in_twice_make_sixty_cases_and_come_back_with_results(
         desk.goto(f"{district.base}/desk/search")
         desk.get_by_role("searchbox").fill(at_window["number"])
         desk.get_by_text("这里只显示进展").wait_for()
-    back = list(load_workbook(io.BytesIO((tmp_path / "back.xlsx").read_bytes())).worksheets[0].values)[2:]
     assert [(row[1], row[8]) for row in back] == [(row[1], made[row[1]]["number"]) for row in rows[1:]]
     assert (back[0][9], back[0][11], back[1][9]) == (
         "待回访",
@@ -105,6 +111,7 @@ def test_sixty_tickets_go_in_twice_make_sixty_cases_and_come_back_with_results(
         "已上报",
     )
     assert (back[2][9], back[2][11]) == ("热线已处理", "退回市平台：属郊区管辖。")
+    assert [row for row in of_day if str(row[0]).startswith(prefix)] == [(row[1], *row[8:]) for row in back]
     # Other tests work through the same triage desk.
     refusals = [
         {"case_id": each["case_id"], "reason": "other_district", "channel": "hotline_12345"}

@@ -7,20 +7,21 @@ import msgspec
 from flask import Response, request
 from marshmallow import fields, validate
 
+from chassis.local_time import local_day
 from chassis.refusal import Invalid
 from chassis.tables.errors import UnfitFile
 from contracts.intake.commands.hotline import RemoveHistory
 from contracts.intake.hotline_queries import FindHistory, GetColumns, ListHistoryImports, ListTickets
 from contracts.intake.views.hotline import HistoricalCases, HistoryReceipt, SheetKind, TicketCases
 from contracts.vocabulary import Role
-from gateway.app_services import app_services, principal, send_command, send_query
+from gateway.app_services import app_services, principal, send_command, send_query, system_time
 from gateway.auth.access import DISTRICT, OPERATOR, only
 from gateway.http.headers import command_id, derived_id
 from gateway.http.parsing import only_file
 from gateway.http.responses import answer
 from gateway.routing.routes import Routes
 from gateway.schemas.derived import body_of
-from gateway.schemas.fields import Nothing, QueryFlag, Strict, Text
+from gateway.schemas.fields import Day, Nothing, QueryFlag, Strict, Text
 from gateway.tickets import importing, sheet
 from gateway.tickets.importing import SheetReport
 
@@ -47,6 +48,12 @@ class TicketsForm(SheetForm):
 
     dry_run = QueryFlag(load_default=False)
     grids = Text(load_default="{}", metadata={"description": 'JSON by row number: `{"7": "c01-g03"}`.'})
+
+
+class DayOfImport(Strict):
+    """The day on which tickets were imported."""
+
+    on = Day(load_default=None, metadata={"description": "The day of the import; today by default."})
 
 
 class HistoryForm(SheetForm):
@@ -94,9 +101,20 @@ def city_ticket_results(form: dict[str, Any]) -> Response:
     found = _read_sheet(form, SheetKind.TICKETS)
     if found.missing:
         raise UnfitFile("column_missing")
-    response = Response(importing.results_of(found), content_type=_XLSX)
+    return _workbook(importing.results_of(found), "12345-results")
+
+
+@routes.view("GET", "/city-tickets/results", _HOTLINE, query=DayOfImport, binary=(_XLSX,))
+def city_ticket_results_of_day(query: dict[str, Any]) -> Response:
+    """Return the results of the tickets that were imported on one day as .xlsx, by the city's number."""
+    day = query["on"] or local_day(system_time())
+    return _workbook(importing.results_of_day(day), f"12345-results-{day}")
+
+
+def _workbook(content: bytes, name: str) -> Response:
+    response = Response(content, content_type=_XLSX)
     response.headers["Cache-Control"] = "private, no-store"
-    response.headers["Content-Disposition"] = 'attachment; filename="12345-results.xlsx"'
+    response.headers["Content-Disposition"] = f'attachment; filename="{name}.xlsx"'
     return response
 
 

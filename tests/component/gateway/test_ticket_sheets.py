@@ -8,6 +8,7 @@ from types import SimpleNamespace
 from uuid import uuid4
 
 import pytest
+from msgspec import UNSET
 from openpyxl import load_workbook
 
 from bench.generated.tickets import tickets, workbook
@@ -15,7 +16,7 @@ from chassis.local_time import SHANGHAI
 from chassis.tables.errors import UnfitFile
 from contracts.intake.commands.hotline import ChangeTicketDeadline, RememberColumns
 from contracts.intake.hotline_queries import FindTickets
-from contracts.intake.queries import GetTimeline
+from contracts.intake.queries import GetCase, GetTimeline, ListCases
 from contracts.intake.views.hotline import SheetKind
 from contracts.vocabulary import RefusalReason
 from gateway.gazetteer import Gazetteer
@@ -265,6 +266,28 @@ def test_the_city_reads_the_words_with_which_the_hotline_withdrew_a_ticket(monke
     assert row[3:7] == (
         ("热线已处理", None, words, "2026-03-02 09:00") if words else ("已撤销", None, None, None)
     )
+
+
+def test_the_results_of_a_day_have_the_tickets_of_every_page_and_no_other_calls(monkeypatch):
+    made_of, empty = {1: "A2", 2: None, 3: "A1"}, dict.fromkeys(("lead", "refusal", "closed_at", "score"))
+
+    def answer(query):
+        if isinstance(query, ListCases):
+            assert (query.since, query.until) == (DAY, date(2026, 3, 3))
+            ids, cursor = ([3], None) if query.cursor else ([1, 2], "next")
+            return SimpleNamespace(items=[SimpleNamespace(case_id=each) for each in ids], next_cursor=cursor)
+        if isinstance(query, GetCase):
+            number = made_of[query.case_id]
+            return SimpleNamespace(city_ticket=SimpleNamespace(number=number) if number else UNSET)
+        found = [
+            SimpleNamespace(ticket=each, number="N", state="reported", **empty) for each in query.tickets
+        ]
+        return SimpleNamespace(items=found)
+
+    monkeypatch.setattr(importing, "send_query", answer)
+    monkeypatch.setattr(importing, "app_services", lambda: SimpleNamespace(names=SimpleNamespace(get=dict)))
+    page = load_workbook(io.BytesIO(importing.results_of_day(DAY))).worksheets[0]
+    assert [row[0] for row in page.values] == ["工单编号", "A1", "A2"]
 
 
 def test_every_reason_for_a_refusal_has_words_for_the_city() -> None:

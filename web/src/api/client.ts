@@ -18,7 +18,7 @@ export const api = { get: request('get'), post: request('post'), put: request('p
 export const getResponse: (target: Target<'get'>) => Promise<Response> = send
 
 /** Download a file to the device, in the language of the page. Throws: Problem, Unreachable. */
-export function download(target: Target<'get'>): Promise<void>
+export function download(target: Target<'get'>, options?: Pick<Options, 'timeoutS'>, name?: string): Promise<void>
 export function download<T extends Target<'post'>>(
   target: T,
   options: OptionsOf<NoInfer<T>, 'post'>,

@@ -1,6 +1,8 @@
 <script setup lang="ts">
+import { ref } from 'vue'
 import { read } from '../../api/answers'
-import { now } from '../../api/time'
+import { attempt } from '../../api/attempt'
+import { localDay, now } from '../../api/time'
 import type { TicketCase } from '../../api/types'
 import { may } from '../../shell/session'
 import Listing from '../../ui/Listing.vue'
@@ -8,6 +10,7 @@ import { moment } from '../../words/time'
 import { inOneLanguage } from '../../words/title'
 import { named, words } from '../../words/words'
 import Frame from '../Frame.vue'
+import { downloadResultsOf } from './sheet'
 import SheetImport from './SheetImport.vue'
 import { t } from './words'
 
@@ -16,6 +19,8 @@ const open = read(() => '/city-tickets', { isPrivate: true })
 const isLate = ({ due_at: due }: TicketCase): boolean => !!due && Date.parse(due) < now()
 const stateOf = ({ state, lead }: TicketCase): string =>
   [words.states[state], lead && named(open.answer.value?.names, lead)].filter(Boolean).join(' · ')
+const day = ref(localDay())
+const downloading = attempt()
 </script>
 
 <template>
@@ -23,6 +28,17 @@ const stateOf = ({ state, lead }: TicketCase): string =>
     <article class="page">
       <header><h2>{{ t.title }}</h2></header>
       <SheetImport v-if="may('hotline')" kind="tickets" @imported="open.refresh" />
+      <details v-if="may('hotline')" class="open fold">
+        <summary>{{ t.withoutFile }}</summary>
+        <form class="wrap" @submit.prevent="downloading.run(() => downloadResultsOf(day))">
+          <div class="field">
+            <label for="imported-on">{{ t.importedOn }}</label>
+            <input id="imported-on" v-model="day" class="input" type="date" :max="localDay()" required>
+          </div>
+          <button class="button" :disabled="downloading.busy">{{ downloading.busy ? t.working : t.resultsOfDay }}</button>
+        </form>
+        <p v-if="downloading.fault" class="fault" role="alert">{{ downloading.fault }}</p>
+      </details>
       <section class="open">
         <h3>{{ t.waiting }}</h3>
         <Listing :reading="open" :empty="!open.answer.value?.items.length" :nothing="t.noneWaiting">
@@ -46,6 +62,9 @@ header {
 }
 .open {
   grid-column: 1 / -1;
+}
+form {
+  align-items: end;
 }
 li {
   display: grid;

@@ -1,5 +1,6 @@
 import { reactive, ref, shallowRef } from 'vue'
 import { api, download } from '../../api/client'
+import { url } from '../../api/routes'
 import type { SheetReport } from '../../api/types'
 import { uuid } from '../../outbox/ids'
 import { t } from './words'
@@ -22,6 +23,10 @@ export const downloadResults = (file: File, columns: object): Promise<void> =>
     { body: formOf(file, { columns }), timeoutS: UPLOAD_S },
     `${t.resultsOf(file.name.replace(/\.\w+$/, ''))}.xlsx`,
   )
+
+/** Download the results of the tickets that were imported on a day. Throws: Problem, Unreachable. */
+export const downloadResultsOf = (on: string): Promise<void> =>
+  download(url('/city-tickets/results', { on }), { timeoutS: UPLOAD_S }, `${t.resultsOf(`12345-${on}`)}.xlsx`)
 
 /** A spreadsheet on its way in: checked, its columns and places put right, imported. It is not stored on the device. */
 export function useSheet(kind: Kind) {
