@@ -139,6 +139,8 @@ def test_somebody_without_a_number_reports_openly_and_gets_a_receipt(
     assert (case["anonymous"], case["confidential"]) == (True, False)
     paper = printed(desk, "打印回执", tmp_path / "receipt.pdf")
     assert [each for each in (case["number"], case["text"], GRID, "年") if each not in paper] == []
+    desk.reload()
+    expect(desk.locator(".done")).to_contain_text(case["number"])
 
 
 def test_the_old_address_leads_to_the_page_which_fits_a_phone_and_both_languages(desk: Page) -> None:

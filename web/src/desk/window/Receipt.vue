@@ -23,7 +23,7 @@ defineProps<{ taken: Taken }>()
           <tr v-if="taken.where && !taken.isSecret"><th scope="row">{{ t.where }}</th><td>{{ taken.where }}</td></tr>
         </tbody>
       </table>
-      <p>{{ taken.isSecret ? t.secretOnPaper : t.said(taken.text) }}</p>
+      <p v-if="taken.isSecret || taken.text">{{ taken.isSecret ? t.secretOnPaper : t.said(taken.text) }}</p>
       <p v-if="taken.answer">{{ t.answered(taken.answer) }}</p>
       <p v-if="taken.case">{{ taken.isSecret ? t.howToAskSecret : t.howToAsk }}</p>
       <p v-if="taken.case && district?.phones.length">{{ t.ring(district.phones.map(each => [each.label, each.number].join(' '))) }}</p>

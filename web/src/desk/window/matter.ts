@@ -101,9 +101,27 @@ function reportOf(matter: Matter, grid: string, caller: string | null, at: strin
   }
 }
 
-/** The last matter, whose receipt can be printed after a look at its case. It is never stored on the device. */
+/** The last matter, whose receipt can be printed after a look at its case. */
 export const lastTaken = shallowRef<Taken | null>(null)
+
+// Its number outlasts a reload of the tab; its words and its place are never stored. Written at once, since loading
+// the receipt's code is what reloads a page after an upgrade.
+watch(
+  lastTaken,
+  taken => {
+    if (!taken?.case) return sessionStorage.removeItem('receipt')
+    const { at, kind, isSecret } = taken
+    const kept: Taken = { case: taken.case, at, kind, isSecret, text: '', answer: '', where: '' }
+    sessionStorage.receipt = JSON.stringify({ by: account.value?.account_id, kept })
+  },
+  { flush: 'sync' },
+)
 watch(
   () => account.value?.account_id,
-  () => (lastTaken.value = null),
+  present => {
+    const { by, kept = null } = JSON.parse(sessionStorage.receipt ?? '{}')
+    lastTaken.value = by === present ? kept : null
+    if (by !== present) sessionStorage.removeItem('receipt')
+  },
+  { immediate: true },
 )
