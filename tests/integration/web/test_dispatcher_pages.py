@@ -108,3 +108,30 @@ def test_dangers_that_were_answered_together_keep_the_names_of_their_places(page
     read_again.value.finished()
     expect(group.get_by_role("button", name="改为确认危险")).to_have_count(2)
     expect(group.get_by_text("河边网格")).to_have_count(2)
+
+
+def test_the_next_danger_on_a_phone_comes_into_sight_and_a_double_tap_does_not_answer_it(page: Page) -> None:
+    second = DANGER | {"case_id": AN_ID.replace(AN_ID[:8], "0" * 8), "text": "有人困在电梯里", "words": ""}
+    waiting = [CASE | {"case_id": each["case_id"], "excerpt": each["text"]} for each in (DANGER, second)]
+    page.route("**/api/v1/desks/dangers", lambda route: route.fulfill(json={"items": [DANGER, second]}))
+    page.route("**/api/v1/desks/triage?*", lambda route: route.fulfill(json={"items": waiting}))
+    page.route("**/danger/confirmation", lambda route: route.fulfill(json={}))
+    page.set_viewport_size({"width": 360, "height": 640})
+    page.goto("/desk/triage")
+    expect(page.locator("[data-waiting]")).to_have_count(2)
+    expect(page.get_by_role("button", name="查看上报人电话")).to_be_visible()
+    del waiting[0]
+    could_answer_at_once = page.locator("[data-danger] .main").evaluate(
+        """button => new Promise(resolve => {
+            const box = button.closest('[data-danger]')
+            const observer = new MutationObserver(() => resolve(!button.disabled))
+            observer.observe(box, {attributeFilter: ['data-danger']})
+            button.scrollIntoView()
+            button.click()
+        })"""
+    )
+    expect(page.locator("[data-waiting] [aria-current=true]")).to_have_count(1)
+    expect(page.locator("[data-waiting]")).to_have_count(1)
+    expect(page.locator("[data-danger] .main")).to_be_enabled()
+    expect(page.locator("[data-danger] .text")).to_be_in_viewport(ratio=1)
+    assert not could_answer_at_once

@@ -14,6 +14,7 @@ import { inOneLanguage } from '../../words/title'
 import { named } from '../../words/words'
 import Cap from '../Cap.vue'
 import { useKeys } from '../keys'
+import { usePause } from './pause'
 import { t } from './words'
 
 /**
@@ -27,8 +28,6 @@ const Flood = defineAsyncComponent(() => import('./Flood.vue'))
 const Group = defineAsyncComponent(() => import('./Group.vue'))
 const CallInDanger = defineAsyncComponent(() => import('../../case/centre/CallInDanger.vue'))
 
-/** A key that was meant for the danger before must not answer the next one. */
-const READING_MS = 700
 /** For so long after a new danger has taken the place of one that was being read, a dismissal is asked about. */
 const REPLACED_MS = 5000
 const NOTICE_MS = 15_000
@@ -76,7 +75,7 @@ const alike = computed(() =>
 /** Those that were alike when the dialog opened: one that arrives later must not be answered unread. */
 const group = shallowRef<OpenDanger[]>()
 const isOfAnother = computed(() => !!props.chosen?.length && !props.chosen.includes(first.value?.case_id ?? ''))
-/** A dismissal that may be a slip of the finger, or meant for the chosen case, waits to be repeated. A confirmation never waits. */
+/** A dismissal that may be a slip of the finger, or meant for the chosen case, waits to be repeated. A confirmation is never asked about. */
 const isDoubted = ref(false)
 watch([() => first.value?.case_id, () => props.chosen?.join()], () => (isDoubted.value = false))
 const quote = ({ text }: OpenDanger): string => (text.length > QUOTED ? `${text.slice(0, QUOTED)}…` : text || t.noWords)
@@ -85,16 +84,30 @@ const names = shallowRef(reading.answer.value?.names)
 watch(reading.answer, answer => (names.value = { ...names.value, ...answer?.names }))
 const nameOf = (code: string): string => named(names.value, code)
 
+const { isPaused, pause } = usePause()
 let [shownAt, hasReplaced] = [0, false]
 watch(
   () => first.value?.case_id,
   (id, before) => {
     shownAt = Date.now()
+    pause()
     const isAskedFor = id === leafedTo.value || props.chosen?.includes(id ?? '')
     hasReplaced = !isAskedFor && open.value.some(each => each.case_id === before)
     emit('asks', !!id)
   },
   { immediate: true },
+)
+
+// On a phone the box is taller than what is left of it on the screen: no danger's buttons may show without its text.
+const box = ref<HTMLElement>()
+watch(
+  () => first.value?.case_id,
+  id => {
+    if (!box.value) return
+    const { top, bottom } = box.value.getBoundingClientRect()
+    if (top < 0 && (bottom > 0 || id === leafedTo.value)) box.value.scrollIntoView()
+  },
+  { flush: 'post' },
 )
 
 const clock = ticking()
@@ -121,6 +134,7 @@ const pieces = computed(() => {
 })
 
 const sending = attempt()
+const isHeld = computed(() => sending.busy || isPaused.value)
 const lastDecision = shallowRef<{ danger: OpenDanger; isConfirmed: boolean; isChange: boolean }>()
 // After a failure the line stays: it has the only button with which to try again.
 watch([lastDecision, () => sending.fault || sending.busy], ([, isUnsettled], _before, onCleanup) => {
@@ -156,10 +170,10 @@ function dismiss() {
   if (!(isOfAnother.value || props.only || isNew || !wide.matches) || isDoubted.value)
     return answer(first.value!, false)
   isDoubted.value = true
-  shownAt = Date.now()
+  pause()
 }
 
-const byKey = (does: () => void) => () => first.value && Date.now() - shownAt > READING_MS && does()
+const byKey = (does: () => void) => () => first.value && !isPaused.value && does()
 if (!props.only) {
   useKeys([
     { keys: ['y'], name: () => t.confirm, does: byKey(confirm) },
@@ -170,7 +184,7 @@ if (!props.only) {
 
 <template>
   <div class="dangers">
-    <section v-if="first" :aria-label="t.title" :data-danger="first.case_id">
+    <section v-if="first" ref="box" :aria-label="t.title" :data-danger="first.case_id">
       <div class="about">
         <div role="status"><h2>{{ first.status === 'suspected' ? t.suspected : t.title }}<template v-if="first.rule"> · {{ first.rule }}</template><small v-if="open.length > 1">{{ t.more(open.length - 1) }}</small></h2></div>
         <template v-if="!only">
@@ -181,14 +195,14 @@ if (!props.only) {
         <CallInDanger v-if="!only" :key="first.case_id" :of="first.case_id" :anonymous="!!first.anonymous" />
       </div>
       <div class="answers">
-        <button type="button" class="button main" :disabled="sending.busy" @click="confirm">{{ t.confirm }} <Cap v-if="!only" of="y" /></button>
-        <button type="button" class="button" :disabled="sending.busy || isDoubted" @click="dismiss">{{ t.dismiss }} <Cap v-if="!only" of="f" /></button>
+        <button type="button" class="button main" :disabled="isHeld" @click="confirm">{{ t.confirm }} <Cap v-if="!only" of="y" /></button>
+        <button type="button" class="button" :disabled="isHeld || isDoubted" @click="dismiss">{{ t.dismiss }} <Cap v-if="!only" of="f" /></button>
         <button v-if="alike.length > 1" type="button" class="button" @click="group = alike">{{ t.together(alike.length) }}</button>
         <button v-if="open.length > 1" type="button" class="button plain" @click="leaf">{{ t.next }}</button>
       </div>
       <p v-if="isDoubted" class="which" role="alert">
         {{ isOfAnother ? t.whichOne(quote(first)) : t.areYouSure }}
-        <button type="button" class="button" :disabled="sending.busy" @click="dismiss">{{ t.thisOne }} <Cap v-if="!only" of="f" /></button>
+        <button type="button" class="button" :disabled="isHeld" @click="dismiss">{{ t.thisOne }} <Cap v-if="!only" of="f" /></button>
         <button type="button" class="button plain" @click="isDoubted = false">{{ t.leaveIt }}</button>
       </p>
       <p v-else-if="chosen?.length" class="which">{{ isOfAnother ? t.ofAnother : t.ofChosen }}</p>
@@ -209,7 +223,7 @@ if (!props.only) {
       {{ (lastDecision.isConfirmed ? t.confirmed : t.dismissed)(lastDecision.danger.number) }}
       <a v-if="!only" :href="`/cases/${lastDecision.danger.case_id}`">{{ t.quoted(quote(lastDecision.danger)) }}</a>
       <a v-if="lastDecision.isChange || (!lastDecision.isConfirmed && !UNCLASSIFIED.includes(lastDecision.danger.state))" :href="`/cases/${lastDecision.danger.case_id}`">{{ t.checkDepartment }}</a>
-      <button v-if="!lastDecision.isChange" type="button" class="button plain" @click="answer(lastDecision.danger, !lastDecision.isConfirmed, true)">{{ lastDecision.isConfirmed ? t.dismissInstead : t.confirmInstead }}</button>
+      <button v-if="!lastDecision.isChange" type="button" class="button plain" :disabled="isPaused" @click="answer(lastDecision.danger, !lastDecision.isConfirmed, true)">{{ lastDecision.isConfirmed ? t.dismissInstead : t.confirmInstead }}</button>
     </p>
   </div>
 </template>

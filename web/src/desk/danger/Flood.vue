@@ -1,11 +1,12 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { refreshAll } from '../../api/answers'
 import { attempt } from '../../api/attempt'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { OpenDanger } from '../../api/types'
 import { uuid } from '../../outbox/ids'
+import { usePause } from './pause'
 import { t } from './words'
 
 /** The dangers that guests have sent beyond the day's limit, with those of the same words and grid in one line. */
@@ -22,6 +23,12 @@ const groups = computed(() => {
 })
 const sending = attempt()
 const dismissed = ref(0)
+const { isPaused, pause } = usePause()
+// The next line moves up to where the answered one stood.
+watch(
+  () => props.dangers.length,
+  (now, before) => now < before && pause(),
+)
 
 const answer = (dangers: OpenDanger[], step: 'confirmation' | 'dismissal') =>
   sending.run(async () => {
@@ -45,11 +52,11 @@ const answer = (dangers: OpenDanger[], step: 'confirmation' | 'dismissal') =>
       <li v-for="group in groups" :key="group[0]!.case_id">
         <a :href="`/cases/${group[0]!.case_id}`">{{ group[0]!.text || t.noWords }}</a>
         <span>{{ nameOf(group[0]!.grid) }} {{ group[0]!.address }} · {{ t.reports(group.length) }}</span>
-        <button type="button" class="button" :disabled="sending.busy" @click="answer(group.slice(0, 1), 'confirmation')">{{ t.confirm }}</button>
-        <button type="button" class="button" :disabled="sending.busy" @click="answer(group, 'dismissal')">{{ t.dismiss }}</button>
+        <button type="button" class="button" :disabled="sending.busy || isPaused" @click="answer(group.slice(0, 1), 'confirmation')">{{ t.confirm }}</button>
+        <button type="button" class="button" :disabled="sending.busy || isPaused" @click="answer(group, 'dismissal')">{{ t.dismiss }}</button>
       </li>
     </ul>
-    <button v-if="groups.length > 1" type="button" class="button" :disabled="sending.busy" @click="answer(dangers, 'dismissal')">{{ t.dismissAll }}</button>
+    <button v-if="groups.length > 1" type="button" class="button" :disabled="sending.busy || isPaused" @click="answer(dangers, 'dismissal')">{{ t.dismissAll }}</button>
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
     <p v-else-if="dismissed" role="status">{{ t.dismissedSome(dismissed) }}</p>
   </section>

@@ -15,6 +15,8 @@ const props = defineProps<{
   names: TriagePage['names']
   current: string
   selected: ReadonlySet<string>
+  /** Only the list may scroll: above it stands something that has to be read. */
+  holdsPage: boolean
 }>()
 const emit = defineEmits<{ choose: [caseId: string]; select: [caseId: string, asRange: boolean] }>()
 
@@ -25,9 +27,14 @@ const dueOf = (item: TriageItem): string => {
   return (isLate(item) ? t.late : t.dueIn)(since(Date.parse(item.due_at)))
 }
 
+function showCurrent() {
+  const top = scrollY
+  document.querySelector('.queue [aria-current=true]')?.scrollIntoView({ block: 'nearest' })
+  if (props.holdsPage) scrollTo({ top })
+}
 watch(
   () => props.current,
-  () => nextTick(() => document.querySelector('.queue [aria-current=true]')?.scrollIntoView({ block: 'nearest' })),
+  () => nextTick(showCurrent),
 )
 </script>
 

@@ -161,6 +161,7 @@ watch(page, found => {
 
 /** The danger that was answered here last: if that takes the open case out of the queue, the next one opens. */
 const answered = ref('')
+const isDangerShown = ref(false)
 watch(
   [isGone, answered],
   () => isGone.value && current.value?.case_id === answered.value && choose(after(new Set([answered.value]))?.case_id),
@@ -302,7 +303,7 @@ useKeys([
 <template>
   <Frame :title="t.title">
     <div class="triage">
-      <Dangers class="first" :chosen="targets.map(each => each.case_id)" @answered="answered = $event" />
+      <Dangers class="first" :chosen="targets.map(each => each.case_id)" @answered="answered = $event" @asks="isDangerShown = $event" />
       <div class="ahead"><Behind /></div>
       <section class="list" :aria-label="t.title">
         <header>
@@ -328,7 +329,7 @@ useKeys([
         <Unheard />
         <Crowd v-if="!filterCount" :items="items" :names="names" @select="selectOnly" />
         <Waiting />
-        <List :items="items" :names="names" :current="current?.case_id ?? ''" :selected="selected" @choose="choose" @select="select" />
+        <List :items="items" :names="names" :current="current?.case_id ?? ''" :selected="selected" :holds-page="isDangerShown" @choose="choose" @select="select" />
         <Asked />
         <a class="button plain rules" href="/desk/automatic">{{ t.automatic }}</a>
         <a class="button plain rules" href="/desk/danger-rules">{{ t.dangerRules }}</a>
