@@ -78,7 +78,7 @@ def merge_and_classify(keys: Keyboard, road: str) -> str:
     """Narrow the triage list to the road, merge all of it, classify the main case and return its id."""
     desk = keys.page
     keys.press("q", *road, "Enter")
-    expect(desk.get_by_text(f"{REPORTS}件待分类")).to_be_visible(timeout=WAIT_MS)
+    expect(desk.get_by_text(f"筛选出{REPORTS}件")).to_be_visible(timeout=WAIT_MS)
     keys.press("*")
     check(desk)
     keys.press("m")

@@ -135,3 +135,22 @@ def test_the_next_danger_on_a_phone_comes_into_sight_and_a_double_tap_does_not_a
     expect(page.locator("[data-danger] .main")).to_be_enabled()
     expect(page.locator("[data-danger] .text")).to_be_in_viewport(ratio=1)
     assert not could_answer_at_once
+
+
+def test_the_tab_and_the_list_count_the_same_reports(page: Page) -> None:
+    suggestions = [{"category": "0101", "share": 0.9}]
+    first = {"items": [CASE | {"excerpt": "路灯不亮", "suggestions": suggestions}], "next_cursor": "more"}
+    counts = {"items": [{"desk": "triage", "waiting": 130, "oldest": None, "late": 0}]}
+    page.route("**/api/v1/desks", lambda route: route.fulfill(json=counts))
+    page.route("**/api/v1/desks/triage?*", lambda route: route.fulfill(json=first))
+    page.route("**/api/v1/desks/triage/search", lambda route: route.fulfill(json={"items": []}))
+    page.route("**/classification", lambda route: route.abort())
+    page.goto("/desk/triage")
+    heading, tab = page.locator(".list h2"), page.locator("nav [aria-current] .count")
+    expect(heading).to_have_text("130件待分类")
+    page.keyboard.press("1")
+    expect(heading).to_have_text("129件待分类")
+    expect(tab).to_have_text("129")
+    page.get_by_role("searchbox").fill("喷水")
+    page.keyboard.press("Enter")
+    expect(heading).to_have_text("筛选出0件")

@@ -12,16 +12,16 @@ import { t } from './words'
 const props = defineProps<{ steps: (StepCount & { reached: number })[] }>()
 const isFixed = inject(WITHOUT_CONTROLS, false)
 const scale = computed(() => scaleOf(props.steps))
-/** A wall has room for one name, which says what the cases wait for. */
+/** The heading says what the cases wait for; the step's name goes with all that have reached it, and a wall has no room for it. */
 const howOf = ({ step, reached }: { step: number; reached: number }) =>
-  [!isFixed && t.stepIs(step), step < 6 && t.reached(number(reached))].filter(Boolean).join(' · ')
+  [!isFixed && t.step(step), step < 6 && t.reached(number(reached))].filter(Boolean).join(' · ')
 </script>
 
 <template>
   <section class="steps" :aria-label="t.steps">
     <ol>
       <li v-for="each in steps" :key="each.step" :data-step="each.step">
-        <h2>{{ isFixed ? t.stepIs(each.step) : t.step(each.step) }}</h2>
+        <h2>{{ t.stepIs(each.step) }}</h2>
         <p class="here"><Figure :value="each.cases" :of="t.stepIs(each.step)" :formula="t.formulas.step(each.step, number(each.reached))" :path="casesNow({ step: each.step })" /></p>
         <Pile v-if="each.step <= WORKED" class="pile" :cases="each.cases" :late="each.late" v-bind="scale" />
         <p class="how">{{ howOf(each) }}</p>
@@ -42,6 +42,9 @@ h2,
 h2 {
   font-size: var(--size-m);
 }
+h2::first-letter {
+  text-transform: uppercase;
+}
 .here {
   font-size: var(--size-xl);
   font-variant-numeric: tabular-nums;
@@ -54,13 +57,10 @@ li {
   padding: var(--gap-2) 0;
   border-top: 1px solid var(--line);
   gap: 0 var(--gap-3);
-  grid-template-columns: 2.5rem 3.5rem minmax(0, 1fr);
-}
-li:lang(en) {
-  grid-template-columns: 4rem 3.5rem minmax(0, 1fr);
+  grid-template-columns: 7.25rem 3.5rem minmax(0, 1fr);
 }
 .how {
-  grid-column: 2 / -1;
+  grid-column: 1 / -1;
 }
 .pile {
   max-width: 9rem;

@@ -10,7 +10,8 @@ const zh = {
   stale: (when: string): string => `连接中断，这是${when}的数字`,
   steps: '六步现状',
   step: (n: number): string => ['上报', '分类', '处置', '反馈', '结案', '归档'][n - 1] ?? '',
-  stepIs: (n: number): string => ['待分类', '待签收', '处置中', '待核查、回访', '待归档', '已归档'][n - 1] ?? '',
+  stepIs: (n: number): string =>
+    ['待分类、待补充', '待签收', '处置中', '待核查、回访', '待归档', '已归档'][n - 1] ?? '',
   dot: (n: number): string => (n === 1 ? '一个点是一件事，红点已超期' : `一个点是${n}件事，红点已超期`),
   reached: (n: string): string => `累计${n}`,
   late: '已超期',
@@ -77,7 +78,7 @@ const en: typeof zh = {
   steps: 'The six steps now',
   step: n => ['Report', 'Classify', 'Handle', 'Answer', 'Close', 'Archive'][n - 1] ?? '',
   stepIs: n =>
-    ['to be classified', 'to be signed', 'being handled', 'to be checked', 'to be archived', 'archived'][n - 1] ?? '',
+    ['to sort or clarify', 'to be signed', 'being handled', 'to be checked', 'to be archived', 'archived'][n - 1] ?? '',
   dot: n => (n === 1 ? 'One dot is one case; red is overdue' : `One dot is ${n} cases; red is overdue`),
   reached: n => `${n} in all`,
   late: 'Overdue',

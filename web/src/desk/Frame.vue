@@ -15,7 +15,11 @@ import { t } from './frame/words'
 import { useKeys } from './keys'
 
 /** What surrounds every page of the desk: the tabs, who is signed in, the keys. A page fills the rest of the window. */
-defineProps<{ title: string }>()
+const props = defineProps<{
+  title: string
+  /** What waits at this page's own desk, if the page knows it better than the last count does. */
+  waiting?: number | undefined
+}>()
 
 const Keys = defineAsyncComponent(() => import('./Keys.vue'))
 const ManualLink = defineAsyncComponent(() => import('../ui/ManualLink.vue'))
@@ -23,10 +27,14 @@ const PendingDangers = defineAsyncComponent(() => import('./frame/PendingDangers
 const { tabs, more } = tabsOf(desksOfMine())
 const isOpen = ({ to }: { to: string }) => to === path.value || (to === '/cockpit' && path.value.startsWith(to))
 const counts = readCounts()
+defineExpose({ counts })
 /** The tasks are the first part of the organisation's page, and what was handed over is a view of the table. */
 const TABS: Record<string, string> = { tasks: 'organisation', handed_over: 'cases' }
+const own = [...tabs, ...more].find(isOpen)?.name
 const countOf = (name: string) =>
-  counts.value?.items.find(({ desk, waiting }) => (TABS[desk] ?? desk) === name && waiting)
+  counts.value?.items
+    .map(each => (each.desk === own ? { ...each, waiting: props.waiting ?? each.waiting } : each))
+    .find(({ desk, waiting }) => (TABS[desk] ?? desk) === name && waiting)
 const waitingUnderMore = () => more.reduce((all, { name }) => all + (countOf(name)?.waiting ?? 0), 0)
 const helping = ref(false)
 useKeys(

@@ -89,9 +89,18 @@ watch(notice, (_new, _old, onCleanup) => {
   onCleanup(() => clearTimeout(timer))
 })
 
+const frame = ref<InstanceType<typeof Frame>>()
+/** All that wait, for the heading and the tab alike. The list may hold only the first, and leaves out what was just decided. */
+const total = computed(() => {
+  if (!page.value || filterCount.value) return undefined
+  if (!page.value.next_cursor) return items.value.length
+  const counted = frame.value?.counts?.items.find(({ desk }) => desk === 'triage')?.waiting
+  return counted && items.value.length + Math.max(0, counted - page.value.items.length)
+})
 const heading = computed(() => {
   if (!page.value) return reading.problem.value ? words.unreachable : words.loading
-  return t.waiting(items.value.length, !!page.value.next_cursor)
+  if (total.value) return t.waiting(total.value, false)
+  return (filterCount.value ? t.matching : t.waiting)(items.value.length, !!page.value.next_cursor)
 })
 /** What the system knows of the open case, once it has been fetched. */
 const view = computed(() => opened.get(current.value?.case_id ?? '')?.view)
@@ -301,7 +310,7 @@ useKeys([
 </script>
 
 <template>
-  <Frame :title="t.title">
+  <Frame ref="frame" :title="t.title" :waiting="total">
     <div class="triage">
       <Dangers class="first" :chosen="targets.map(each => each.case_id)" @answered="answered = $event" @asks="isDangerShown = $event" />
       <div class="ahead"><Behind /></div>

@@ -3,6 +3,7 @@ import { bilingual } from '../../words/words'
 const zh = {
   title: '分类',
   waiting: (n: number, isMore: boolean): string => `${n}${isMore ? '件以上' : '件'}待分类`,
+  matching: (n: number, isMore: boolean): string => `筛选出${n}${isMore ? '件以上' : '件'}`,
   allDone: '全部分类完毕',
   allDoneHow: '新的上报会自动出现在这里。',
 
@@ -144,6 +145,7 @@ const zh = {
 const en: typeof zh = {
   title: 'Triage',
   waiting: (n, isMore) => `${n}${isMore ? ' or more' : ''} to sort`,
+  matching: (n, isMore) => `${n}${isMore ? ' or more' : ''} found`,
   allDone: 'Everything is sorted',
   allDoneHow: 'New reports appear here by themselves.',
 
