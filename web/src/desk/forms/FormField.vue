@@ -58,6 +58,13 @@ const point = computed({ get: () => answer.value as Point | null, set: chosen =>
 
 const isOfDepartments = props.field.kind.startsWith('department')
 const departments = isOfDepartments ? read(() => '/reference/departments').answer : null
+const orders =
+  ['redirect.department', 'correct_category.lead'].includes(`${props.step}.${props.field.name}`) && props.view.case_id
+    ? read(() => url('/cases/{case_id}/orders', { case_id: props.view.case_id! })).answer
+    : null
+/** Who has returned the case is offered last, so that Enter does not send it straight back. */
+const hasReturned = (code: string): boolean =>
+  [props.view, ...(orders?.value?.items ?? [])].some(each => each.state === 'returned' && each.department === code)
 const work = computed({ get: () => answer.value as WorkItem[], set: items => (answer.value = items) })
 const rules = props.field.kind === 'rule' ? read(() => '/decision-rules').answer : null
 const subjects = props.field.kind === 'subject' ? read(() => '/topics/subjects').answer : null
@@ -84,7 +91,9 @@ const items = computed(() => {
         ? excusable.value?.includes(code)
         : !removed && ![SANDBOX, account.value?.department].includes(code),
     )
-  return all.map(each => ({ key: each.code, name: nameOf(each), hint: '' }))
+  return all
+    .map(each => ({ key: each.code, name: nameOf(each), hint: orders && hasReturned(each.code) ? t.hasReturned : '' }))
+    .sort((one, other) => Number(!!one.hint) - Number(!!other.hint))
 })
 
 const likely = (typed: string): string[] =>

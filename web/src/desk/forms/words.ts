@@ -117,6 +117,7 @@ const zh = {
   leadIsDesignated: (lead: string): string => `${lead}是本案的指定主办。`,
   leadChanges: (from: string, to: string): string => `更正后，主办将由${from}改为${to}。`,
   hasChanged: '内容已有变化，这次没有提交。您填的都还在，请看一下最新进展，仍需要的话再提交一次。',
+  hasReturned: '退回过本案',
   keepLead: '仍由原部门办理',
   leadStays: (lead: string): string => `主办不变，仍是${lead}。`,
   departmentsStay:
@@ -521,6 +522,7 @@ const en: typeof zh = {
   leadChanges: (from, to) => `This correction moves the case from ${from} to ${to}.`,
   hasChanged:
     'This has changed, so nothing was sent. What you typed is still here: look at what is new, and send it again if need be.',
+  hasReturned: 'Has returned this case',
   keepLead: 'Keep the current lead',
   leadStays: lead => `${lead} remains the lead.`,
   departmentsStay:
