@@ -1,1 +1,0 @@
-var e=({danger:e,step:t})=>!!e&&t>0&&t<=3,t=({danger:e,step:t,mine:n})=>!!n&&!!e&&t>0&&t<5,n=t=>!!t.mine&&e(t)&&!t.address;export{n,t as r,e as t};

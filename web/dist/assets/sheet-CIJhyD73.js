@@ -1,1 +1,0 @@
-import{jn as e}from"./index-D8xLNY3M.js";var t=e(null);export{t};
