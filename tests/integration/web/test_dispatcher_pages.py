@@ -120,6 +120,7 @@ def test_the_next_danger_on_a_phone_comes_into_sight_and_a_double_tap_does_not_a
     page.goto("/desk/triage")
     expect(page.locator("[data-waiting]")).to_have_count(2)
     expect(page.get_by_role("button", name="查看上报人电话")).to_be_visible()
+    expect(page.locator("[data-danger] .main")).to_be_enabled()
     del waiting[0]
     could_answer_at_once = page.locator("[data-danger] .main").evaluate(
         """button => new Promise(resolve => {
