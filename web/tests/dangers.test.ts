@@ -31,3 +31,17 @@ test('a new danger is not hidden behind a selected one, even if it was added to 
   expect(asked()).toBe('着火了')
   app.unmount()
 })
+
+test('a danger that arrives does not take the place of the one that is being read', async () => {
+  const items = [danger('着火了', 2)]
+  fakeServer(() => json({ items }))
+  const page = document.createElement('div')
+  const app = createApp(Dangers)
+  app.mount(page)
+  await vi.waitUntil(() => page.querySelector('[data-danger]'), WAIT)
+  items.unshift(danger('老人晕倒', 3))
+  refreshAll()
+  await vi.waitFor(() => expect(page.textContent).toMatch(/新险情\s*老人晕倒/), WAIT)
+  expect(page.querySelector('[data-danger]')!.getAttribute('data-danger')).toBe('着火了')
+  app.unmount()
+})

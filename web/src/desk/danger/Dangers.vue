@@ -28,8 +28,6 @@ const Flood = defineAsyncComponent(() => import('./Flood.vue'))
 const Group = defineAsyncComponent(() => import('./Group.vue'))
 const CallInDanger = defineAsyncComponent(() => import('../../case/centre/CallInDanger.vue'))
 
-/** For so long after a new danger has taken the place of one that was being read, a dismissal is asked about. */
-const REPLACED_MS = 5000
 const NOTICE_MS = 15_000
 const QUOTED = 30
 const UNCLASSIFIED = ['reported', 'awaiting_reporter']
@@ -49,10 +47,12 @@ watch(
   () => props.chosen?.join(),
   () => (leafedTo.value = ''),
 )
+/** A danger that arrives never takes the place of one that is being read. */
 const first = computed(
-  () =>
+  (shown?: OpenDanger): OpenDanger | undefined =>
     open.value.find(each => each.case_id === leafedTo.value) ??
     open.value.find(each => props.chosen?.includes(each.case_id)) ??
+    open.value.find(each => each.case_id === shown?.case_id) ??
     open.value[0],
 )
 const leaf = () => (leafedTo.value = open.value[(open.value.indexOf(first.value!) + 1) % open.value.length]!.case_id)
@@ -85,14 +85,10 @@ watch(reading.answer, answer => (names.value = { ...names.value, ...answer?.name
 const nameOf = (code: string): string => named(names.value, code)
 
 const { isPaused, pause } = usePause()
-let [shownAt, hasReplaced] = [0, false]
 watch(
   () => first.value?.case_id,
-  (id, before) => {
-    shownAt = Date.now()
+  id => {
     pause()
-    const isAskedFor = id === leafedTo.value || props.chosen?.includes(id ?? '')
-    hasReplaced = !isAskedFor && open.value.some(each => each.case_id === before)
     emit('asks', !!id)
   },
   { immediate: true },
@@ -166,9 +162,7 @@ function answer(danger: OpenDanger, isConfirmed: boolean, isChange = false) {
 const confirm = () => answer(first.value!, true)
 
 function dismiss() {
-  const isNew = hasReplaced && Date.now() - shownAt < REPLACED_MS
-  if (!(isOfAnother.value || props.only || isNew || !wide.matches) || isDoubted.value)
-    return answer(first.value!, false)
+  if (!(isOfAnother.value || props.only || !wide.matches) || isDoubted.value) return answer(first.value!, false)
   isDoubted.value = true
   pause()
 }
