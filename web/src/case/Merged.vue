@@ -68,7 +68,7 @@ function noteOf({ number, grid, address, reported_at: at, master_id: master }: M
         <button v-else-if="may('dispatcher')" type="button" class="button plain unprinted" @click="undoing = each.case_id">{{ t.takeOut }}</button>
       </li>
     </ul>
-    <UnmergeSeveral v-if="selected.length" :reports="selected" class="several unprinted" @done="untick" />
+    <UnmergeSeveral v-if="selected.length" :of="view.case_id" :reports="selected" class="several unprinted" @done="untick" />
     <p v-if="unlisted" class="soft">{{ t.unlisted(unlisted) }}</p>
   </section>
 </template>

@@ -1,24 +1,25 @@
 <script setup lang="ts">
-import { ref } from 'vue'
 import { refreshAll } from '../../api/answers'
 import { attempt, explain } from '../../api/attempt'
 import { api } from '../../api/client'
 import { UnmergeCaseLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { MergedReport } from '../../api/types'
+import { draft } from '../../outbox/draft'
 import { uuid } from '../../outbox/ids'
 import { t } from './words'
 
 /** 撤销并案 of several reports with one reason. One that is refused does not hold up the others. */
-const props = defineProps<{ reports: MergedReport[] }>()
+const props = defineProps<{ of: string; reports: MergedReport[] }>()
 const emit = defineEmits<{ done: [caseIds: string[]] }>()
 
-const reason = ref('')
+const form = draft(`unmerge ${props.of}`, { reason: '' }, [])
+const { fields } = form
 const sending = attempt()
 
 const send = () =>
   sending.run(async () => {
-    const [reports, body] = [props.reports, { reason: reason.value }]
+    const [reports, body] = [props.reports, { reason: fields.value.reason }]
     const done: string[] = []
     // A report that came with another selected one leaves with it, and stays merged into it.
     const direct = reports.filter(each => !reports.some(other => other.case_id === each.master_id))
@@ -30,6 +31,7 @@ const send = () =>
         sending.fault = `${each.number} ${explain(error)}`
       }
     }
+    if (done.length === direct.length) form.clear()
     emit('done', done)
     refreshAll()
   })
@@ -39,7 +41,7 @@ const send = () =>
   <form class="stack" @submit.prevent="send">
     <div class="field">
       <label for="unmerge-reason">{{ t.oneReason }}</label>
-      <textarea id="unmerge-reason" v-model.trim="reason" class="input" v-bind="UnmergeCaseLimits.reason" required />
+      <textarea id="unmerge-reason" v-model.trim="fields.reason" class="input" v-bind="UnmergeCaseLimits.reason" required />
       <p class="soft">{{ t.severalHow }}</p>
     </div>
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
