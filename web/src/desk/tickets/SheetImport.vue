@@ -97,6 +97,7 @@ const results = () => working.run(() => downloadResults(file.value!, report.valu
         <p v-for="each in report.dangers" :key="each.case_id" class="fault" role="alert">{{ t.row(each.row) }} {{ t.danger(each.ticket) }} <a :href="`/cases/${each.case_id}`">{{ t.open }}</a></p>
         <section v-if="unplaced.length">
           <h3>{{ t.unplaced }}</h3>
+          <p class="soft">{{ t.unplacedHow }}</p>
           <ul>
             <li v-for="each in unplaced.slice(0, MOST_SHOWN)" :key="each.row" class="placing">
               <label :for="`grid-${each.row}`">{{ t.row(each.row) }} {{ each.value }}</label>

@@ -53,6 +53,7 @@ const zh = {
   danger: (ticket: string): string => `工单${ticket}可能有生命危险，已提醒调度员。`,
   open: '查看案件',
   unplaced: '看不出在哪个网格，请选择',
+  unplacedHow: '只是咨询或不属本区的，先任选一个网格导入，再到下方列表里打开，点“直接答复”或“退回市平台”。',
   grid: '楼栋或网格',
   rest: (n: number): string => `其余${n}行都放在同一个网格（调度员可以再更正）`,
   alike: (n: number): string => `同一地址的另外${n}行也改成这里`,
@@ -169,6 +170,8 @@ const en: typeof zh = {
   danger: ticket => `In ticket ${ticket} a life may be in danger. The dispatcher has been alerted.`,
   open: 'Open the case',
   unplaced: 'Choose the grid of these',
+  unplacedHow:
+    'Import a question or another district’s ticket under any grid. Then open it from the list below to answer it or return it to the city.',
   grid: 'Building or grid',
   rest: n => `One grid for the other ${n} rows (the dispatcher can correct it)`,
   alike: n => `Use it for the other rows with this address (${n})`,
