@@ -16,6 +16,9 @@ const isSending = (entry: Entry) => connection.value === 'sending' && entry.stat
 const isHeld = ({ state, problem }: Entry) => state === 'refused' && !problem
 const stateOf = (entry: Entry) =>
   isSending(entry) ? words.sending : isHeld(entry) ? words.held : words.entryStates[entry.state]
+/** Where the words are gone, the kind is the title already. */
+const noteOf = ({ kind, title, keptAt }: Entry) =>
+  [words.entryKinds[kind], since(keptAt)].filter(each => each !== title).join(' · ')
 const askAndDiscard = (entry: Entry) =>
   confirm(entry.unanswered?.length ? t.reallyDiscardSent : t.reallyDiscard) && discard(entry)
 
@@ -34,7 +37,7 @@ async function correct(entry: Entry) {
         :key="entry.key"
         :preview="entry.attachments[0]?.preview"
         :title="entry.title"
-        :note="[words.entryKinds[entry.kind], since(entry.keptAt)].join(' · ')"
+        :note="noteOf(entry)"
         :state="stateOf(entry)"
         :tone="entry.state === 'refused' ? 'late' : 'waits'"
       >

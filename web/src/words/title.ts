@@ -19,5 +19,5 @@ export function inOneLanguage(text: string, sentences = stored.value): string {
 export const caseTitle = (text: string | null | undefined, category: string | null | undefined): string =>
   inOneLanguage(text ?? '') || nameOf(categories.value.find(({ code }) => code === category)) || words.noWords
 
-/** Ends the address of a danger whose grid is a guess. It is stored, so it is in both languages. */
-export const GUESSED = '未选地点，网格为暂填 (no place chosen; the grid is a guess)'
+/** Ends the address of a danger whose grid is a guess. It is stored, and addresses are in Chinese. */
+export const GUESSED = '未选地点，网格为暂填'
