@@ -9,6 +9,12 @@ test('a merge warns of any report from another community or of another category'
   expect(differences(MAIN, [{ community: 'c02', category: '0202' }])).toEqual(['community', 'category'])
 })
 
+test('a merge warns of a report whose recording nobody has written down', () => {
+  expect(differences(MAIN, [{ ...MAIN, excerpt: '' }])).toEqual(['wordless'])
+  expect(differences(MAIN, [{ ...MAIN, text: '' }])).toEqual(['wordless'])
+  expect(differences({ ...MAIN, excerpt: '' }, [{ ...MAIN, excerpt: '二单元的灯不亮' }])).toEqual([])
+})
+
 test('a report without a category differs from none', () => {
   expect(differences(MAIN, [{ community: 'c01', category: null }])).toEqual([])
   expect(differences({ community: 'c01', category: null }, [MAIN])).toEqual([])

@@ -6,18 +6,23 @@ export interface Compared {
   community?: string | undefined
   category?: string | null | undefined
   confidential?: boolean | undefined
+  excerpt?: string | undefined
+  text?: string | undefined
 }
 
-export type Difference = 'community' | 'category' | 'confidential'
+export type Difference = 'community' | 'category' | 'confidential' | 'wordless'
+
+function differs(name: Difference, main: Compared, report: Compared): boolean {
+  // The main case's department gets the words of a merged report, but not its files.
+  if (name === 'wordless') return (report.excerpt ?? report.text) === ''
+  if (name === 'confidential') return !main[name] !== !report[name]
+  return !!main[name] && !!report[name] && main[name] !== report[name]
+}
 
 /** Return in what the reports differ from their main case; what is unknown on either side is no difference. */
 export const differences = (main: Compared, reports: readonly Compared[]): Difference[] =>
-  (['community', 'category', 'confidential'] as const).filter(name =>
-    reports.some(report =>
-      name === 'confidential'
-        ? !main[name] !== !report[name]
-        : main[name] && report[name] && main[name] !== report[name],
-    ),
+  (['wordless', 'community', 'category', 'confidential'] as const).filter(name =>
+    reports.some(report => differs(name, main, report)),
   )
 
 /** Return the reports that cannot go into a main case: a danger to life is merged only into an unresolved danger. */
