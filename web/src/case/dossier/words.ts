@@ -48,7 +48,7 @@ const en: typeof zh = {
   withNotes: 'With internal notes',
   withoutNotes: 'Internal notes were left out when this dossier was made.',
   noNotes: 'There are none.',
-  noScore: 'No score; any return visits are in the story below',
+  noScore: 'No score; any return visits are listed below',
   merged: 'Merged cases',
   report: 'The report',
   confidential: 'Confidential. This is the original: do not give it to anybody whom it concerns.',

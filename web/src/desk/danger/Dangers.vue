@@ -48,8 +48,8 @@ watch(
   () => (leafedTo.value = ''),
 )
 /** A danger that arrives never takes the place of one that is being read. */
-const first = computed(
-  (shown?: OpenDanger): OpenDanger | undefined =>
+const first = computed<(typeof open.value)[number] | undefined>(
+  shown =>
     open.value.find(each => each.case_id === leafedTo.value) ??
     open.value.find(each => props.chosen?.includes(each.case_id)) ??
     open.value.find(each => each.case_id === shown?.case_id) ??
