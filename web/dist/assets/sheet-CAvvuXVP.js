@@ -1,1 +1,0 @@
-import{jn as e}from"./index-VJ06ZoQC.js";var t=e(null);export{t};
