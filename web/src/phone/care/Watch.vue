@@ -5,7 +5,7 @@ import { localDay } from '../../api/time'
 import type { WatchView } from '../../api/types'
 import { entries, keep, type Submission } from '../../outbox/outbox'
 import { account, may, renewing } from '../../shell/session'
-import { dayOf, moment } from '../../words/time'
+import { dayOf, moment, since } from '../../words/time'
 import { inWords } from '../../words/words'
 import End from '../round/End.vue'
 import { t } from './words'
@@ -27,6 +27,13 @@ const status = computed(() => {
   return (isOwn ? t.ownExpected : t.expected)(moment(shown.expected_at))
 })
 const unsent = computed(() => entries.value.filter(each => each.path.startsWith(path) && each.state !== 'arrived'))
+/** A sign that comes early may not move the due time, so the card has to say that it was received. */
+const RECEIPT_MS = 12 * 3_600_000
+const received = computed(() => {
+  const arrived = entries.value.filter(each => each.path.startsWith(path) && each.state === 'arrived')
+  const at = Math.max(0, ...arrived.map(({ keptAt }) => keptAt))
+  return !isMissed.value && !unsent.value.length && Date.now() - at < RECEIPT_MS ? t.received(since(at)) : ''
+})
 const isWaiting = computed(() => unsent.value.some(({ state }) => state === 'waiting'))
 watch(isWaiting, waits => waits || emit('changed'))
 
@@ -50,6 +57,7 @@ const leave = () =>
       <p v-else class="soft">{{ t.lookFor(shown.about) }}</p>
       <p v-if="isCarer && shown.neighbours < 2">{{ t.short }} <a href="/watches/new">{{ t.agreeAgain }}</a></p>
       <p v-if="isMissed" class="soft">{{ t.rescue }}</p>
+      <p v-if="received" role="status">{{ received }}</p>
       <p v-for="each in unsent" :key="each.key" :class="{ fault: each.problem }" role="status">{{ each.problem ? [each.problem.title, each.problem.detail].join(' ') : t.noted }}</p>
     </div>
     <div v-if="!isWaiting && (isCarer || may('resident'))">
