@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/Letterhead-RWtZgwRT.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index-CGMZgaC7.js","assets/index-q8qsVHLL.css","assets/district-w922jCdZ.js","assets/DistrictPhones-KNFQcj1y.js","assets/_plugin-vue_export-helper-BDNMzG2s.js","assets/Letterhead-DGgxqW1f.css"])))=>i.map(i=>d[i]);
-import{It as e,rn as t}from"./index-CGMZgaC7.js";var n=t(()=>e(()=>import(`./Letterhead-RWtZgwRT.js`).then(e=>e.n),__vite__mapDeps([0,1,2,3,4,5,6,7])));export{n as t};

@@ -1,1 +1,0 @@
-import{jn as e}from"./index-CGMZgaC7.js";var t=e(null);export{t};
