@@ -15,7 +15,7 @@ from chassis.data.engine import Database
 from contracts.naming import department_queue
 from contracts.topology import department_user
 from demo.http_client import RefusedError
-from demo.life.schedule import life_before
+from demo.life.schedule import life_before, life_today
 from demo.plans.last_days import last_days
 from demo.samples import hotline, messages
 from demo.samples.journal import Journal
@@ -84,6 +84,7 @@ def _load(cell: Cell, journal: Journal) -> None:
             journal.once(at.isoformat(), partial(_play, moved, at, work, pool, journal))
             before = at
         clock.reset(backwards=True, within_s=PATIENCE_S)
+        life_today(now, users)
         journal.once("hotline", partial(hotline.add, users, now))
         with closing(
             Database(Servers(cell).databases.url("intake"), pool_size=1, timeout_s=PATIENCE_S)

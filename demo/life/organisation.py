@@ -23,9 +23,7 @@ _PARTY_UNITS = (("四矿小区党支部", [f"{SETTLED}-g01", HOME_GRID]), ("11�
 
 def begin(actors: Actors, days: Days) -> None:
     """Grant budgets, sign agreements, organise Party work and assign a task."""
-    for number, (community, yuan) in enumerate(_BUDGETS, 41):
-        budget = {"community": community, "amount_fen": yuan * _FEN, "document": f"区财社字第{number}号"}
-        actors.post(DISPATCHER, "/funds/budgets", budget)
+    _grant_budgets(actors, first_document=41)
     for unit, contact, pledges in _AGREEMENTS:
         terms = {"unit": unit, "contact": contact, "starts_on": days.on(-33), "ends_on": days.on(331)}
         pledged = [{"about": about, "due_on": days.on(day)} for about, day in pledges]
@@ -64,6 +62,17 @@ def carry_on(actors: Actors, days: Days) -> None:
     draft = {"title": "段南沟社区增设第十一网格", "effective_on": days.on(60), "plan": plan}
     planned = actors.post(DISPATCHER, "/reorganisations", draft)["reorganisation_id"]
     actors.post(DISPATCHER, f"/reorganisations/{planned}/consultation", {"until": days.on(14)})
+
+
+def begin_year(actors: Actors) -> None:
+    """Grant the budgets of a new year, whose accounts would be empty otherwise."""
+    _grant_budgets(actors, first_document=1)
+
+
+def _grant_budgets(actors: Actors, *, first_document: int) -> None:
+    for number, (community, yuan) in enumerate(_BUDGETS, first_document):
+        budget = {"community": community, "amount_fen": yuan * _FEN, "document": f"区财社字第{number}号"}
+        actors.post(DISPATCHER, "/funds/budgets", budget)
 
 
 def _offer(actors: Actors) -> str:

@@ -4,6 +4,7 @@ from collections.abc import Callable
 from datetime import datetime
 from functools import partial
 
+from chassis.local_time import local_day
 from demo.actors import Actors
 from demo.life import care, decisions, organisation, service, votes
 from demo.life.setting import Days
@@ -28,3 +29,10 @@ def life_before(now: datetime, users: Users) -> dict[datetime, list[Callable[[],
         days.moment(day, hour): [partial(part, actors, days) for part in parts]
         for day, hour, parts in _SCHEDULE
     }
+
+
+def life_today(now: datetime, users: Users) -> None:
+    """Grant this year's budgets if community life began last year. It is idempotent."""
+    first_day, hour, _ = _SCHEDULE[0]
+    if local_day(Days(now).moment(first_day, hour)).year < local_day(now).year:
+        organisation.begin_year(Actors(users))
