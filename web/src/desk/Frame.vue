@@ -1,7 +1,6 @@
 <script setup lang="ts">
 import { defineAsyncComponent, onMounted, onUnmounted, ref } from 'vue'
 import Ended from '../shell/Ended.vue'
-import Restored from '../shell/restore/Restored.vue'
 import { go, path } from '../shell/router'
 import { account, may } from '../shell/session'
 import Sheet from '../ui/Sheet.vue'
@@ -24,6 +23,7 @@ const props = defineProps<{
 const Keys = defineAsyncComponent(() => import('./Keys.vue'))
 const ManualLink = defineAsyncComponent(() => import('../ui/ManualLink.vue'))
 const PendingDangers = defineAsyncComponent(() => import('./frame/PendingDangers.vue'))
+const Restored = defineAsyncComponent(() => import('../shell/restore/Restored.vue'))
 const { tabs, more } = tabsOf(desksOfMine())
 const isOpen = ({ to }: { to: string }) => to === path.value || (to === '/cockpit' && path.value.startsWith(to))
 const counts = readCounts()
