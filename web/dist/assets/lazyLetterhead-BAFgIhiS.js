@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/Letterhead-DN7t_tkc.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index-DEIzsz_F.js","assets/index-q8qsVHLL.css","assets/district-BiICfRm_.js","assets/DistrictPhones-Du2PY3ro.js","assets/_plugin-vue_export-helper-BDNMzG2s.js","assets/Letterhead-DGgxqW1f.css"])))=>i.map(i=>d[i]);
-import{It as e,rn as t}from"./index-DEIzsz_F.js";var n=t(()=>e(()=>import(`./Letterhead-DN7t_tkc.js`).then(e=>e.n),__vite__mapDeps([0,1,2,3,4,5,6,7])));export{n as t};

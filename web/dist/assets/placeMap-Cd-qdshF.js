@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/PlaceMap-BZm3i3cB.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index-DEIzsz_F.js","assets/index-q8qsVHLL.css","assets/tiles-Y_Bn307j.js","assets/tiles-ltrEmLwk.css","assets/shapes-J2UzirAO.js","assets/_plugin-vue_export-helper-BDNMzG2s.js","assets/PlaceMap-CwMFREQZ.css"])))=>i.map(i=>d[i]);
-import{Ft as e,It as t,rn as n}from"./index-DEIzsz_F.js";var r=n({loader:()=>t(()=>import(`./PlaceMap-BZm3i3cB.js`),__vite__mapDeps([0,1,2,3,4,5,6,7,8])),errorComponent:()=>e.noMapNow});export{r as t};

@@ -1,1 +1,0 @@
-import{jn as e}from"./index-DEIzsz_F.js";var t=e(null);export{t};
