@@ -108,11 +108,11 @@ class Startup:
             retire_shared_replies(servers.broker.url("operator"))
 
     def _start_processes(self) -> None:
-        for title, kinds in (("services", SERVICES), ("relay", ("relay",)), ("gateway", ("live", "gateway"))):
-            names = self._cell.named(kinds)
-            with self._display.stage(f"Starting {title}"):
-                self._supervisor.launch(names)
-                self._wait_until_healthy(names)
+        """Start all at once: the gateway takes longest, and alone it would use only one core."""
+        names = self._cell.named((*SERVICES, "relay", "live", "gateway"))
+        with self._display.stage("Starting services, relay and gateway"):
+            self._supervisor.launch(names)
+            self._wait_until_healthy(names)
 
     def _start_prometheus(self) -> None:
         with self._display.stage("Starting Prometheus"):
@@ -134,8 +134,8 @@ class Startup:
         return lambda: self._check_starting([name], timeout)
 
     def _check_starting(self, names: Sequence[str], timeout: StartupTimeout) -> None:
-        # Asking supervisor ten times a second would take a tenth of the CPU of a start.
         """Check that the starting processes neither keep crashing nor hang. Raises: OperatorError."""
+        # Asking supervisor ten times a second would take a tenth of the CPU of a start.
         if time.monotonic() < self._next_check:
             return
         self._next_check = time.monotonic() + _CHECK_EVERY_S
