@@ -131,8 +131,8 @@ class CaseTriageResumed(OpenCaseEvent, frozen=True, kw_only=True):
 class CaseTextAdded(OpenCaseEvent, frozen=True, kw_only=True):
     """补充说明: words were added to the report; `state` is unchanged.
 
-    `suspected` is true if the new words suggest a danger to life. Those of a `confidential` report reach
-    the department and the grid worker only through the dispatcher.
+    `suspected` is true if the new words suggest a danger to life and have not become a report of their own.
+    Those of a `confidential` report reach the department and the grid worker only through the dispatcher.
     """
 
     type: ClassVar[str] = "intake.case.text_added.v1"

@@ -2,22 +2,18 @@
 
 from operator import attrgetter
 
-import msgspec
-
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.commands import command
 from contracts.intake.commands import corrections as commands
 from contracts.intake.commands.cases import WithdrawCase
 from contracts.intake.events import EndedSupport
 from contracts.intake.views.cases import CaseReceipt
-from contracts.limits import LONGEST_TEXT
 from services.intake.case import confidentiality_handlers
 from services.intake.case.case import Case
 from services.intake.case.persistence import is_followed, load_for_command, save
 from services.intake.case.repository import CaseStore, MergedStore, SupporterStore
-from services.intake.case.steps import classification, corrections, merging, restoring, triage
+from services.intake.case.steps import classification, merging, restoring, triage
 from services.intake.case.steps.merging import SupportedCase
-from services.intake.danger.repository import recogniser_of
 from services.intake.reference.repository import category_of, unknown_departments
 
 
@@ -43,16 +39,6 @@ def correct_category(command: commands.CorrectCategory, uow: UnitOfWork) -> Case
     if outcome.case.confidential and not case.confidential:
         confidentiality_handlers.mark_split_cases(outcome.case, uow)
     return confidentiality_handlers.save_reassigned(outcome, uow)
-
-
-def add_text(command: commands.AddText, uow: UnitOfWork) -> CaseReceipt:
-    """补充说明: add words to a report, checking them for a danger to life."""
-    case = load_for_command(uow, command.case_id)
-    recognised = bool(recogniser_of(uow).recognise(command.text[:LONGEST_TEXT]))
-    receipt = save(
-        corrections.add_text(case, command, uow.principal, recognised=recognised, now=uow.now), uow
-    )
-    return msgspec.structs.replace(receipt, danger=True) if recognised else receipt
 
 
 def unmerge(command: commands.UnmergeCase, uow: UnitOfWork) -> CaseReceipt:
@@ -98,6 +84,5 @@ _OF_CASE = ((CaseStore, attrgetter("case_id")),)
 COMMANDS = (
     command(WithdrawCase, withdraw, loads=_OF_CASE),
     command(commands.CorrectCategory, correct_category, loads=_OF_CASE),
-    command(commands.AddText, add_text, loads=_OF_CASE),
     command(commands.UnmergeCase, unmerge, loads=_OF_CASE),
 )

@@ -10,7 +10,6 @@ import msgspec
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.data.working_years import WorkingYears
-from chassis.local_time import local_day
 from chassis.processing.commands import command
 from chassis.processing.events import on
 from chassis.refusal import Conflict
@@ -20,15 +19,20 @@ from contracts.intake.commands.corrections import CorrectResult, RemoveEvidence,
 from contracts.intake.views.cases import CaseReceipt
 from contracts.limits import LONGEST_TEXT
 from contracts.registry.events import WatchEscalated
-from services.intake.case import confidentiality_handlers, correction_handlers
+from services.intake.case import confidentiality_handlers, correction_handlers, later_word_handlers
 from services.intake.case.case import Outcome
 from services.intake.case.errors import UnknownPlaceError
 from services.intake.case.lifecycle import State
-from services.intake.case.persistence import load_for_command, load_for_event, save
+from services.intake.case.persistence import (
+    current_grid,
+    load_for_command,
+    load_for_event,
+    next_case_number,
+    save,
+)
 from services.intake.case.repository import (
     CaseStore,
     MergedStore,
-    NumberStore,
     StoredTimelines,
     SupporterStore,
     Timeline,
@@ -56,12 +60,10 @@ from services.intake.reference.repository import (
     DepartmentStore,
     PlaceStore,
     category_of,
-    district_code,
     grid_of,
     unknown_departments,
     well_formed_codes,
 )
-from services.intake.reference.values import Grid
 
 
 def report(command: commands.ReportCase, uow: UnitOfWork) -> CaseReceipt:
@@ -137,10 +139,9 @@ def split(command: commands.SplitCase, uow: UnitOfWork) -> CaseReceipt:
     """分件: split off a second case; it inherits the time limit if the original is still unclassified."""
     _check_id_unused(uow, command.second_id)
     case, waits = load_for_command(uow, command.case_id), uow.store(WaitStore)
-    district = district_code(uow.connection) or case.number.partition("-")[0]
-    grid = Grid(code=case.grid, community=case.community, district=district)
+    grid = current_grid(uow, case)
     recognised = bool(recogniser_of(uow).recognise(command.text[:LONGEST_TEXT]))
-    number = _next_case_number(uow, district)
+    number = next_case_number(uow, grid.district)
     outcome = splitting.split(case, command, uow.principal, grid, number, recognised=recognised, now=uow.now)
     save(outcome.first, uow)
     receipt = save(outcome.second, uow)
@@ -226,13 +227,8 @@ def _check_id_unused(uow: UnitOfWork, case_id: UUID) -> None:
 
 def _report_context(uow: UnitOfWork, grid_code: str | None, category_code: str | None) -> ReportContext:
     grid = None if grid_code is None else grid_of(uow, grid_code)
-    number = "" if grid is None else _next_case_number(uow, grid.district)
+    number = "" if grid is None else next_case_number(uow, grid.district)
     return ReportContext(number=number, grid=grid, category=category_of(uow, category_code))
-
-
-def _next_case_number(uow: UnitOfWork, district: str) -> str:
-    day = local_day(uow.now)
-    return f"{district}-{day:%Y%m%d}-{uow.store(NumberStore).next_on(day):06d}"
 
 
 def _department_codes(command: commands.ClassifyCase) -> list[str]:
@@ -258,8 +254,6 @@ _DECISIONS: dict[type[commands.CaseCommand], Callable[..., Outcome]] = {
     commands.RecordAttempt: return_visit.record_attempt,
     commands.RecordSatisfied: return_visit.record_satisfied,
     commands.RecordUnreachable: return_visit.record_unreachable,
-    commands.RecordDissatisfied: return_visit.record_dissatisfied,
-    commands.ReopenCase: return_visit.reopen,
 }
 COMMANDS = (
     command(commands.ReportCase, report, loads=_REPORT),
@@ -296,6 +290,7 @@ COMMANDS = (
     ),
     *confidentiality_handlers.COMMANDS,
     *correction_handlers.COMMANDS,
+    *later_word_handlers.COMMANDS,
     command(commands.ArchiveCase, archive, loads=(_OF_CASE, (StoredTimelines, attrgetter("case_id")))),
     *(
         command(command_type, _command_handler(decision), loads=(_OF_CASE,))

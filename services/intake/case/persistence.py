@@ -5,13 +5,24 @@ from uuid import UUID
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.data.working_years import WorkingYears
+from chassis.local_time import local_day
 from chassis.refusal import NotFound
 from contracts.intake.views.cases import CaseReceipt
 from services.intake import metrics
 from services.intake.case.case import Case, Outcome
 from services.intake.case.errors import UnknownCaseError
-from services.intake.case.repository import CaseStore, MergedStore, Seals, SupporterStore, Timeline, WaitStore
+from services.intake.case.repository import (
+    CaseStore,
+    MergedStore,
+    NumberStore,
+    Seals,
+    SupporterStore,
+    Timeline,
+    WaitStore,
+)
 from services.intake.case.time_limits import has_time_limit, wait_of
+from services.intake.reference.repository import district_code, grid_of
+from services.intake.reference.values import Grid
 
 
 def load_for_command(uow: UnitOfWork, case_id: UUID) -> Case:
@@ -35,6 +46,20 @@ def is_followed(uow: UnitOfWork, case_id: UUID) -> bool:
     """Return whether a locked case has merged reports or supporters."""
     supporters = uow.store(SupporterStore).get(case_id) or ()
     return bool(uow.store(MergedStore).get(case_id)) or any(each.affected for each in supporters)
+
+
+def current_grid(uow: UnitOfWork, case: Case) -> Grid:
+    """Return the grid in which a case lies, even if that is no longer in force."""
+    if (grid := grid_of(uow, case.grid)) is not None:
+        return grid
+    district = district_code(uow.connection) or case.number.partition("-")[0]
+    return Grid(code=case.grid, community=case.community, district=district)
+
+
+def next_case_number(uow: UnitOfWork, district: str) -> str:
+    """Take the day's next case number."""
+    day = local_day(uow.now)
+    return f"{district}-{day:%Y%m%d}-{uow.store(NumberStore).next_on(day):06d}"
 
 
 def save(outcome: Outcome, uow: UnitOfWork) -> CaseReceipt:

@@ -23,6 +23,7 @@ import Heading from './Heading.vue'
 import { useNames } from './names'
 import { nextStepOf } from './nextStep'
 import { stateOnDevice } from './order'
+import { isOfMerged } from './pictures'
 import Pictures from './Pictures.vue'
 import { useRecord } from './record'
 import { markSeen } from './seen'
@@ -107,6 +108,13 @@ const span = computed(() =>
 const category = computed(() => categories.value.find(({ code }) => code === about.value.category))
 const isDanger = computed(() =>
   props.order ? !!props.order.danger && ['offered', 'signed'].includes(props.order.state) : isLiveDanger(props.view!),
+)
+const DAY_MS = 86_400_000
+/** The danger that later words have told of. It leads the reporter's page for a day. */
+const laterDanger = computed(() =>
+  props.view?.mine
+    ? entries.value.filter(({ at, detail }) => detail.danger_id && now() - Date.parse(at) < DAY_MS).pop()?.detail
+    : undefined,
 )
 /** On a phone, the story tells of the orders; only one that can be acted on has a place of its own. */
 const otherOrders = computed(() =>
@@ -206,7 +214,8 @@ provide(
     </template>
 
     <div class="whole">
-      <Emergency v-if="view && needsAdvice(view)" :reason="isDanger ? words.dangerHeard : words.dangerOpen" />
+      <Emergency v-if="view && (needsAdvice(view) || laterDanger)" :reason="isDanger || laterDanger ? words.dangerHeard : words.dangerOpen" />
+      <p v-if="laterDanger"><a class="button" :href="`/cases/${laterDanger.danger_id}`">{{ t.laterDanger(laterDanger.danger_number!) }}</a></p>
       <AskPlace v-if="isPhone && view && lacksPlace(view) && !allows(view, 'answer_question')" :of="caseId" />
       <Dangers v-if="may('dispatcher')" :only="caseId" @asks="isAskedAbove = $event" />
       <DangerNotice v-if="isDanger && !isAskedAbove && !view?.mine && !may('resident')" />
@@ -234,7 +243,7 @@ provide(
         <Decided v-if="view?.decision" :decision="view.decision" />
         <Notice v-if="view?.confidential && (view.text || !view.withheld)" :view="view" />
         <p v-else-if="view?.withheld" class="soft">{{ t.isOfAnother }}</p>
-        <Pictures :files="files" :view="view" :is-lead="isLead" @done="recorded" />
+        <Pictures :files="files.filter(each => !isOfMerged(each, view))" :view="view" :is-lead="isLead" @done="recorded" />
         <Facts :view="view" :about="view ?? about" :names="names" :is-to-do="['offered', 'signed'].includes(order?.state ?? '')" />
         <Speak v-if="isPhone && !order" :text="spoken" />
       </div>
@@ -249,7 +258,7 @@ provide(
       <slot :lines="lines" />
       <Orders v-if="otherOrders.length" :orders="otherOrders" :anonymous="!!view?.anonymous" :at-hand="atHand" :redirects="redirectsIn(entries)" :ledger="ledger" :names="names" :class="{ card: isPhone }" @done="recorded" />
       <Story v-if="lines.length" :lines="lines" :class="{ card: isPhone }" />
-      <Merged v-if="view?.merged_count" :view="view" :names="names" :class="{ card: isPhone }" />
+      <Merged v-if="view?.merged_count" :view="view" :files="files.filter(each => isOfMerged(each, view))" :names="names" :class="{ card: isPhone }" />
       <Notes v-if="hasNotes" :of="caseId" :class="{ card: isPhone }" />
       <Seal v-if="layout === 'desk' && view?.seal && !order" :of="caseId" />
     </div>

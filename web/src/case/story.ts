@@ -135,7 +135,8 @@ function fromOrder(order: OrderView, names: Names): Source[] {
   })
 }
 
-function linkOf({ master_id: main, master = '', other_id: second, other = '' }: Detail): Line['link'] {
+function linkOf({ master_id: main, master = '', other_id: second, other = '', ...detail }: Detail): Line['link'] {
+  if (detail.danger_id) return { href: `/cases/${detail.danger_id}`, text: t.laterDanger(detail.danger_number!) }
   if (main) return { href: `/cases/${main}`, text: t.master(master) }
   return second ? { href: `/cases/${second}`, text: t.splitWith(other) } : null
 }

@@ -147,6 +147,7 @@ const zh = {
     string
   >,
   master: (number: string): string => `主案 ${number}`,
+  laterDanger: (number: string): string => `已作为险情另行上报，查看进展：${number}`,
   splitWith: (number: string): string => `同一上报分出的案件 ${number}`,
 
   // Why it stands where it does
@@ -479,6 +480,7 @@ const en: typeof zh = {
     contact_note: 'Note on the contact: ',
   },
   master: number => `Main case ${number}`,
+  laterDanger: number => `Reported separately as a danger. Follow it: ${number}`,
   splitWith: number => `Case ${number}, from the same report`,
 
   refused: reason => `Why it was refused: ${reason}.`,

@@ -2,12 +2,13 @@
 
 from datetime import datetime
 from typing import NamedTuple
+from uuid import UUID
 
 from chassis.principal import Principal
 from contracts.intake.commands.cases import SplitCase
 from contracts.vocabulary import Evidence
 from services.intake.case import validation
-from services.intake.case.case import Case, CaseId, Outcome, Stage, actor_for, advance
+from services.intake.case.case import Case, CaseId, Outcome, actor_for, advance
 from services.intake.case.guards import GuardInput
 from services.intake.case.lifecycle import By, State, Step, transition
 from services.intake.case.steps import danger
@@ -28,6 +29,15 @@ _SAME = (
     "reporter_id",
     "reported_at",
 )
+
+
+class SecondCase(NamedTuple):
+    """What a second case needs besides the first."""
+
+    case_id: UUID
+    number: str
+    grid: Grid
+    text: str
 
 
 class SplitOutcome(NamedTuple):
@@ -63,32 +73,36 @@ def split(
         detail={"other_id": str(command.second_id), "other": number},
         event_fields={"other_id": command.second_id},
     )
-    return SplitOutcome(
-        first, _second_case(case, command, text, grid, number, recognised=recognised, now=now)
+    new = second_case(case, SecondCase(command.second_id, number, grid, text))
+    new = danger.flag_report(new, ticked=False, recognised=recognised, now=now)
+    evidence = tuple(
+        Evidence(media_id=each.media_id, sha256=each.sha256, kind=each.kind) for each in case.report_files
     )
+    return SplitOutcome(first, record_second(new, case, grid, evidence, now=now))
 
 
-def _second_case(
-    case: Case, command: SplitCase, text: str, grid: Grid, number: str, *, recognised: bool, now: datetime
-) -> Outcome:
-    """Create the second case as if its reporter had reported it separately."""
-    facts = GuardInput(by=case.reported_by, now=now, grid=grid, occurred_at=case.occurred_at, text=text)
-    row = transition(None, Step.REPORT, facts)
-    new = Case(
-        case_id=CaseId(command.second_id),
-        number=number,
+def second_case(case: Case, second: SecondCase) -> Case:
+    """Build a second case with the reporter, place, times and secrecy of the first."""
+    return Case(
+        case_id=CaseId(second.case_id),
+        number=second.number,
         state=State.REPORTED,
-        text=text,
+        text=second.text,
         updated_at=case.reported_at,
         state_since=case.reported_at,
         split_with=(case.case_id,),
         confidential_by=case.confidential_by or (By.DISPATCHER if case.confidential else None),
         **{name: getattr(case, name) for name in _SAME},
     )
-    new = danger.flag_report(new, ticked=False, recognised=recognised, now=now)
-    report_files = (each for each in case.documents if each.stage is Stage.REPORT)
-    evidence = tuple(
-        Evidence(media_id=each.media_id, sha256=each.sha256, kind=each.kind) for each in report_files
+
+
+def record_second(
+    new: Case, first: Case, grid: Grid, evidence: tuple[Evidence, ...], *, now: datetime
+) -> Outcome:
+    """Record a second case as if its reporter had reported it separately."""
+    facts = GuardInput(
+        by=new.reported_by, now=now, grid=grid, occurred_at=new.occurred_at, text=new.text, danger=new.danger
     )
-    detail = {"channel": case.channel.value, "other_id": str(case.case_id), "other": case.number}
-    return record_report(new, row, account=None, evidence=evidence, detail=detail, now=case.reported_at)
+    row = transition(None, Step.REPORT, facts)
+    detail = {"channel": new.channel.value, "other_id": str(first.case_id), "other": first.number}
+    return record_report(new, row, account=None, evidence=evidence, detail=detail, now=new.reported_at)

@@ -1,0 +1,43 @@
+"""A danger in later words, for which their case has no order: it becomes a report of its own. Pure."""
+
+from datetime import datetime
+
+from msgspec.structs import replace
+
+from contracts.intake.events import CaseTextAdded
+from contracts.vocabulary import Evidence
+from services.intake.case.case import Case, Outcome
+from services.intake.case.lifecycle import UNRESOLVED
+from services.intake.case.steps import danger, guests, splitting
+from services.intake.case.steps.splitting import SecondCase, SplitOutcome
+
+
+def is_live(case: Case) -> bool:
+    """Return whether a case is a danger that the dispatcher or a department still has."""
+    return case.danger and case.state in UNRESOLVED
+
+
+def report(
+    step: Outcome, second: SecondCase, evidence: tuple[Evidence, ...], *, now: datetime
+) -> SplitOutcome:
+    """Report the words of a step as a new danger, and link both cases."""
+    case = step.case
+    new = splitting.second_case(replace(case, reported_at=now, occurred_at=now), second)
+    new = danger.flag_report(new, ticked=False, recognised=True, now=now)
+    if case.beyond_limit:
+        new = guests.held_for_dispatcher(new, is_beyond_limit=True, now=now)
+    first = with_link(step, new)._replace(
+        case=replace(case, split_with=(*case.split_with, new.case_id)),
+        # The new report wakes the dispatchers.
+        events=tuple(
+            replace(each, suspected=False) if isinstance(each, CaseTextAdded) else each
+            for each in step.events
+        ),
+    )
+    return SplitOutcome(first, splitting.record_second(new, case, second.grid, evidence, now=now))
+
+
+def with_link(step: Outcome, to: Case) -> Outcome:
+    """Return a step whose timeline entry names the case in which its danger is dealt with."""
+    link = {"danger_id": str(to.case_id), "danger_number": to.number}
+    return step._replace(entries=tuple(replace(each, detail=each.detail | link) for each in step.entries))
