@@ -36,6 +36,7 @@ class WorkOrderOffered(WorkOrderEvent, frozen=True, kw_only=True):
     `due_at` is the due time of the lead. It is `provisional` if a year has no published calendar yet.
     A `designated` order cannot be returned. `reason` tells first work from a rework or a reopening.
     `returned_by` is the department that returned the order which this one replaces.
+    `danger` is true if a life may be in danger.
     """
 
     type: ClassVar[str] = "dispatch.work_order.offered.v1"
@@ -45,6 +46,7 @@ class WorkOrderOffered(WorkOrderEvent, frozen=True, kw_only=True):
     designated: bool = False
     reason: DeadlineReason = DeadlineReason.INITIAL
     returned_by: str | None = None
+    danger: bool = False
 
 
 class WorkOrderOfferedAgain(WorkOrderEvent, frozen=True, kw_only=True):

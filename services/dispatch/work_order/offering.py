@@ -355,6 +355,7 @@ def _offer_outcome(
         designated=order.designated,
         reason=reason,
         returned_by=returned_by,
+        danger=order.danger,
     )
     return StepOutcome(
         order,

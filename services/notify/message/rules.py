@@ -9,7 +9,7 @@ from contracts.dispatch import events as dispatch
 from contracts.dispatch.events import SupervisionChange, SupervisionChanged, WorkOrderEvent
 from contracts.intake import events as intake
 from contracts.intake.events import CaseEvent
-from contracts.vocabulary import Card, MediaKind, Role
+from contracts.vocabulary import Card, DeadlineReason, MediaKind, Role
 from services.notify.reference.relations import Relation
 from services.notify.texts.templates import Template
 
@@ -65,6 +65,11 @@ def _is_new_danger(event: NotifiedEvent) -> bool:
 
 def _is_danger(event: NotifiedEvent) -> bool:
     return isinstance(event, CaseEvent | dispatch.WorkOrderOfferedAgain) and event.danger
+
+
+def _is_danger_sent_back(event: NotifiedEvent) -> bool:
+    is_again = getattr(event, "reason", None) in (DeadlineReason.REWORK, DeadlineReason.REOPENING)
+    return isinstance(event, dispatch.WorkOrderOffered) and event.danger and is_again
 
 
 def _is_confidential(event: NotifiedEvent) -> bool:
@@ -334,6 +339,8 @@ RULES: dict[type[NotifiedEvent], tuple[Rule, ...]] = {
     ),
     intake.CaseArchived: (Rule(To.REPORTER, Template.ARCHIVED),),
     dispatch.WorkOrderOffered: (
+        Rule(To.LEAD, Template.DANGER_ORDER, _is_danger_sent_back),
+        Rule(To.DISPATCHER, Template.DANGER, _is_danger_sent_back),
         Rule(To.LEAD, Template.ORDER_OFFERED),
         Rule(To.CO_HANDLERS, Template.PART_OFFERED),
         Rule(To.RETURNED_BY, Template.ORDER_REDIRECTED, _follows_anothers_return),

@@ -3,6 +3,7 @@
 from datetime import datetime
 from uuid import uuid4
 
+import msgspec
 import pytest
 
 from contracts.intake.commands.cases import MergeCase
@@ -90,6 +91,12 @@ def test_after_the_answer_only_the_category_changes_and_the_next_cycle_has_its_l
 
 def test_a_correction_that_changes_nothing_is_refused() -> None:
     assert refusal_of(after("classify"), f"correct to {CATEGORY}") == "nothing_changed"
+
+
+def test_the_offer_after_a_failed_check_says_that_a_life_is_in_danger() -> None:
+    loop = after("smell gas", "confirm the danger", "ZJJ signs", "ZJJ completes", "fail the check")
+    offer = msgspec.json.decode(loop.services["dispatch"].lines["dispatch", str(loop.case_id)][-1].data)
+    assert (offer["reason"], offer["danger"]) == ("rework", True)
 
 
 def test_a_confirmed_danger_takes_the_order_to_its_department_and_a_dismissal_takes_it_back() -> None:

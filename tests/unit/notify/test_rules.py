@@ -5,7 +5,7 @@ import pytest
 from contracts.dispatch import events as dispatch
 from contracts.intake import events as intake
 from contracts.intake.events import CaseEvent
-from contracts.vocabulary import Card, Evidence, MediaKind, Role
+from contracts.vocabulary import Card, DeadlineReason, Evidence, MediaKind, Role
 from services.notify.message.kinds import KINDS, Kind
 from services.notify.message.message import notes
 from services.notify.message.rules import RULES, NotifiedEvent, To, relations, required_relations
@@ -293,6 +293,14 @@ def test_a_suspected_danger_wakes_the_dispatcher_alone_and_the_reporter_is_told_
 def test_a_danger_that_nobody_signs_wakes_the_dispatcher_and_the_department_again() -> None:
     unsigned = an_event(dispatch.WorkOrderOfferedAgain, danger=True)
     assert whom(unsigned) == {(OFFICER, "order.danger"), (DISPATCHER, "case.danger")}
+
+
+@pytest.mark.parametrize("reason", [DeadlineReason.REWORK, DeadlineReason.REOPENING])
+def test_a_danger_that_is_sent_back_wakes_the_dispatcher_and_the_department(reason) -> None:
+    woken = {(OFFICER, "order.danger"), (DISPATCHER, "case.danger")}
+    assert woken <= whom(an_event(dispatch.WorkOrderOffered, danger=True, reason=reason))
+    assert not woken & whom(an_event(dispatch.WorkOrderOffered, reason=reason))
+    assert not woken & whom(an_event(dispatch.WorkOrderOffered, danger=True))
 
 
 def test_nobody_is_woken_twice_or_told_of_a_false_alarm_that_never_reached_them() -> None:
