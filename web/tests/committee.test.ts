@@ -1,29 +1,14 @@
-import { afterEach, expect, onTestFinished, test, vi } from 'vitest'
-import { createApp, nextTick, type Component } from 'vue'
+import { afterEach, expect, test, vi } from 'vitest'
+import { nextTick } from 'vue'
 import Hearing from '../src/desk/decisions/Hearing.vue'
 import Vote from '../src/desk/decisions/Vote.vue'
 import Elect from '../src/desk/election/Elect.vue'
 import NewVote from '../src/desk/vote/NewVote.vue'
-import { account } from '../src/shell/session'
 import hearingView from '../../tests/contract/golden/governance.hearing_view.json'
 import voteView from '../../tests/contract/golden/governance.vote_view.json'
-import { fakeServer, json, refusal } from './server'
+import { show } from './committeeDesk'
 
 afterEach(() => vi.dynamicImportSettled())
-
-function show(component: Component, props: Record<string, unknown>, answers: Record<string, object>) {
-  account.value = { community: 'c02', roles: ['committee'] } as typeof account.value
-  const { received } = fakeServer(({ path }) => (answers[path] ? json(answers[path]) : refusal(404, 'not_found')))
-  const page = document.createElement('div')
-  const app = createApp(component, props)
-  app.mount(page)
-  onTestFinished(() => app.unmount())
-  return {
-    page,
-    says: (text: string) => vi.waitFor(() => expect(page.textContent).toContain(text), 4000),
-    sent: () => received.filter(({ method }) => method === 'POST').map(({ body }) => body),
-  }
-}
 
 const showVote = (changes: object, actions: object[] = []) =>
   show(Vote, { voteId: 'v' }, { '/votes/v': { ...voteView, ...changes }, '/votes/v/actions': { actions } })

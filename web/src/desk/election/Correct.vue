@@ -5,6 +5,7 @@ import { attempt } from '../../api/attempt'
 import { DraftVoteLimits } from '../../api/lengths'
 import type { VoteView } from '../../api/types'
 import { correct, dayIn, ELECTION_RULE, MOST_DAYS, MOST_SEATS, USUAL_DAYS } from './begin'
+import { postOf, withPost } from './posts'
 import { t } from './words'
 
 /** Corrects the seats, the day or the words of an election before its notice. */
@@ -19,7 +20,8 @@ const sending = attempt()
 
 const submit = () =>
   sending.run(async () => {
-    await correct(props.vote, form, day.value).finally(() => emit('changed'))
+    const title = postOf(form) === 'all' ? withPost(form.title, postOf(props.vote)) : form.title
+    await correct(props.vote, { ...form, title }, day.value).finally(() => emit('changed'))
     emit('done')
   })
 </script>

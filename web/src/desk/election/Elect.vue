@@ -3,42 +3,60 @@ import { computed, ref, watch } from 'vue'
 import { read } from '../../api/answers'
 import { attempt } from '../../api/attempt'
 import { DraftVoteLimits } from '../../api/lengths'
+import type { VoteView } from '../../api/types'
 import { account, isOffered, places } from '../../shell/session'
 import { nameOf } from '../../words/words'
+import RowLink from '../decisions/RowLink.vue'
 import Concerned from '../start/Concerned.vue'
 import { date } from '../times'
 import { begin, DAY_MS, dayIn, ELECTION_RULE, MOST_DAYS, MOST_SEATS, USUAL_DAYS } from './begin'
 import './election.css'
+import { OF_REPRESENTATIVES, overlapping, readElections, withoutPost, withPost, type Post } from './posts'
 import { t } from './words'
 
 /** The first form of an election of the committee or of representatives, with the days that the law sets. */
-const props = defineProps<{ matter?: { title: string; text: string; places: string[] } }>()
+const props = defineProps<{
+  matter?: { title: string; text: string; places: string[] }
+  /** The election for another post of the same committee, and the post to elect now. */
+  follows?: { vote: VoteView; post: Post }
+}>()
 const emit = defineEmits<{ done: [id: string] }>()
 
 const USUAL_SEATS = 5
 const community = account.value!.community!
 const groups = computed(() => places.value.filter(each => each.parent === community && isOffered(each)))
 const office = ref<keyof typeof MOST_SEATS>(
-  /代表|representative/i.test(props.matter?.title ?? '') ? 'representatives' : 'committee',
+  OF_REPRESENTATIVES.test(props.matter?.title ?? '') ? 'representatives' : 'committee',
 )
 const group = ref(groups.value.find(({ code }) => props.matter?.places.includes(code))?.code ?? community)
 const SOME = 'some'
 const chosenPlaces = ref<string[]>([])
-const title = ref(props.matter?.title || t.titles[office.value])
-const text = ref(props.matter?.text || t.texts[office.value])
+const earlier = props.follows?.vote
+const title = ref(earlier ? withoutPost(earlier.title) : props.matter?.title || t.titles[office.value])
+const text = ref(earlier?.text || props.matter?.text || t.texts[office.value])
 watch(office, (chosen, before) => {
   if (title.value === t.titles[before]) title.value = t.titles[chosen]
   if (text.value === t.texts[before]) text.value = t.texts[chosen]
 })
-/** Each post has a ballot of its own, and so is an election of its own. */
-const POSTS = { all: USUAL_SEATS, director: 1, deputies: 1, members: 3 }
-const post = ref<keyof typeof POSTS>('director')
-const usualSeats = (): number => (office.value === 'committee' ? POSTS[post.value] : USUAL_SEATS)
+const SEATS = { all: USUAL_SEATS, director: 1, deputies: 1, members: 3 }
+const post = ref<Post>(props.follows?.post ?? 'director')
+const usualSeats = (): number => (office.value === 'committee' ? SEATS[post.value] : USUAL_SEATS)
 const seats = ref(usualSeats())
 watch([office, post], () => (seats.value = usualSeats()))
-const kind = ref<'adults' | 'households'>('adults')
-const day = ref(dayIn(USUAL_DAYS))
+const kind = ref<'adults' | 'households'>(earlier?.roll_kind === 'households' ? 'households' : 'adults')
+const day = ref(sharedDay() ?? dayIn(USUAL_DAYS))
 const sending = attempt()
+
+/** Return the day of the other post's election, if there is still time to publish a roll. */
+function sharedDay(): string | undefined {
+  const day = earlier?.roll?.as_of
+  return day && earlier.rule_data && day > dayIn(earlier.rule_data.roll_days) ? day : undefined
+}
+
+const elections = readElections(community)
+const duplicate = computed(() =>
+  office.value === 'committee' ? overlapping(post.value, elections.answer.value ?? []).pop() : undefined,
+)
 
 const rules = read(() => '/decision-rules' as const).answer
 const rule = computed(() => rules.value?.items.find(each => each.rule.code === ELECTION_RULE)?.rule)
@@ -57,13 +75,14 @@ const submit = () =>
   sending.run(async () => {
     const isSome = office.value === 'representatives' && group.value === SOME
     if (isSome && !chosenPlaces.value.length) throw new Error(t.needsPlaces)
+    if (office.value === 'committee') await elections.refresh()
+    if (duplicate.value && !confirm(t.reallyBegin(duplicate.value.title))) return
     const place = office.value === 'committee' || isSome ? community : group.value
     const about = {
       place,
       places: isSome ? chosenPlaces.value : [],
       office: office.value,
-      title:
-        office.value === 'committee' && post.value !== 'all' ? t.ofPost(title.value, t.posts[post.value]) : title.value,
+      title: office.value === 'committee' ? withPost(title.value, post.value) : title.value,
       text: text.value,
     }
     const draft = { ...about, subject: 'election', seats: seats.value, roll_kind: kind.value } as const
@@ -73,16 +92,17 @@ const submit = () =>
 
 <template>
   <form class="election" @submit.prevent="submit">
-    <fieldset class="beside">
+    <fieldset v-if="!follows" class="beside">
       <legend>{{ t.whoIsElected }}</legend>
       <label v-for="(name, each) in t.offices" :key="each"><input v-model="office" type="radio" name="office" :value="each"> {{ name }}</label>
     </fieldset>
-    <template v-if="office === 'committee'">
+    <template v-if="office === 'committee' && !follows">
       <label class="asked">{{ t.post }}
         <select v-model="post" class="input"><option v-for="(name, each) in t.posts" :key="each" :value="each">{{ name }}</option></select>
       </label>
       <p class="soft">{{ post === 'all' ? t.noPostsHow : t.postHow }}</p>
     </template>
+    <p v-if="duplicate && !sending.busy" class="warning" role="note">{{ t.begunBefore }} <RowLink :to="duplicate.vote_id">{{ duplicate.title }}</RowLink></p>
     <label v-if="office === 'representatives'" class="asked">{{ t.group }}
       <select v-model="group" class="input">
         <option :value="community">{{ t.wholeCommunity }}</option>

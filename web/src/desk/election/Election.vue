@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { attempt } from '../../api/attempt'
+import { attempt, explain } from '../../api/attempt'
 import { url } from '../../api/routes'
 import type { CandidateView, DecisionAction, VoteView } from '../../api/types'
 import { may } from '../../shell/session'
@@ -10,11 +10,13 @@ import './election.css'
 import Mandates from './Mandates.vue'
 import Members from './Members.vue'
 import Nomination from './Nomination.vue'
+import { postOf, readElections } from './posts'
+import Posts from './Posts.vue'
 import { take } from '../queue/step'
 import { BEFORE_NOTICE } from '../vote/announcing'
 import { t } from './words'
 
-/** What an election adds to the page of a vote: candidates, mandates, the members, and the run-off. */
+/** What an election adds to the page of a vote: candidates, mandates, the members, the run-off, and the other posts. */
 const props = defineProps<{ vote: VoteView; actions: DecisionAction[] }>()
 const emit = defineEmits<{ changed: [] }>()
 
@@ -26,6 +28,17 @@ const goesOn = computed(() =>
 const isCorrectable = computed(
   () => may('committee') && props.vote.subject === 'election' && ['draft', ...BEFORE_NOTICE].includes(props.vote.state),
 )
+const committee =
+  props.vote.office === 'committee' && may('committee')
+    ? readElections(props.vote.community, Date.parse(props.vote.drafted_at))
+    : null
+/** This page has the latest state of its own election. */
+const elections = computed(() =>
+  committee?.answer.value
+    ?.map(each => (each.vote_id === props.vote.vote_id ? props.vote : each))
+    .filter(({ state }) => state !== 'voided'),
+)
+const others = computed(() => elections.value?.filter(each => each.vote_id !== props.vote.vote_id) ?? [])
 const correctsDraft = ref(false)
 const isCorrecting = ref(false)
 const sending = attempt()
@@ -47,7 +60,7 @@ const withdraw = ({ code, name }: CandidateView) =>
   <div class="election">
     <section v-if="vote.subject !== 'recall' && offers('name_candidates') && (isCorrecting || !vote.candidates.length)" class="next">
       <h3>{{ t.nominate }}</h3>
-      <Nomination :vote="vote" @done="named" />
+      <Nomination :vote="vote" :others="others" @done="named" />
     </section>
     <template v-if="isCorrectable">
       <Correct v-if="correctsDraft" :vote="vote" @changed="emit('changed')" @done="correctsDraft = false" />
@@ -55,6 +68,8 @@ const withdraw = ({ code, name }: CandidateView) =>
     </template>
     <Members v-if="isFinal" :vote="vote" />
     <Again v-if="goesOn && may('committee')" :vote="vote" @begun="emit('changed')" />
+    <Posts v-if="elections && postOf(vote) !== 'all'" :vote="vote" :elections="elections" @begun="emit('changed')" />
+    <p v-else-if="committee?.problem.value" class="fault">{{ explain(committee.problem.value) }}</p>
     <section v-if="vote.candidates.length && !isFinal" class="election" :aria-label="t.candidates">
       <h3>{{ t.candidatesFor(vote.seats) }}</h3>
       <ol class="people">

@@ -9,11 +9,16 @@ import { draft } from '../../outbox/draft'
 import ElectorField from './ElectorField.vue'
 import type { Elector } from './electors'
 import { markOf } from './labels'
+import { otherPostWarning } from './posts'
 import { take } from '../queue/step'
 import { t } from './words'
 
 /** 提名: the list of candidates. It stays on this device after it is published, so that it can be corrected. */
-const props = defineProps<{ vote: VoteView }>()
+const props = defineProps<{
+  vote: VoteView
+  /** The other elections of the same committee. */
+  others: VoteView[]
+}>()
 const emit = defineEmits<{ done: [] }>()
 
 interface Nominee extends Elector {
@@ -32,6 +37,8 @@ const twice = ref('')
 const { repeats } = props.vote
 const before = repeats ? read(() => url('/votes/{vote_id}', { vote_id: repeats })).answer : null
 const stoodBefore = computed(() => before?.value?.candidates.filter(each => !each.withdrawn) ?? [])
+const warningsOf = (people: { name: string }[]): string[] =>
+  people.flatMap(each => otherPostWarning(each, props.others) || [])
 
 function add<Some extends Elector>(list: Some[], one: Some) {
   twice.value = list.some(({ account }) => account === one.account) ? t.twice(one.name) : ''
@@ -101,6 +108,7 @@ function submit() {
     <template v-else>
       <template v-if="stoodBefore.length && !vote.candidates.length">
         <p>{{ t.stoodBefore(stoodBefore.map(each => each.name)) }}</p>
+        <p v-for="(warning, at) in warningsOf(stoodBefore)" :key="at" class="warning" role="note">{{ warning }}</p>
         <div><button type="button" class="button" :disabled="sending.busy" @click="keep">{{ t.keep }}</button></div>
       </template>
       <p class="soft">{{ vote.candidates.length ? t.replaces : t.nominationHow(vote.seats) }}</p>
@@ -110,6 +118,7 @@ function submit() {
             <strong>{{ each.name }}</strong><span class="soft">{{ each.home }}</span>
             <button type="button" class="button plain last" @click="nominees.splice(place, 1)">{{ t.remove }}</button>
           </div>
+          <p v-if="otherPostWarning(each, others)" class="warning" role="status">{{ otherPostWarning(each, others) }}</p>
           <template v-if="hasNamesake(each)">
             <label class="asked">{{ t.mark }}<input class="input" :value="markFor(each)" @input="each.mark = ($event.target as HTMLInputElement).value"></label>
             <p class="soft">{{ t.onBallot(labelOf(each)) }}</p>

@@ -8,8 +8,22 @@ const zh = {
   post: '职位',
   posts: { director: '主任', deputies: '副主任', members: '委员', all: '全体成员，不分职位' },
   noPostsHow: '这样只选出成员，不产生主任、副主任。要直接选出他们，请按职位分别发起选举。',
-  postHow: '每个职位一张选票。其他职位请再各发起一次，选举日填同一天。',
-  ofPost: (title: string, post: string): string => `${title}（${post}）`,
+  postHow: '每个职位一张选票。发起后，可在选举页面接着发起其他职位的选举。',
+  postEnding: (post: string): string => `（${post}）`,
+  holders: { director: '主任', deputies: '副主任', members: '委员', all: '居委会成员' },
+  committeePosts: '居委会各职位',
+  postsMissing: '还有职位没有发起选举。现在就可以发起，不必等其他职位选完。',
+  beginPost: { director: '发起主任选举', deputies: '发起副主任选举', members: '发起委员选举' },
+  notNow: '暂不发起',
+  thisElection: '本场选举',
+  winners: (names: string[]): string => `当选：${names.join('、')}`,
+  begunBefore: '这个职位一年内已经发起过选举。除非是补选，请打开原来的选举继续办理：',
+  reallyBegin: (title: string): string => `已有“${title}”。确定为同一职位再发起一场选举？`,
+  electedElsewhere: (name: string, post: string): string =>
+    `${name}已当选${post}。如果是同一个人，请核对是否还要提名。`,
+  standsElsewhere: (name: string, post: string): string =>
+    `${name}也是${post}候选人。如果是同一个人，可能同时当选两个职位。`,
+  electedTwice: (name: string): string => `${name}当选了不止一个职位。如果是同一个人，请交选举委员会处理。`,
   group: '居民小组',
   someBuildings: '指定楼栋或单元',
   needsPlaces: '请选择这个居民小组的楼栋或单元。',
@@ -99,8 +113,24 @@ const en: typeof zh = {
   post: 'Post',
   posts: { director: 'Director', deputies: 'Deputy directors', members: 'Members', all: 'All members together' },
   noPostsHow: 'This elects members, but no director or deputies. To elect those, begin an election for each post.',
-  postHow: 'Each post has its own ballot. Begin an election for each of the others, on the same day.',
-  ofPost: (title, post) => `${title} (${post})`,
+  postHow: 'Each post has its own ballot. The page of this election will lead you on to the other posts.',
+  postEnding: post => ` (${post})`,
+  holders: { director: 'director', deputies: 'deputy director', members: 'member', all: 'committee member' },
+  committeePosts: 'Posts of the committee',
+  postsMissing: 'Not every post has an election yet. You can begin the rest now, without waiting for a result.',
+  beginPost: { director: 'Elect the director', deputies: 'Elect the deputies', members: 'Elect the members' },
+  notNow: 'Not now',
+  thisElection: 'This election',
+  winners: names => `Elected: ${names.join(', ')}`,
+  begunBefore:
+    'An election for this post was begun within the last year. Unless this is a by-election, continue there:',
+  reallyBegin: title => `“${title}” already exists. Begin another election for the same post?`,
+  electedElsewhere: (name, post) =>
+    `${name} has already been elected ${post}. If this is the same person, check the nomination.`,
+  standsElsewhere: (name, post) =>
+    `${name} is also standing for ${post}. If this is the same person, they could win both posts.`,
+  electedTwice: name =>
+    `${name} was elected to more than one post. If this is the same person, refer it to the election committee.`,
   group: 'Residents’ group',
   someBuildings: 'Some buildings or doorways',
   needsPlaces: 'Choose the buildings or doorways of this group.',
@@ -184,6 +214,11 @@ const en: typeof zh = {
   beginRunOff: 'Begin the run-off',
   beginAgain: 'Hold it again',
 }
+
+/** How titles name each post, in either language. Stored elections are recognised by these, so they must not change. */
+export const POST_ENDINGS = [zh, en].flatMap(({ posts, postEnding }) =>
+  Object.entries(posts).map(([post, name]) => ({ post, ending: postEnding(name) })),
+)
 
 /** The texts of elections. */
 export const t = bilingual(zh, en)

@@ -1,0 +1,65 @@
+import { afterEach, expect, test, vi } from 'vitest'
+import voteView from '../../tests/contract/golden/governance.vote_view.json'
+import { callerId } from '../src/api/call'
+import { dayIn } from '../src/desk/election/begin'
+import Elect from '../src/desk/election/Elect.vue'
+import Election from '../src/desk/election/Election.vue'
+import { learn } from '../src/outbox/store'
+import { show } from './committeeDesk'
+
+afterEach(() => vi.dynamicImportSettled())
+
+const election = (vote_id: string, title: string, changes: object = {}) => ({
+  ...voteView,
+  ...{ vote_id, title, place: 'c02', community: 'c02', subject: 'election', office: 'committee' },
+  drafted_at: new Date().toISOString(),
+  candidates: [{ code: 'c01', name: '王桂兰（3号楼）' }],
+  elected: { elected: ['c01'] },
+  ...changes,
+})
+const answersWith = (...items: { vote_id: string }[]) => ({
+  '/votes?community=c02&limit=100': { items },
+  ...Object.fromEntries(items.map(each => [`/votes/${each.vote_id}`, each])),
+})
+const director = election('d', '换届（主任）')
+
+test('the election of the director leads to that of the deputies, with the same electors and day', async () => {
+  const vote = { ...director, roll: { as_of: dayIn(40) } }
+  const voided = election('v', '换届（副主任）', { state: 'voided' })
+  const lastTerm = election('l', '换届（副主任）', { drafted_at: '2021-01-01T00:00:00Z' })
+  const { page, says, sent } = show(Election, { vote, actions: [] }, answersWith(vote, voided, lastTerm))
+  await says('发起副主任选举')
+  await says('发起委员选举')
+  page.querySelector<HTMLElement>('[aria-label=居委会各职位] button')!.click()
+  await says('发起选举并公布名册')
+  expect(page.querySelector<HTMLInputElement>('[type=date]')!.value).toBe(dayIn(40))
+  page.querySelector('form')!.dispatchEvent(new Event('submit'))
+  await vi.waitFor(() => expect(sent()).toMatchObject([{ title: '换届（副主任）', roll_kind: 'households' }]), 4000)
+})
+
+test.each(['换届（主任）', 'Election (Director) (round 2)', '换届'])(
+  'a second election after %s has to be confirmed',
+  async title => {
+    const confirm = vi.fn(() => false)
+    vi.stubGlobal('confirm', confirm)
+    const { page, says, sent } = show(Elect, {}, answersWith(election('d', title)))
+    page.querySelector('form')!.dispatchEvent(new Event('submit'))
+    await says('已经发起过')
+    await vi.waitFor(() => expect(confirm).toHaveBeenCalled(), 4000)
+    expect(sent()).toEqual([])
+  },
+)
+
+test.each([
+  [director, '王桂兰已当选主任'],
+  [{ ...director, state: 'noticed', elected: null }, '王桂兰也是主任候选人'],
+])('a nominee with another post is pointed out', async (other, warning) => {
+  const vote = election('m', '换届（委员）', { state: 'roll_frozen', candidates: [], elected: null })
+  await learn(`draft ${callerId()} candidates m`, { key: 'k', said: { nominees: [{ name: '王桂兰', account: 'a' }] } })
+  await show(Election, { vote, actions: [{ step: 'name_candidates' }] }, answersWith(vote, other)).says(warning)
+})
+
+test('somebody who is elected to two posts is pointed out', async () => {
+  const vote = election('m', '换届（委员）')
+  await show(Election, { vote, actions: [] }, answersWith(vote, director)).says('王桂兰当选了不止一个职位')
+})
