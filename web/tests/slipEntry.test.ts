@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { effectScope, shallowRef } from 'vue'
 import type { Reading } from '../src/api/answers'
-import type { Slips } from '../src/api/types'
+import type { Slips, VoteView } from '../src/api/types'
 import { useEntering } from '../src/desk/papers/slipEntry'
 
 vi.mock('../src/api/client', () => ({ api: { post: async () => ({}) } }))
@@ -10,7 +10,8 @@ test('the last slip is sent although the counts are slow to load', async () => {
   vi.useFakeTimers()
   onTestFinished(() => void vi.useRealTimers())
   const slips = { answer: shallowRef(null), refresh: () => new Promise(done => setTimeout(done, 5000)) }
-  const { enter, lines } = effectScope().run(() => useEntering('v', slips as Reading<Slips>))!
+  const vote = { vote_id: 'v', steps: [] as object[] } as VoteView
+  const { enter, lines } = effectScope().run(() => useEntering(vote, slips as Reading<Slips>))!
   enter({ number: 1, typed: '1', choice: ['yes'], scan: undefined, resolves: false })
   await vi.advanceTimersByTimeAsync(60_000)
   expect(lines.value[0]!.state).toBe('sent')

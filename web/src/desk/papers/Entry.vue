@@ -6,7 +6,7 @@ import type { Slips, VoteView } from '../../api/types'
 import Cap from '../Cap.vue'
 import { chosenBy, choiceName, optionName } from './choices'
 import type { Envelope } from './envelopes'
-import { useEntering } from './slipEntry'
+import { isUnsent, useEntering } from './slipEntry'
 import Lines from './Lines.vue'
 import Readings from './Readings.vue'
 import Scan from './Scan.vue'
@@ -15,7 +15,7 @@ import { t } from './words'
 
 /** Enter slips one after another: the scan, if any, on the left, a line for it on the right, nothing but the number keys. */
 const props = defineProps<{ vote: VoteView; slips: Reading<Slips>; envelopes?: Envelope[] | undefined }>()
-const { lines, open, differing, enter, takeBack } = useEntering(props.vote.vote_id, props.slips, props.envelopes)
+const { lines, open, differing, restored, enter, takeBack } = useEntering(props.vote, props.slips, props.envelopes)
 
 const scans = shallowRef<Scans>(new Map())
 const isResolving = ref(!open.value.length && !!differing.value.length)
@@ -26,7 +26,7 @@ const fault = ref('')
 const field = ref<HTMLInputElement>()
 
 const numbers = computed(() => (isResolving.value ? differing.value.map(({ number }) => number) : open.value))
-const isSending = computed(() => lines.value.some(({ state }) => state === 'held' || state === 'waiting'))
+const isSending = computed(() => lines.value.some(isUnsent))
 const missing = computed(() => numbers.value.filter(number => !scans.value.has(number)))
 const entries = computed(() =>
   isResolving.value ? differing.value.find(({ number }) => number === current.value)?.entries : undefined,
@@ -41,6 +41,7 @@ const preview = computed(() => {
 
 const goOn = () => (current.value = numbers.value.find(number => number > (current.value ?? 0)) ?? numbers.value[0])
 watch(numbers, () => current.value ?? goOn(), { immediate: true })
+void restored.then(() => typed.value || numbers.value.includes(current.value!) || goOn())
 watch(isResolving, () => {
   ;[current.value, typed.value, fault.value] = [undefined, '', '']
   goOn()

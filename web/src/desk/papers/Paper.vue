@@ -11,6 +11,7 @@ import Counts from './Counts.vue'
 import Entry from './Entry.vue'
 import { envelopesOf, type Envelope } from './envelopes'
 import HandIn from './HandIn.vue'
+import { eraseUnsent } from './unsent'
 import { t } from './words'
 
 /** The paper ballots of one vote: envelopes are registered while it is open, slips are entered afterwards. */
@@ -20,6 +21,10 @@ const slips = read(() => url('/votes/{vote_id}/slips', { vote_id: props.voteId }
 const vote = found.answer
 const isOpen = computed(() => ['open', 'extended'].includes(vote.value!.state))
 const isEntering = computed(() => ['closed', 'counting'].includes(vote.value?.state ?? ''))
+watch(
+  () => !!vote.value?.outcome && !isEntering.value && !found.problem.value,
+  isCounted => isCounted && eraseUnsent(vote.value!),
+)
 
 /** The named slips of an open vote, with the entitlements for which they were looked up. */
 const named = shallowRef<{ ids: string; envelopes: Envelope[] }>()

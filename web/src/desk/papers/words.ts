@@ -58,7 +58,7 @@ const zh = {
   tooMany: (most: number): string => `最多选${most}项；多选的是废票，请按0。`,
   readings: ['第一次录入', '第二次录入'],
   filesDiffer: '两次录入的扫描件不是同一个文件。',
-  stillSending: '正在发送，请先不要关闭页面。',
+  stillSending: '正在发送。如果现在关闭页面，要等您在本机再次打开这次投票才会发出。',
   allEntered: '您能录入的选票都录完了。',
   allEnteredHow: '每张选票由两人分别录入，彼此看不到对方的录入。两次不一致的，由第三人核定。',
   sending: '待发送',
@@ -125,7 +125,7 @@ const en: typeof zh = {
   tooMany: most => `At most ${most}. A slip with more is invalid: type 0.`,
   readings: ['First entry', 'Second entry'],
   filesDiffer: 'The two entries are from different scans.',
-  stillSending: 'Sending. Please keep this page open.',
+  stillSending: 'Sending. If you close this page, the rest is sent when you next open this vote here.',
   allEntered: 'You have entered every slip that you can.',
   allEnteredHow:
     'Two people enter each slip, and neither sees what the other has entered. A third resolves what differs.',
