@@ -134,7 +134,9 @@ def answer_an_objection_to_the_result(page: Page, is_upheld: str, answer: str) -
 def post_result(people: Neighbourhood, page: Page, vote: str, winner: str, file: Path) -> None:
     sheet = printed(page, "打印结果", file)
     assert f"{winner}当选" in sheet
-    assert people.committee.get(f"{vote}/bundle/notice").json()["digest"] in sheet.replace(" ", "")
+    digest = people.committee.get(f"{vote}/bundle/notice").json()["digest"]
+    assert digest[:8] not in sheet
+    expect(page.locator(f".print-out a[href$='#{digest}'] svg")).to_have_count(1)
     assert "结果已经确认" in sheet
 
 

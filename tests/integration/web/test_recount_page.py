@@ -58,6 +58,15 @@ def test_a_page_that_was_opened_once_opens_without_a_network(page: Page) -> None
     expect(page.get_by_role("heading", level=1)).to_have_text("结果一致：表决通过")
 
 
+def test_the_code_of_a_poster_compares_the_result_with_its_digest(page: Page, client: str) -> None:
+    content = a_secret_bundle()
+    address = f"{client}/recount/{content['vote']['id']}"
+    page.goto(f"{address}#{'0' * 64}")
+    expect(page.get_by_role("main")).to_contain_text("和公示栏不同：公示码")
+    page.goto(f"{address}#{Bundle(content).digest}")
+    expect(page.get_by_role("main")).to_contain_text("和公示栏上的一致")
+
+
 def test_the_address_of_a_vote_is_enough(page: Page, client: str) -> None:
     vote_id = a_secret_bundle()["vote"]["id"]
     page.goto(f"{client}/recount/{vote_id}")

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ref, shallowRef } from 'vue'
+import { onScopeDispose, ref, shallowRef } from 'vue'
 import { attempt } from '../api/attempt'
 import { id } from '../shell/router'
 import { account } from '../shell/session'
@@ -77,7 +77,16 @@ function enlarge() {
   }
 }
 
-if (id.value) void check(() => fetched(id.value))
+/** The QR code of a posted result has its digest in the fragment, which no server is sent. */
+function checkAddress() {
+  if (!id.value) return
+  known.value = location.hash ? { digest: location.hash.slice(1) } : {}
+  void check(() => fetched(id.value))
+}
+
+checkAddress()
+addEventListener('hashchange', checkAddress)
+onScopeDispose(() => removeEventListener('hashchange', checkAddress))
 </script>
 
 <template>

@@ -36,7 +36,7 @@ const zh = {
   fetch: '取得并计算',
   alsoCheck: '还没有和公示栏、您的回执核对',
   alsoDone: '再核对公示栏、您的回执',
-  alsoHow: '整份文件如果被换过，只有公示栏上的数看得出来。知道哪个就填哪个。',
+  alsoHow: '整份文件如果被换过，只有对照公示栏才看得出来。请扫结果公告上“扫码核对计票”的二维码，或填写您知道的数。',
   alsoNow: '再核对',
   receiptFile: '从保存的文件读取回执',
   given: GIVEN_ZH,
@@ -89,7 +89,7 @@ const zh = {
   fine: {
     signature: '公布的数和结果，签名以后没有改动',
     key: '用的是您填的公钥',
-    board: '和您填的公示栏上的数一样',
+    board: '和公示栏上的一致',
     vote: '方式、选项和时间没有矛盾',
     question: '议题的文字没有改动',
     rule: '规则和法律规定的一样',
@@ -176,7 +176,8 @@ const en: typeof zh = {
   fetch: 'Fetch and count',
   alsoCheck: 'Not compared with the notice board or your receipt yet',
   alsoDone: 'Compare with the notice board or your receipt',
-  alsoHow: 'If the whole file was replaced, only the numbers on the notice board show it. Fill in what you know.',
+  alsoHow:
+    'If the whole file was replaced, only the notice board shows it. Scan “Check the count” on the posted result, or fill in what you know.',
   alsoNow: 'Compare',
   receiptFile: 'Read the receipt from its file',
   given: GIVEN_EN,
@@ -229,7 +230,7 @@ const en: typeof zh = {
   fine: {
     signature: 'The published numbers and outcome were not changed after signing',
     key: 'Signed with the key that you gave',
-    board: 'The same numbers as you gave',
+    board: 'The same as on the notice board',
     vote: 'Its mode, options and times fit together',
     question: 'Its text was not changed',
     rule: 'It is the rule of the law',

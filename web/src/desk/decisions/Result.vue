@@ -23,7 +23,7 @@ async function readDigest(tries = 15): Promise<void> {
   if (!tries) throw new Error(t.notSignedYet)
   try {
     const notice = await api.get(url('/votes/{vote_id}/bundle/notice', props.vote))
-    digest.value = notice.digest.replace(/.{8}(?!$)/g, '$& ')
+    digest.value = notice.digest
   } catch (error) {
     if (!(error instanceof Problem && error.code === 'not_found')) throw error
     // A bundle is signed in the background, shortly after the count.
@@ -53,8 +53,7 @@ function endOfPublication(): string {
           <p>{{ t.votedOn(fullDate(vote.closes_at!), count.totals.roll) }}</p>
           <VoteResult :vote="vote" :count="count" />
           <p v-if="['certified', 'rejected'].includes(vote.state)">{{ t.isFinal }}</p>
-          <p v-if="!vote.void_reason" class="digest">{{ t.digest }}<br>{{ digest }}</p>
-          <SheetFoot :vote="vote">{{ vote.state === 'published' ? t.mayObject(endOfPublication()) : t.scanResult }}</SheetFoot>
+          <SheetFoot :vote="vote" :digest="vote.void_reason ? '' : digest">{{ vote.state === 'published' ? t.mayObject(endOfPublication()) : t.scanResult }}</SheetFoot>
         </section>
       </PrintOut>
       <a :href="`/public/votes/${vote.vote_id}`" target="_blank">{{ t.publicResult }}</a>
@@ -63,9 +62,6 @@ function endOfPublication(): string {
 </template>
 
 <style scoped>
-.digest {
-  font-size: 10pt;
-}
 .ways {
   display: flex;
   flex-wrap: wrap;

@@ -1,10 +1,17 @@
 <script setup lang="ts">
+import { computed } from 'vue'
 import type { VoteView } from '../../api/types'
 import QrCode from '../../ui/QrCode.vue'
 import Issuer from '../print/Issuer.vue'
+import { t } from './words'
 
 /** The end of a vote's posted sheet, kept on one page: its QR code, what is said about it, and the issuer. */
-defineProps<{ vote: VoteView }>()
+const props = defineProps<{
+  vote: VoteView
+  /** The digest of a result. A second code carries it to the page that recounts. */
+  digest?: string
+}>()
+const recount = computed(() => `/recount/${props.vote.vote_id}#${props.digest}`)
 </script>
 
 <template>
@@ -12,6 +19,7 @@ defineProps<{ vote: VoteView }>()
     <QrCode :to="`/public/votes/${vote.vote_id}`" />
     <p><slot /></p>
     <Issuer :community="vote.community" />
+    <a v-if="digest" :href="recount"><QrCode :to="recount" />{{ t.scanToRecount }}</a>
   </div>
 </template>
 
@@ -27,5 +35,19 @@ svg {
   width: 36mm;
   height: 36mm;
   grid-row: span 2;
+}
+a {
+  width: 32mm;
+  color: inherit;
+  font-size: 9pt;
+  text-align: center;
+  text-decoration: none;
+  grid-area: 1 / 3 / span 2;
+}
+a svg {
+  display: block;
+  width: 32mm;
+  height: 32mm;
+  margin-bottom: 2mm;
 }
 </style>
