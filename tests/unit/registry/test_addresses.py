@@ -240,6 +240,27 @@ def test_a_misspelt_estate_resembles_the_one_that_differs_in_one_character() -> 
     assert {each.name: each.resembles for each in found.items}["镜湖工馆5号楼"] == "镜湖公馆"
 
 
+@pytest.mark.parametrize(
+    ("right", "written", "is_similar"),
+    [
+        ("镜湖小区", "静湖小区", True),
+        ("康乐里", "康东里", True),
+        ("新华家园", "欣华家园", True),
+        ("四矿小区", "四旷小区", True),
+        ("镜湖小区", "镜湖小去", True),
+        ("东苑", "西苑", False),
+        ("一矿小区", "四矿小区", False),
+        ("镜湖小区", "湖滨小区", False),
+    ],
+)
+def test_one_wrong_character_is_noticed_in_any_name(right: str, written: str, *, is_similar: bool) -> None:
+    directory = a_directory()
+    placed(f"网格,住址\n1,{written}1-1-101\n1,{right}1-1-102\n1,{right}1-1-103", directory, "c2")
+    found = preview(directory)
+    assert found is not None
+    assert [each.resembles for each in found.items] == [right if is_similar else None, None]
+
+
 def test_the_preview_points_out_names_that_may_be_misspelt() -> None:
     directory = a_directory()
     estates = ("阳光花园", "阳光花园", "阳光花圆", "幸福花园", "和平东区", "和平西区")

@@ -51,6 +51,7 @@ const passedOver = computed(
       <p v-if="isUnanswered">{{ busy ? t.stay : t.unansweredHow }}</p>
       <p v-else-if="job.dry_run && job.state === 'done'">{{ isWorthIt ? t.nothingSaved : t.nothingNew }} {{ canTake && !file ? t.chooseAgain : '' }}</p>
       <p v-for="each in missing" :key="each" class="fault">{{ t.missing[each] }}</p>
+      <p v-if="canTake && job.new_places?.items.some(each => each.resembles)" class="fault">{{ t.mayBeMisspelt }}</p>
     </div>
     <p v-if="job.state === 'failed'">{{ t.failedHow }}</p>
     <dl v-else class="counts">
