@@ -267,6 +267,9 @@ def an_entry_is_withdrawn(district, phone):
     expect(card.get_by_role("button")).to_have_count(0)
     exported = worker.get("/diary/file").text
     assert (HEARD in exported, mistaken in exported) == (True, False)
+    page = phone.open(f"/diary/{HOME}")
+    page.get_by_role("heading", name="以前的记录").wait_for()
+    expect(page.get_by_text(mistaken)).to_have_count(0)
 
 
 def papers_go_out_and_come_back(district: District, phone: Handset) -> None:

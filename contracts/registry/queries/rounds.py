@@ -1,10 +1,10 @@
 """Queries about the grid worker's round and community life."""
 
 from datetime import date
-from typing import ClassVar
+from typing import Annotated, ClassVar
 from uuid import UUID
 
-from contracts.limits import Code, Cursor, PageSize
+from contracts.limits import Code, Cursor, PageSize, described
 from contracts.registry.queries.base import RegistryQuery
 from contracts.registry.views.community import CommunityLife, Directory, Offices
 from contracts.registry.views.rounds import (
@@ -41,6 +41,7 @@ class ListEntries(RegistryQuery[DiaryPage]):
     household: Code | None = None
     case_id: UUID | None = None
     since: date | None = None
+    withdrawn: Annotated[bool, described("Include withdrawn entries.")] = True
     cursor: Cursor | None = None
     limit: PageSize = 20
 

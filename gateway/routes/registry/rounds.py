@@ -152,7 +152,7 @@ routes.command(
     "GET",
     "/diary/file",
     _CARERS,
-    query=csv_query(ListEntries, without=("case_id",)),
+    query=csv_query(ListEntries, without=("case_id", "withdrawn")),
     binary=("text/csv",),
 )
 def diary_file(query: dict[str, Any]) -> Response:

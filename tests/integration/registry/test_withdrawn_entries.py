@@ -8,7 +8,9 @@ import msgspec
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from contracts.registry.commands.rounds import WithdrawEntry
+from contracts.registry.queries.rounds import ListEntries
 from contracts.registry.views.rounds import Met
+from services.registry.care.rounds.queries import list_entries
 from tests.integration.registry.test_confidences import PROMISE, RETOLD, TOLD, correct, diary, notes, told
 from tests.integration.registry.test_corrected_promises import promised
 from tests.integration.registry.test_moved_entries import OPEN_VISITS, WEEKLY, due
@@ -36,6 +38,13 @@ def test_a_withdrawn_entry_stays_in_the_diary_and_is_no_visit(town: Database) ->
     assert rows(town, OPEN_VISITS) == [(HOME, 30, today(town), None)]
     assert msgspec.structs.astuple(the_round(town).written) == (0, 0, 0, 0, 0)
     assert WHY.encode() not in bytes(rows(town, "SELECT withdrawal_reason FROM diary_entry")[0][0])
+
+
+def test_the_last_entries_of_a_household_can_be_read_without_withdrawn_ones(town: Database) -> None:
+    kept = told(town)
+    assert withdraw(town, told(town)) == "done"
+    page = list_entries(town, WORKER, ListEntries(household=HOME, withdrawn=False, limit=1))
+    assert [each.entry_id for each in page.items] == [kept]
 
 
 def test_the_next_visit_follows_from_the_visits_that_are_left(town: Database) -> None:

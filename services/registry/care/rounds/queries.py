@@ -148,6 +148,7 @@ def list_entries(database: Database, principal: Principal, query: ListEntries) -
             household=query.household,
             case_id=query.case_id,
             since=None if query.since is None else first_moment(query.since),
+            withdrawn=query.withdrawn,
             behind=CURSORS.decode(query.cursor),
             limit=query.limit + 1,
         )

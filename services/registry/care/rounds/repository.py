@@ -160,7 +160,7 @@ FROM diary_entry WHERE written_by = :by AND at >= :since AND withdrawn_at IS NUL
 _PAGE = f"""
 WHERE {_READABLE.format(author="written_by")} AND (%(household)s::text IS NULL OR household = %(household)s)
 AND (%(since)s::timestamptz IS NULL OR at >= %(since)s)
-AND (%(case_id)s::uuid IS NULL OR case_id = %(case_id)s)
+AND (%(case_id)s::uuid IS NULL OR case_id = %(case_id)s) AND (%(withdrawn)s OR withdrawn_at IS NULL)
 AND (%(at)s::timestamptz IS NULL OR (at, entry_id) < (%(at)s, %(last)s))
 ORDER BY at DESC, entry_id DESC LIMIT %(limit)s
 """
@@ -318,13 +318,14 @@ def page(
     household: str | None,
     case_id: UUID | None,
     since: datetime | None,
+    withdrawn: bool,
     behind: tuple[datetime, UUID] | None,
     limit: int,
 ) -> list[Entry]:
     """Return entries of the diary, newest first."""
     at, last = behind or (None, None)
     given = {**reader._asdict(), "household": household, "case_id": case_id, "at": at, "last": last}
-    return Entries.read(connection, _PAGE, {**given, "since": since, "limit": limit})
+    return Entries.read(connection, _PAGE, {**given, "since": since, "withdrawn": withdrawn, "limit": limit})
 
 
 def versions_of(connection: Connection, found: Sequence[Entry]) -> list[Version]:

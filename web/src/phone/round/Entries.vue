@@ -43,7 +43,7 @@ async function report({ entry_id: id, heard, household, address, confidential }:
       <component :is="each.confidential ? 'details' : 'div'" class="fold">
         <summary v-if="each.confidential">{{ t.confidentialEntry }}</summary>
         <div class="said">
-          <p v-if="places && each.address" class="label">{{ inWords(each.address) }}</p>
+          <p v-if="places && each.address" class="label" :class="{ withdrawn: each.withdrawn_at }">{{ inWords(each.address) }}</p>
           <p :class="{ withdrawn: each.withdrawn_at }">{{ [each.met && t.metHow[each.met], each.heard].filter(Boolean).join(words.colon) }}</p>
           <p v-if="each.speaker" class="soft">{{ speakerOf(each) }}</p>
           <p v-if="each.promise" class="soft">{{ promiseOf(each) }}<strong v-if="each.promise_state"> · {{ t.promiseStates[each.promise_state] }}</strong></p>

@@ -50,5 +50,5 @@ export async function storedEntries(): Promise<DiaryEntryView[]> {
 /** Read the households that somebody looks after. */
 export const readHomes = (): Reading<Doorsteps> => read(() => '/round/homes', { stored: storedHomes })
 
-/** Return the address of the last entries about a household, or about any. */
-export const lastEntries = (household: string | null) => url('/diary', { limit: 3, household })
+/** Return the address of the last entries about a household, or about any, that were not withdrawn. */
+export const lastEntries = (household: string | null) => url('/diary', { limit: 3, household, withdrawn: false })

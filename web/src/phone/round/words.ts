@@ -135,7 +135,7 @@ const zh = {
   whyWithdraw: '为什么撤回',
   whyWithdrawHow: '如：同一次走访记了两遍',
   needsWhyWithdraw: '请写明为什么撤回。',
-  withdrawnStays: '撤回后不能恢复。原文和撤回原因留在日志里，不再算作走访，居民也看不到。',
+  withdrawnStays: '撤回后不能恢复。原文和撤回原因留在“民情日志”里，不再显示在住户页面，不算走访，居民也看不到。',
   visitsAnew: '这一户的下次走访重新排定。这条日志新约的定期走访，如果此后还没有人去过，随之结束。',
   promiseEnds: '这条日志里答应的事不再提醒。',
   promiseReopens: '这条日志记为办到的事重新列入待办。',
@@ -305,7 +305,7 @@ const en: typeof zh = {
   whyWithdrawHow: 'e.g. the same visit was written twice',
   needsWhyWithdraw: 'Write why you withdraw it.',
   withdrawnStays:
-    'This cannot be undone. The entry stays in the diary with your reason, but counts as no visit, and no resident reads it.',
+    'This cannot be undone. The entry stays in the diary with your reason, but leaves the household’s page and counts as no visit. No resident reads it.',
   visitsAnew:
     'The next visit is scheduled anew. Regular visits that this entry began end, unless somebody has gone there since.',
   promiseEnds: 'Its promise is no longer due.',
