@@ -96,6 +96,14 @@ class ListSubjects(GovernanceQuery[Subjects]):
     method: ClassVar[str] = "subjects"
 
 
+class FindDoubtedSubjects(GovernanceQuery[Subjects]):
+    """The subjects that a question's wording suggests and that need a hearing or the owners' vote."""
+
+    method: ClassVar[str] = "find_doubted_subjects"
+    text: Annotated[str, limited(maxLength=6_000)]
+    subject: Code | None = None
+
+
 class ListTopics(CommunityList[TopicPage]):
     """The topics that were admitted."""
 

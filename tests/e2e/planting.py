@@ -162,6 +162,7 @@ class Scene:
             f"{API}/questions/search": {"q": self.words[REPORT].name},
             f"{API}/answers/search": {"text": self.words[REPORT].name},
             f"{API}/history/search": {"q": self.words[REPORT].name},
+            f"{API}/topics/subjects/search": {"text": "库房给谁用"},
             f"{API}/decided-work/search": {"q": self.words[REPORT].name},
             f"{API}/cases/nearby": {"text": self.words[REPORT].name},
             f"{API}/cases/table": {"q": self.words[REPORT].name},

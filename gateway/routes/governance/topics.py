@@ -7,6 +7,7 @@ from flask import Response
 from contracts.governance.commands import topics
 from contracts.governance.queries import (
     FindDecidedWork,
+    FindDoubtedSubjects,
     GetTopic,
     GetTopicCourse,
     ListDecidedWork,
@@ -16,6 +17,7 @@ from contracts.governance.queries import (
     ListTopicsOfCommunity,
 )
 from contracts.governance.views.assemblies import WorkPage
+from contracts.governance.views.topics import Subjects
 from contracts.vocabulary import Role
 from gateway.app_services import send_query
 from gateway.auth.access import COMMITTEE, PUBLIC, RESIDENT, only
@@ -133,3 +135,21 @@ def find_decided_work(body: dict[str, Any]) -> Response:
     A search of cases does not find them, because their words stay with the decision.
     """
     return answer(send_query(FindDecidedWork(**body)))
+
+
+@routes.view(
+    "POST",
+    "/topics/subjects/search",
+    COMMITTEE,
+    body=body_of(FindDoubtedSubjects),
+    answer=Subjects,
+    keyed=False,
+    problems=("unknown_subject",),
+    example={"text": "库房给谁用", "subject": "other"},
+)
+def find_doubted_subjects(body: dict[str, Any]) -> Response:
+    """Find the subjects that a question's wording suggests and that need a hearing or the owners' vote.
+
+    These are the `doubted_subjects` that it would have on an agenda under `subject`. Nothing is stored.
+    """
+    return answer(send_query(FindDoubtedSubjects(**body)))

@@ -296,9 +296,7 @@ def doubted_subjects(point: AgendaPoint) -> tuple[str, ...]:
     """
     if point.topic_id is not None:
         return ()
-    doubted = wording.doubted_subjects(point.question, point.topic_subject)
-    theirs = (each for each in wording.from_text(point.question).subjects if each.of_owners)
-    return tuple(dict.fromkeys(each.code for each in (*doubted, *theirs)))
+    return tuple(each.code for each in wording.doubted_for_residents(point.question, point.topic_subject))
 
 
 def _replace_point(assembly: Assembly, changed: AgendaPoint) -> tuple[AgendaPoint, ...]:

@@ -1,10 +1,13 @@
 """Query handlers for topics, with their permission checks."""
 
+from collections.abc import Iterable
+
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_anyone
 from chassis.refusal import Forbidden
 from contracts.governance.queries import (
+    FindDoubtedSubjects,
     GetTopic,
     GetTopicCourse,
     ListSubjects,
@@ -23,14 +26,23 @@ from contracts.governance.views.topics import (
 )
 from services.governance import paging
 from services.governance.authority import may_see_unpublished
-from services.governance.topic import course, reads
+from services.governance.topic import course, reads, wording
 from services.governance.topic.actions import actions_of
 from services.governance.topic.errors import UnknownTopic
-from services.governance.topic.subjects import SUBJECTS
+from services.governance.topic.subjects import SUBJECTS, Subject
 
 
 def subjects(_database: Database, _query: ListSubjects) -> Subjects:
     """Return the subjects that a topic can have."""
+    return _subject_views(SUBJECTS.values())
+
+
+def find_doubted_subjects(_database: Database, query: FindDoubtedSubjects) -> Subjects:
+    """Return the subjects that a question would be marked with on an agenda. Raises: UnknownSubject."""
+    return _subject_views(wording.doubted_for_residents(query.text, query.subject))
+
+
+def _subject_views(found: Iterable[Subject]) -> Subjects:
     return Subjects(
         items=tuple(
             SubjectView(
@@ -41,7 +53,7 @@ def subjects(_database: Database, _query: ListSubjects) -> Subjects:
                 of_owners=each.of_owners,
                 major=each.major,
             )
-            for each in SUBJECTS.values()
+            for each in found
         )
     )
 
@@ -103,6 +115,7 @@ def list_community_topics(
 
 QUERIES = (
     answer_anyone(ListSubjects, subjects),
+    answer_anyone(FindDoubtedSubjects, find_doubted_subjects),
     answer_anyone(ListTopics, list_topics),
     answer_anyone(GetTopic, get_topic),
     answer_anyone(GetTopicCourse, topic_course),

@@ -98,5 +98,11 @@ def doubted_subjects(text: str, code: str | None) -> tuple[Subject, ...]:
     return tuple(each for each in suggested if each.of_owners and not any(one.major for one in treated))
 
 
+def doubted_for_residents(text: str, code: str | None) -> tuple[Subject, ...]:
+    """Return the doubted subjects of a question put to residents, who decide no subject of the owners."""
+    theirs = (each for each in from_text(text).subjects if each.of_owners)
+    return tuple(dict.fromkeys((*doubted_subjects(text, code), *theirs)))
+
+
 def _subjects_in_table_order(codes: set[str]) -> tuple[Subject, ...]:
     return tuple(each for each in SUBJECTS.values() if each.code in codes)

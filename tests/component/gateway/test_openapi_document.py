@@ -96,6 +96,7 @@ def test_whatever_changes_something_names_its_key(document: dict[str, Any]) -> N
         ("POST", "/api/v1/answers/search"),
         ("POST", "/api/v1/history/search"),
         ("POST", "/api/v1/decided-work/search"),
+        ("POST", "/api/v1/topics/subjects/search"),
         ("POST", "/api/v1/city-tickets/results"),
         ("POST", "/api/v1/cases/nearby"),
         ("POST", "/api/v1/cases/table"),

@@ -199,6 +199,7 @@ QUERIES = (
     governance.GetAgenda(),
     governance.GetResolutionTexts(resolution_ids=(CASE,)),
     governance.ListSubjects(),
+    governance.FindDoubtedSubjects(text="库房给谁用", subject="other"),
     governance.ListTopics(**_OF_COMMUNITY),
     governance.GetTopic(topic_id=TOPIC),
     governance.ListTopicsOfCommunity(**_OF_COMMUNITY),

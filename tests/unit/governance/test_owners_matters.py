@@ -6,9 +6,11 @@ import pytest
 from msgspec.structs import replace
 
 from contracts.governance.commands import votes as asks
+from contracts.governance.queries import FindDoubtedSubjects
 from contracts.governance.views.votes import BallotMode
 from contracts.vocabulary import RollKind
 from services.governance.errors import RuleUnfit
+from services.governance.topic.queries import find_doubted_subjects
 from services.governance.vote.drafting import doubted_subjects, subjects_of
 from tests.unit.governance.test_votes_put_right import Committee
 
@@ -87,3 +89,12 @@ def test_a_lift_under_another_listed_subject_is_marked_until_three_quarters_are_
     vote = question("是否同意加装电梯?", topic_subject="fee", **OWNERS)
     assert doubted_subjects(vote) == ("rebuilding",)
     assert doubted_subjects(replace(vote, rule=SimpleNamespace(code="CN-OWNERS.major"))) == ()
+
+
+@pytest.mark.parametrize(
+    ("text", "codes"),
+    [("库房给谁用", ["public_space"]), ("加装电梯", ["housing_renewal", "rebuilding"]), ("成立合唱团", [])],
+)
+def test_doubted_subjects_can_be_asked_for_before_notice(text, codes):
+    found = find_doubted_subjects(None, FindDoubtedSubjects(text=text, subject="other"))
+    assert [each.code for each in found.items] == codes

@@ -11,6 +11,7 @@ import { uuid } from '../../outbox/ids'
 import { account } from '../../shell/session'
 import { minuteOf, thisMinute } from '../forms/form'
 import { withBackground } from '../start/matter'
+import SubjectWarning from '../start/SubjectWarning.vue'
 import { bodyOf, isUnfit, NOTHING_TYPED, useRegistered, type Who } from './entitled'
 import EntitledFields from './EntitledFields.vue'
 import { RESIDENTS_NOTICE_DAYS, ruleOf } from './quorum'
@@ -45,13 +46,15 @@ let nextKey = ''
 
 const { registered, problem } = useRegistered(() => fields.value.who)
 const isRegisterOpen = ref(false)
+/** Only the first item is the matter whose subject was chosen. */
+const subjectOf = (at: number): string | null => (!at && props.matter?.subject) || null
 
 async function convene() {
   const { who, typed, title, venue, heldAt } = fields.value
   const agenda = fields.value.agenda.map(({ question, topic }, at) => ({
     question,
     topic_id: topic || null,
-    topic_subject: (!topic && !at && props.matter?.subject) || null,
+    topic_subject: topic ? null : subjectOf(at),
   }))
   const body = {
     rule: ruleOf(who),
@@ -94,6 +97,7 @@ const submit = () => sending.run(convene, error => void (isFinal(error) && (next
         <option value="">{{ t.noTopic }}</option>
         <option v-for="each in decidable" :key="each.topic_id" :value="each.topic_id">{{ each.title }}</option>
       </select>
+      <SubjectWarning v-if="!point.topic" :text="point.question" :subject="subjectOf(at)" />
       <button v-if="at" type="button" class="button plain" @click="fields.agenda.splice(at, 1)">{{ t.removePoint }}</button>
     </div>
     <button type="button" class="button" @click="fields.agenda.push({ question: '', topic: '' })">{{ t.addPoint }}</button>

@@ -11,7 +11,7 @@ import { nameOf } from '../../words/words'
 import ActionForm from '../forms/ActionForm.vue'
 import { take } from '../queue/step'
 import Concerned from './Concerned.vue'
-import { ELECTION, obstacle, PROCEDURES, proposal, type Matter, type Procedure } from './matter'
+import { ELECTION, obstacle, PROCEDURES, proposal, withBackground, type Matter, type Procedure } from './matter'
 import { inThisTab } from './tab'
 import { t } from './words'
 
@@ -19,6 +19,7 @@ const Begin = defineAsyncComponent(() => import('../consultation/Begin.vue'))
 const Convene = defineAsyncComponent(() => import('../assembly/Convene.vue'))
 const Elect = defineAsyncComponent(() => import('../election/Elect.vue'))
 const NewVote = defineAsyncComponent(() => import('../vote/NewVote.vue'))
+const SubjectWarning = defineAsyncComponent(() => import('./SubjectWarning.vue'))
 
 /** Asks what a matter is about and whom it concerns, proposes a procedure, and leads to its first form. */
 const props = defineProps<{ topic?: TopicView }>()
@@ -97,6 +98,7 @@ async function goOn() {
             <option v-for="each in subjects?.items" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
           </select>
         </div>
+        <SubjectWarning v-if="!isBegun && fields.subject && fields.subject !== ELECTION" :text="withBackground(fields.title, fields.text)" :subject="fields.subject" :is-met="({ code }) => code === fields.subject" />
       </template>
       <Concerned v-show="fields.subject !== ELECTION" @chosen="places = $event" />
       <fieldset class="field">

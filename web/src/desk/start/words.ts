@@ -38,9 +38,12 @@ const zh = {
   obstacles: {
     hearingFirst: '这类事项须先举行居民听证会。',
     ownersOnly: '这类事项须由业主投票决定。',
-    noHearing: '不需要举行听证会。',
+    noHearing: '所选类别不要求听证。',
     notElection: '不适用于选举。',
   },
+  mayNeedHearing: (subject: string): string => `从内容看，这件事可能属于“${subject}”，这类事项须先听证。`,
+  mayNeedOwners: (subject: string): string => `从内容看，这件事可能属于“${subject}”，这类事项须由业主按法定比例表决。`,
+  doubtedHow: '如果是，请按该类别发起；如果不是，可以继续，但会议或表决的公示页上会有相应提示。',
   next: '下一步',
   back: '返回修改',
   raisedByUs: '居委会提出，予以受理。',
@@ -84,9 +87,13 @@ const en: typeof zh = {
   obstacles: {
     hearingFirst: 'This subject needs a hearing first.',
     ownersOnly: 'Only a vote of the owners decides this.',
-    noHearing: 'No hearing is needed.',
+    noHearing: 'The chosen subject does not require one.',
     notElection: 'Not for an election.',
   },
+  mayNeedHearing: subject => `The wording suggests “${subject}”, which needs a hearing first.`,
+  mayNeedOwners: subject => `The wording suggests “${subject}”, which needs the statutory majority of the owners.`,
+  doubtedHow:
+    'If so, start it under that subject. If not, carry on; the public page of the assembly or vote will show a warning.',
   next: 'Next',
   back: 'Back to the matter',
   raisedByUs: 'Raised and admitted by the committee.',

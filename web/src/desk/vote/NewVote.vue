@@ -5,11 +5,12 @@ import { attempt } from '../../api/attempt'
 import { DraftVoteLimits, RecordStudyLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import { now } from '../../api/time'
-import type { VoteView } from '../../api/types'
+import type { SubjectView, VoteView } from '../../api/types'
 import { turnoutNeeded } from '../../result/wording'
 import { account } from '../../shell/session'
 import { minuteOf } from '../forms/form'
 import { withBackground } from '../start/matter'
+import SubjectWarning from '../start/SubjectWarning.vue'
 import { announcer } from './announcing'
 import { t } from './words'
 
@@ -64,6 +65,9 @@ const chosen = computed(() => ELECTORATES[form.electorate])
 const rule = computed(() => rules.value?.items.find(({ rule }) => rule.code === chosen.value.rule)?.rule)
 const size = computed(() => sizes.value?.[chosen.value.kind])
 const isSecret = computed(() => form.isSecret && chosen.value.kind !== 'owners')
+const wording = computed(() => withBackground(withBackground(form.title, form.question), form.background))
+const isLeftToOwners = ({ of_owners, major }: SubjectView): boolean =>
+  !!of_owners && (major ? form.electorate === 'major' : chosen.value.kind === 'owners')
 const obstacle = computed(() => {
   if (size.value === 0) return t.nobody
   return isSecret.value && (size.value ?? FEWEST_FOR_SECRECY) < FEWEST_FOR_SECRECY ? t.tooFew : ''
@@ -110,6 +114,7 @@ const submit = () =>
     <label class="field"><span class="label">{{ t.who }}</span>
       <select v-model="form.electorate" class="input"><option v-for="each in offered" :key="each" :value="each">{{ t.electorates[each] }}</option></select>
     </label>
+    <SubjectWarning :text="wording" :subject="matter.subject || null" :is-met="isLeftToOwners" />
     <label v-if="chosen.kind !== 'owners'" class="tick"><input v-model="form.isSecret" type="checkbox">{{ t.secret }}</label>
     <label class="tick"><input v-model="form.important" type="checkbox">{{ t.important }}</label>
     <template v-if="form.important">
