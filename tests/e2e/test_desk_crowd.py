@@ -11,7 +11,7 @@ from tests.e2e.desk import check
 from tests.e2e.district import CLERK, eventually
 from tests.e2e.phone import WAIT_MS, Handset
 from tests.e2e.sorting import choose
-from tests.e2e.walking import DISPATCHER, PHONE, Trail
+from tests.e2e.walking import DISPATCHER, PHONE, RESIDENT, Trail
 
 pytestmark = pytest.mark.slow
 
@@ -24,7 +24,10 @@ def trail(district: District) -> Trail:
 def test_a_crowd_is_merged_twice_and_taken_out_again(trail: Trail, sit_down: SitDown) -> None:
     mark = uuid4().hex[:8]
     live = trail.report(text=f"主管爆裂 {mark}")
-    middle, *crowd = (trail.report(category=None, text=f"路口冒水 {mark}") for _ in range(3))
+    photos = (trail.person(RESIDENT).photo() for _ in range(3))
+    middle, *crowd = (
+        trail.report(category=None, text=f"路口冒水 {mark}", evidence=[each]) for each in photos
+    )
     desk = sit_down(DISPATCHER, "/desk/triage")
     for case_id in (middle, *crowd):
         choose(desk, case_id)
@@ -45,6 +48,8 @@ def test_a_crowd_is_merged_twice_and_taken_out_again(trail: Trail, sit_down: Sit
     desk.get_by_role("link", name="查看主案").click()
     expect(desk.get_by_role("heading", name="已并入3件上报")).to_be_visible(timeout=WAIT_MS)
     assert live in desk.url
+    officer = sit_down("officer-cgj", f"/cases/{live}")
+    expect(officer.locator("section:has(> h2:text('已并入')) .pictures li")).to_have_count(3, timeout=WAIT_MS)
     desk.get_by_role("button", name="撤销并案").first.click()
     expect(desk.get_by_text("2件上报会随它一起移出")).to_be_visible(timeout=WAIT_MS)
     check(desk)

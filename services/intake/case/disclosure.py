@@ -1,5 +1,6 @@
 """How much of a report a caller may read; `lists.conditions` applies the same to searches. Pure."""
 
+from collections.abc import Iterable
 from enum import Enum, auto
 from typing import NamedTuple
 
@@ -81,6 +82,19 @@ def merged_disclosure(principal: Principal, merged: Case, main: Case) -> Disclos
     if (own := disclosure_for(principal, merged)) is not None:
         return own
     return None if merged.confidential or main.confidential else department_disclosure(principal, main)
+
+
+def with_merged_files(principal: Principal, main: Case, merged: Iterable[Case]) -> Case:
+    """Return a copy of a main case whose files are followed by the visible ones of its merged reports."""
+    own = {each.media_id for each in main.documents}
+    more = {
+        file.media_id: file
+        for report in merged
+        if (disclosure := merged_disclosure(principal, report, main)) is not None
+        for file in visible_copy(report, disclosure).report_files
+        if file.media_id not in own
+    }
+    return msgspec.structs.replace(main, documents=(*main.documents, *more.values()))
 
 
 def visible_copy(case: Case, disclosure: Disclosure) -> Case:

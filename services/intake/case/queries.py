@@ -49,12 +49,14 @@ from services.intake.case.authority import authorize, location_visibility, visib
 from services.intake.case.case import Case
 from services.intake.case.disclosure import (
     OF_OTHER_RESIDENTS,
+    Access,
     Disclosure,
     department_disclosure,
     disclosure_for,
     is_kept_from_window,
     merged_disclosure,
     visible_copy,
+    with_merged_files,
 )
 from services.intake.case.errors import ReporterUnknown
 from services.intake.case.lifecycle import CASE, UNRESOLVED, Step
@@ -393,6 +395,9 @@ def _load_for_evidence(database: Database, principal: Principal, case_id: UUID) 
     """Load a case to show its evidence; a department does not see where the files were taken."""
     with database.reading() as connection:
         case, disclosure = _load_visible(connection, principal, case_id, to_departments=True)
+        # Other staff open a merged report itself, which a department cannot.
+        if disclosure.access is Access.MASKED:
+            case = with_merged_files(principal, case, reads.merged_into(connection, case_id))
     return VisibleCase(case, disclosure_for(principal, case) or disclosure._replace(exactly=False))
 
 

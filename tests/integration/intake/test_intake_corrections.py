@@ -1,12 +1,14 @@
 """Corrections, owners and clocks, over a real database."""
 
 from collections.abc import Callable
+from contextlib import nullcontext
 from datetime import UTC, datetime, timedelta
 from typing import Any
 from uuid import uuid4
 
 import pytest
 import sqlalchemy as sa
+from msgspec.structs import replace
 
 from chassis.principal import Principal
 from chassis.refusal import NotFound
@@ -19,10 +21,12 @@ from contracts.intake.queries import (
     GetEvidence,
     GetReporterInDanger,
     ListCases,
+    ListEvidence,
     ListExcerpts,
     ListOwnReports,
 )
 from contracts.intake.views.cases import CaseReceipt, CaseView, PageOrder
+from contracts.vocabulary import Evidence, MediaKind
 from services.intake.case import queries, timers
 from services.intake.case.errors import PhoneWithheld
 from services.intake.case.lifecycle import STILL_OPEN, State
@@ -175,6 +179,33 @@ def test_a_department_reads_the_merged_reports_masked_and_nothing_confidential(i
     assert "13800138000" not in listed.excerpt
     take(intake, MarkConfidential(command_id=uuid4(), case_id=main.case_id), RESIDENT)
     assert view(intake, main, OFFICER).merged == ()
+
+
+def test_a_department_gets_the_files_of_reports_while_they_are_merged_and_not_confidential(
+    intake: Intake,
+) -> None:
+    photo, secret = (replace(PHOTO, media_id=uuid4()) for _ in range(2))
+    sound = replace(PHOTO, media_id=uuid4(), kind=MediaKind.SOUND)
+    main, middle = ordered(intake), reported(intake, NEIGHBOUR, evidence=(PHOTO, photo))
+    spoken = reported(intake, NEIGHBOUR, evidence=(sound,))
+    confidential = reported(intake, NEIGHBOUR, evidence=(secret,), confidential=True)
+    for case, into in ((spoken, middle), (middle, main), (confidential, main)):
+        take(intake, a_merging(case, into))
+
+    def assert_gets(by: Principal, *files: Evidence) -> None:
+        listing = queries.evidence_listing(intake.database, by, ListEvidence(case_id=main.case_id))
+        assert [each.media_id for each in listing.items] == [each.media_id for each in files]
+        for file in (photo, sound, secret):
+            query = GetEvidence(case_id=main.case_id, media_id=file.media_id)
+            with nullcontext() if file in files else pytest.raises(NotFound):
+                assert queries.evidence_of(intake.database, by, query) == file
+
+    assert_gets(OFFICER, PHOTO, photo, sound)
+    assert_gets(RESIDENT, PHOTO)
+    take(intake, an_unmerging(spoken))
+    assert_gets(OFFICER, PHOTO, photo)
+    take(intake, MarkConfidential(command_id=uuid4(), case_id=main.case_id), RESIDENT)
+    assert_gets(OFFICER)
 
 
 def test_only_a_dispatcher_may_ring_the_reporter_of_a_confidential_danger(intake: Intake) -> None:

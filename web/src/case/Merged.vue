@@ -1,15 +1,16 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref, watch } from 'vue'
-import type { CaseView, MergedReport } from '../api/types'
+import type { CaseView, EvidenceFile, MergedReport } from '../api/types'
 import { may } from '../shell/session'
 import { moment } from '../words/time'
 import { caseTitle } from '../words/title'
 import { findMerged, isUnlike } from './centre/merged'
 import { t } from './centre/words'
 import type { Names } from './names'
+import Pictures from './Pictures.vue'
 
 /** 并案: the reports that were merged into a case, or into one of those. A department reads them here alone. */
-const props = defineProps<{ view: CaseView; names: Names }>()
+const props = defineProps<{ view: CaseView; files: EvidenceFile[]; names: Names }>()
 const Unmerge = defineAsyncComponent(() => import('./centre/Unmerge.vue'))
 const UnmergeSeveral = defineAsyncComponent(() => import('./centre/UnmergeSeveral.vue'))
 
@@ -68,6 +69,7 @@ function noteOf({ number, grid, address, reported_at: at, master_id: master }: M
         <button v-else-if="may('dispatcher')" type="button" class="button plain unprinted" @click="undoing = each.case_id">{{ t.takeOut }}</button>
       </li>
     </ul>
+    <Pictures v-if="!isLong || isOpen" :files="files" />
     <UnmergeSeveral v-if="selected.length" :of="view.case_id" :reports="selected" class="several unprinted" @done="untick" />
     <p v-if="unlisted" class="soft">{{ t.unlisted(unlisted) }}</p>
   </section>

@@ -1,4 +1,4 @@
-import type { EvidenceFile } from '../api/types'
+import type { CaseView, EvidenceFile } from '../api/types'
 import { t } from './words'
 
 export interface Group {
@@ -7,6 +7,10 @@ export interface Group {
 }
 
 const STAGES = ['report', 'result', 'check']
+
+/** Return whether a file came with a merged report; a department gets those among the main case's. */
+export const isOfMerged = (file: EvidenceFile, view?: CaseView | null): boolean =>
+  !!view?.merged_count && file.stage === 'report' && !view.evidence.some(each => each.media_id === file.media_id)
 
 /** Return a case's files in the order of its story. After a rework, a label names its cycle, and says if a photo is an old one. */
 export function groupsOf(files: EvidenceFile[]): Group[] {

@@ -13,7 +13,7 @@ export interface Compared {
 export type Difference = 'community' | 'category' | 'confidential' | 'wordless'
 
 function differs(name: Difference, main: Compared, report: Compared): boolean {
-  // The main case's department gets the words of a merged report, but not its files.
+  // A merged report leaves the list of recordings to hear, and only words are checked for a danger.
   if (name === 'wordless') return (report.excerpt ?? report.text) === ''
   if (name === 'confidential') return !main[name] !== !report[name]
   return !!main[name] && !!report[name] && main[name] !== report[name]

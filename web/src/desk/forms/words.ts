@@ -387,7 +387,7 @@ const zh = {
   whereIAm: '用我现在的位置',
   findCase: '编号或内容',
   differs: {
-    wordless: '有的上报没有文字。并案后部门听不到它的录音、看不到它的照片；有录音的，请先听并写下内容，再并案。',
+    wordless: '有的上报没有文字。有录音的，请先听并写下内容，再并案，以免漏掉险情。',
     community: '两件不在同一个社区，请核对是不是同一件事。',
     confidential: '其中有保密件。并案后，其他上报人可能得知还有人反映过此事。',
     category: '两件的类别不同，请核对是不是同一件事。',
@@ -800,7 +800,7 @@ const en: typeof zh = {
   findCase: 'Number or words',
   differs: {
     wordless:
-      'A report has no text, and the department will get neither its recording nor its photos. Write down what a recording says before you merge it.',
+      'A report has no text. Write down what a recording says before you merge it, so that no danger is missed.',
     community: 'The reports are from different communities. Check that they are about the same matter.',
     confidential: 'Only some of these are confidential. Other reporters may learn that somebody else has complained.',
     category: 'The reports have different categories. Check that they are about the same matter.',
