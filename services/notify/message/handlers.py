@@ -13,6 +13,7 @@ from contracts.registry.events import PersonDeleted
 from services.notify import metrics
 from services.notify.message.followers import BEGINNINGS, NOBODY, CaseFollowers, initial_followers
 from services.notify.message.message import UnfitNumber, notes, read, reader_of
+from services.notify.message.repeats import without_repeats
 from services.notify.message.repository import (
     DeletedPeople,
     FollowerStore,
@@ -41,7 +42,8 @@ def notify_recipients(event: NotifiedEvent, uow: UnitOfWork) -> None:
     if isinstance(event, CaseEvent) and (subject := subject_after(event)) is not None:
         uow.store(Subjects).append(subject)
     outgoing = uow.store(Outgoing)
-    messages = [NewMessage(event_id, note) for note in notes(event, people, _update_followers(event, uow))]
+    caused = notes(event, people, _update_followers(event, uow))
+    messages = [NewMessage(event_id, note) for note in without_repeats(caused, uow)]
     for message in messages:
         outgoing.append(message)
     uow.after_commit(partial(metrics.count, [message.note.template for message in messages]))

@@ -126,7 +126,8 @@ CATALOGUE: dict[Template, Text] = {
         "Case {subject} is confidential; please write the version for its department.",
     ),
     Template.TO_CLASSIFY: Text(
-        "新上报的案件{subject}没有类别，请分类。", "New case {subject} has no category; please classify it."
+        "新上报的案件{subject}没有类别，请分类，并留意其他待分类的上报。",
+        "New case {subject} has no category; please classify it and any others that are waiting.",
     ),
     Template.REPORTED_DANGER: Text(
         "如有生命危险，请立即拨打119、120或110，不要等待答复。您的上报{subject}已收到。",
@@ -242,7 +243,8 @@ CATALOGUE: dict[Template, Text] = {
         "Your case {subject} was restored and will be dealt with.",
     ),
     Template.BACK_IN_TRIAGE: Text(
-        "案件{subject}已回到待分类，请处理。", "Case {subject} is waiting to be classified again."
+        "案件{subject}已回到待分类，请处理，并留意其他待分类的上报。",
+        "Case {subject} is waiting to be classified again; others may be waiting too.",
     ),
     Template.TEXT_ADDED: Text(
         "案件{subject}有新的补充说明，请查看。", "Details were added to case {subject}; please read them."

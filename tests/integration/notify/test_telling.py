@@ -164,6 +164,21 @@ def test_one_event_at_a_time_tells_the_same_as_a_batch(district: Database) -> No
     assert rows(district, "SELECT count(*), count(DISTINCT message_id) FROM message") == [(13, 13)]
 
 
+@pytest.mark.parametrize("kind", [intake.CaseReported, intake.CaseRestored])
+def test_forty_reports_to_classify_give_a_dispatcher_one_message(district: Database, kind: Any) -> None:
+    def messages_after(reports: int, **fields: Any) -> int:
+        facts = (a_fact(kind, case_id=uuid4(), category=None, **fields) for _ in range(reports))
+        hear(district, *(("intake", each) for each in facts))
+        return len(templates(district, DISPATCHER))
+
+    assert [messages_after(20), messages_after(20)] == [1, 1]
+    assert messages(district, REPORTER).unread == 40
+    mark(district, messages(district, DISPATCHER).items[0].message_id, by=DISPATCHER)
+    assert messages_after(2) == 2
+    assert messages_after(2, at=AT + timedelta(hours=1)) == 3
+    assert messages_after(2, danger=True) == 5
+
+
 def test_who_reported_the_same_is_told_how_the_other_case_ends(district: Database) -> None:
     other, second = UUID(int=300), uuid4()
     merged = a_fact(intake.CaseMerged, case_id=other, reporter_id=second, master_id=CASE)
