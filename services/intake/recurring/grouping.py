@@ -13,9 +13,10 @@ from sklearn.feature_extraction.text import TfidfVectorizer
 
 from services.intake.recurring.place_names import full_name, keys_of
 from services.intake.recurring.problem import FEWEST_CASES, Problem
+from services.intake.recurring.stock_phrases import without_stock_phrases
 
 # The mean similarity within a group. A grid is large, so its reports must say nearly the same.
-_AT_ONE_PLACE, _IN_ONE_GRID = 0.07, 0.45
+_AT_ONE_PLACE, _IN_ONE_GRID = 0.065, 0.45
 # Added for the same category, and subtracted for different ones.
 _CATEGORY_WEIGHT = 0.08
 # A name in more reports than both of these is the town's, or a common noun.
@@ -23,6 +24,7 @@ _RARE_COUNT, _RARE_SHARE = 200, 0.05
 # Time and memory grow with the square of this.
 _COMPARED_AT_ONCE = 2_000
 _PAIRS = re.compile(r"(?=([^\W\d_]{2}))")
+_OF_ANY_ADDRESS = ("小区", "号楼", "单元")
 
 
 class Report(NamedTuple):
@@ -68,7 +70,8 @@ class _Matters:
 
     def _labels(self, rows: list[int], threshold: float, place: str) -> list[int]:
         vectors, codes = self._vectors[rows], self._categories[rows]
-        vectors.data[np.isin(vectors.indices, [self._columns[each] for each in _PAIRS.findall(place)])] = 0
+        ignored = [self._columns.get(each, -1) for each in (*_PAIRS.findall(place), *_OF_ANY_ADDRESS)]
+        vectors.data[np.isin(vectors.indices, ignored)] = 0
         agreement = np.where(codes[:, None] == codes, 1, -1) * np.outer(codes > 0, codes > 0)
         distances = (1 - (vectors @ vectors.T).toarray() - _CATEGORY_WEIGHT * agreement).clip(min=0)
         clustering = AgglomerativeClustering(
@@ -85,6 +88,7 @@ def regroup(reports: Sequence[Report], earlier: Sequence[Problem] = ()) -> list[
     found: dict[UUID, Problem] = {}
     if not reports:
         return [each for each in earlier if each.decisions]
+    reports = [each._replace(text=without_stock_phrases(each.text)) for each in reports]
     matters, ids = _Matters(reports), [each.case_id for each in reports]
     for place, rows in _groups(reports, matters):
         if anchors := [row for row in rows if ids[row] in pinned]:
