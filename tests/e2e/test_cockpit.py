@@ -23,6 +23,7 @@ pytestmark = pytest.mark.slow
 PAGE, WALL = "/cockpit", "/cockpit/wall"
 PHONE = {"width": 390, "height": 844}
 DESK = {"width": 1440, "height": 900}
+SMALL_DESK = {"width": 1024, "height": 768}
 SCREEN = {"width": 1920, "height": 1080}
 # From the answer to whoever took the step.
 MOVES_WITHIN_S = 2
@@ -175,6 +176,11 @@ def test_every_number_opens_its_cases_and_its_formula(district: District, cockpi
     reported.click()
     shows_table(number, "这段时间上报的全部案件")
 
+    cockpit.locator(".district .name:visible").first.wait_for()
+    for size in (SMALL_DESK, DESK):
+        cockpit.set_viewport_size(size)
+        eventually(lambda: overlapping_labels(cockpit), lambda texts: not texts)
+
     # The map says the same as the table beside it.
     grid = next(each for each in overview(district)["grids"] if each["group"] == GRID)
     cockpit.locator(".district path", has_text="桥头第一网格").click()
@@ -208,6 +214,20 @@ def test_a_cockpit_has_no_barriers(
         assert cockpit.locator("button, a, input, select").count() == 0
         assert cockpit.evaluate("() => document.documentElement.scrollHeight <= innerHeight")
         assert smallest_text_px(cockpit) >= 28
+
+
+def overlapping_labels(page: Page) -> list[str]:
+    """Return the texts of the map's labels that lie on another; two late counts may touch."""
+    return list(
+        page.evaluate("""() => {
+            const labels = [...document.querySelectorAll('.district span')]
+                .filter(each => getComputedStyle(each).visibility === 'visible')
+                .map(each => Object.assign(each.getBoundingClientRect(), { label: each }))
+            return labels.filter(a => !a.label.matches('.late') && labels.some(b => a !== b
+                && a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom
+            )).map(each => each.label.textContent)
+        }""")
+    )
 
 
 def test_the_weekly_report_has_room_for_every_community(district: District, cockpit: Page) -> None:

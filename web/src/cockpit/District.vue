@@ -1,12 +1,13 @@
 <script setup lang="ts">
-import { computed, inject } from 'vue'
+import { computed, inject, ref } from 'vue'
 import type { GroupCount, Outlines, Overview } from '../api/types'
-import { drawn, placeForName, WIDTH } from '../map/shapes'
+import { drawn, placeForName, WIDTH, type Label } from '../map/shapes'
 import { wide } from '../shell/router'
 import { inChinese } from '../words/words'
 import { go } from '../shell/router'
 import { casesNow, WITHOUT_CONTROLS } from './details'
 import { textOf, useCounts } from './grids'
+import { hideOverlaps } from './labels'
 import { number, shortName } from './overview'
 import { t } from './words'
 
@@ -20,6 +21,9 @@ const LEAST_ROOM = 25
 /** The size of characters on a wall and at a desk, in a drawing as wide as it is there. */
 const CHARACTER = { wall: 37, desk: 22 }
 const LATIN_IS_NARROWER = 0.52
+const NAME_GAP = 6
+/** In characters, with the padding of the red number. */
+const LATE_HALF_HEIGHT = 0.7
 const isFixed = inject(WITHOUT_CONTROLS, false)
 /** Elsewhere only what is late has a number, and nothing a name. */
 const hasRoom = !isFixed && wide.matches
@@ -37,10 +41,16 @@ const shapes = computed(() =>
 const numbers = computed(() =>
   shapes.value.filter(({ shape, count }) => count.late || (hasRoom && count.open && shape.room > LEAST_ROOM)),
 )
-/** On a wall a name makes room for what is late; elsewhere it stays clear of any number that may come. */
+/** A text, so that names are placed again only when other grids are late. */
+const lateCodes = computed(() => shapes.value.flatMap(({ shape, count }) => (count.late ? [shape.code] : [])).join())
+/** A name makes room for other names and for what is late; at a desk it also avoids any number that may come. */
 const names = computed(() => {
-  const taken = (isFixed ? numbers.value.map(({ shape }) => shape) : drawing.value.grids).map(({ at }) => at)
+  const taken = isFixed ? [] : drawing.value.grids.map(({ at }) => at)
   const high = CHARACTER[isFixed ? 'wall' : 'desk']
+  const late = new Set(lateCodes.value.split(','))
+  const labels = drawing.value.grids
+    .filter(({ code }) => late.has(code))
+    .map(({ at }): Label => ({ at, half: [high, high * LATE_HALF_HEIGHT] }))
   const shown =
     isByGrid.value && wide.matches
       ? drawing.value.communities.filter(({ code }) => props.named?.includes(code) ?? true)
@@ -48,9 +58,14 @@ const names = computed(() => {
   return shown.map(shape => {
     const name = shortName(shape.code)
     const width = name.length * high * (inChinese() ? 1 : LATIN_IS_NARROWER)
-    return { code: shape.code, name, at: placeForName(shape, taken, [width / 2, high / 2]) }
+    const half: Label['half'] = [width / 2, high / 2]
+    const at = placeForName(shape, half, taken, labels)
+    labels.push({ at, half: [half[0] + NAME_GAP, half[1] + NAME_GAP] })
+    return { code: shape.code, name, at }
   })
 })
+const map = ref<HTMLElement>()
+hideOverlaps(map, 'span.late', ['span.name', 'span.open'])
 const sum = (name: 'open' | 'late') => number(shapes.value.reduce((all, { count }) => all + count[name], 0))
 
 const placeOf = ({ at: [x, y] }: { at: readonly [number, number] }) => ({
@@ -65,14 +80,14 @@ function open(count: GroupCount) {
 </script>
 
 <template>
-  <div class="district" :class="{ fixed: isFixed }" :style="{ '--shape': WIDTH / drawing.height }">
+  <div ref="map" class="district" :class="{ fixed: isFixed }" :style="{ '--shape': WIDTH / drawing.height }">
     <svg :viewBox="`0 0 ${WIDTH} ${drawing.height}`" role="img" :aria-label="t.mapOf(sum('open'), sum('late'))">
       <path v-for="{ shape, count } in shapes" :key="shape.code" :d="shape.path" :data-tone="toneOf(count)" :class="{ late: count.late }" @click="open(count)"><title>{{ textOf(count) }}</title></path>
       <path v-for="shape in isByGrid ? drawing.communities : []" :key="shape.code" :d="shape.path" class="border" />
     </svg>
     <div aria-hidden="true">
       <span v-for="each in names" :key="each.code" class="name" :style="placeOf(each)">{{ each.name }}</span>
-      <span v-for="{ shape, count } in numbers" :key="shape.code" :class="{ late: count.late }" :style="placeOf(shape)">{{ count.late || count.open }}</span>
+      <span v-for="{ shape, count } in numbers" :key="shape.code" :class="count.late ? 'late' : 'open'" :style="placeOf(shape)">{{ count.late || count.open }}</span>
     </div>
   </div>
 </template>

@@ -59,14 +59,22 @@ export function middleOf(polygons: Polygon[]): { at: Pair; room: number } {
   return { at: [(from + to) / 2, y] as Pair, room: to - from }
 }
 
-/** Return where a name covers least, of numbers and of its shape's edge; `half` is half its width and height. */
-export function placeForName({ polygons }: Shape, numbers: Pair[], half: Pair): Pair {
+/** A text on a drawing: its middle, and half its width and height. */
+export interface Label {
+  at: Pair
+  half: Pair
+}
+
+/** Return where a name covers least: of `labels` above all, then of numbers and of its shape's edge. */
+export function placeForName({ polygons }: Shape, half: Pair, numbers: Pair[], labels: Label[]): Pair {
   const { left, right, top, bottom } = boxOf(polygons)
   const middle: Pair = [(left + right) / 2, (top + bottom) / 2]
   const [wide, high] = half
   const near = numbers.filter(([x, y]) => x > left - wide && x < right + wide && y > top - high && y < bottom + high)
   const covered = ([x, y]: Pair) =>
     near.filter(other => Math.abs(other[0] - x) < wide + high && Math.abs(other[1] - y) < 2 * high).length
+  const collides = ([x, y]: Pair) =>
+    labels.some(({ at, half: other }) => Math.abs(at[0] - x) < wide + other[0] && Math.abs(at[1] - y) < high + other[1])
   const outside = ([x, y]: Pair) =>
     [-1, 0, 1]
       .flatMap(across => [-1, 1].map((down): Pair => [x + across * wide, y + down * high]))
@@ -75,7 +83,11 @@ export function placeForName({ polygons }: Shape, numbers: Pair[], half: Pair): 
   const tried = TRIED.flatMap(down =>
     TRIED.map((along): Pair => [left + along * (right - left), top + down * (bottom - top)]),
   )
-  const costs = tried.map(point => ({ point, cost: 2 * covered(point) + outside(point) + away(point) }))
+  const free = tried.filter(point => !collides(point) && isWithin(point, polygons))
+  const costs = (free.length ? free : tried).map(point => ({
+    point,
+    cost: 2 * covered(point) + outside(point) + away(point),
+  }))
   return costs.reduce((one, other) => (other.cost < one.cost ? other : one)).point
 }
 
