@@ -1,1 +1,0 @@
-import{$t as e,in as t,mt as n,pn as r,ut as i}from"./index-c6lo2w0K.js";import{i as a}from"./address-BqTP18Ta.js";var o=t({__name:`Moved`,setup(t){return i(a(n.value.includes(`handed`)?{handed_over:!0,sort:`due`}:{}),`replaceState`),(t,n)=>(r(),e(`div`))}});export{o as default};

@@ -1,1 +1,0 @@
-import{$t as e,in as t,pn as n,ut as r}from"./index-c6lo2w0K.js";var i=t({__name:`Moved`,setup(t){return r(`/desk/window`,`replaceState`),(t,r)=>(n(),e(`div`))}});export{i as default};

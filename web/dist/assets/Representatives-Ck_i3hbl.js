@@ -1,1 +1,0 @@
-import{$t as e,In as t,Nn as n,Xt as r,in as i,nn as a,pn as o}from"./index-c6lo2w0K.js";import{t as s}from"./Register-BhP5R8PZ.js";import{t as c}from"./words-1fYt0L1J.js";var l={class:`stack`},u={class:`soft`},d=i({__name:`Representatives`,setup(i){return(i,d)=>(o(),e(`article`,l,[r(`h2`,null,t(n(c).register),1),r(`p`,u,t(n(c).registerHow),1),a(s)]))}});export{d as default};

@@ -1,1 +1,0 @@
-import{$t as e,Kt as t,gn as n,in as r,pn as i}from"./index-c6lo2w0K.js";var a=[`href`],o=r({__name:`RowLink`,props:{to:{}},setup(r){let o=r,s=()=>location.hash=o.to;return(o,c)=>(i(),e(`a`,{href:`#${r.to}`,onClick:t(s,[`prevent`,`stop`])},[n(o.$slots,`default`)],8,a))}});export{o as t};

@@ -1,1 +1,0 @@
-import{$t as e,G as t,In as n,Nn as r,in as i,pn as a}from"./index-c6lo2w0K.js";import{t as o}from"./words-BiEjT6oJ.js";var s={class:`soft`},c=i({__name:`WindowLimits`,setup(i){let c=t(()=>`/sessions/code-delivery`);return(t,i)=>{var l;return a(),e(`p`,s,n((l=r(c).answer.value)!=null&&l.by_phone?r(o).limits:r(o).limitsWithoutCodes),1)}}});export{c as default};

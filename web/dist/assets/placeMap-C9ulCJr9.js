@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/PlaceMap-7et_lTuj.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index-c6lo2w0K.js","assets/index-q8qsVHLL.css","assets/tiles-BPCWr3g_.js","assets/tiles-ltrEmLwk.css","assets/shapes-J2UzirAO.js","assets/_plugin-vue_export-helper-BDNMzG2s.js","assets/PlaceMap-CwMFREQZ.css"])))=>i.map(i=>d[i]);
-import{Ft as e,It as t,rn as n}from"./index-c6lo2w0K.js";var r=n({loader:()=>t(()=>import(`./PlaceMap-7et_lTuj.js`),__vite__mapDeps([0,1,2,3,4,5,6,7,8])),errorComponent:()=>e.noMapNow});export{r as t};

@@ -1,1 +1,0 @@
-import{jn as e}from"./index-c6lo2w0K.js";var t=e(null);export{t};

@@ -1,1 +1,0 @@
-import{jn as e,rn as t}from"./index-c6lo2w0K.js";function n(n){let r=e(t(n));return n().then(e=>r.value=e.default,()=>{}),r}export{n as t};

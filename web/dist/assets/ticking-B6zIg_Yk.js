@@ -1,1 +1,0 @@
-import{Dn as e,Dt as t,jn as n}from"./index-c6lo2w0K.js";function r(r=1e3){let i=n(t()),a=setInterval(()=>i.value=t(),r);return e(()=>clearInterval(a)),i}export{r as t};

@@ -1,1 +1,0 @@
-import{i as e,jn as t,xn as n}from"./index-c6lo2w0K.js";var r=t(0);n(()=>{var t;return(t=e.value)==null?void 0:t.account_id},()=>r.value=0);export{r as t};
