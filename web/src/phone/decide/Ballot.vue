@@ -23,6 +23,8 @@ const options = computed(() => props.vote.options.map(option => ({ option, name:
 function choose(option: string) {
   sending.fault = ''
   if (props.vote.seats === 1) chosen.value = [option]
+  else if (chosen.value.includes(option)) chosen.value = chosen.value.filter(each => each !== option)
+  else chosen.value.push(option)
 }
 
 function turn(confirming: boolean) {
@@ -77,7 +79,7 @@ async function send() {
     <fieldset :aria-describedby="sending.fault ? 'fault' : undefined">
       <legend>{{ t.choice }}<small v-if="vote.seats > 1" class="soft">{{ t.upTo(vote.seats) }}</small></legend>
       <label v-for="{ option, name } in options" :key="option">
-        <input v-model="chosen" class="unseen" :type="vote.seats > 1 ? 'checkbox' : 'radio'" name="choice" :value="option" @change="choose(option)">
+        <input :checked="chosen.includes(option)" class="unseen" :type="vote.seats > 1 ? 'checkbox' : 'radio'" name="choice" :value="option" @change="choose(option)">
         <span>{{ name }}</span>
       </label>
     </fieldset>
