@@ -9,7 +9,7 @@ const props = defineProps<{ codes: string[] }>()
 
 const subjects = read(() => '/topics/subjects').answer
 const names = computed(() =>
-  props.codes.map(code => nameOf(subjects.value?.items.find(each => each.code === code)) || code).join(' / '),
+  props.codes.map(code => nameOf(subjects.value?.items.find(each => each.code === code)) || '…').join(' / '),
 )
 </script>
 

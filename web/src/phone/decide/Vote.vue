@@ -9,6 +9,7 @@ import VoteResult from '../../result/VoteResult.vue'
 import { countOf } from '../../result/wording'
 import { id } from '../../shell/router'
 import { account, may, renewing } from '../../shell/session'
+import WindowLimits from '../../shell/window/WindowLimits.vue'
 import Listing from '../../ui/Listing.vue'
 import { dayOf, moment } from '../../words/time'
 import Frame from '../Frame.vue'
@@ -99,6 +100,7 @@ onScopeDispose(() => clearInterval(timer))
             <p v-if="vote.opens_at && vote.state === 'noticed'" class="soft">{{ t.opens(moment(vote.opens_at)) }}</p>
             <p v-else-if="vote.subject !== 'question' && vote.roll && !vote.opens_at" class="soft">{{ t.electionDay(dayOf(vote.roll.as_of)) }}</p>
           </header>
+          <WindowLimits v-if="account?.by_window_code" class="card" />
           <section v-if="isOpen && unused && isUnproven" class="card">
             <p>{{ t.proofNeeded }}</p>
             <button type="button" class="button main" @click="renewing = true">{{ t.signInAgain }}</button>
