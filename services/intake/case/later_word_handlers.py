@@ -22,7 +22,8 @@ from services.intake.danger.repository import recogniser_of
 
 def add_text(command: AddText, uow: UnitOfWork) -> CaseReceipt:
     """补充说明: add words to a report."""
-    case, recognised = load_for_command(uow, command.case_id), _is_danger(command.text, uow)
+    case = load_for_command(uow, command.case_id)
+    recognised = later_danger.is_disputed(case, uow.principal) or _is_danger(command.text, uow)
     step = corrections.add_text(case, command, uow.principal, recognised=recognised, now=uow.now)
     if not recognised:
         return save(step, uow)
@@ -47,7 +48,8 @@ def _is_danger(text: str, uow: UnitOfWork) -> bool:
 
 def _save_objection(step: Outcome, uow: UnitOfWork) -> CaseReceipt:
     reason = step.entries[-1].detail["reason"]
-    return _save_danger(step, reason, (), uow) if _is_danger(reason, uow) else save(step, uow)
+    is_danger = step.case.danger or _is_danger(reason, uow)
+    return _save_danger(step, reason, (), uow) if is_danger else save(step, uow)
 
 
 def _save_danger(step: Outcome, text: str, evidence: tuple[Evidence, ...], uow: UnitOfWork) -> CaseReceipt:

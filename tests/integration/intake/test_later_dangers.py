@@ -8,6 +8,7 @@ from msgspec.structs import replace
 
 from contracts.intake.commands.corrections import AddText
 from contracts.intake.queries import GetTimeline
+from contracts.limits import LONGEST_TEXT
 from contracts.vocabulary import Evidence, MediaKind
 from services.intake.case import queries
 from services.intake.case.danger_handlers import confirm_all_overdue
@@ -61,7 +62,7 @@ def test_a_danger_added_to_a_case_without_an_order_reaches_a_department(intake, 
     before = view(intake, case)
     assert add(intake, case).danger is True
     (danger,) = listed(intake)
-    assert (danger.text, danger.address, danger.grid) == (STILL, before.address, before.grid)
+    assert (danger.text.split()[0], danger.address, danger.grid) == (STILL, before.address, before.grid)
     assert danger.reported_at > before.reported_at
     assert last_detail(intake, case)["danger_id"] == str(danger.case_id)
     move_clock(intake, timedelta(minutes=6))
@@ -77,7 +78,7 @@ def test_a_danger_added_to_a_case_without_an_order_reaches_a_department(intake, 
 def test_a_danger_in_the_reason_for_sending_a_case_back_is_recognised(intake, way, objection, by):
     sent_back = take(intake, replace(objection(way(intake)), reason=STILL), by)
     assert (sent_back.state, sent_back.danger) == ("classified", True)
-    assert [each.text for each in listed(intake)] == [STILL]
+    assert [each.text.split()[0] for each in listed(intake)] == [STILL]
 
 
 @pytest.mark.parametrize(("escalation", "reports"), [(0, 0), (2, 1)])
@@ -87,17 +88,32 @@ def test_a_leak_that_is_sent_back_is_reported_again_only_if_it_would_wait_for_th
     case = take(intake, a_check(repaired_leak(intake)), WORKER)
     if escalation:
         change(intake, "UPDATE cases SET escalation = 2")
-    take(intake, replace(a_bad_answer(case), reason=STILL), CLERK)
+    take(intake, a_bad_answer(case), CLERK)
     assert len(view(intake, case).split_with) == reports
 
 
 def test_a_danger_that_is_being_dealt_with_is_not_reported_again(intake):
-    case, duplicate = repaired_leak(intake), merged(intake, text=GAS, category="0401")
+    case, duplicate = answered(intake), merged(intake, text=GAS, category="0401")
     add(intake, case, "地上的土还没有清走")
     assert view(intake, case).split_with == ()
     for each in (case, case, duplicate):
         add(intake, each)
     assert [len(view(intake, each).split_with) for each in (case, duplicate)] == [1, 0]
+
+
+def test_any_objection_to_a_repaired_leak_is_a_leak_at_the_place_given_before(intake):
+    case = repaired_leak(intake)
+    take(intake, AddText(command_id=uuid4(), case_id=case.case_id, text="电话问明：在502门口"), DISPATCHER)
+    assert listed(intake) == ()
+    add(intake, case, "还没修好")
+    (danger,) = listed(intake)
+    assert (danger.rule, danger.text) == ("燃气泄漏", f"还没修好\n原上报：{GAS}\n电话问明：在502门口")
+
+
+def test_the_longest_words_leave_no_room_for_the_first_report(intake):
+    text = STILL.ljust(LONGEST_TEXT, "啊")
+    add(intake, repaired_leak(intake), text)
+    assert [each.text for each in listed(intake)] == [text]
 
 
 def test_the_new_report_keeps_the_secrecy_and_has_only_the_new_files(intake):

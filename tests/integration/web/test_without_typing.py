@@ -3,6 +3,7 @@
 import json
 import re
 from collections.abc import Iterator
+from datetime import UTC, datetime
 from pathlib import Path
 
 import pytest
@@ -49,8 +50,20 @@ def test_an_objection_opens_in_sight_and_takes_only_taps(page: Page) -> None:
     page.get_by_role("button", name="修错地方了").click()
     page.get_by_role("button", name="请再来看看").click()
     with page.expect_request("**/additions") as sent:
-        page.get_by_role("button", name="告诉网格员").click()
+        page.get_by_role("button", name="告诉区指导中心").click()
     assert "修错地方了。请再来看看。" in str(sent.value.post_data_json)
+
+
+def test_a_danger_in_added_words_is_confirmed_in_sight_with_the_emergency_numbers(page: Page) -> None:
+    open_case(page, "add_text", state="answered", step=4)
+    added = {"position": 3, "step": "add_text", "at": datetime.now(UTC).isoformat(), "role": "reporter"}
+    timeline = {"entries": [added | {"detail": {"text": "有煤气味", "danger_id": "new"}}]}
+    page.route("**/timeline*", lambda route: route.fulfill(json=timeline))
+    page.reload()
+    link = page.get_by_role("link", name="已按险情上报").first
+    expect(link).to_have_attribute("href", "/cases/new")
+    for each in (link, page.get_by_role("link", name="119")):
+        expect(each).to_be_in_viewport(ratio=1)
 
 
 def test_a_bad_rating_takes_only_taps(page: Page) -> None:

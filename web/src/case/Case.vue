@@ -214,9 +214,9 @@ provide(
     </template>
 
     <div class="whole">
+      <p v-if="laterDanger" role="status"><a :href="`/cases/${laterDanger.danger_id}`"><strong>{{ t.laterDanger }}</strong></a></p>
       <Emergency v-if="view && (needsAdvice(view) || laterDanger)" :reason="isDanger || laterDanger ? words.dangerHeard : words.dangerOpen" />
-      <p v-if="laterDanger"><a class="button" :href="`/cases/${laterDanger.danger_id}`">{{ t.laterDanger(laterDanger.danger_number!) }}</a></p>
-      <AskPlace v-if="isPhone && view && lacksPlace(view) && !allows(view, 'answer_question')" :of="caseId" />
+      <AskPlace v-if="isPhone && view && lacksPlace(view) && !allows(view, 'answer_question')" :of="caseId" :text="text" />
       <Dangers v-if="may('dispatcher')" :only="caseId" @asks="isAskedAbove = $event" />
       <DangerNotice v-if="isDanger && !isAskedAbove && !view?.mine && !may('resident')" />
       <CallInDanger v-if="isDanger && view && !view.mine && !order" :of="caseId" :confidential="!!view.confidential" :anonymous="view.anonymous" />

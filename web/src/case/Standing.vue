@@ -40,6 +40,7 @@ const mayObject = computed(() => {
 })
 const hasObjected = computed(() => addedSinceResult(props.lines).length > 0)
 const whoReads = computed(() => {
+  if (props.view.danger) return t.objectInDanger
   if (props.view.confidential) return hasObjected.value ? t.objectedInConfidence : t.objectHowInConfidence
   return hasObjected.value ? t.objected : t.objectHow
 })
@@ -58,7 +59,7 @@ const whoReads = computed(() => {
       <Told :line="each" />
     </template>
     <div v-if="mayObject" class="object unprinted">
-      <Objection :of="view.case_id" :confidential="!!view.confidential" :label="hasObjected ? t.objectMore : t.objectNow" />
+      <Objection :of="view.case_id" :to-centre="!!(view.confidential || view.danger)" :label="hasObjected ? t.objectMore : t.objectNow" />
       <p :class="{ soft: !hasObjected }" role="status">{{ whoReads }}</p>
     </div>
     <p v-if="isSentBack && view.confidential && !line.quotes.length" class="soft">{{ t.reasonWithheld }}</p>

@@ -136,7 +136,7 @@ function fromOrder(order: OrderView, names: Names): Source[] {
 }
 
 function linkOf({ master_id: main, master = '', other_id: second, other = '', ...detail }: Detail): Line['link'] {
-  if (detail.danger_id) return { href: `/cases/${detail.danger_id}`, text: t.laterDanger(detail.danger_number!) }
+  if (detail.danger_id) return { href: `/cases/${detail.danger_id}`, text: t.laterDanger }
   if (main) return { href: `/cases/${main}`, text: t.master(master) }
   return second ? { href: `/cases/${second}`, text: t.splitWith(other) } : null
 }

@@ -147,7 +147,7 @@ const zh = {
     string
   >,
   master: (number: string): string => `主案 ${number}`,
-  laterDanger: (number: string): string => `已作为险情另行上报，查看进展：${number}`,
+  laterDanger: '已按险情上报，查看进展',
   splitWith: (number: string): string => `同一上报分出的案件 ${number}`,
 
   // Why it stands where it does
@@ -175,6 +175,7 @@ const zh = {
   sameAsBefore: '有照片与此前的完全相同',
   answerTo: (question: string): string => `答复“${question}”`,
   objectNow: '修错了或没修好？',
+  objectInDanger: '您在这里反映的情况会按险情处理，区指导中心马上就能看到。',
   objected: '您的意见已收到。网格员到现场核查时会看到，没修好的会退回部门重办。',
   objectedInConfidence: '您的意见已收到，只有区指导中心能看到。核查后还会请您评价，那时可以要求重办。',
   objectHowInConfidence: '这是保密件，您写的话只有区指导中心能看到。',
@@ -480,7 +481,7 @@ const en: typeof zh = {
     contact_note: 'Note on the contact: ',
   },
   master: number => `Main case ${number}`,
-  laterDanger: number => `Reported separately as a danger. Follow it: ${number}`,
+  laterDanger: 'Reported as a danger. See its progress',
   splitWith: number => `Case ${number}, from the same report`,
 
   refused: reason => `Why it was refused: ${reason}.`,
@@ -504,6 +505,7 @@ const en: typeof zh = {
   sameAsBefore: 'repeats an earlier photo',
   answerTo: question => `in answer to “${question}”`,
   objectNow: 'Not repaired, or the wrong thing?',
+  objectInDanger: 'What you say here is treated as a danger, and reaches the guidance centre at once.',
   objected: 'We have your objection. The grid worker sees it at the check, and sends back what is not repaired.',
   objectedInConfidence:
     'We have your objection, and only the guidance centre sees it. After the check you are asked again, and can have the work redone.',

@@ -4,10 +4,12 @@ from datetime import datetime
 
 from msgspec.structs import replace
 
+from chassis.principal import Principal
 from contracts.intake.events import CaseTextAdded
+from contracts.limits import LONGEST_TEXT
 from contracts.vocabulary import Evidence
 from services.intake.case.case import Case, Outcome
-from services.intake.case.lifecycle import UNRESOLVED
+from services.intake.case.lifecycle import UNRESOLVED, By, State, Step
 from services.intake.case.steps import danger, guests, splitting
 from services.intake.case.steps.splitting import SecondCase, SplitOutcome
 
@@ -17,11 +19,21 @@ def is_live(case: Case) -> bool:
     return case.danger and case.state in UNRESOLVED
 
 
+def is_disputed(case: Case, principal: Principal) -> bool:
+    """Return whether an addition by this caller objects to the unchecked result of a danger.
+
+    "Still not fixed" names no danger, so no rule would recognise it. Raises: ForeignGrid, Forbidden.
+    """
+    is_answered = case.danger and case.state is State.ANSWERED
+    return is_answered and case.role_of(principal, Step.ADD_TEXT) is not By.DISPATCHER
+
+
 def report(
     step: Outcome, second: SecondCase, evidence: tuple[Evidence, ...], *, now: datetime
 ) -> SplitOutcome:
     """Report the words of a step as a new danger, and link both cases."""
     case = step.case
+    second = second._replace(text=_with_first_report(second.text, case))
     new = splitting.second_case(replace(case, reported_at=now, occurred_at=now), second)
     new = danger.flag_report(new, ticked=False, recognised=True, now=now)
     if case.beyond_limit:
@@ -41,3 +53,11 @@ def with_link(step: Outcome, to: Case) -> Outcome:
     """Return a step whose timeline entry names the case in which its danger is dealt with."""
     link = {"danger_id": str(to.case_id), "danger_number": to.number}
     return step._replace(entries=tuple(replace(each, detail=each.detail | link) for each in step.entries))
+
+
+def _with_first_report(text: str, case: Case) -> str:
+    """Return new words followed by the earlier ones, which may say what the danger is and where."""
+    said = (case.text, case.answer, *(each.text for each in case.additions))
+    earlier = "\n".join(each for each in said if each and each != text)
+    label = "First report: " if text.isascii() else "原上报："
+    return f"{text}\n{label}{earlier}"[:LONGEST_TEXT] if earlier else text

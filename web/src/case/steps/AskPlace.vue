@@ -11,7 +11,7 @@ import { inChinese, nameOf, words } from '../../words/words'
 import { PLACE_LABELS, t } from '../handling/words'
 
 /** Asks where a danger is, once its report has arrived without an address. The answer is added to the report. */
-const props = defineProps<{ of: string }>()
+const props = defineProps<{ of: string; text: string }>()
 
 const Recorder = defineAsyncComponent(() => import('../../phone/voice/Recorder.vue'))
 
@@ -26,6 +26,7 @@ const home = may('resident') && !account.value?.guest ? read(() => '/me/home', {
 const flat = computed(() => home?.value?.items[1])
 const isTold = computed(
   () =>
+    props.text.split('\n').some(isPlace) ||
     timeline.value?.entries.some(({ detail }) => isPlace(detail.text)) ||
     entries.value.some(({ caseId, state, body }) => caseId === props.of && state !== 'refused' && isPlace(body.text)),
 )

@@ -11,7 +11,7 @@ import { objectionDraft } from './objectionDraft'
 import Phrases from './Phrases.vue'
 
 /** The reporter's objection to a result that has not been checked: tapped, spoken or typed. It is added to the report. */
-const props = defineProps<{ of: string; label: string; confidential: boolean }>()
+const props = defineProps<{ of: string; label: string; toCentre: boolean }>()
 
 const form = objectionDraft(props.of)
 const { fields, shots } = form
@@ -48,7 +48,7 @@ async function submit() {
     <Recorder v-model="shots.sounds!" />
     <Photos v-model="shots.evidence!" compact />
     <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
-    <button class="button main" :disabled="unready > 0">{{ confidential ? t.tellCentre : t.tellChecker }}</button>
+    <button class="button main" :disabled="unready > 0">{{ toCentre ? t.tellCentre : t.tellChecker }}</button>
     <button type="button" class="button plain" @click="fields.isOpen = false">{{ t.neverMind }}</button>
   </form>
   <button v-else type="button" class="button" @click="open">{{ label }}</button>
