@@ -101,6 +101,9 @@ class ListCases(IntakeQuery[CasePage]):
     unheard: Annotated[
         bool, described("For dispatchers: open, with a recording that nobody has written down.")
     ] = False
+    live_danger: Annotated[
+        bool, described("A danger to life that is more than suspected, and that no department has answered.")
+    ] = False
     street: Street | None = None
     related: Related = False
 

@@ -28,7 +28,17 @@ routes = Routes("desks", "Work lists.")
 
 _PROBLEMS = ("malformed_cursor",)
 _FIXED = (
-    *("confidential", "to_redact", "unheard", "state", "category", "lead", "mine", "archivable"),
+    *(
+        "confidential",
+        "to_redact",
+        "unheard",
+        "live_danger",
+        "state",
+        "category",
+        "lead",
+        "mine",
+        "archivable",
+    ),
     *("q", "related"),
 )
 # More than this would hold up whoever opens a desk.

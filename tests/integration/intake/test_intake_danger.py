@@ -8,9 +8,10 @@ import pytest
 
 from chassis.refusal import Forbidden, NotFound
 from contracts.intake.commands.danger import ConfirmDanger, DismissDanger, SaveDangerRules
-from contracts.intake.queries import GetDangerRules, ListDangers, TryDangerRules
+from contracts.intake.queries import GetDangerRules, ListCases, ListDangers, TryDangerRules
 from contracts.intake.views.danger import DangerRule
 from services.intake.case.danger_handlers import confirm_all_overdue, list_dangers
+from services.intake.case.queries import list_cases
 from services.intake.danger.defaults import default_rules
 from services.intake.danger.handlers import get_rules, try_rules
 from tests.integration.intake.district import (
@@ -21,6 +22,7 @@ from tests.integration.intake.district import (
     a_question,
     a_withdrawal,
     an_answer,
+    answered,
     code_of,
     kinds,
     move_clock,
@@ -56,6 +58,17 @@ def test_every_unanswered_danger_is_listed_and_those_that_wait_come_first(intake
     assert (second.case_id, second.status, second.state) == (dispatched.case_id, "alerted", "classified")
     with pytest.raises(Forbidden):
         list_dangers(intake.database, WORKER, ListDangers())
+
+
+def test_a_grid_worker_lists_the_dangers_that_have_woken_them_until_a_department_answers(
+    intake: Intake,
+) -> None:
+    reported(intake)
+    reported(intake, text=GAS)
+    answered(intake, text=GAS, category="0401")
+    live = {reported(intake, danger=True).case_id, reported(intake, text=GAS, category="0401").case_id}
+    found = list_cases(intake.database, WORKER, ListCases(live_danger=True))
+    assert {each.case_id for each in found.items} == live
 
 
 def test_an_answered_or_withdrawn_danger_leaves_the_list_and_its_timer_does_nothing(intake: Intake) -> None:

@@ -11,7 +11,7 @@ from contracts.intake.views.cases import PageOrder
 from contracts.vocabulary import WRONGDOING
 from services.intake.case import guards
 from services.intake.case.authority import Visibility, own_cases_only
-from services.intake.case.lifecycle import STILL_OPEN, By, State
+from services.intake.case.lifecycle import STILL_OPEN, UNRESOLVED, By, State
 from services.intake.case.lists.filters import Cursor, Filters
 from services.intake.case.search.tags import tag
 from services.intake.case.search.terms import (
@@ -50,6 +50,8 @@ _TO_REDACT = f"{IS_CONFIDENTIAL} AND c.redaction IS NULL AND c.lead IS NOT NULL 
 # As `Case.unheard` says it.
 _UNHEARD = f"""{_UNFINISHED} AND c.documents @> '[{{"kind": "sound", "stage": "report"}}]'
     AND NOT jsonb_path_exists(c.additions, '$[*] ? (@.role != "{By.REPORTER}")')"""
+_LIVE_DANGER = f"""{_UNFINISHED} AND c.danger AND c.danger_status IS DISTINCT FROM 'suspected'
+    AND c.state IN ({", ".join(f"'{each}'" for each in UNRESOLVED)})"""
 # What the caller may read of a text or an address, as in `disclosure.py`: a match would give the rest away.
 _READABLE = """CASE
     WHEN w.keys && %(own_tags)s THEN w.{column}
@@ -149,6 +151,8 @@ def filter_condition(listing: Listing, behind: Cursor | None) -> str:
         terms.append(_TO_REDACT)
     if listing.filters.unheard:
         terms.append(_UNHEARD if listing.visibility.confidential else "false")
+    if listing.filters.live_danger:
+        terms.append(_LIVE_DANGER)
     if listing.filters.callers:
         terms += [_IS_RELAYED, "c.reporter_id = ANY(%(callers)s)"]
     if behind is not None:

@@ -14,6 +14,7 @@ import { dayOf } from '../../words/time'
 import { inWords, nameOf, words } from '../../words/words'
 import Watches from '../care/Watches.vue'
 import { t as care } from '../care/words'
+import CaseRows from '../CaseRows.vue'
 import CheckRows from '../CheckRows.vue'
 import { keepChecks, keepHouseholds } from '../day'
 import Item from '../decide/Item.vue'
@@ -26,6 +27,7 @@ import { t } from './words'
 
 /** What a grid worker has to do today: places to check, households to visit, promises to keep. */
 const checks = may('grid_worker') ? readList(url('/desks/checks', { order: 'due' })) : null
+const dangers = checks && readList(url('/cases', { live_danger: true })).answer
 const round = read(() => '/round')
 const help = read(() => '/volunteers').answer
 const applicants = computed(
@@ -96,6 +98,10 @@ const addressOf = ({ kind, commitment_id: id, household }: CommitmentView) =>
 <template>
   <Frame>
     <h1>{{ words.today }}</h1>
+    <section v-if="dangers?.items.length">
+      <h2>{{ t.dangers }}</h2>
+      <CaseRows :page="dangers" />
+    </section>
     <Restored />
     <p v-if="round.answer.value?.written.entries" class="soft">{{ t.done(round.answer.value.written) }}</p>
     <Watches />
