@@ -1,5 +1,6 @@
 import { expect, test, vi } from 'vitest'
 import { useSheet } from '../src/desk/tickets/sheet'
+import { fact } from '../src/outbox/store'
 
 const post = vi.hoisted(() => vi.fn())
 vi.mock('../src/api/client', () => ({ api: { post } }))
@@ -15,6 +16,22 @@ test('an import that broke off goes on with the counts, dangers and warnings of 
   await expect(importAll()).rejects.toThrow('no network')
   await importAll()
   expect(report.value).toMatchObject({ new: 60, known: 0, ...early })
+})
+
+test('the next page knows of an import that has not ended', async () => {
+  post
+    .mockRejectedValueOnce(new Error('closed'))
+    .mockResolvedValue({ rows: 1, new: 1, left: 0, faults: [], dangers: [] })
+  const { file, importAll, begun } = useSheet('history')
+  file.value = new File([''], 'old.csv')
+  // The draft is written only after the stored one has been read.
+  await fact('')
+  await fact('')
+  await expect(importAll()).rejects.toThrow('closed')
+  const next = useSheet('history')
+  await vi.waitFor(() => expect(next.begun.fields.value.name).toBe('old.csv'))
+  await importAll()
+  expect(begun.fields.value.name).toBe('')
 })
 
 test.each([

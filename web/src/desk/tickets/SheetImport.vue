@@ -14,7 +14,7 @@ import { t } from './words'
 const props = defineProps<{ kind: Kind }>()
 const emit = defineEmits<{ imported: [] }>()
 const MOST_SHOWN = 200
-const { file, report, isImported, chosen, open, choose, importAll } = useSheet(props.kind)
+const { file, report, isImported, chosen, begun, open, choose, importAll } = useSheet(props.kind)
 const working = attempt()
 
 const places = computed(() =>
@@ -65,6 +65,7 @@ const results = () => working.run(() => downloadResults(file.value!, report.valu
 
 <template>
   <section class="sheet">
+    <p v-if="begun.fields.value.name && !file" class="fault" role="alert">{{ t.unfinished(begun.fields.value.name) }} <button type="button" class="button plain" @click="begun.clear()">{{ t.understood }}</button></p>
     <div class="field">
       <label class="picker">
         <span class="label">{{ t.file[kind] }}</span>

@@ -2,6 +2,7 @@ import { reactive, ref, shallowRef } from 'vue'
 import { api, download } from '../../api/client'
 import { url } from '../../api/routes'
 import type { SheetReport } from '../../api/types'
+import { draft } from '../../outbox/draft'
 import { uuid } from '../../outbox/ids'
 import { t } from './words'
 
@@ -34,6 +35,8 @@ export function useSheet(kind: Kind) {
   const report = shallowRef<SheetReport>()
   const isImported = ref(false)
   const chosen = reactive({ columns: {} as Record<string, string>, grids: {} as Record<string, string> })
+  /** The name of a file whose import has begun and not ended. It outlasts a closed page. */
+  const begun = draft(`import ${kind}`, { name: '' }, [])
   let importId = ''
   const unplaced = () => report.value?.faults?.filter(({ cause }) => cause === 'place') ?? []
 
@@ -85,6 +88,7 @@ export function useSheet(kind: Kind) {
   async function importAll(): Promise<void> {
     // An import that broke off keeps the dangers and warnings of the rows that it has taken.
     let before = report.value?.left ? report.value : undefined
+    begun.fields.value.name = file.value!.name
     do {
       const part = await send(false, before?.next_start)
       const made = part.new! + (before?.new ?? 0)
@@ -100,7 +104,8 @@ export function useSheet(kind: Kind) {
       report.value = before
     } while (before.left)
     isImported.value = true
+    begun.clear()
   }
 
-  return { file, report, isImported, chosen, open, choose, importAll }
+  return { file, report, isImported, chosen, begun, open, choose, importAll }
 }

@@ -41,6 +41,10 @@ const zh = {
     `以前导入的工单中，${n}件的期限与这张表不同，导入后以这张表为准。如果这是旧表，请不要导入。`,
   rescheduled: (n: number): string => `已更新${n}件工单的市里期限。`,
   stopped: (n: number): string => `导入中断了，还剩${n}行。请点下面的“继续导入”，已导入的不会重复。`,
+  unfinished: (file: string): string =>
+    `上次导入“${file}”时离开了页面，可能没有导完。请再选一次这个文件，已导入的不会重复。`,
+  understood: '知道了',
+  ringCaller: '查看来电人电话',
   resume: '继续导入',
   left: (n: number): string => `还剩${n}行，请不要关闭页面。`,
   working: '正在处理…',
@@ -158,6 +162,10 @@ const en: typeof zh = {
     `Known tickets with a different deadline: ${n}. Importing applies this file’s deadlines, so do not import an outdated file.`,
   rescheduled: n => `City’s deadlines updated: ${n}.`,
   stopped: n => `The import stopped with ${n} to go. Choose Continue below; no row is imported twice.`,
+  unfinished: file =>
+    `The page was left while “${file}” was being imported, so rows may be missing. Choose the file again; nothing is imported twice.`,
+  understood: 'Dismiss',
+  ringCaller: 'Show the caller’s number',
   resume: 'Continue',
   left: n => `${n} to go; keep this page open.`,
   working: 'Working…',
