@@ -256,11 +256,13 @@ class CodeRequested(msgspec.Struct, frozen=True, kw_only=True):
     """The request for a one-time code. The answer is the same whether the phone is known or not.
 
     `registered_only` means that the day's codes for numbers that are not on the register have run out.
+    Only a demo has `demo_code`: the code for an invented number, 120 and eight digits, which no phone has.
     """
 
     request_id: UUID
     expires_at: datetime
     registered_only: bool = False
+    demo_code: str | msgspec.UnsetType = msgspec.UNSET
 
 
 class RollReason(StrEnum):

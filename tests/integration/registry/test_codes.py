@@ -350,6 +350,20 @@ def test_neither_code_nor_phone_stands_in_the_database_nor_the_phone_in_the_file
     assert stat.S_IMODE(codes_file.stat().st_mode) == 0o600
 
 
+@pytest.mark.parametrize(
+    ("mode", "phone", "is_shown"),
+    [("demo", PHONE, True), ("demo", "19900000002", False), ("test", PHONE, False)],
+)
+def test_only_a_demo_shows_a_code_and_only_for_an_invented_number(
+    district, codes_file, monkeypatch, mode, phone, *, is_shown
+):
+    monkeypatch.setenv("QIAOTOU_MODE", mode)
+    sink.cache_clear()
+    requested = queries.request_code(district, NOBODY, RequestCode(phone=phone))
+    code = sent_codes(codes_file)[requested.request_id]
+    assert (requested.demo_code == code) is is_shown
+
+
 def test_a_production_cell_sends_no_code_into_a_file(
     district: Database, codes_file: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

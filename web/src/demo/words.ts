@@ -6,6 +6,8 @@ const zh = {
   about: '桥头是社区治理平台：居民上报问题，部门限时办理，社区的事大家商量、表决。',
   tryIt: '体验',
   tryItHow: '这是演示，数据和手机号都是虚构的。不用验证码，选一个身份就能进入。没人登录的部门会自动签收、办结。',
+  noCodes: '演示默认不发短信。请换一个120开头的虚构号码，如12099990001，验证码会显示在这里。',
+  code: (code: string): string => `演示不发短信，验证码是${code}。`,
   switchRole: '切换身份',
   duties: {
     resident: '上报、跟进、评价',
@@ -68,6 +70,9 @@ const en: typeof zh = {
   tryIt: 'Try it',
   tryItHow:
     'This is a demo, and its data and phone numbers are invented. Choose a role; no code is needed. A department answers by itself while nobody plays it.',
+  noCodes:
+    'By default a demo sends no text messages. Use an invented number that begins with 120, such as 12099990001, and its code appears here.',
+  code: code => `A demo sends no text messages. The code is ${code}.`,
   switchRole: 'Switch role',
   duties: {
     resident: 'reports, follows, rates',

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { nextTick, ref, watch } from 'vue'
+import { defineAsyncComponent, nextTick, ref, watch } from 'vue'
 import { attempt } from '../api/attempt'
 import { Problem } from '../api/call'
 import { api } from '../api/client'
@@ -12,10 +12,14 @@ import { signInByCode } from './session'
 const props = defineProps<{ focused?: boolean; signIn?: typeof signInByCode }>()
 const isSent = defineModel<boolean>('sent')
 
+const SignInCode = defineAsyncComponent(() => import('../demo/SignInCode.vue'))
+const isDemo = 'demo' in document.documentElement.dataset
+
 const kept = JSON.parse(sessionStorage.codeRequest ?? '{}')
 const phone = ref<string>(kept.phone ?? '')
 const requested = ref<string>(kept.id ?? '')
 const isRegisteredOnly = ref<boolean>(!!kept.isRegisteredOnly)
+const demoCode = ref<string>(kept.demoCode ?? '')
 const isRepeated = ref(false)
 const code = ref('')
 /** Those who share the phone, once it is known that there are several. */
@@ -39,7 +43,13 @@ async function send() {
   const sent = await api.post('/sessions/codes', { body: { phone: phone.value.trim() } })
   isRepeated.value = !!requested.value
   ;[requested.value, isRegisteredOnly.value, code.value] = [sent.request_id, !!sent.registered_only, '']
-  const step = { phone: phone.value, id: sent.request_id, isRegisteredOnly: sent.registered_only }
+  demoCode.value = sent.demo_code ?? ''
+  const step = {
+    phone: phone.value,
+    id: sent.request_id,
+    isRegisteredOnly: sent.registered_only,
+    demoCode: sent.demo_code,
+  }
   sessionStorage.codeRequest = JSON.stringify(step)
   void focus('code')
 }
@@ -68,7 +78,8 @@ defineExpose({ proceed })
     <input id="phone" v-model="phone" class="input" type="tel" inputmode="tel" autocomplete="tel" required @input="startAgain">
   </div>
   <div v-if="requested" class="field">
-    <p class="soft" role="status">{{ isRegisteredOnly ? words.codeForRegistered : isRepeated ? words.codeSentAgain : words.codeSent }}</p>
+    <SignInCode v-if="isDemo && (demoCode || !isRegisteredOnly)" :code="demoCode" />
+    <p v-else class="soft" role="status">{{ isRegisteredOnly ? words.codeForRegistered : isRepeated ? words.codeSentAgain : words.codeSent }}</p>
     <label for="code">{{ words.code }}</label>
     <input id="code" v-model="code" class="input" inputmode="numeric" autocomplete="one-time-code" v-bind="CodeSignInLimits.code" required>
     <button type="button" class="button plain" :disabled="again.busy" @click="again.run(send)">{{ words.sendCodeAgain }}</button>

@@ -96,9 +96,15 @@ def request_code(database: Database, context: Context, query: RequestCode) -> Co
             repository.mark_sent(uow.connection, request_id, guest_id, address_index)
         if channel is not None and is_sent:
             uow.store(Deliveries).append(_code_delivery(request_id, channel, uow, phone=phone, code=code))
-    if channel is not Channel.SMS and outlet is not None and is_sent:
-        outlet.send(request_id, code)
-    return CodeRequested(request_id=request_id, expires_at=made + LIFETIME, registered_only=not takes_guests)
+    requested = CodeRequested(
+        request_id=request_id, expires_at=made + LIFETIME, registered_only=not takes_guests
+    )
+    if channel is Channel.SMS or outlet is None or not is_sent:
+        return requested
+    outlet.send(request_id, code)
+    # A real number may be a visitor's, whose reports others must not open.
+    is_shown = outlet.is_demo and not is_phone(phone, demo=False)
+    return msgspec.structs.replace(requested, demo_code=code) if is_shown else requested
 
 
 def _takes_guests(sent: repository.SentCodes) -> bool:

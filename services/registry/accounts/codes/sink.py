@@ -14,8 +14,9 @@ from services.registry.demo import MODES
 class Sink:
     """Appends a line per code, with the id of its request but without the phone number."""
 
-    def __init__(self, path: Path) -> None:
+    def __init__(self, path: Path, *, is_demo: bool) -> None:
         self._path = path
+        self.is_demo = is_demo
 
     def send(self, request_id: UUID, code: str) -> None:
         """Append a code."""
@@ -31,4 +32,6 @@ class Sink:
 def sink() -> Sink | None:
     """Return this process's file sink for codes, or None if it has none."""
     settings = Settings.from_env()
-    return Sink(Path(settings.codes_file)) if settings.codes_file and settings.mode in MODES else None
+    if not (settings.codes_file and settings.mode in MODES):
+        return None
+    return Sink(Path(settings.codes_file), is_demo=settings.mode == "demo")
