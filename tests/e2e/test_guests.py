@@ -200,9 +200,6 @@ def test_a_guest_whose_session_has_ended_sends_what_waits(district, browser, is_
         page.locator("#place").click()
         page.get_by_role("option").first.click()
         page.locator("form button.main").click()
-        page.get_by_role("heading", name="我的上报").wait_for()
-        page.get_by_role("button", name="登录", exact=True).click()
-        page.get_by_role("button", name="不留手机号，继续使用").click()
         if is_lost:
             page.get_by_text("请重新反映一次").wait_for()
             page.get_by_role("button", name="换新查询码").click()

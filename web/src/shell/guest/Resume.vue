@@ -20,6 +20,7 @@ const resume = () =>
       sending.fault = t.recordsLost
     },
   )
+if (code) void resume()
 </script>
 
 <template>

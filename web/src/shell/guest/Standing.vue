@@ -1,7 +1,9 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { ref, watch } from 'vue'
+import { connection } from '../../outbox/outbox'
 import { lookupCodes } from '../erasure'
 import { account } from '../session'
+import { renewOnce } from './session'
 import { t } from './words'
 
 /** Tells a guest how to come back to their reports, and what the register would add. */
@@ -10,6 +12,7 @@ const code = lookupCodes()[account.value?.account_id ?? '']?.code
 const hasOthers = Object.values(lookupCodes()).some(each => each.code !== code)
 const link = `${location.origin}/follow#${code}`
 const outcome = ref('')
+if (code) watch(connection, now => now === 'signed-out' && renewOnce(), { immediate: true })
 
 async function copy() {
   try {

@@ -5,13 +5,20 @@ import type { Account } from '../../api/types'
 import { allEntries, amend } from '../../outbox/store'
 import { deviceName } from '../device'
 import { eraseCopies, lookupCodes } from '../erasure'
-import { account, enter, leaveAccount, type SentCode } from '../session'
+import { account, enter, leaveAccount, renewing, type SentCode } from '../session'
 
 /** Begin as a guest who leaves no phone number. */
 export async function enterAsGuest(): Promise<void> {
   const opened = await api.post('/sessions/guests', { body: { device: deviceName() } })
   remember(opened.account, opened.lookup_code)
   await enter(opened.account)
+}
+
+let hasRenewed = false
+
+/** Renew an ended session without being asked, but only once: a browser that keeps no cookie would never stop. */
+export function renewOnce(): void {
+  if (!hasRenewed) renewing.value = hasRenewed = true
 }
 
 /** Replace a guest whom the system has lost with a new one, who sends the reports that still wait. */
