@@ -116,7 +116,7 @@ QUERIES = (
     ListDoorsteps(),
     ListErrands(household=_HOME, cursor="WzFd", limit=5),
     GetErrand(commitment_id=ORDER),
-    ListEntries(household=_HOME, case_id=CASE, since=DAY, cursor="WzFd", limit=5),
+    ListEntries(household=_HOME, case_id=CASE, since=DAY, cursor="WzFd", limit=5, withdrawn=False),
 )
 ANSWERS = (
     CommitmentReceipt(commitment_id=ORDER, state=CommitmentState.OPEN, due_on=DAY),
