@@ -4,6 +4,7 @@ from typing import Annotated, ClassVar
 from uuid import UUID
 
 from contracts.intake.queries import IntakeQuery
+from contracts.intake.views.cases import ReporterToCall
 from contracts.intake.views.hotline import (
     AnsweredQuestions,
     ColumnMapping,
@@ -49,6 +50,13 @@ class ListTickets(IntakeQuery[TicketCases]):
     """Up to 500 of the city's tickets whose cases are open, the earliest deadline first."""
 
     method: ClassVar[str] = "open_city_tickets"
+
+
+class GetTicketCaller(IntakeQuery[ReporterToCall]):
+    """Who rang the city about a ticket that is not confidential, and that no department has signed for."""
+
+    method: ClassVar[str] = "ticket_caller"
+    case_id: UUID
 
 
 class FindTickets(IntakeQuery[TicketCases]):

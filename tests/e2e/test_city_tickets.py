@@ -29,6 +29,11 @@ def ticket_seen_by_department(district: District, order_id: str) -> str:
     return str(order["case"]["city_ticket"]["number"])
 
 
+def open_tickets(district: District, prefix: str) -> dict[str, Any]:
+    listed = district.person("hotline").get("/city-tickets").json()["items"]
+    return {each["ticket"]: each for each in listed if each["ticket"].startswith(prefix)}
+
+
 def check_phone_warning(desk: Page, heading: str) -> None:
     desk.get_by_label("电话", exact=True).select_option("")
     desk.get_by_text("再导入一次也补不上电话").wait_for()
@@ -44,6 +49,8 @@ def return_to_city(desk: Page, case_id: str) -> None:
     check(desk)
     desk.get_by_role("button", name="退回市平台").click()
     desk.get_by_text("这张工单已撤回").wait_for()
+    desk.get_by_role("button", name="查看来电人电话").click()
+    desk.get_by_text("对方没有留电话").wait_for()
     desk.get_by_role("link", name="12345工单").click()
 
 
@@ -78,10 +85,10 @@ def test_sixty_tickets_go_in_twice_make_sixty_cases_and_come_back_with_results(
 
         again = hotline.hand_in("/city-tickets/imports", content).json()
         assert (again["new"], again["known"], again["faults"]) == (0, 60, [])
-        listed = hotline.get("/city-tickets").json()["items"]
-        made = {each["ticket"]: each for each in listed if each["ticket"].startswith(prefix)}
+        made = open_tickets(district, prefix)
         assert len({each["case_id"] for each in made.values()}) == 60
         (first,) = hotline.post("/calls/search", {"q": f"{prefix}0001"}).json()["items"]
+        assert hotline.post(f"/cases/{first['case_id']}/ticket/contact").json()["phone"] == rows[1][4]
         trail.take("dispatcher", first["case_id"], "classification", {"category": "0202"})
         trail.checked(first["case_id"])
         trail.take("officer-cgj", first["case_id"], "result-correction", {"text": "换的是电缆。"})

@@ -71,6 +71,7 @@ class TicketCase(msgspec.Struct, frozen=True, kw_only=True):
 
     If the case was merged, `handled_as` is the main case, and the fields after it are that one's.
     `corrections` are what the departments have said is wrong in the latest result.
+    `danger` is true if a life may be in danger and no department has answered.
     """
 
     ticket: str
@@ -85,6 +86,7 @@ class TicketCase(msgspec.Struct, frozen=True, kw_only=True):
     closed_at: datetime | None
     score: int | None
     corrections: tuple[str, ...] = ()
+    danger: bool = False
 
 
 class TicketCases(msgspec.Struct, frozen=True, kw_only=True):

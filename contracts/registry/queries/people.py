@@ -106,7 +106,7 @@ class RevealPhone(RegistryWritingQuery[PhoneRevealed]):
     With `danger`, a dispatcher or a grid worker asks because of a danger to life. `confidential` is as in
     `RevealPerson`. `stated_phone` is a number that the reporter gave in the case. With `question`, staff ask
     in order to pass a question on to a caller. With `correction`, they want to put a wrong answer right, and
-    there is no case.
+    there is no case. With `ticket`, the hotline answers one of the city's tickets itself.
     """
 
     method: ClassVar[str] = "reveal_phone"
@@ -117,6 +117,7 @@ class RevealPhone(RegistryWritingQuery[PhoneRevealed]):
     stated_phone: str | None = None
     question: bool = False
     correction: bool = False
+    ticket: bool = False
 
 
 class ListCorrections(RegistryQuery[CorrectionPage]):

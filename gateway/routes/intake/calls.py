@@ -8,7 +8,14 @@ import msgspec
 from flask import Response
 
 from contracts.intake.commands.hotline import RecordQuestion, WithdrawQuestion
-from contracts.intake.hotline_queries import FindAnswers, FindProgress, FindQuestions, FindTickets, GetAsker
+from contracts.intake.hotline_queries import (
+    FindAnswers,
+    FindProgress,
+    FindQuestions,
+    FindTickets,
+    GetAsker,
+    GetTicketCaller,
+)
 from contracts.intake.queries import FindCalls, GetCallerWithQuestion
 from contracts.intake.views.cases import CasePage
 from contracts.intake.views.hotline import AnsweredQuestions, FoundProgress, KnownAnswers
@@ -86,6 +93,23 @@ def phone_for_question(case_id: UUID) -> Response:
         person_id=caller.account_id, number=caller.number, question=True, confidential=caller.confidential
     )
     return answer(send_query(asked))
+
+
+@routes.view(
+    "POST",
+    f"{CASE}/ticket/contact",
+    only(Role.HOTLINE),
+    answer=PhoneRevealed,
+    keyed=False,
+    problems=("not_found", "reporter_unknown", "phone_withheld", "no_phone"),
+)
+def phone_for_ticket(case_id: UUID) -> Response:
+    """Return the phone number of a city ticket's caller, so that the hotline can answer them itself.
+
+    Not if the ticket is confidential, or once a department has signed for it. The access is logged.
+    """
+    caller = send_query(GetTicketCaller(case_id=case_id))
+    return answer(send_query(RevealPhone(person_id=caller.account_id, number=caller.number, ticket=True)))
 
 
 routes.command(

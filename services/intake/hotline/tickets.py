@@ -19,14 +19,16 @@ from chassis.processing.queries import answer
 from chassis.refusal import Forbidden, NotFound
 from contracts.intake.commands.cases import ReportCase
 from contracts.intake.commands.hotline import ChangeTicketDeadline, ImportTicket
-from contracts.intake.hotline_queries import FindTickets, ListTickets
-from contracts.intake.views.cases import Channel, CityDeadlineChange
+from contracts.intake.hotline_queries import FindTickets, GetTicketCaller, ListTickets
+from contracts.intake.views.cases import Channel, CityDeadlineChange, ReporterToCall
 from contracts.intake.views.hotline import TicketCase, TicketCases, TicketReceipt, ticket_key
 from contracts.limits import EXCERPT_CHARACTERS
 from contracts.vocabulary import Role
 from services.intake.case import handlers, reads
 from services.intake.case.case import Case
 from services.intake.case.disclosure import OF_OTHER_RESIDENTS, disclosure_for, visible_copy
+from services.intake.case.errors import PhoneWithheld, ReporterUnknown
+from services.intake.case.steps.later_danger import is_live
 from services.intake.case.validation import cleaned
 
 metadata = sa.MetaData()
@@ -41,6 +43,7 @@ tickets = sa.Table(
     sa.Column("changes", JSONB, nullable=False, server_default="[]"),
 )
 
+_OF_CASE = "WHERE case_id = %(case_id)s"
 _NUMBERED = "WHERE key = ANY(%(keys)s::text[]) ORDER BY due_at, key"
 # A merged case is open for as long as the case at the end of its chain of merges.
 _OPEN = """
@@ -129,6 +132,21 @@ def find_tickets(database: Database, principal: Principal, query: FindTickets) -
         return _views(connection, Tickets.read(connection, _NUMBERED, {"keys": keys}), principal)
 
 
+def ticket_caller(database: Database, principal: Principal, query: GetTicketCaller) -> ReporterToCall:
+    """Return a ticket's caller. Raises: Forbidden, NotFound, PhoneWithheld, ReporterUnknown."""
+    if not principal.has(Role.HOTLINE):
+        raise Forbidden
+    with database.reading() as connection:
+        case = reads.case_of(connection, query.case_id)
+        if case is None or not Tickets.read(connection, _OF_CASE, {"case_id": query.case_id}):
+            raise NotFound
+    if case.confidential or not case.unsigned:
+        raise PhoneWithheld
+    if case.reporter_id is None:
+        raise ReporterUnknown
+    return ReporterToCall(account_id=case.reporter_id, number=case.number)
+
+
 def _check_reader(principal: Principal) -> None:
     if not principal.has(Role.HOTLINE, Role.DISPATCHER):
         raise Forbidden
@@ -166,8 +184,13 @@ def _view(ticket: Ticket, case: Case, main: Case, principal: Principal, correcti
         # The score of a main case is another reporter's.
         score=case.score,
         corrections=tuple(corrections),
+        danger=is_live(main),
     )
 
 
 COMMANDS = (command(ImportTicket, import_ticket), command(ChangeTicketDeadline, change_deadline))
-QUERIES = (answer(ListTickets, open_tickets), answer(FindTickets, find_tickets))
+QUERIES = (
+    answer(ListTickets, open_tickets),
+    answer(FindTickets, find_tickets),
+    answer(GetTicketCaller, ticket_caller),
+)

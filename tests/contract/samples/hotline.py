@@ -45,6 +45,7 @@ QUERIES = (
     queries.FindQuestions(q="津贴", callers=(WORKER,)),
     queries.ListOwnQuestions(),
     queries.GetAsker(question_id=WORKER),
+    queries.GetTicketCaller(case_id=WORKER),
     queries.FindAnswers(text=_QUESTION),
     queries.ListTickets(),
     queries.FindProgress(number="140303-20260302-000001"),
@@ -67,6 +68,7 @@ ANSWERS = (
     views.TicketCases(
         items=(
             views.TicketCase(
+                danger=True,
                 ticket=_TICKET,
                 due_at=LATER,
                 case_id=CASE,

@@ -99,6 +99,7 @@ QUERIES = (
         confidential=True,
         to_redact=True,
         unheard=True,
+        live_danger=True,
         q="路灯",
         since=DAY,
         until=DAY,
@@ -258,6 +259,7 @@ QUERIES = (
     registry.ListPersons(place="c01-g03", **_PAGE),
     registry.RevealPhone(
         correction=True,
+        ticket=True,
         question=True,
         person_id=WORKER,
         number="140303-20260302-000001",

@@ -9,7 +9,7 @@ import pytest
 import sqlalchemy as sa
 
 from chassis.principal import Principal
-from chassis.refusal import Forbidden
+from chassis.refusal import Forbidden, NotFound
 from contracts.intake import hotline_queries as asks
 from contracts.intake.commands.hotline import (
     AddHistory,
@@ -23,6 +23,7 @@ from contracts.intake.commands.notes import WriteReply
 from contracts.intake.queries import GetCase, ListNearbyCases
 from contracts.intake.views.cases import CityTicket
 from contracts.intake.views.hotline import HistoricalCase, ProgressOfCase, TicketReceipt
+from services.intake.case.errors import PhoneWithheld, ReporterUnknown
 from services.intake.case.queries import get_case
 from services.intake.hotline import history, progress, questions, tickets
 from services.intake.triage.nearby import nearby_cases
@@ -231,3 +232,31 @@ def test_the_hotline_tells_the_progress_of_any_case_by_its_whole_number_unless_c
     assert [told(secret.number), told(main.number[-6:])] == [None, None]
     with pytest.raises(Forbidden):
         told(main.number, NEIGHBOUR)
+
+
+def test_only_the_hotline_rings_a_tickets_caller_and_only_before_a_department_signs(intake: Intake) -> None:
+    def caller_of(case, by=HOTLINE):
+        return tickets.ticket_caller(intake.database, by, asks.GetTicketCaller(case_id=case.case_id))
+
+    caller = uuid4()
+    given = a_ticket("A", caller=caller), a_ticket("B", caller=caller, confidential=True), a_ticket("C")
+    plain, secret, nameless = imported(intake, *given)
+    assert caller_of(plain).account_id == caller
+    for case, by, refusal in (
+        (plain, CLERK, Forbidden),
+        (secret, HOTLINE, PhoneWithheld),
+        (nameless, HOTLINE, ReporterUnknown),
+        (reported(intake), HOTLINE, NotFound),
+    ):
+        with pytest.raises(refusal):
+            caller_of(case, by)
+    with intake.database.engine.begin() as connection:
+        connection.execute(sa.text("UPDATE cases SET signed = true"))
+    with pytest.raises(PhoneWithheld):
+        caller_of(plain)
+
+
+def test_a_danger_is_marked_among_the_open_tickets(intake: Intake) -> None:
+    imported(intake, a_ticket("A"), msgspec.structs.replace(a_ticket("B"), text="燃气泄漏，有人晕倒"))
+    found = tickets.open_tickets(intake.database, HOTLINE, asks.ListTickets())
+    assert [each.danger for each in found.items] == [False, True]

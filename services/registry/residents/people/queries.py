@@ -150,6 +150,8 @@ def _reason_to_ring(principal: Principal, query: RevealPhone) -> str:
         return f"请上报人补充 {query.number}"
     if query.correction and principal.has(Role.HOTLINE, Role.CLERK):
         return "更正当场答复"
+    if query.ticket and principal.has(Role.HOTLINE):
+        return f"答复12345工单 {query.number}"
     if principal.department is None:
         raise Forbidden
     return f"办理工单 {query.number}（{principal.department}）"

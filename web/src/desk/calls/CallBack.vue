@@ -2,21 +2,18 @@
 import { ref } from 'vue'
 import { attempt } from '../../api/attempt'
 import { Problem } from '../../api/call'
-import { api } from '../../api/client'
-import { url } from '../../api/routes'
 import type { PhoneRevealed } from '../../api/types'
 import { t } from './words'
 
-/** The number of somebody who was given a wrong answer. It is fetched on request, and never stored. */
-const props = defineProps<{ questionId: string }>()
+/** The number of a caller who is to be rung back. It is fetched on request, and never stored. */
+const props = defineProps<{ label: string; reveal: () => Promise<PhoneRevealed> }>()
 
 const UNKNOWN = ['reporter_unknown', 'no_phone']
 const found = ref<PhoneRevealed>()
 const asking = attempt()
 const show = () =>
   asking.run(
-    async () =>
-      (found.value = await api.post(url('/questions/{question_id}/contact', { question_id: props.questionId }))),
+    async () => (found.value = await props.reveal()),
     error => error instanceof Problem && UNKNOWN.includes(error.code) && (asking.fault = t.nobodyToRing),
   )
 </script>
@@ -25,7 +22,7 @@ const show = () =>
   <p v-if="found">{{ found.name }} <a :href="`tel:${found.phone}`">{{ found.phone }}</a></p>
   <p v-else-if="asking.fault === t.nobodyToRing" role="status">{{ asking.fault }}</p>
   <p v-else>
-    <button type="button" class="button" :disabled="asking.busy" @click="show">{{ t.ringBack }}</button>
+    <button type="button" class="button" :disabled="asking.busy" @click="show">{{ label }}</button>
     <span v-if="asking.fault" class="fault" role="alert">{{ asking.fault }}</span>
   </p>
 </template>

@@ -24,6 +24,7 @@ const withdraw = (id: string) =>
     await found.refresh()
   })
 defineExpose({ hasFound: computed(() => items.value.length > 0) })
+const phoneOf = (question_id: string) => api.post(url('/questions/{question_id}/contact', { question_id }))
 </script>
 
 <template>
@@ -37,7 +38,7 @@ defineExpose({ hasFound: computed(() => items.value.length > 0) })
           {{ [moment(each.at), each.withdrawn_at ? t.withdrawn : each.shared && t.isShared].filter(Boolean).join(' · ') }}
           <button v-if="!each.withdrawn_at" type="button" class="button plain" @click="withdraw(each.question_id)">{{ t.withdraw }}</button>
         </p>
-        <CallBack v-if="each.withdrawn_at" :question-id="each.question_id" />
+        <CallBack v-if="each.withdrawn_at" :label="t.ringBack" :reveal="() => phoneOf(each.question_id)" />
         <p v-if="each.withdrawn_at"><a href="/desk/window">{{ t.answerAnew }}</a></p>
       </li>
     </ul>

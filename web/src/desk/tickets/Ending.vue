@@ -3,11 +3,13 @@ import { computed, nextTick, ref, useId } from 'vue'
 import { allows } from '../../api/actions'
 import { refreshAll } from '../../api/answers'
 import { attempt } from '../../api/attempt'
+import { api } from '../../api/client'
 import { AddTextLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { CaseView } from '../../api/types'
 import { isFinal } from '../../outbox/delivery'
 import { draft } from '../../outbox/draft'
+import CallBack from '../calls/CallBack.vue'
 import { take } from '../queue/step'
 import { t } from './words'
 
@@ -21,6 +23,8 @@ const sending = attempt()
 const way = computed(() => t.endings[fields.value.way])
 const mayEnd = computed(() => allows(props.view, 'withdraw'))
 const isAtTriage = computed(() => props.view.state === 'reported')
+const mayRing = computed(() => !props.view.confidential && (mayEnd.value || props.view.state === 'cancelled'))
+const phone = () => api.post(url('/cases/{case_id}/ticket/contact', props.view))
 /** Words that have arrived are not added again when the withdrawal is repeated. */
 let added = ''
 
@@ -75,6 +79,7 @@ function failed(error: unknown) {
     <p v-else-if="isAtTriage">{{ t.dispatcherEnds }}</p>
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
   </section>
+  <CallBack v-if="mayRing" class="unprinted" :label="t.ringCaller" :reveal="phone" />
 </template>
 
 <style scoped>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { computed, ref } from 'vue'
 import { read } from '../../api/answers'
 import { attempt } from '../../api/attempt'
 import { localDay, now } from '../../api/time'
@@ -16,9 +16,14 @@ import { t } from './words'
 
 /** The city's 12345 platform: its spreadsheet goes in and comes back, and what it still waits for. */
 const open = read(() => '/city-tickets', { isPrivate: true })
+const listed = computed(() =>
+  [...(open.answer.value?.items ?? [])].sort((one, other) => Number(other.danger) - Number(one.danger)),
+)
 const isLate = ({ due_at: due }: TicketCase): boolean => !!due && Date.parse(due) < now()
-const stateOf = ({ state, lead }: TicketCase): string =>
-  [words.states[state], lead && named(open.answer.value?.names, lead)].filter(Boolean).join(' · ')
+const stateOf = ({ state, lead, danger }: TicketCase): string =>
+  [danger && words.danger, words.states[state], lead && named(open.answer.value?.names, lead)]
+    .filter(Boolean)
+    .join(' · ')
 const day = ref(localDay())
 const downloading = attempt()
 </script>
@@ -43,11 +48,11 @@ const downloading = attempt()
         <h3>{{ t.waiting }}</h3>
         <Listing :reading="open" :empty="!open.answer.value?.items.length" :nothing="t.noneWaiting">
           <ul>
-            <li v-for="each in open.answer.value?.items" :key="each.case_id">
+            <li v-for="each in listed" :key="each.case_id">
               <a :href="`/cases/${each.case_id}`">{{ inOneLanguage(each.excerpt ?? '') || each.number }}</a>
               <span :class="{ late: isLate(each) }">{{ each.due_at ? (isLate(each) ? t.wasDue : t.dueBy)(moment(each.due_at)) : '' }}</span>
               <span class="soft">{{ each.ticket }}</span>
-              <span class="soft">{{ stateOf(each) }}</span>
+              <span :class="each.danger ? 'late' : 'soft'">{{ stateOf(each) }}</span>
             </li>
           </ul>
         </Listing>
