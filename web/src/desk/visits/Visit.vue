@@ -45,6 +45,8 @@ const satisfied = (score: number) =>
     { resolved: true, score, channel: channel.value },
     t.closed(t.scores[score - 1]!),
   )
+/** The second half of a double click would close the next case. */
+const isSecondClick = (event: MouseEvent): boolean => event.detail > 1
 const nobody = () =>
   record(
     url('/cases/{case_id}/visits/attempts', { case_id: props.id }),
@@ -81,7 +83,7 @@ defineExpose({ reveal, press })
         </fieldset>
         <section class="heard">
           <h3>{{ t.solved }}</h3>
-          <button v-for="score in [5, 4, 3, 2, 1]" :key="score" type="button" class="button" :disabled="sending.busy" @click="satisfied(score)">{{ t.scores[score - 1] }} <Cap :of="String(score)" /></button>
+          <button v-for="score in [5, 4, 3, 2, 1]" :key="score" type="button" class="button" :disabled="sending.busy" @click="isSecondClick($event) || satisfied(score)">{{ t.scores[score - 1] }} <Cap :of="String(score)" /></button>
         </section>
         <div class="heard">
           <button type="button" class="button" :disabled="sending.busy" @click="step = 'record_dissatisfied'">{{ t.notSolved }} <Cap of="n" /></button>
