@@ -42,6 +42,7 @@ async function refresh() {
       <h2>{{ topic.title }}</h2>
       <p>{{ topic.text }}</p>
       <p v-if="topic.state === 'declined'" class="notice">{{ t.declinedFor(topic.reason ?? '') }}</p>
+      <p v-else-if="topic.reason" class="soft">{{ t.committeeNote(topic.reason) }}</p>
     </header>
     <div class="now">
       <p class="tally"><strong>{{ topic.supporters }}</strong> {{ t.supporters }}</p>
