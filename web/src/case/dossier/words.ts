@@ -15,7 +15,7 @@ const zh = {
   withNotes: '含内部备注',
   withoutNotes: '导出时没有选择内部备注，本案卷不含这一部分。',
   noNotes: '没有内部备注。',
-  noScore: '没有打分，回访意见见办理经过',
+  noScore: '没有打分；如有回访，见办理经过',
   merged: '并入的案件',
   report: '上报内容',
   confidential: '保密件：以下是原文，不得交给被反映的单位和个人。',

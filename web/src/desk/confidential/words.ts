@@ -3,9 +3,9 @@ import { bilingual } from '../../words/words'
 const zh = {
   confidential: '保密件',
   readers: '原文只有上报人、调度员和督查员能看到。',
-  withheld: '您看到的是区指导中心的转办稿，不是原文。',
+  withheld: '您看不到原文，只能看区指导中心写的转办稿。',
   redaction: '部门、社区和网格员看到的转办稿',
-  noRedaction: '还没有转办稿。写好以前，部门看不到内容。',
+  noRedaction: '还没有转办稿。区指导中心写好以前，部门看不到内容。',
   passedOn: (place: boolean, files: number): string =>
     [place ? '附具体位置' : '不附具体位置（紧急件除外）', files ? `附${files}个文件` : '不附照片和文件'].join('，'),
   write: '写转办稿',
@@ -20,9 +20,9 @@ const zh = {
 const en: typeof zh = {
   confidential: 'Confidential',
   readers: 'Only the reporter, dispatchers and inspectors read the report itself.',
-  withheld: 'You see the guidance centre’s version, not the report itself.',
+  withheld: 'You cannot read the report itself, only the version that the guidance centre writes.',
   redaction: 'What departments, the community and the grid worker read',
-  noRedaction: 'There is no version for the department yet; until then it cannot read what this is about.',
+  noRedaction: 'Until the guidance centre has written its version, the department cannot read what this is about.',
   passedOn: (place, files) =>
     [
       place ? 'With the exact place' : 'Without the exact place, unless urgent',

@@ -9,7 +9,7 @@ const zh = {
   recordsLost: '系统里找不到您之前的上报了，请重新反映一次。还没发出的上报不会丢，换新查询码后自动发送。',
   beginAnew: '换新查询码，继续',
   yourCode: '您的查询码',
-  keepCode: '请截图保存。换了手机或浏览器，凭它也能查看进展。不要发给别人。',
+  keepCode: '请截图保存。换了手机或浏览器，凭它也能查看进展。它能打开您的全部上报，包括保密的，不要发给别人。',
   leaveNumber: '想让办理人员给您打电话，请打开那件事，点“补充说明”，写上“联系电话”和号码。查进展仍要用查询码。',
   copyLink: '复制查询链接',
   copied: '已复制。',
@@ -39,7 +39,8 @@ const en: typeof zh = {
     'The system has lost your earlier reports; please report them again. Unsent ones go out under a new code.',
   beginAnew: 'Go on with a new code',
   yourCode: 'Your lookup code',
-  keepCode: 'Take a screenshot. The code opens your reports on any phone, so do not pass it on.',
+  keepCode:
+    'Take a screenshot. The code opens all your reports, confidential ones too, on any phone, so do not pass it on.',
   leaveNumber:
     'To be rung, open the report and add the words “contact number” with your number. You still need the code to follow it.',
   copyLink: 'Copy the private link',
