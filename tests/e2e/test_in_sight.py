@@ -61,6 +61,7 @@ def test_whoever_sent_a_danger_without_a_place_is_asked_where_it_is(trail: Trail
     page.get_by_role("button", name="告知位置").click()
     case_id = trail.person(RESIDENT).get("/cases", q=word).json()["items"][0]["case_id"]
     eventually(lambda: str(trail.timeline(case_id)), lambda told: "具体位置：5号楼2单元三层" in told)
+    assert trail.case(case_id)["address"] == "5号楼2单元三层"
     page.get_by_role("link", name=word).click()
     expect(page.locator(".added")).to_contain_text("5号楼2单元三层", timeout=WAIT_MS)
     expect(where).to_have_count(0)

@@ -110,6 +110,17 @@ def test_any_objection_to_a_repaired_leak_is_a_leak_at_the_place_given_before(in
     assert (danger.rule, danger.text) == ("燃气泄漏", f"还没修好\n原上报：{GAS}\n电话问明：在502门口")
 
 
+@pytest.mark.parametrize(
+    ("text", "kinds", "address"),
+    [(GAS, [], "5号楼"), (GAS, [MediaKind.SOUND], ""), ("楼道的灯不亮了", [], "")],
+)
+def test_a_typed_place_becomes_the_address_of_a_danger(intake, text, kinds, address):
+    case = reported(intake, text=text, address="")
+    files = tuple(Evidence(media_id=uuid4(), sha256="ef" * 32, kind=each) for each in kinds)
+    add(intake, case, "具体位置：5号楼", evidence=files)
+    assert view(intake, case).address == address
+
+
 def test_the_longest_words_leave_no_room_for_the_first_report(intake):
     text = STILL.ljust(LONGEST_TEXT, "啊")
     add(intake, repaired_leak(intake), text)

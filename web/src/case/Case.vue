@@ -216,7 +216,7 @@ provide(
     <div class="whole">
       <p v-if="laterDanger" role="status"><a :href="`/cases/${laterDanger.danger_id}`"><strong>{{ t.laterDanger }}</strong></a></p>
       <Emergency v-if="view && (needsAdvice(view) || laterDanger)" :reason="isDanger || laterDanger ? words.dangerHeard : words.dangerOpen" />
-      <AskPlace v-if="isPhone && view && lacksPlace(view) && !allows(view, 'answer_question')" :of="caseId" :text="text" />
+      <AskPlace v-if="isPhone && view?.mine && isDanger && !allows(view, 'answer_question')" :of="caseId" :is-missing="lacksPlace(view)" />
       <Dangers v-if="may('dispatcher')" :only="caseId" @asks="isAskedAbove = $event" />
       <DangerNotice v-if="isDanger && !isAskedAbove && !view?.mine && !may('resident')" />
       <CallInDanger v-if="isDanger && view && !view.mine && !order" :of="caseId" :confidential="!!view.confidential" :anonymous="view.anonymous" />

@@ -61,7 +61,7 @@ const unsentWords = computed(() =>
     <Emergency v-if="hasDanger || isUnsent" :calm="!hasDanger && !hasEarlierDanger && !isTicked" :reason="isUnsent ? words.dangerUnsent : words.dangerHeard" />
     <Emergency v-else-if="hasEarlierDanger" :reason="words.dangerOpen" />
     <Warning v-else-if="unsentWords" :text="unsentWords" />
-    <AskPlace v-if="latest && lacksPlace(latest)" v-show="!isUnsent" :key="latest.case_id" :of="latest.case_id" :text="latest.excerpt ?? ''" />
+    <AskPlace v-if="latest?.mine && isLiveDanger(latest)" v-show="!isUnsent" :key="latest.case_id" :of="latest.case_id" :is-missing="lacksPlace(latest)" />
     <Kept :entries="kept" />
     <Listing :reading="cases" :empty="!cases.answer.value?.items.length && !kept.length" :nothing="words.nothingYet">
       <CaseRows :page="cases.answer.value" own />

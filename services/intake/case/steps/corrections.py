@@ -25,7 +25,7 @@ from services.intake.case.case import (
 from services.intake.case.guards import VISIBLE_KINDS, GuardInput
 from services.intake.case.lifecycle import By, Step, transition
 from services.intake.case.steps import danger
-from services.intake.case.steps.placing import placed
+from services.intake.case.steps.placing import placed, with_stated_place
 from services.intake.reference.values import Grid
 from services.refusals import EvidenceMissing
 
@@ -115,12 +115,15 @@ def add_text(
     facts = GuardInput(by=actor.by, now=now, text=text, files=len(documents), additions=len(case.additions))
     row = transition(case.state, Step.ADD_TEXT, facts)
     is_written_down = case.unheard and not case.text and actor.by is not By.REPORTER
+    # Beside a recording, the words may only ask the reader to listen.
+    may_state_place = case.danger and all(each.kind is not MediaKind.SOUND for each in command.evidence)
     return advance(
         case,
         row,
         actor,
         changes={
             "text": text if is_written_down else case.text,
+            "address": with_stated_place(case.address, text) if may_state_place else case.address,
             "additions": (*case.additions, Addition(at=actor.now, role=actor.by, text=text)),
             "documents": documents,
             **danger.changes_for_addition(case, recognised=recognised, now=now),

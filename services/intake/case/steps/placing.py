@@ -1,11 +1,16 @@
 """How a chosen building or household becomes the place of a case. Pure."""
 
+import re
+
 from contracts.limits import LONGEST_PLACE
 from contracts.vocabulary import ChosenPlace, Point
 from services.distance import distance_m
 
 # A position further from the chosen building is where the phone was, not where the matter is.
 FARTHEST_M = 300.0
+# The web client writes both: the answer to where a danger is, and the address of one whose grid is a guess.
+_STATED = re.compile(r"(?:具体位置：|Exact place: )(.+)", re.DOTALL)
+_GUESSED = "未选地点，网格为暂填"
 
 
 def placed(chosen: ChosenPlace | None, address: str, point: Point | None) -> dict[str, object]:
@@ -22,6 +27,12 @@ def placed(chosen: ChosenPlace | None, address: str, point: Point | None) -> dic
         "address": _address_with(chosen.name, address),
         "point": chosen.point if is_far else point,
     }
+
+
+def with_stated_place(address: str, text: str) -> str:
+    """Return an address that names no place, completed by added words that state one; any other as it is."""
+    stated = _STATED.match(text) if address in {"", _GUESSED} else None
+    return _address_with(" ".join(stated[1].split()), address) if stated else address
 
 
 def _address_with(name: str, address: str) -> str:

@@ -10,8 +10,8 @@ import { account, may } from '../../shell/session'
 import { inChinese, nameOf, words } from '../../words/words'
 import { PLACE_LABELS, t } from '../handling/words'
 
-/** Asks where a danger is, once its report has arrived without an address. The answer is added to the report. */
-const props = defineProps<{ of: string; text: string }>()
+/** Asks where a danger is, once its report has arrived without an address. A typed answer becomes the address. */
+const props = defineProps<{ of: string; isMissing: boolean }>()
 
 const Recorder = defineAsyncComponent(() => import('../../phone/voice/Recorder.vue'))
 
@@ -26,7 +26,6 @@ const home = may('resident') && !account.value?.guest ? read(() => '/me/home', {
 const flat = computed(() => home?.value?.items[1])
 const isTold = computed(
   () =>
-    props.text.split('\n').some(isPlace) ||
     timeline.value?.entries.some(({ detail }) => isPlace(detail.text)) ||
     entries.value.some(({ caseId, state, body }) => caseId === props.of && state !== 'refused' && isPlace(body.text)),
 )
@@ -49,7 +48,7 @@ async function submit() {
 </script>
 
 <template>
-  <form v-if="!isTold" class="where" novalidate @submit.prevent="submit">
+  <form v-if="isMissing && !isTold" class="where" novalidate @submit.prevent="submit">
     <div class="field">
       <label for="where">{{ t.whereExactly }}</label>
       <p id="where-how" class="soft">{{ t.whereHow }}</p>

@@ -1,0 +1,23 @@
+"""The answer to where a danger is becomes its address."""
+
+import pytest
+
+from contracts.limits import LONGEST_PLACE
+from services.intake.case.steps.placing import with_stated_place
+
+GUESSED = "未选地点，网格为暂填"
+
+
+@pytest.mark.parametrize(
+    ("address", "text", "expected"),
+    [
+        ("", "具体位置：5号楼\n2单元", "5号楼 2单元"),
+        ("", "Exact place: Block 5", "Block 5"),
+        (GUESSED, "具体位置：5号楼", f"5号楼 {GUESSED}"),
+        ("3号楼", "具体位置：5号楼", "3号楼"),
+        ("", "味道更大了", ""),
+        ("", "具体位置：" + "东" * (LONGEST_PLACE + 1), ""),
+    ],
+)
+def test_a_stated_place_fills_only_an_address_that_is_missing(address, text, expected):
+    assert with_stated_place(address, text) == expected
