@@ -70,9 +70,11 @@ const byUrgency = (one: Order, other: Order) =>
   Number(!!other.danger) - Number(!!one.danger) || dueOf(one) - dueOf(other)
 const isLate = ({ due_at: due }: Order) => !!due && Date.parse(due) < now()
 const isOpen = ({ state }: Order) => ['offered', 'signed', 'suspended'].includes(state)
-const toneOf = (order: Order) => (isLate(order) ? 'late' : isOpen(order) ? 'waits' : 'done')
+const isDanger = (order: Order) => !!order.danger && isOpen(order)
+const toneOf = (order: Order) => (isDanger(order) || isLate(order) ? 'late' : isOpen(order) ? 'waits' : 'done')
 const stateOf = (order: Order) =>
   [
+    isDanger(order) && words.danger,
     ...marksOf(order),
     order.cycle > 1 && words.rework(order.cycle),
     words.orderStates[order.state],
