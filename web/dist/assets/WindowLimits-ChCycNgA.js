@@ -1,1 +1,0 @@
-import{Fn as e,G as t,Rn as n,an as r,en as i,hn as a}from"./index-nVHkoLpo.js";import{t as o}from"./words-Bx_it8SX.js";var s={class:`soft`},c=r({__name:`WindowLimits`,setup(r){let c=t(()=>`/sessions/code-delivery`);return(t,r)=>{var l;return a(),i(`p`,s,n((l=e(c).answer.value)!=null&&l.by_phone?e(o).limits:e(o).limitsWithoutCodes),1)}}});export{c as default};

@@ -1,0 +1,1 @@
+import{Nn as e}from"./index-yg8Zah9b.js";var t=e(null);export{t};
