@@ -14,7 +14,7 @@ function show(count: number) {
   }))
   const page = document.createElement('div')
   const view = { community: 'own', category: '0202', merged, merged_count: count }
-  createApp(Merged, { view, names: { place: (code: string) => code } }).mount(page)
+  createApp(Merged, { files: [], view, names: { place: (code: string) => code } }).mount(page)
   return { page, rows: () => [...page.querySelectorAll('li')].map(row => row.textContent) }
 }
 
