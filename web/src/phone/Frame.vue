@@ -73,7 +73,7 @@ function tabsOf(): (keyof typeof ICONS)[] {
         <svg viewBox="0 0 24 24" width="24" height="24" aria-hidden="true"><path :d="ICONS[tab.name]" /></svg>
         {{ words.tabs[tab.name] ?? words[tab.name] }}
         <span v-if="tab.name === 'records' && unfinished" class="count">{{ unfinished }}</span>
-        <UnreadBadge v-if="tab.name === 'messages'" class="count" />
+        <UnreadBadge v-if="tab.name === 'messages' && !may('department')" class="count" />
       </a>
     </nav>
   </div>
