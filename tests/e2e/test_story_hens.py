@@ -82,7 +82,7 @@ def test_the_hens_take_three_forms(
     record_across_a_reload(page)
     assert "月底前把鸡送走。" in printed(page, "打印结果", tmp_path / "result.pdf")
     assert_plain(page)
-    assert len(forms) == 3
+    assert len([each for each in forms if not each.endswith("/search")]) == 3
 
     hearing = f"/small-hearings/{link.rpartition('/')[2]}"
     (work,) = eventually(

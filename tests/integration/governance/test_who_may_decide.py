@@ -170,7 +170,8 @@ def test_every_command_has_its_route_and_every_route_its_command() -> None:
     of_money = {f"/api/v1/tasks/<uuid:task_id>/{each}" for each in ("arrivals", "returns", "pause")}
     # Reports on a task need one, and are tried in test_news.py.
     of_tasks = {f"/api/v1/tasks/<uuid:task_id>/{each}" for each in ("completion", "reopening")}
-    assert {f"/api/v1{path}" for path in ROUTES.values()} == routes - of_money - of_tasks
+    searches = {"/api/v1/topics/subjects/search"}
+    assert {f"/api/v1{path}" for path in ROUTES.values()} == routes - of_money - of_tasks - searches
     decided = {
         each
         for each in COMMANDS.routes
