@@ -82,6 +82,8 @@ export const en: typeof zh = {
     'illegal extension',
     'illegally built',
     'extra storey',
+    'built another',
+    'know it was me',
     'retaliat',
     'reprisal',
   ],
