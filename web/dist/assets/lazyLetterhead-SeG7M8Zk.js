@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/Letterhead-BM0CklGA.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index-yg8Zah9b.js","assets/index-q8qsVHLL.css","assets/district-BS6lliw4.js","assets/DistrictPhones-BMYO5s0J.js","assets/_plugin-vue_export-helper-BDNMzG2s.js","assets/Letterhead-DGgxqW1f.css"])))=>i.map(i=>d[i]);
-import{Lt as e,in as t}from"./index-yg8Zah9b.js";var n=t(()=>e(()=>import(`./Letterhead-BM0CklGA.js`).then(e=>e.n),__vite__mapDeps([0,1,2,3,4,5,6,7])));export{n as t};

@@ -1,0 +1,1 @@
+import{Nn as e}from"./index-DAchMVA5.js";var t=e(null);export{t};

@@ -1,1 +1,0 @@
-import{Nn as e}from"./index-yg8Zah9b.js";var t=e(null);export{t};
