@@ -4,6 +4,7 @@ import pytest
 
 from chassis.data.engine import Database
 from ops.servers.databases import Databases
+from tests.support.patience import patient_database
 from tests.support.tables import empty
 
 
@@ -11,7 +12,7 @@ from tests.support.tables import empty
 def dispatch_database(databases: Databases) -> Iterator[Database]:
     databases.migrate("dispatch")
     url = databases.copy(databases.name("dispatch"), "test_dispatch_store", owner="dispatch")
-    made = Database(url, source="dispatch", pool_size=2)
+    made = patient_database(url, source="dispatch", pool_size=2)
     yield made
     made.close()
     databases.drop("test_dispatch_store")

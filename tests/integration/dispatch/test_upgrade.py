@@ -16,6 +16,7 @@ from ops.servers.databases import Databases
 from services.dispatch.work_order.party import PartState
 from services.dispatch.work_order.repository import Cases, Orders
 from tests.support.messages import rows
+from tests.support.patience import patient_database
 from tests.unit.dispatch.builders import CO_HANDLER, LEAD, an_id
 
 AT = datetime(2012, 6, 18, 1, tzinfo=UTC)
@@ -42,7 +43,7 @@ BEFORE = (
 def upgraded(databases: Databases) -> Iterator[Database]:
     url = databases.copy("template1", "test_dispatch_upgrade", owner="dispatch")
     migrate(url, "services.dispatch.migrations", to="0002")
-    database = Database(url, source="dispatch", pool_size=2)
+    database = patient_database(url, source="dispatch", pool_size=2)
     with database.engine.begin() as connection:
         for order_id, state in ((OPEN, "signed"), (DONE, "completed")):
             completed_at = AT if state == "completed" else None

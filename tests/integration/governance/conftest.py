@@ -4,6 +4,7 @@ import pytest
 
 from chassis.data.engine import Database
 from ops.servers.databases import Databases
+from tests.support.patience import patient_database
 from tests.support.tables import empty
 
 
@@ -11,7 +12,7 @@ from tests.support.tables import empty
 def governance_database(databases: Databases) -> Iterator[Database]:
     databases.migrate("governance")
     url = databases.copy(databases.name("governance"), "test_governance_store", owner="governance")
-    made = Database(url, source="governance", pool_size=2)
+    made = patient_database(url, source="governance", pool_size=2)
     yield made
     made.close()
     databases.drop("test_governance_store")

@@ -5,7 +5,6 @@ from contextlib import closing
 from datetime import UTC, datetime
 
 from bench.desks import fill
-from chassis.data.engine import Database
 from chassis.principal import Principal
 from contracts.dispatch.queries import ListOrders
 from contracts.governance.queries import GetAgenda
@@ -19,6 +18,7 @@ from services.notify.message.queries import list_messages
 from tests.integration.intake.district import DISPATCHER
 from tests.integration.intake.running import Intake
 from tests.support.messages import rows
+from tests.support.patience import patient_database
 
 
 def test_generated_cases_have_lives_and_orders_like_real_ones(
@@ -35,17 +35,17 @@ def test_generated_cases_have_lives_and_orders_like_real_ones(
         entries = case_timeline(intake.database, DISPATCHER, GetTimeline(case_id=case_id)).entries
         assert (view.state, len(entries), entries[-1].state) == (state, view.version, state)
         assert (view.lead is None) == (state is State.REPORTED)
-    with closing(Database(urls["dispatch"], source="dispatch")) as dispatch:
+    with closing(patient_database(urls["dispatch"], source="dispatch")) as dispatch:
         listed = list_orders(dispatch, DISPATCHER, ListOrders(limit=100)).items
     assert len(listed) == min(100, orders)
     assert {each.state for each in listed} >= {"offered", "signed", "completed"}
-    with closing(Database(urls["notify"], source="notify")) as notify:
+    with closing(patient_database(urls["notify"], source="notify")) as notify:
         ((person,),) = rows(
             notify, "SELECT person FROM message GROUP BY person ORDER BY count(*) DESC LIMIT 1"
         )
         messages = list_messages(notify, Principal(subject=str(person)), ListMessages(limit=100)).items
     assert {each.template for each in messages} >= {"case.reported", "case.classified", "case.answered"}
-    with closing(Database(urls["governance"], source="governance")) as governance:
+    with closing(patient_database(urls["governance"], source="governance")) as governance:
         items = agenda(governance, DISPATCHER, GetAgenda()).waiting
     assert {each.case_id for each in items} == {
         row[0] for row in intake.rows("SELECT case_id FROM cases WHERE state = 'awaiting_conference'")

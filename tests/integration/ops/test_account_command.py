@@ -7,7 +7,6 @@ from datetime import timedelta
 import pytest
 from click.testing import CliRunner, Result
 
-from chassis.data.engine import Database
 from contracts.registry.views.accounts import AccountView
 from demo.district.seed import seed as seed_demo
 from gateway.answers import Account
@@ -20,6 +19,7 @@ from services.registry import demo
 from services.registry.accounts.passwords import passwords
 from services.registry.residents.people.settings import person_settings
 from tests.integration.registry.staffing import accept, sign_in
+from tests.support.patience import patient_database
 
 SITE = "https://qiaotou.district.example"
 ENVIRONMENT = {
@@ -37,7 +37,8 @@ class District:
     def __init__(self, urls: dict[str, str]) -> None:
         self.url = urls.__getitem__
         self.registry, self.gateway = (
-            Database(self.url(service), source=service, pool_size=2) for service in ("registry", "gateway")
+            patient_database(self.url(service), source=service, pool_size=2)
+            for service in ("registry", "gateway")
         )
 
     def run(self, name: str, *arguments: str) -> Result:

@@ -25,6 +25,7 @@ from services.governance.vote import timers
 from tests.integration.ops.test_recovery import QUIET, databases_of
 from tests.support import voting
 from tests.support.messages import rows
+from tests.support.patience import patient_database
 from tests.support.servers import remove, temporary_cell
 from tests.support.traces import Trace, any_in
 from tests.unit.governance.a_vote import VOTE, a_ballot, elector
@@ -111,7 +112,7 @@ def series() -> Iterator[Series]:
 
 
 def governance_of(servers: Servers) -> closing[Database]:
-    return closing(Database(servers.databases.url("governance"), source="governance"))
+    return closing(patient_database(servers.databases.url("governance"), source="governance"))
 
 
 @contextmanager

@@ -11,7 +11,6 @@ import sqlalchemy as sa
 from click.testing import CliRunner, Result
 
 from chassis.data.clock import set_offset
-from chassis.data.engine import Database
 from chassis.processing.events import EventProcessor
 from chassis.working_calendar import Year
 from contracts.registry.events import CalendarPublished
@@ -23,6 +22,7 @@ from services.dispatch.responsibility.handlers import EVENTS as DISPATCH
 from services.intake.reference.handlers import EVENTS as INTAKE
 from services.registry.places.calendar.published import known_years
 from tests.support.messages import an_event
+from tests.support.patience import patient_database
 
 NOTICE = "date,works,note\n2027-02-05,no,春节\n2027-02-06,no,春节\n2027-02-20,yes,调休\n"
 FOLLOWERS = {"intake": INTAKE, "dispatch": DISPATCH}
@@ -43,7 +43,7 @@ class District:
 
     def tell(self, service: str, *years: Year) -> None:
         """Let a service hear of these years for the first time."""
-        database = Database(self.url(service), source=service, pool_size=1)
+        database = patient_database(self.url(service), source=service, pool_size=1)
         told = [
             an_event(
                 CalendarPublished(version=each.version, **msgspec.structs.asdict(each)),

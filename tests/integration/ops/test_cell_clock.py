@@ -26,6 +26,7 @@ from ops.errors import OperatorError
 from ops.runtime.draining import drain
 from ops.servers.rabbitmq import RabbitNode
 from tests.support.messages import an_event
+from tests.support.patience import patient_database
 from tests.support.tables import empty
 
 pytestmark = pytest.mark.slow
@@ -79,7 +80,7 @@ class District:
 
     @contextmanager
     def opened(self, service: str) -> Iterator[Database]:
-        database = Database(self.url(service), source=service, pool_size=2)
+        database = patient_database(self.url(service), source=service, pool_size=2)
         yield database
         database.close()
 

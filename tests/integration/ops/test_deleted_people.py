@@ -33,6 +33,7 @@ from services.registry.service import COMMANDS
 from tests.integration.ops.test_recovery import databases_of, tell
 from tests.integration.ops.test_recovery import rows as rows_of
 from tests.support.messages import a_command, rows
+from tests.support.patience import patient_database
 from tests.support.places import seed_with_places
 from tests.support.servers import remove, temporary_cell
 from tests.unit.registry.neighbours import registering
@@ -51,7 +52,7 @@ def registry_of(cell: Cell, servers: Servers) -> Iterator[Database]:
         for name, value in (keys_for_persons(cell) | {"QIAOTOU_MODE": "test"}).items():
             patch.setitem(os.environ, name, value)
         person_settings.cache_clear()
-        database = Database(servers.databases.url("registry"), source="registry")
+        database = patient_database(servers.databases.url("registry"), source="registry")
         yield database
         database.close()
     person_settings.cache_clear()

@@ -16,7 +16,6 @@ import pytest
 from click.testing import CliRunner
 
 from chassis.context import Context
-from chassis.data.engine import Database
 from contracts import envelope
 from contracts.department import CellRestored
 from contracts.naming import DEPARTMENTS_EXCHANGE
@@ -37,6 +36,7 @@ from ops.runtime.startup import check_restore_complete, restore_marker
 from ops.runtime.supervision import Supervisor
 from ops.servers.postgres import PostgresServer
 from ops.servers.servers import Servers, saved_servers
+from tests.support.patience import patient_database
 from tests.support.servers import remove, temporary_cell
 
 pytestmark = pytest.mark.slow
@@ -78,7 +78,7 @@ def rows(servers: Servers, service: str, query: str, *values: object) -> list[tu
 
 
 def tell(servers: Servers, case: str, sequences: range, *, sent: bool = True) -> None:
-    database = Database(servers.databases.url("intake"), source="intake")
+    database = patient_database(servers.databases.url("intake"), source="intake")
     with database.writing(Context(correlation_id="a test")) as uow:
         for n in sequences:
             uow.outbox.event(Told(n), subject=case, sequence=n, ordering_key=case)
@@ -88,7 +88,7 @@ def tell(servers: Servers, case: str, sequences: range, *, sent: bool = True) ->
 
 
 def about_to_be_told(servers: Servers, department: str) -> None:
-    database = Database(servers.databases.url("dispatch"), source="dispatch")
+    database = patient_database(servers.databases.url("dispatch"), source="dispatch")
     with database.writing(Context(correlation_id="a test")) as uow:
         uow.outbox.to_department(
             Told(1), department=department, subject="an order", sequence=1, ordering_key="a case"

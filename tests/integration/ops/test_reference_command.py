@@ -7,10 +7,10 @@ from pathlib import Path
 import pytest
 from click.testing import CliRunner, Result
 
-from chassis.data.engine import Database
 from ops.admin.reference import ReferenceAdmin
 from ops.commands.reference import commands
 from tests.support.outlines import zipped_shapefile
+from tests.support.patience import patient_database
 from tests.support.places import seed_with_places
 
 
@@ -19,7 +19,7 @@ class District:
 
     def __init__(self, url: str) -> None:
         self._url = url
-        self.registry = Database(url, source="registry", pool_size=1)
+        self.registry = patient_database(url, source="registry", pool_size=1)
 
     def url(self, _service: str) -> str:
         return self._url

@@ -9,12 +9,12 @@ import psycopg
 from psycopg import sql
 
 from chassis.bus.inbound import Inbound
-from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.events import EventProcessor, on
 from contracts.naming import PARTITIONS, inbox_queue
 from ops.servers.rabbitmq import RabbitNode
 from tests.support.messages import an_event
+from tests.support.patience import patient_database
 from tests.support.servers import connect
 
 SERVICE = "intake"
@@ -32,7 +32,7 @@ class Works:
         self._urls = urls
         self._node = node
         self.poisoned = True
-        self.database = Database(urls[SERVICE], source=SERVICE, pool_size=2)
+        self.database = patient_database(urls[SERVICE], source=SERVICE, pool_size=2)
         self._processor = EventProcessor(SERVICE, [on(LampLit, self._handle)])
 
     def url(self, service: str) -> str:

@@ -8,6 +8,7 @@ from ops.servers.databases import Databases
 from services.registry.accounts.passwords import passwords
 from services.registry.residents.people.settings import person_settings
 from tests.integration.registry.delivering import box  # noqa: F401 - a fixture is found by its name here
+from tests.support.patience import patient_database
 from tests.support.places import seed_with_places
 from tests.support.tables import empty
 
@@ -73,7 +74,7 @@ def _seeded(databases: Databases) -> Iterator[Callable[[str], str]]:
             made[mode] = f"test_registry_{mode}"
             databases.migrate("registry")
             url = databases.copy(databases.name("registry"), made[mode], owner="registry")
-            database = Database(url, source="registry", pool_size=1)
+            database = patient_database(url, source="registry", pool_size=1)
             if mode == "production":
                 seed_with_places(database)
             else:
@@ -110,7 +111,7 @@ def _copied(databases: Databases, name: str, *, of: str | None = None) -> Iterat
     if of is None:
         databases.migrate("registry")
     url = databases.copy(of or databases.name("registry"), name, owner="registry")
-    made = Database(url, source="registry", pool_size=8)
+    made = patient_database(url, source="registry", pool_size=8)
     yield made
     made.close()
     databases.drop(name)

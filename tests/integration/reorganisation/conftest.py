@@ -1,8 +1,8 @@
 import pytest
 
-from chassis.data.engine import Database
 from tests.integration.registry.conftest import _cheap_passwords, _keys  # noqa: F401 - found by their names
 from tests.integration.reorganisation.town import SERVICES, Town
+from tests.support.patience import patient_database
 
 
 @pytest.fixture(scope="module")
@@ -11,7 +11,7 @@ def three(databases):
     for service in SERVICES:
         databases.migrate(service)
         url = databases.copy(databases.name(service), f"test_reorganising_{service}", owner=service)
-        made[service] = Database(url, source=service, pool_size=2)
+        made[service] = patient_database(url, source=service, pool_size=2)
     yield made
     for service, database in made.items():
         database.close()
