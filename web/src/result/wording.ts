@@ -54,6 +54,16 @@ export function turnoutNeeded(rule: DecisionRule, kind: Vote['roll_kind'], size?
   return shares.length ? t.turnoutNeeded(shares) : ''
 }
 
+/** Return the support that a proposal or a candidate needs. */
+export function supportNeeded(rule: DecisionRule, kind: Vote['roll_kind']): string {
+  const shares = rule.passes_if.map(({ left: [below, part], op, right: [above] }) => {
+    const measure = part === 'Y_area' ? 'area' : kind === 'households' ? 'households' : 'people'
+    const fraction = `${above}/${below}`
+    return t[op === '>' ? 'above' : 'atLeast'](true, t.ofVoters[measure](t.shares[fraction] ?? fraction))
+  })
+  return t[rule.subject === 'election' || rule.subject === 'run_off' ? 'toBeElected' : 'toPass'](shares)
+}
+
 /** Return one sentence for each share that the rule demands. */
 export function sentences({ roll_kind }: Vote, { outcome }: Count): string[] {
   return outcome.inequalities.flatMap(({ inequality, left, right, holds }) => {

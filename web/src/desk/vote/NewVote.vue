@@ -6,7 +6,7 @@ import { DraftVoteLimits, RecordStudyLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import { now } from '../../api/time'
 import type { SubjectView, VoteView } from '../../api/types'
-import { turnoutNeeded } from '../../result/wording'
+import { supportNeeded, turnoutNeeded } from '../../result/wording'
 import { account } from '../../shell/session'
 import { minuteOf } from '../forms/form'
 import { withBackground } from '../start/matter'
@@ -125,7 +125,7 @@ const submit = () =>
     <label class="field"><span class="label">{{ t.closes }}</span><input v-model="form.closes" class="input" type="datetime-local" required :min="form.opens"></label>
     <section class="card" :aria-label="t.preview" aria-live="polite">
       <p v-if="size !== undefined"><strong>{{ t[chosen.kind](size) }}</strong></p>
-      <p v-if="rule">{{ turnoutNeeded(rule, chosen.kind, size) }}</p>
+      <p v-if="rule">{{ turnoutNeeded(rule, chosen.kind, size) }} {{ supportNeeded(rule, chosen.kind) }}</p>
       <p v-if="rule">{{ t.dates(rule.notice_days, rule.publication_days) }}</p>
     </section>
     <p v-if="obstacle || sending.fault" class="fault" role="alert">{{ obstacle || sending.fault }}</p>

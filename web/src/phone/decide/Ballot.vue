@@ -3,6 +3,7 @@ import { computed, nextTick, ref } from 'vue'
 import { attempt } from '../../api/attempt'
 import { Problem } from '../../api/call'
 import type { EntitlementView, VoteView } from '../../api/types'
+import Turnout from '../../result/Turnout.vue'
 import { moment, since } from '../../words/time'
 import { cast, NotKept, type StoredBallot } from './ballots'
 import DoubtedSubjects from './DoubtedSubjects.vue'
@@ -85,6 +86,7 @@ async function send() {
     </fieldset>
     <p v-if="sending.fault" id="fault" class="fault" role="alert">{{ sending.fault }}</p>
     <button class="button main">{{ t.goOn }}</button>
+    <Turnout class="soft" :vote="vote" />
   </form>
 </template>
 
