@@ -3,7 +3,7 @@ import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import { now } from '../../api/time'
 import type { CaseView, DeadlineView, DistrictView, EvidenceFile, Notes, OrderView, SealView } from '../../api/types'
-import { exactly, fullDate } from '../../desk/times'
+import { exactly, fullDate, howLong } from '../../desk/times'
 import { readDistrict } from '../../district/district'
 import { account } from '../../shell/session'
 import { words } from '../../words/words'
@@ -13,6 +13,7 @@ import { entriesOf } from '../record'
 import { withSupervision } from '../steering/supervision'
 import { storyOf, withName, type Line } from '../story'
 import { t } from '../words'
+import { t as ofDossier } from './words'
 
 /** All that is on record about a case, as far as its reader may see it. A lost file has no `content`. */
 export interface Dossier {
@@ -31,6 +32,15 @@ export interface Dossier {
 }
 
 export const fullMoment = (at: string): string => `${fullDate(at)} ${exactly(at)}`
+
+/** Return whether an order's lead kept its last deadline, or nothing if that is still open or no longer matters. */
+export function punctuality(order: OrderView, { deadlines, at }: Pick<Dossier, 'deadlines' | 'at'>): string {
+  const last = deadlines.filter(each => each.order_id === order.order_id && each.party === order.department).pop()
+  if (!last) return ''
+  const lateMs = Date.parse(order.completed_at ?? at) - Date.parse(last.due_at)
+  if (order.completed_at) return lateMs > 0 ? ofDossier.completedLate(howLong(lateMs)) : ofDossier.completedInTime
+  return lateMs > 0 && order.due_at && !order.ending ? ofDossier.overdue(howLong(lateMs)) : ''
+}
 
 /** Return a file as a `data:` address. Throws: Unreachable, since a dossier with a hole is none. */
 async function contentOf({ url: link }: EvidenceFile): Promise<string> {
