@@ -1,7 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { allows } from '../../api/actions'
 import type { CaseView, OrderView } from '../../api/types'
 import { withRedaction } from '../../desk/confidential/redaction'
+import { t as ofConfidential } from '../../desk/confidential/words'
 import Actions from '../../desk/forms/Actions.vue'
 import { usualStep } from '../../desk/forms/form'
 import Colleague from '../../desk/queue/Colleague.vue'
@@ -22,6 +24,9 @@ const isSteered = computed(
     (may('dispatcher') || may('inspector')) &&
     ['reported', 'awaiting_reporter', 'classified', 'in_progress', 'suspended'].includes(props.view?.state ?? ''),
 )
+const lacksRedaction = computed(
+  () => !!props.view?.confidential && !props.view.redaction && allows(props.view, 'redact'),
+)
 const waitsFor = computed(
   () => !props.order && props.view && !usualStep(props.view) && t.roles[props.view.waits_for ?? ''],
 )
@@ -34,6 +39,10 @@ const waitsFor = computed(
     <p v-if="waitsFor" class="soft">{{ t.waitsFor(waitsFor) }}</p>
     <p v-else-if="!view?.actions?.length && !order?.actions?.length && !isSteered" class="soft">{{ t.nothingLeft }}</p>
   </template>
+  <p v-if="step === 'classify' && lacksRedaction" class="fault" role="status">
+    {{ ofConfidential.noRedaction }}
+    <button type="button" class="button" @click="step = 'redact'">{{ ofConfidential.write }}</button>
+  </p>
   <Actions v-if="order" v-model="step" :view="order" @done="emit('done')" />
   <Actions v-if="view && !order?.sandbox" v-model="step" :view="step === 'redact' ? withRedaction(view) : view" @done="emit('done')" />
 </template>
