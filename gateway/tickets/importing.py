@@ -86,6 +86,9 @@ def import_tickets(sheet: Sheet, grids: Mapping[str, str], *, key: UUID, dry_run
     """
     tickets, faults = rows.parse(sheet.lines, rows.ticket_of)
     known = _cases_of([each.number for each in tickets])
+    clashes = _clashes(tickets, known)
+    faults += clashes.values()
+    tickets = [each for each in tickets if each.row not in clashes]
     new = [each for each in tickets if ticket_key(each.number) not in known]
     placed = _placed(new, grids, faults)
     changes = _deadline_changes(tickets, known, key)
@@ -123,6 +126,16 @@ def import_tickets(sheet: Sheet, grids: Mapping[str, str], *, key: UUID, dry_run
         left=len(placed) + len(changes),
         dangers=tuple(dangers),
     )
+
+
+def _clashes(tickets: Sequence[TicketRow], known: Mapping[str, TicketCase]) -> dict[int, SheetFault]:
+    """Return a fault, by row, for each ticket whose number was imported with another text."""
+    return {
+        each.row: SheetFault(row=each.row, cause=SheetCause.OTHER_TEXT, value=case.excerpt)
+        for each in tickets
+        if (case := known.get(ticket_key(each.number)))
+        and not (case.withheld or rows.contains(each.text, case.excerpt))
+    }
 
 
 def _deadline_changes(
@@ -245,13 +258,18 @@ def results_of(sheet: Sheet) -> bytes:
     known, names = _cases_of(list(numbers.values())), app_services().names.get() or {}
     tickets, faults = rows.parse(sheet.lines, rows.ticket_of)
     _placed([each for each in tickets if ticket_key(each.number) not in known], {}, faults)
-    causes = {each.row: each.cause for each in faults}
+    clashes = _clashes(tickets, known)
+    causes = {each.row: each.cause for each in (*faults, *clashes.values())}
     # Of rows with one number, the case belongs to the one that an import takes, or else to the first.
     owners = {ticket_key(each.number): each.row for each in tickets}
     written = {row: results.not_imported(causes.get(row)) for row in numbers}
     for row, number in numbers.items():
         key = ticket_key(number)
-        if (ticket := known.get(key)) is not None and owners.setdefault(key, row) == row:
+        if (
+            (ticket := known.get(key)) is not None
+            and owners.setdefault(key, row) == row
+            and row not in clashes
+        ):
             written[row] = _cells_of(ticket, names)
     return results.workbook_of(sheet, written)
 

@@ -24,6 +24,7 @@ _CAUSES = {
     SheetCause.NO_NUMBER: "没有编号",
     SheetCause.NUMBER: "编号太长或不完整",
     SheetCause.REPEATED: "编号与上面的行重复",
+    SheetCause.OTHER_TEXT: "编号已用于内容不同的工单",
     SheetCause.NO_TEXT: "没有内容",
     SheetCause.TOO_LONG: "内容或地址太长",
     SheetCause.COLUMNS_DIFFER: "标题相同的两列内容不同",

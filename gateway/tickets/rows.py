@@ -50,6 +50,7 @@ class SheetCause(StrEnum):
     NO_NUMBER = "no_number"
     NUMBER = "number"
     REPEATED = "repeated"
+    OTHER_TEXT = "other_text"
     NO_TEXT = "no_text"
     TOO_LONG = "too_long"
     COLUMNS_DIFFER = "columns_differ"
@@ -136,6 +137,12 @@ def historical_case_of(line: Line, community_of: Callable[[Sequence[str]], str |
         closed_on=_day(line, "closed", SheetCause.CLOSED),
         confidential=_is_confidential(line) or "检举" in category or "纪检" in category,
     )
+
+
+def contains(text: str, excerpt: str) -> bool:
+    """Return whether a text has the words of an excerpt, whatever their spacing and masks."""
+    plain = half_width(compact(text))
+    return all(piece in plain for piece in half_width(compact(excerpt)).split(MASK[0]))
 
 
 def number_in(line: Line) -> str | None:

@@ -72,6 +72,7 @@ class TicketCase(msgspec.Struct, frozen=True, kw_only=True):
     If the case was merged, `handled_as` is the main case, and the fields after it are that one's.
     `corrections` are what the departments have said is wrong in the latest result.
     `danger` is true if a life may be in danger and no department has answered.
+    `withheld` is true if the caller may not read the report, so that `excerpt` is not of the ticket's text.
     """
 
     ticket: str
@@ -87,6 +88,7 @@ class TicketCase(msgspec.Struct, frozen=True, kw_only=True):
     score: int | None
     corrections: tuple[str, ...] = ()
     danger: bool = False
+    withheld: bool = False
 
 
 class TicketCases(msgspec.Struct, frozen=True, kw_only=True):

@@ -26,7 +26,7 @@ from contracts.limits import EXCERPT_CHARACTERS
 from contracts.vocabulary import Role
 from services.intake.case import handlers, reads
 from services.intake.case.case import Case
-from services.intake.case.disclosure import OF_OTHER_RESIDENTS, disclosure_for, visible_copy
+from services.intake.case.disclosure import OF_OTHER_RESIDENTS, Access, disclosure_for, visible_copy
 from services.intake.case.errors import PhoneWithheld, ReporterUnknown
 from services.intake.case.steps.later_danger import is_live
 from services.intake.case.validation import cleaned
@@ -169,7 +169,8 @@ def _views(connection: Connection, found: Sequence[Ticket], principal: Principal
 
 
 def _view(ticket: Ticket, case: Case, main: Case, principal: Principal, corrections: list[str]) -> TicketCase:
-    seen = visible_copy(case, disclosure_for(principal, case) or OF_OTHER_RESIDENTS)
+    disclosure = disclosure_for(principal, case) or OF_OTHER_RESIDENTS
+    seen = visible_copy(case, disclosure)
     return TicketCase(
         ticket=ticket.number,
         due_at=ticket.due_at,
@@ -185,6 +186,7 @@ def _view(ticket: Ticket, case: Case, main: Case, principal: Principal, correcti
         score=case.score,
         corrections=tuple(corrections),
         danger=is_live(main),
+        withheld=disclosure.access is not Access.ORIGINAL,
     )
 
 

@@ -218,11 +218,38 @@ def test_results_stand_in_the_rows_of_their_tickets_as_text_and_replace_earlier_
     assert page["L6"].data_type == "s"
 
 
+def a_case(**changes):
+    empty = dict.fromkeys(("lead", "refusal", "closed_at", "score", "due_at"))
+    usual = {"ticket": "A1", "number": "N1", "state": "reported", "excerpt": "路灯不亮", "withheld": False}
+    return SimpleNamespace(**empty | usual | changes)
+
+
+@pytest.mark.parametrize(
+    ("case", "text", "is_same"),
+    [
+        (a_case(), "占道摆摊", False),
+        (a_case(excerpt="3号楼漏水"), "5号楼漏水", False),
+        (a_case(), "【催办】路灯不亮，市民再次来电", True),
+        (a_case(excerpt="3号楼，\n漏水"), "３号楼, 漏水", True),
+        (a_case(excerpt="****反映漏水"), "王芳反映漏水", True),
+        (a_case(excerpt="转办稿", withheld=True), "楼顶违建", True),
+    ],
+)
+def test_another_complaint_under_a_known_number_is_not_taken_for_imported(monkeypatch, case, text, is_same):
+    answers = {FindTickets: SimpleNamespace(items=[case])}
+    monkeypatch.setattr(importing, "send_query", lambda query: answers.get(type(query), ()))
+    monkeypatch.setattr(importing, "app_services", lambda: SimpleNamespace(names=SimpleNamespace(get=dict)))
+    given = read(text_file([["工单编号", "诉求内容", "办理期限"], ["A1", text, "2026-03-09"]]))
+    report = importing.import_tickets(given, {}, key=uuid4(), dry_run=True)
+    assert (report.known, report.rescheduled, report.faulty) == ((1, 1, 0) if is_same else (0, 0, 1))
+    _, row = load_workbook(io.BytesIO(importing.results_of(given))).worksheets[0].values
+    assert row[3:5] == (("N1", "已上报") if is_same else (None, "未导入：编号已用于内容不同的工单"))
+
+
 def test_a_row_that_was_not_imported_says_why_and_never_shows_the_case_of_another(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    empty = dict.fromkeys(("lead", "refusal", "closed_at", "score"))
-    known = SimpleNamespace(items=[SimpleNamespace(ticket="A1", number="N1", state="reported", **empty)])
+    known = SimpleNamespace(items=[a_case()])
     monkeypatch.setattr(
         importing, "send_query", lambda query: known if isinstance(query, FindTickets) else ()
     )
@@ -249,11 +276,8 @@ def test_a_row_that_was_not_imported_says_why_and_never_shows_the_case_of_anothe
     ],
 )
 def test_the_city_reads_the_words_with_which_the_hotline_withdrew_a_ticket(monkeypatch, story, words):
-    at, empty = (
-        datetime(2026, 3, 2, 9, tzinfo=SHANGHAI),
-        dict.fromkeys(("lead", "refusal", "closed_at", "score")),
-    )
-    ticket = SimpleNamespace(ticket="A1", number="N1", state="cancelled", case_id=1, handled_as=1, **empty)
+    at = datetime(2026, 3, 2, 9, tzinfo=SHANGHAI)
+    ticket = a_case(state="cancelled", case_id=1, handled_as=1)
     entries = [
         SimpleNamespace(at=at, role=role, step=step, detail={"text": text[0]} if text else {})
         for role, step, *text in map(str.split, story.split(","))
@@ -300,7 +324,7 @@ def test_a_second_import_takes_over_and_counts_only_changed_deadlines(
 ) -> None:
     due_at = datetime(2026, 3, 7, 17, tzinfo=SHANGHAI)
     cells = {"A1": "2026-03-07 17:00", "A2": "2026-03-09 17:00", "A3": ""}
-    known = SimpleNamespace(items=[SimpleNamespace(ticket=each, due_at=due_at) for each in cells])
+    known = SimpleNamespace(items=[a_case(ticket=each, due_at=due_at) for each in cells])
     sent: list[object] = []
     monkeypatch.setattr(
         importing, "send_query", lambda query: known if isinstance(query, FindTickets) else ()

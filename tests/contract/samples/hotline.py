@@ -69,6 +69,7 @@ ANSWERS = (
         items=(
             views.TicketCase(
                 danger=True,
+                withheld=True,
                 ticket=_TICKET,
                 due_at=LATER,
                 case_id=CASE,
