@@ -9,10 +9,11 @@ const [CASE, ORDER] = [{ case_id: 'c1' }, { order_id: 'o1' }]
 
 vi.mock('../src/outbox/photo', () => ({ reduce: async (address: string) => `reduced ${address}` }))
 
-/** A grid with a check, and two households of which one is due. */
+/** A grid with a check, a danger, and two households of which one is due. */
 function district() {
   const state = { version: 1, due: 'due', photo: 'before' }
   const answers = (): Record<string, object> => ({
+    '/cases': { items: [{ case_id: 'gas', version: 1 }], next_cursor: null },
     '/desks/checks': { items: [{ ...CASE, version: state.version }], next_cursor: null },
     '/department/orders': { items: [{ ...ORDER, ...CASE, version: 1 }], next_cursor: null },
     '/cases/c1/evidence': { items: [{ media_id: state.photo, kind: 'photo', stage: 'report', url: state.photo }] },
@@ -62,6 +63,8 @@ afterEach(() => void vi.useRealTimers())
 test.each([
   [true, url('/cases/{case_id}', CASE)],
   [true, url('/cases/{case_id}/timeline', CASE)],
+  [true, url('/cases', { live_danger: true, limit: 20 })],
+  [true, url('/cases/{case_id}', { case_id: 'gas' })],
   [true, '/round/homes' as const],
   [true, url('/cases', { mine: true, limit: 20 })],
   [false, url('/department/orders/{order_id}', ORDER)],
@@ -79,7 +82,7 @@ test('a check is fetched again only when it has changed', async () => {
   const counts = []
   for (const version of [1, 1, 2]) {
     state.version = version
-    await page.keepChecks([{ ...CASE, version }] as never)
+    await page.keepCases([{ ...CASE, version }] as never)
     counts.push(fetched())
   }
   expect(counts).toEqual([1, 1, 2])

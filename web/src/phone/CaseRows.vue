@@ -34,6 +34,7 @@ const noteOf = ({ grid, category, excerpt, reported_at: reportedAt }: CasePage['
       :state="[isLiveDanger(each) && words.danger, stateInList(each), isLate(each) && words.late].filter(Boolean).join(' · ')"
       :tone="isLiveDanger(each) || isLate(each) ? 'late' : 'done'"
     >
+      <p v-if="!own && isLiveDanger(each) && each.address">{{ each.address }}</p>
       <p v-if="own && !each.mine" class="soft">{{ t.followed }}</p>
     </Row>
   </ul>

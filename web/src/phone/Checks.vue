@@ -5,11 +5,11 @@ import { url } from '../api/routes'
 import Listing from '../ui/Listing.vue'
 import { words } from '../words/words'
 import CheckRows from './CheckRows.vue'
-import { keepChecks } from './day'
+import { keepCases } from './day'
 import Frame from './Frame.vue'
 
 const cases = readList(url('/desks/checks', { order: 'due' }))
-watch(cases.answer, page => page && !cases.problem.value && keepChecks(page.items))
+watch(cases.answer, page => page && !cases.problem.value && keepCases(page.items))
 </script>
 
 <template>

@@ -76,13 +76,13 @@ async function fetchPhotos(lists: Target<'get'>[]): Promise<EvidenceFile[]> {
   return all
 }
 
-async function fetchChecks(checks: CasePage['items']): Promise<EvidenceFile[]> {
-  for (const each of checks)
+async function fetchCases(cases: CasePage['items']): Promise<EvidenceFile[]> {
+  for (const each of cases)
     await fetchPage(url('/cases/{case_id}', each), each.version, [
       ...storyOf(each),
       url('/cases/{case_id}/evidence', each),
     ])
-  return fetchPhotos(checks.map(each => url('/cases/{case_id}/evidence', each)))
+  return fetchPhotos(cases.map(each => url('/cases/{case_id}/evidence', each)))
 }
 
 async function fetchOrders(orders: OrderPage['items']): Promise<EvidenceFile[]> {
@@ -112,7 +112,7 @@ async function fetchHouseholds(round: Round): Promise<void> {
   await keepCopy(HOUSEHOLDS, due)
 }
 
-export const keepChecks = (checks: CasePage['items']): Promise<void> => inTurn(() => fetchChecks(checks))
+export const keepCases = (cases: CasePage['items']): Promise<void> => inTurn(() => fetchCases(cases))
 export const keepOrders = (orders: OrderPage['items']): Promise<void> => inTurn(() => fetchOrders(orders))
 export const keepHouseholds = (round: Round): Promise<void> => inTurn(() => fetchHouseholds(round))
 
@@ -121,12 +121,13 @@ export const keepDay = (isGridWorker: boolean): Promise<void> =>
   inTurn(async () => {
     if (await isFresh(DAY, undefined, LISTS_FRESH_MS)) return
     if (isGridWorker) {
+      const dangers = await fetchCopy(url('/cases', { live_danger: true, limit: ROWS }))
       const checks = await fetchCopy(url('/desks/checks', { order: 'due', limit: ROWS }))
       const round = await fetchCopy('/round')
       await fetchCopy('/watches')
       if (round) await fetchHouseholds(round)
       await fetchCopy(url('/cases', { mine: true, limit: ROWS }))
-      await keepOnly(await fetchChecks(checks?.items ?? []))
+      await keepOnly(await fetchCases([...(dangers?.items ?? []), ...(checks?.items ?? [])]))
     } else {
       const orders: OrderPage['items'] = []
       for (const state of ['signed', 'offered'] as const)

@@ -16,7 +16,7 @@ import Watches from '../care/Watches.vue'
 import { t as care } from '../care/words'
 import CaseRows from '../CaseRows.vue'
 import CheckRows from '../CheckRows.vue'
-import { keepChecks, keepHouseholds } from '../day'
+import { keepCases, keepHouseholds } from '../day'
 import Item from '../decide/Item.vue'
 import Frame from '../Frame.vue'
 import Kept from '../Kept.vue'
@@ -27,7 +27,7 @@ import { t } from './words'
 
 /** What a grid worker has to do today: places to check, households to visit, promises to keep. */
 const checks = may('grid_worker') ? readList(url('/desks/checks', { order: 'due' })) : null
-const dangers = checks && readList(url('/cases', { live_danger: true })).answer
+const dangers = checks && readList(url('/cases', { live_danger: true }))
 const round = read(() => '/round')
 const help = read(() => '/volunteers').answer
 const applicants = computed(
@@ -36,8 +36,8 @@ const applicants = computed(
 const requests = computed(
   () => applicants.value + (help.value?.tasks.filter(({ state }) => state === 'open').length ?? 0),
 )
-if (checks) {
-  watch(checks.answer, page => page && !checks.problem.value && keepChecks(page.items))
+if (checks && dangers) {
+  for (const list of [dangers, checks]) watch(list.answer, page => page && !list.problem.value && keepCases(page.items))
   watch(round.answer, found => found && !round.problem.value && keepHouseholds(found))
 }
 
@@ -98,9 +98,9 @@ const addressOf = ({ kind, commitment_id: id, household }: CommitmentView) =>
 <template>
   <Frame>
     <h1>{{ words.today }}</h1>
-    <section v-if="dangers?.items.length">
+    <section v-if="dangers?.answer.value?.items.length">
       <h2>{{ t.dangers }}</h2>
-      <CaseRows :page="dangers" />
+      <Listing :reading="dangers" :empty="false" nothing=""><CaseRows :page="dangers.answer.value" /></Listing>
     </section>
     <Restored />
     <p v-if="round.answer.value?.written.entries" class="soft">{{ t.done(round.answer.value.written) }}</p>
