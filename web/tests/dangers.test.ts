@@ -2,7 +2,7 @@ import { expect, test, vi } from 'vitest'
 import { createApp, nextTick } from 'vue'
 import { refreshAll } from '../src/api/answers'
 import Dangers from '../src/desk/danger/Dangers.vue'
-import { fakeServer, json } from './server'
+import { fakeServer, json, offline } from './server'
 
 vi.mock('../src/case/centre/CallInDanger.vue', () => ({ __esModule: true, default: () => null }))
 
@@ -43,5 +43,16 @@ test('a danger that arrives does not take the place of the one that is being rea
   refreshAll()
   await vi.waitFor(() => expect(page.textContent).toMatch(/新险情\s*老人晕倒/), WAIT)
   expect(page.querySelector('[data-danger]')!.getAttribute('data-danger')).toBe('着火了')
+  app.unmount()
+})
+
+test('a dispatcher who cannot confirm a danger is told to use the telephone', async () => {
+  fakeServer(({ method }) => (method === 'POST' ? offline() : json({ items: [danger('煤气味', 2)] })))
+  const page = document.createElement('div')
+  const app = createApp(Dangers)
+  app.mount(page)
+  const confirm = await vi.waitUntil(() => page.querySelector<HTMLElement>('.main:not([disabled])'), WAIT)
+  confirm.click()
+  await vi.waitFor(() => expect(page.querySelector('.fault')?.textContent).toContain('119'), WAIT)
   app.unmount()
 })

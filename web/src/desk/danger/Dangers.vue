@@ -6,6 +6,7 @@ import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import { ticking } from '../../api/ticking'
 import type { OpenDanger } from '../../api/types'
+import { isFinal } from '../../outbox/delivery'
 import { uuid } from '../../outbox/ids'
 import { wide } from '../../shell/router'
 import Sheet from '../../ui/Sheet.vue'
@@ -144,6 +145,10 @@ function markAnswered(danger: OpenDanger) {
   emit('answered', danger.case_id)
 }
 
+function adviseCalling(error: unknown) {
+  if (!isFinal(error)) sending.fault += ` ${t.callInstead}`
+}
+
 function answer(danger: OpenDanger, isConfirmed: boolean, isChange = false) {
   void sending.run(async () => {
     try {
@@ -156,7 +161,7 @@ function answer(danger: OpenDanger, isConfirmed: boolean, isChange = false) {
     } finally {
       refreshAll()
     }
-  })
+  }, adviseCalling)
 }
 
 const confirm = () => answer(first.value!, true)

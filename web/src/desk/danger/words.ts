@@ -33,6 +33,7 @@ const zh = {
   together: (n: number): string => `一并答复同类的${n}件`,
   togetherHow: '这些上报来自同一社区，因同一说法被识别。请逐条看一遍；只答复勾选的。',
   answeredElsewhere: '已有答复或已自动确认，打开案件',
+  callInstead: '真有危险的不要等，请直接打电话给责任部门，或拨打119、120、110。',
   notThrough: (why: string): string => `这一件的答复可能没有生效：${why}`,
   stillWaiting: (n: number): string => `这里还有${n}件没有答复，请勾选后再点下面的按钮。`,
   notListed: (n: number): string => `另有${n}件险情不在这个列表里，请关闭本窗口后查看。`,
@@ -136,6 +137,7 @@ const en: typeof zh = {
   togetherHow:
     'These come from one community and were recognised by the same phrase. Read each; only the ticked ones are answered.',
   answeredElsewhere: 'Already answered, or confirmed automatically: open the case',
+  callInstead: 'If the danger is real, do not wait: ring the department, or 119, 120 or 110.',
   notThrough: why => `Your answer to this one may not have gone through: ${why}`,
   stillWaiting: n => `Still unanswered here: ${n}. Tick what you want to answer, then use the buttons below.`,
   notListed: n => `Other dangers waiting: ${n}. Close this dialog to see them.`,
