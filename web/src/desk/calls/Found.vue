@@ -9,7 +9,7 @@ import { moment } from '../../words/time'
 import { caseTitle } from '../../words/title'
 import { named } from '../../words/words'
 import type { CaseSummary } from '../../api/types'
-import { standingOf } from './standing'
+import { isLate, standingOf } from './standing'
 import { t } from './words'
 
 /** The hotline's calls by number, words or phone, or else the latest. What is typed is in no address, and is not stored. */
@@ -36,6 +36,7 @@ const noteOf = ({ number, reported_at: at, address, grid }: CaseSummary) =>
         :title="caseTitle(each.excerpt, each.category)"
         :note="noteOf(each)"
         :state="standingOf(each, calls.answer.value?.names)"
+        :tone="isLate(each) ? 'late' : 'done'"
       >
         <template v-if="search" #title><Match :found="each" /></template>
       </Row>

@@ -1,7 +1,10 @@
+import { now } from '../../api/time'
 import type { CasePage, CaseSummary } from '../../api/types'
 import { awaitsRedirect, stateInList } from '../../case/state'
 import { moment } from '../../words/time'
 import { named, words } from '../../words/words'
+
+export const isLate = ({ due_at: due }: Pick<CaseSummary, 'due_at'>): boolean => !!due && Date.parse(due) < now()
 
 /** Return what a caller is told: the step, the department and the due time. */
 export function standingOf(
@@ -9,5 +12,7 @@ export function standingOf(
   names: CasePage['names'],
 ): string {
   const lead = each.lead && !awaitsRedirect(each) && named(names, each.lead)
-  return [stateInList(each), lead, each.due_at && words.dueBy(moment(each.due_at))].filter(Boolean).join(' · ')
+  return [stateInList(each), lead, each.due_at && words.dueBy(moment(each.due_at)), isLate(each) && words.late]
+    .filter(Boolean)
+    .join(' · ')
 }
