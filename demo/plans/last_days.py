@@ -83,9 +83,11 @@ def _times(when: str, number: int, now: datetime, calendar: Calendar) -> list[da
         return sorted(islice(past, int(when), int(when) + number))
     # Early in a month, because a month that has just begun is compared with the same days of another.
     first = today.replace(day=1)
+    # The review opens with yesterday's week, and so with the month of that week's Monday.
+    monday = today - DAY - (today - DAY).weekday() * DAY
     begins = {
         "year": first.replace(year=first.year - 1),
-        "month": (first - DAY).replace(day=1),
+        "month": (monday.replace(day=1) - DAY).replace(day=1),
         "weeks": today - 22 * DAY,
     }
     return list(islice(_moments(begins[when], calendar, direction=1), number))

@@ -31,6 +31,12 @@ def test_on_any_day_the_steps_are_in_past_office_hours_and_can_be_compared(days:
     assert working_time.due(reported[urged.case.key], urged.case.matter.limit, CALENDAR).at < urged.at
 
 
+@pytest.mark.parametrize(("day", "month"), [(1, 11), (4, 11), (5, 12), (31, 12)])
+def test_the_month_that_the_review_opens_has_an_earlier_one_to_compare(day: int, month: int) -> None:
+    turns = last_days(datetime(2027, 1, day, tzinfo=UTC), DATA)
+    assert any(turn.at.month == month and turn.at.day < 5 for turn in turns if turn.steps[0] in REPORTS)
+
+
 def test_no_text_is_repeated_or_raises_an_alarm() -> None:
     texts = [turn.case.text for turn in last_days(NEW_YEAR, DATA) if turn.steps[0] in REPORTS]
     assert len(set(texts)) == len(texts) > 50
