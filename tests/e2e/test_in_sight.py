@@ -48,7 +48,17 @@ def test_the_emergency_numbers_open_where_they_can_be_tapped(phone: Handset) -> 
     tick.check()
     fire = page.locator("a[href='tel:119']").element_handle()
     page.wait_for_function(IS_ON_TOP, arg=fire, timeout=10_000)
-    expect(page.locator(".emergency > :first-child")).to_contain_text("先到室外再打电话")
+    expect(page.locator(".emergency > :first-child")).to_contain_text("先到室外再打119")
+
+
+def test_a_finished_recording_is_not_hidden_behind_the_button(phone: Handset) -> None:
+    page = phone.sign_in(RESIDENT, "/report")
+    page.set_viewport_size({"width": 360, "height": 480})
+    page.get_by_role("button", name="按住说话").press("Enter")
+    page.wait_for_function("() => document.querySelector('[role=timer]')?.textContent.match(/\\d+/)[0] <= 58")
+    page.evaluate("scrollTo(0, 0)")
+    page.keyboard.press("Enter")
+    page.wait_for_function(IS_ON_TOP, arg=page.get_by_label("第1段录音", exact=True).element_handle())
 
 
 def test_whoever_sent_a_danger_without_a_place_is_asked_where_it_is(trail: Trail, phone: Handset) -> None:

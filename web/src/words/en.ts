@@ -93,7 +93,7 @@ export const en: typeof zh = {
   confidentialHow: 'Departments, the community and the grid worker read only the guidance centre’s version.',
   anonymous: 'Anonymous',
   anonymousHow:
-    'The case does not say who reported it, and is confidential. Leave out your name and flat. You cannot follow, add to or withdraw it, and nobody calls you.',
+    'The case does not say who reported it, and is confidential. Leave out your name and home, also as the place. If you have just sent another report, staff may guess: use another day. You cannot follow, add to or withdraw it, and nobody calls you.',
   markConfidential: 'Mark as confidential',
   liftConfidentiality: 'Lift confidentiality',
   nearby: 'Reported near by already',
@@ -128,7 +128,7 @@ export const en: typeof zh = {
   dangerHeard: 'A life may be in danger. Call for help now; do not wait for our answer:',
   dangerOpen: 'The danger that you reported earlier is still an open case. If anybody is at risk, call now:',
   dangerUnsent: 'This has not arrived yet. If somebody is in danger, call:',
-  gas: 'If you smell gas: touch no switch, light no flame, and go outside before you call.',
+  gas: 'If you smell gas: touch no switch, light no flame, and go outside before you call 119.',
   dangerReported: 'The guidance centre has been alerted',
   dangerFirst: 'Call for help first:',
   where: 'Exact place',

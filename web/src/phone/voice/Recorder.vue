@@ -11,9 +11,15 @@ const sounds = defineModel<Shot[]>({ required: true })
 const MOST = 3
 const TAP_MS = 600
 const isPossible = canRecord()
-const add = (shot: Shot) => (sounds.value = [...sounds.value, shot])
+const whole = ref<HTMLElement>()
 const remove = (key: string) => (sounds.value = sounds.value.filter(each => each.key !== key))
 const { state, leftS, fault, start, stop } = useMicrophone(add)
+
+/** A new recording would appear behind the button that sticks to the bottom. */
+function add(shot: Shot) {
+  sounds.value = [...sounds.value, shot]
+  void nextTick(() => whole.value?.lastElementChild?.scrollIntoView({ block: 'nearest' }))
+}
 
 const isHeld = ref(false)
 let recordsSince = 0
@@ -83,7 +89,7 @@ onScopeDispose(() => {
 </script>
 
 <template>
-  <div class="recorder">
+  <div ref="whole" class="recorder">
     <button
       v-if="isPossible && sounds.length < MOST"
       type="button"
