@@ -70,7 +70,7 @@ const zh = {
   counted: {
     on_time: '已结案或已到期的案件中，按期办结的。',
     rework: '办结过的案件中，核查不通过或重新办理的。',
-    response: '派来的案件中，按期联系上上报人的；办结时才计入，签收不算。',
+    response: '派来的案件中，按期与上报人取得联系的；办结时才计入，签收不算。',
     resolution: '有效回访中，上报人说已解决的。',
     satisfaction: '有效回访中，打4分或5分的。',
   } as Record<string, string>,

@@ -30,7 +30,7 @@ const zh = {
   noExactMatch: '没有字面完全匹配的案件',
   isRelated: '相关',
   related: (cases: number): string => `另列${cases}件相关案件，逐件勾选后才会处理或导出`,
-  nothing: '没有符合条件的结果。换个说法，或减少条件。',
+  nothing: '没有符合条件的结果。换个说法，或减少条件。备注和处理结果不在搜索范围内。',
   noneHandedOver: '没有符合条件的交接案件。同事交接过来的，会列在这里，直到归档或再交给别人。',
   confidential: '保密',
   danger: '危及人身',
@@ -137,7 +137,7 @@ const en: typeof zh = {
   noExactMatch: 'No exact matches',
   isRelated: 'Related',
   related: cases => `${count(cases)} related: tick each one to act on it or export it`,
-  nothing: 'Nothing matches. Try other words, or fewer filters.',
+  nothing: 'Nothing matches. Try other words, or fewer filters. Notes and results are not searched.',
   noneHandedOver:
     'No such case has been handed over to you. Those that colleagues hand over stay here until they are archived or handed on.',
   confidential: 'Confidential',

@@ -92,7 +92,7 @@ const zh = {
   withoutHow: [
     '工作人员凭打印的邀请单设置密码，不需要短信。',
     '居民可以打电话、到窗口或找网格员反映问题。',
-    '想自己在手机上上报的居民，可以到社区窗口领一个一次性登录码；用它只能上报和查看进展，不能投票。',
+    '居民不登录也能在手机上上报，凭查询码看进展。要用本人账号的，可以到社区窗口领一个一次性登录码；用它只能上报和查看进展，不能投票。',
   ],
   connect: '签好合同以后',
   connectHow: '密钥不经过浏览器：请按《运维手册》的“接通短信”一节写进服务器的设置，再重启系统。',
@@ -209,7 +209,7 @@ const en: typeof zh = {
   withoutHow: [
     'Staff choose their passwords from printed invitation slips.',
     'Residents report by phone, at the window or to their grid worker.',
-    'A resident who wants to report online gets a one-time code at the window. It allows reporting and following reports, but no voting.',
+    'Residents can report online as guests. To use their own account, they get a one-time code at the window. It allows reporting and following reports, but no voting.',
   ],
   connect: 'Once you have a contract',
   connectHow:
