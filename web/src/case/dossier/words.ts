@@ -49,7 +49,7 @@ const en: typeof zh = {
   offered: 'Sent',
   department: 'Department',
   completedInTime: 'Completed by its last deadline',
-  completedLate: span => `Completed ${span} late`,
+  completedLate: span => `Completed ${span} after its deadline`,
   overdue: span => `Still open, ${span} overdue`,
   withNotes: 'With internal notes',
   withoutNotes: 'Internal notes were left out when this dossier was made.',
