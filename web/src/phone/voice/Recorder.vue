@@ -12,14 +12,14 @@ const MOST = 3
 const TAP_MS = 600
 const isPossible = canRecord()
 const whole = ref<HTMLElement>()
+const add = (shot: Shot) => (sounds.value = [...sounds.value, shot])
 const remove = (key: string) => (sounds.value = sounds.value.filter(each => each.key !== key))
 const { state, leftS, fault, start, stop } = useMicrophone(add)
 
-/** A new recording would appear behind the button that sticks to the bottom. */
-function add(shot: Shot) {
-  sounds.value = [...sounds.value, shot]
-  void nextTick(() => whole.value?.lastElementChild?.scrollIntoView({ block: 'nearest' }))
-}
+// A new recording would appear behind the button that sticks to the bottom.
+watch(state, now => now === 'idle' && whole.value?.lastElementChild?.scrollIntoView({ block: 'nearest' }), {
+  flush: 'post',
+})
 
 const isHeld = ref(false)
 let recordsSince = 0
