@@ -79,6 +79,20 @@ def test_whoever_sent_a_danger_without_a_place_is_asked_where_it_is(trail: Trail
     trail.take(RESIDENT, case_id, "withdrawal")
 
 
+def test_a_grid_worker_at_a_danger_can_ring_for_help_and_tell_the_centre(
+    trail: Trail, phone: Handset
+) -> None:
+    case_id = trail.report(category=None, text="楼道里有很浓的煤气味")
+    page = phone.sign_in(WORKER, f"/cases/{case_id}")
+    page.locator("a[href='tel:119']").wait_for()
+    page.get_by_label("新备注").fill("已关总阀")
+    page.get_by_role("button", name="添加备注").click()
+    page.locator(".notes li").wait_for()
+    assert "已关总阀" in str(trail.person("dispatcher").get(f"/cases/{case_id}/notes").json())
+    trail.take("dispatcher", case_id, "danger/dismissal")
+    trail.take(RESIDENT, case_id, "withdrawal")
+
+
 def test_an_answer_becomes_the_place_of_the_case(trail: Trail, triage: Page) -> None:
     case_id = trail.report(category=None, address="5号楼")
     trail.take("dispatcher", case_id, "question", {"question": "请问在哪个单元门口？"})

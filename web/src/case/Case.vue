@@ -138,7 +138,11 @@ const hasDemands = computed(
 const steers = !props.order && (may('dispatcher') || may('inspector'))
 /** Notes and earlier cases are for the staff of the district and of the place. */
 const isAtTheCase = !props.order && !!account.value?.roles.some(role => !['department', 'hotline'].includes(role))
-const hasNotes = props.layout !== 'pane' && isAtTheCase && hasDesk.value
+/** A grid worker has no desk, but must be able to tell the centre what they found at a danger. */
+const hasNotes = computed(
+  () => props.layout !== 'pane' && isAtTheCase && (hasDesk.value || (may('grid_worker') && !!props.view?.danger)),
+)
+const isCalledOut = computed(() => isDanger.value && may('grid_worker') && !props.view?.mine)
 
 /** While the notice of a danger asks for the dispatcher's answer, the steps do not offer it again. */
 const isAskedAbove = ref(false)
@@ -220,6 +224,7 @@ provide(
       <Dangers v-if="may('dispatcher')" :only="caseId" @asks="isAskedAbove = $event" />
       <DangerNotice v-if="isDanger && !isAskedAbove && !view?.mine && !may('resident')" />
       <CallInDanger v-if="isDanger && view && !view.mine && !order" :of="caseId" :confidential="!!view.confidential" :anonymous="view.anonymous" />
+      <Emergency v-if="isCalledOut" calm :reason="t.dangerOnTheSpot" />
       <Course v-if="layout === 'desk' && view && !order?.sandbox" :view="view" :entries="entries" :late="!!span && span.due < now()" :who="entry => whoOf(entry, names)" />
       <Origin v-if="!order || order.urgency === 'U'" :case-id="caseId" :urgent="!!order || !!view?.danger" />
       <p v-if="laterOrder"><a class="button" :href="`/orders/${laterOrder.order_id}`">{{ t.laterOrder(laterOrder.cycle) }}</a></p>
@@ -253,7 +258,7 @@ provide(
         <Steer v-if="steers && view" :view="view" :order="steered" :names="names" @done="recorded" />
         <PhoneSteps v-model="step" :view="withSteps" :order="order" :title="text" @done="recorded" />
       </template>
-      <Offices v-if="isPhone && view && !order && may('resident')" :place="view.confidential ? '' : (view.grid ?? '')" />
+      <Offices v-if="isPhone && view && !order && (may('resident') || isCalledOut)" :place="view.confidential ? '' : (view.grid ?? '')" />
       <Inside v-if="order" :order="order" :class="{ card: isPhone }" />
       <slot :lines="lines" />
       <Orders v-if="otherOrders.length" :orders="otherOrders" :anonymous="!!view?.anonymous" :at-hand="atHand" :redirects="redirectsIn(entries)" :ledger="ledger" :names="names" :class="{ card: isPhone }" @done="recorded" />

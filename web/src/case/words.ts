@@ -233,6 +233,7 @@ const zh = {
   askTheChecker: '办错了，要退回重办？',
   askTheCheckerHow: '请网格员选“核查不通过”，案件就会退回，那时可以换部门。',
   cityTicket: '12345工单',
+  formerTicket: (number: string): string => `曾误记为${number}`,
   phoneLater: '对方没有留电话。后来留了的，请带电话再登记一次，写上本件的编号，由调度员并案。',
   ticketWithdrawn: '这张工单已撤回，不再转部门办理。',
   cityDueFirst: (at: string): string => `市12345的期限是${at}，早于部门期限，请按市里的期限办理。`,
@@ -304,6 +305,7 @@ const zh = {
 
   // Among the staff
   notes: '内部备注',
+  dangerOnTheSpot: '需要救援的，请直接打电话。现场情况可以写在本页末尾的“内部备注”里（要联网），交接给调度员。',
   notesHow: '只有本案的工作人员能看到，上报人和部门看不到。',
   newNote: '新备注',
   addNote: '添加备注',
@@ -563,6 +565,7 @@ const en: typeof zh = {
   askTheCheckerHow:
     'Ask the grid worker to fail the check, which sends the case back. It can then go to another department.',
   cityTicket: '12345 ticket',
+  formerTicket: number => `first entered as ${number}`,
   phoneLater:
     'They left no phone. If they give one later, take the report again with it and name this number; the dispatcher merges the two.',
   ticketWithdrawn: 'This ticket was withdrawn, and no department will handle it.',
@@ -636,6 +639,8 @@ const en: typeof zh = {
   granted: date => `set on ${date}`,
 
   notes: 'Internal notes',
+  dangerOnTheSpot:
+    'Ring for rescue yourself. With a network, write what you found in a note at the end of this page, and hand it to a dispatcher.',
   notesHow: 'Only the staff of this case see them, not its reporter and not the departments.',
   newNote: 'New note',
   addNote: 'Add note',
