@@ -10,7 +10,13 @@ import msgspec
 
 from chassis.rpc_client import RemoteRefusal
 from contracts.dispatch.queries import ListOrdersOfCase
-from contracts.intake.commands.hotline import AddHistory, ChangeTicketDeadline, ImportTicket, RememberColumns
+from contracts.intake.commands.hotline import (
+    AddHistory,
+    ChangeTicketDeadline,
+    ImportTicket,
+    RememberColumns,
+    Renumbering,
+)
 from contracts.intake.hotline_queries import FindTickets
 from contracts.intake.queries import GetCase, GetTimeline, ListCases
 from contracts.intake.views.cases import TimelineEntry
@@ -25,6 +31,7 @@ from gateway.gazetteer import Gazetteer
 from gateway.http.headers import derived_id
 from gateway.place_names import PlaceNames
 from gateway.tickets import results, rows
+from gateway.tickets.numbers import clashes, renumberings
 from gateway.tickets.rows import SheetCause, SheetFault, TicketRow
 from gateway.tickets.sheet import Sheet, columns_to_remember
 
@@ -61,7 +68,8 @@ class SheetReport(msgspec.Struct, frozen=True, kw_only=True):
     `missing`. Of the `rows`, some are `new`, some were `known`, and some are `faulty`; a check does not know
     which historical cases are known. `left` were not reached in time: send the file again, for history with
     this answer's `next_start` as `start`. `dangers` are new cases in which a life may be in danger.
-    `rescheduled` counts the known tickets whose deadline the city has changed.
+    `rescheduled` counts the known tickets whose deadline the city has changed. In a check, `renumbered` has
+    the wrong and the right number of each earlier ticket that the import will correct.
     """
 
     headings: tuple[str, ...]
@@ -71,6 +79,7 @@ class SheetReport(msgspec.Struct, frozen=True, kw_only=True):
     new: int = 0
     known: int = 0
     rescheduled: int = 0
+    renumbered: dict[str, str] = {}
     faulty: int = 0
     left: int = 0
     next_start: int = 0
@@ -86,10 +95,14 @@ def import_tickets(sheet: Sheet, grids: Mapping[str, str], *, key: UUID, dry_run
     """
     tickets, faults = rows.parse(sheet.lines, rows.ticket_of)
     known = _cases_of([each.number for each in tickets])
-    clashes = _clashes(tickets, known)
-    faults += clashes.values()
-    tickets = [each for each in tickets if each.row not in clashes]
-    new = [each for each in tickets if ticket_key(each.number) not in known]
+    displaced = renumberings(tickets, known)
+    for number in displaced:
+        del known[ticket_key(number)]
+    clashing = clashes(tickets, known)
+    faults += clashing.values()
+    tickets = [each for each in tickets if each.row not in clashing]
+    with_case = {*known, *(ticket_key(each.ticket) for each in displaced.values())}
+    new = [each for each in tickets if ticket_key(each.number) not in with_case]
     placed = _placed(new, grids, faults)
     changes = _deadline_changes(tickets, known, key)
     samples = (
@@ -100,6 +113,7 @@ def import_tickets(sheet: Sheet, grids: Mapping[str, str], *, key: UUID, dry_run
     )
     counts = {"known": len(tickets) - len(new), "samples": tuple(samples)}
     if dry_run or sheet.missing:
+        counts["renumbered"] = {wrong: each.ticket for wrong, each in displaced.items()}
         return _report(sheet, faults, **counts, new=len(placed), rescheduled=len(changes))
     _remember(sheet, SheetKind.TICKETS, key)
     receipts: list[TicketReceipt] = []
@@ -107,7 +121,7 @@ def import_tickets(sheet: Sheet, grids: Mapping[str, str], *, key: UUID, dry_run
     until = time.monotonic() + _WITHIN_S
     while placed and (not receipts or time.monotonic() < until):
         ticket, grid = placed.pop(0)
-        if receipt := _import_ticket(ticket, grid, key, faults):
+        if receipt := _import_ticket(ticket, grid, key, faults, displaced.get(ticket.number)):
             receipts.append(receipt)
             if receipt.danger:
                 dangers.append(TicketDanger(row=ticket.row, ticket=ticket.number, case_id=receipt.case_id))
@@ -126,16 +140,6 @@ def import_tickets(sheet: Sheet, grids: Mapping[str, str], *, key: UUID, dry_run
         left=len(placed) + len(changes),
         dangers=tuple(dangers),
     )
-
-
-def _clashes(tickets: Sequence[TicketRow], known: Mapping[str, TicketCase]) -> dict[int, SheetFault]:
-    """Return a fault, by row, for each ticket whose number was imported with another text."""
-    return {
-        each.row: SheetFault(row=each.row, cause=SheetCause.OTHER_TEXT, value=case.excerpt)
-        for each in tickets
-        if (case := known.get(ticket_key(each.number)))
-        and not (case.withheld or rows.contains(each.text, case.excerpt))
-    }
 
 
 def _deadline_changes(
@@ -177,7 +181,9 @@ def _placed(
     return placed
 
 
-def _import_ticket(ticket: TicketRow, grid: str, key: UUID, faults: list[SheetFault]) -> TicketReceipt | None:
+def _import_ticket(
+    ticket: TicketRow, grid: str, key: UUID, faults: list[SheetFault], displaces: Renumbering | None
+) -> TicketReceipt | None:
     command_id = derived_id(key, f"ticket {ticket.number}")
     names = app_services().place_names.get()
     command = ImportTicket(
@@ -192,6 +198,7 @@ def _import_ticket(ticket: TicketRow, grid: str, key: UUID, faults: list[SheetFa
         caller=_note_caller(ticket, derived_id(command_id, "caller"), faults),
         confidential=ticket.confidential,
         place_in_doubt=names is None or names.contradict((ticket.address, ticket.text), grid=grid),
+        displaces=displaces or msgspec.UNSET,
     )
     try:
         return send_command(command)
@@ -258,8 +265,8 @@ def results_of(sheet: Sheet) -> bytes:
     known, names = _cases_of(list(numbers.values())), app_services().names.get() or {}
     tickets, faults = rows.parse(sheet.lines, rows.ticket_of)
     _placed([each for each in tickets if ticket_key(each.number) not in known], {}, faults)
-    clashes = _clashes(tickets, known)
-    causes = {each.row: each.cause for each in (*faults, *clashes.values())}
+    clashing = clashes(tickets, known)
+    causes = {each.row: each.cause for each in (*faults, *clashing.values())}
     # Of rows with one number, the case belongs to the one that an import takes, or else to the first.
     owners = {ticket_key(each.number): each.row for each in tickets}
     written = {row: results.not_imported(causes.get(row)) for row in numbers}
@@ -268,7 +275,7 @@ def results_of(sheet: Sheet) -> bytes:
         if (
             (ticket := known.get(key)) is not None
             and owners.setdefault(key, row) == row
-            and row not in clashes
+            and row not in clashing
         ):
             written[row] = _cells_of(ticket, names)
     return results.workbook_of(sheet, written)

@@ -139,12 +139,6 @@ def historical_case_of(line: Line, community_of: Callable[[Sequence[str]], str |
     )
 
 
-def contains(text: str, excerpt: str) -> bool:
-    """Return whether a text has the words of an excerpt, whatever their spacing and masks."""
-    plain = half_width(compact(text))
-    return all(piece in plain for piece in half_width(compact(excerpt)).split(MASK[0]))
-
-
 def number_in(line: Line) -> str | None:
     """Return a line's number, or None if it has none that can be read."""
     try:

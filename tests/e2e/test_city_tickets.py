@@ -127,6 +127,21 @@ def test_sixty_tickets_go_in_twice_make_sixty_cases_and_come_back_with_results(
     assert district.person("dispatcher").post("/cases/bulk", {"step": "refuse", "items": refusals}).ok
 
 
+def test_a_corrected_file_renumbers_the_ticket_that_took_anothers_number(district: District) -> None:
+    prefix, hotline = f"DH{uuid4().hex[:8].upper()}", district.person("hotline")
+    for first, new in (("2", 1), ("1", 1), ("1", 0)):
+        rows = [[prefix + first, "桥头一区2栋下水道堵塞"], [f"{prefix}2", "桥头一区2栋有人占道摆摊"]]
+        report = hotline.hand_in("/city-tickets/imports", workbook([["工单编号", "诉求内容"], *rows])).json()
+        assert report["new"] == new
+    made = open_tickets(district, prefix)
+    assert {number: each["excerpt"] for number, each in made.items()} == dict(rows)
+    trail = Trail(district)
+    for number, former in (("1", [f"{prefix}2"]), ("2", [])):
+        case_id = made[prefix + number]["case_id"]
+        assert trail.case(case_id)["city_ticket"]["former_numbers"] == former
+        trail.take("hotline", case_id, "withdrawal")
+
+
 def test_the_window_shows_an_earlier_question_and_leads_to_the_hotline_and_the_doorway_codes(
     district: District, browser: Browser
 ) -> None:

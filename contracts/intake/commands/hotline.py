@@ -4,7 +4,7 @@ from datetime import datetime
 from typing import Annotated, ClassVar
 from uuid import UUID
 
-from msgspec import UNSET, UnsetType
+from msgspec import UNSET, Struct, UnsetType
 
 from contracts.intake.commands.cases import IntakeCommand
 from contracts.intake.views.hotline import (
@@ -40,8 +40,18 @@ class WithdrawQuestion(IntakeCommand[QuestionReceipt]):
     question_id: UUID
 
 
+class Renumbering(Struct, frozen=True, kw_only=True):
+    """A case that was imported under a wrong number, and the right one."""
+
+    case_id: UUID
+    ticket: str
+
+
 class ImportTicket(IntakeCommand[TicketReceipt]):
-    """Make a case of a ticket of the city's 12345 platform, unless that ticket has one."""
+    """Make a case of a ticket of the city's 12345 platform, unless that ticket has one.
+
+    With `displaces`, the case that has this number by mistake gets its right one in the same step.
+    """
 
     method: ClassVar[str] = "import_ticket"
     worked_out: ClassVar[tuple[str, ...]] = ("place_in_doubt",)
@@ -56,6 +66,7 @@ class ImportTicket(IntakeCommand[TicketReceipt]):
     caller: UUID | None
     confidential: bool
     place_in_doubt: bool | UnsetType = UNSET
+    displaces: Renumbering | UnsetType = UNSET
 
 
 class ChangeTicketDeadline(IntakeCommand[TicketReceipt]):

@@ -287,6 +287,7 @@ class CityTicket(msgspec.Struct, frozen=True, kw_only=True):
     number: str
     due_at: datetime | None
     changes: tuple[CityDeadlineChange, ...] = ()
+    former_numbers: tuple[str, ...] = ()
 
 
 class CaseView(CaseBase, frozen=True, kw_only=True):

@@ -11,6 +11,7 @@ from sqlalchemy import Connection
 from sqlalchemy.dialects.postgresql import JSONB, TIMESTAMP
 
 from chassis.data.engine import Database
+from chassis.data.store import Change
 from chassis.data.table_store import TableStore
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.principal import Principal
@@ -41,6 +42,7 @@ tickets = sa.Table(
     sa.Column("case_id", sa.UUID, nullable=False, unique=True),
     sa.Column("due_at", TIMESTAMP(timezone=True)),
     sa.Column("changes", JSONB, nullable=False, server_default="[]"),
+    sa.Column("former_numbers", JSONB, nullable=False, server_default="[]"),
 )
 
 _OF_CASE = "WHERE case_id = %(case_id)s"
@@ -71,10 +73,16 @@ class Ticket(msgspec.Struct, frozen=True, kw_only=True):
     case_id: UUID
     due_at: datetime | None
     changes: tuple[DeadlineChange, ...] = ()
+    former_numbers: tuple[str, ...] = ()
 
 
 class Tickets(TableStore[str, Ticket], table=tickets, lock="UPDATE"):
     """Tickets by `ticket_key`. Of two imports at once, one fails on the key and is run again."""
+
+    def save_many(self, changes: list[Change[str, Ticket]]) -> None:
+        """Update before inserting: a renumbered case must leave its row before it gets another."""
+        super().save_many([each for each in changes if each.old is not None])
+        super().save_many([each for each in changes if each.old is None])
 
 
 def import_ticket(command: ImportTicket, uow: UnitOfWork) -> TicketReceipt:
@@ -83,7 +91,7 @@ def import_ticket(command: ImportTicket, uow: UnitOfWork) -> TicketReceipt:
         raise Forbidden
     number, store = cleaned(command.ticket, "ticket"), uow.store(Tickets)
     key = ticket_key(number)
-    if (known := store.get(key)) is not None:
+    if (known := store.get(key)) is not None and not _renumber(known, command, store):
         return TicketReceipt(case_id=known.case_id, new=False)
     report = ReportCase(
         command_id=command.command_id,
@@ -101,6 +109,18 @@ def import_ticket(command: ImportTicket, uow: UnitOfWork) -> TicketReceipt:
     receipt = handlers.report(report, uow)
     store.put(key, Ticket(key=key, number=number, case_id=command.case_id, due_at=command.due_at))
     return TicketReceipt(case_id=command.case_id, new=True, danger=receipt.danger is True)
+
+
+def _renumber(known: Ticket, command: ImportTicket, store: Tickets) -> bool:
+    """Give a displaced ticket its right number, unless that is taken; return whether it was done."""
+    if command.displaces is msgspec.UNSET or command.displaces.case_id != known.case_id:
+        return False
+    number = cleaned(command.displaces.ticket, "ticket")
+    key, former = ticket_key(number), (*known.former_numbers, known.number)
+    if store.get(key) is not None:
+        return False
+    store.put(key, msgspec.structs.replace(known, key=key, number=number, former_numbers=former))
+    return True
 
 
 def change_deadline(command: ChangeTicketDeadline, uow: UnitOfWork) -> TicketReceipt:

@@ -246,6 +246,15 @@ def test_another_complaint_under_a_known_number_is_not_taken_for_imported(monkey
     assert row[3:5] == (("N1", "已上报") if is_same else (None, "未导入：编号已用于内容不同的工单"))
 
 
+@pytest.mark.parametrize(("others", "renumbered"), [(["A0"], {"A1": "A0"}), (["A0", "A2"], {})])
+def test_a_ticket_is_renumbered_only_if_one_new_row_has_its_words(monkeypatch, others, renumbered):
+    answers = {FindTickets: SimpleNamespace(items=[a_case(case_id=uuid4())])}
+    monkeypatch.setattr(importing, "send_query", lambda query: answers.get(type(query), ()))
+    given = [["工单编号", "诉求内容"], ["A1", "占道摆摊"], *([each, "路灯不亮"] for each in others)]
+    report = importing.import_tickets(read(text_file(given)), {}, key=uuid4(), dry_run=True)
+    assert report.renumbered == renumbered
+
+
 def test_a_row_that_was_not_imported_says_why_and_never_shows_the_case_of_another(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:

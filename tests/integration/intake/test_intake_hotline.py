@@ -17,6 +17,7 @@ from contracts.intake.commands.hotline import (
     ImportTicket,
     RecordQuestion,
     RemoveHistory,
+    Renumbering,
     WithdrawQuestion,
 )
 from contracts.intake.commands.notes import WriteReply
@@ -132,6 +133,14 @@ def test_a_ticket_makes_one_case_which_has_the_citys_number_and_deadline(intake:
     assert (case.city_ticket, case.state) == (CityTicket(number="0017", due_at=DUE), "reported")
     assert (case.anonymous, case.confidential, rows_by_table(intake)["cases"]) == (True, False, 1)
     assert code_of(intake.ask((a_ticket("18"), CLERK))[0]) == "forbidden"
+
+
+def test_a_ticket_is_displaced_only_once_and_only_to_a_free_number(intake: Intake) -> None:
+    wrong, _ = imported(intake, a_ticket("2"), a_ticket("3"))
+    tries = [a_ticket("2", displaces=Renumbering(case_id=wrong.case_id, ticket=each)) for each in "314"]
+    assert [each.new for each in imported(intake, *tries)] == [False, True, False]
+    case = get_case(intake.database, DISPATCHER, GetCase(case_id=wrong.case_id))
+    assert case.city_ticket == CityTicket(number="1", due_at=DUE, former_numbers=("2",))
 
 
 def test_a_changed_deadline_is_taken_over_once_and_the_former_stays_on_record(intake: Intake) -> None:

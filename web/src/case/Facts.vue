@@ -40,7 +40,14 @@ const facts = computed(() => {
     [
       t.cityTicket,
       ticket &&
-        [ticket.number, ticket.due_at && words.dueBy(moment(ticket.due_at)), ...changes].filter(Boolean).join(' · '),
+        [
+          ticket.number,
+          ...(ticket.former_numbers ?? []).map(t.formerTicket),
+          ticket.due_at && words.dueBy(moment(ticket.due_at)),
+          ...changes,
+        ]
+          .filter(Boolean)
+          .join(' · '),
     ],
   ].filter(([, value]) => value)
 })

@@ -95,6 +95,7 @@ const results = () => working.run(() => downloadResults(file.value!, report.valu
       <template v-if="!report.missing.length">
         <p class="counts" role="status">{{ counts }} {{ report.left ? (working.busy ? t.left : t.stopped)(report.left) : '' }}</p>
         <p v-if="report.rescheduled" class="counts" role="status">{{ (isImported || report.left ? t.rescheduled : t.toReschedule)(report.rescheduled) }}</p>
+        <p v-for="(right, wrong) in report.renumbered" :key="wrong" class="counts" role="status">{{ t.toRenumber(String(wrong), right) }}</p>
         <p v-for="each in report.dangers" :key="each.case_id" class="fault" role="alert">{{ t.row(each.row) }} {{ t.danger(each.ticket) }} <a :href="`/cases/${each.case_id}`">{{ t.open }}</a></p>
         <section v-if="unplaced.length">
           <h3>{{ t.unplaced }}</h3>

@@ -39,6 +39,8 @@ const zh = {
     `共${rows}行：已导入${fresh}行${known ? `，${known}行以前导入过` : ''}${faulty ? `，${faulty}行没有导入` : ''}。`,
   toReschedule: (n: number): string =>
     `以前导入的工单中，${n}件的期限与这张表不同，导入后以这张表为准。如果这是旧表，请不要导入。`,
+  toRenumber: (wrong: string, right: string): string =>
+    `以前按${wrong}导入的工单，在这张表里是${right}。导入后更正它的编号，${wrong}另立新案。`,
   rescheduled: (n: number): string => `已更新${n}件工单的市里期限。`,
   stopped: (n: number): string => `导入中断了，还剩${n}行。请点下面的“继续导入”，已导入的不会重复。`,
   unfinished: (file: string): string =>
@@ -70,7 +72,7 @@ const zh = {
       `编号“${value}”太长，或被表格软件改成了近似数。请用原始文件，或把这一列设为文本后重填。`,
     repeated: (value: string): string => `编号${value}在上面出现过，只导入第一次。如果是两件事，请先改好编号再导入。`,
     other_text: (value: string): string =>
-      `没有导入：这个编号以前导入的是“${value}”。如果是另一件事，请改正编号，或在编号后加“-2”，再选一次文件；如果是同一件，请恢复原文，把改动写在后面。`,
+      `没有导入：这个编号以前导入的是“${value}”。如果是另一件事，请把两件事都写上正确的编号，放在同一张表里，再选一次文件；如果是同一件，请恢复原文，把改动写在后面。`,
     no_text: (): string => '没有内容。请在表里补上，再选一次文件。',
     too_long: (): string => '内容、结果或地址太长。请在表里缩短，再选一次文件。',
     columns_differ: (): string => '有两列标题相同，内容却不同。请给其中一列改名，再选一次文件。',
@@ -162,6 +164,8 @@ const en: typeof zh = {
     ]),
   toReschedule: n =>
     `Known tickets with a different deadline: ${n}. Importing applies this file’s deadlines, so do not import an outdated file.`,
+  toRenumber: (wrong, right) =>
+    `The ticket imported as ${wrong} is ${right} in this file. Importing corrects its number, and makes a new case of ${wrong}.`,
   rescheduled: n => `City’s deadlines updated: ${n}.`,
   stopped: n => `The import stopped with ${n} to go. Choose Continue below; no row is imported twice.`,
   unfinished: file =>
@@ -195,7 +199,7 @@ const en: typeof zh = {
     repeated: value =>
       `The number ${value} appears further up; only the first is imported. If they are two matters, correct the numbers first.`,
     other_text: value =>
-      `Not imported: this number was imported as “${value}”. For another matter, correct the number or add “-2” to it, and choose the file again. For the same one, restore its words and add the change after them.`,
+      `Not imported: this number was imported as “${value}”. For another matter, put both in one file with their right numbers, and choose it again. For the same one, restore its words and add the change after them.`,
     no_text: () => 'It has no text. Add it and choose the file again.',
     too_long: () => 'Its text, result or address is too long. Shorten it and choose the file again.',
     columns_differ: () => 'Two columns with one heading disagree. Rename one and choose the file again.',

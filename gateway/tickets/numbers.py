@@ -1,0 +1,40 @@
+"""Finds the tickets that were imported under a wrong number. Pure."""
+
+from collections.abc import Mapping, Sequence
+
+from chassis.masking import MASK
+from chassis.tables.cells import compact, half_width
+from contracts.intake.commands.hotline import Renumbering
+from contracts.intake.views.hotline import TicketCase, ticket_key
+from contracts.limits import EXCERPT_CHARACTERS
+from gateway.tickets.rows import SheetCause, SheetFault, TicketRow
+
+
+def clashes(tickets: Sequence[TicketRow], known: Mapping[str, TicketCase]) -> dict[int, SheetFault]:
+    """Return a fault, by row, for each ticket whose number was imported with another text."""
+    return {
+        each.row: SheetFault(row=each.row, cause=SheetCause.OTHER_TEXT, value=case.excerpt)
+        for each in tickets
+        if (case := known.get(ticket_key(each.number)))
+        and not (case.withheld or _contains(each.text, case.excerpt))
+    }
+
+
+def renumberings(tickets: Sequence[TicketRow], known: Mapping[str, TicketCase]) -> dict[str, Renumbering]:
+    """Return, by clashing number, the case whose words now stand under exactly one new number."""
+    new: dict[str, list[str]] = {}
+    for each in tickets:
+        if ticket_key(each.number) not in known:
+            new.setdefault(each.text[:EXCERPT_CHARACTERS], []).append(each.number)
+    clashing, found = clashes(tickets, known), {}
+    for number in (each.number for each in tickets if each.row in clashing):
+        case = known[ticket_key(number)]
+        if len(right := new.pop(case.excerpt, [])) == 1:
+            found[number] = Renumbering(case_id=case.case_id, ticket=right[0])
+    return found
+
+
+def _contains(text: str, excerpt: str) -> bool:
+    """Return whether a text has the words of an excerpt, whatever their spacing and masks."""
+    plain = half_width(compact(text))
+    return all(piece in plain for piece in half_width(compact(excerpt)).split(MASK[0]))
