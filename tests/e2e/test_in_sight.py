@@ -80,14 +80,20 @@ def test_whoever_sent_a_danger_without_a_place_is_asked_where_it_is(trail: Trail
 
 
 def test_a_grid_worker_at_a_danger_can_ring_for_help_and_tell_the_centre(
-    trail: Trail, phone: Handset
+    trail: Trail, district: District, browser: Browser
 ) -> None:
-    case_id = trail.report(category=None, text="楼道里有很浓的煤气味")
-    page = phone.sign_in(WORKER, f"/cases/{case_id}")
-    page.locator("a[href='tel:119']").wait_for()
-    page.get_by_label("新备注").fill("已关总阀")
-    page.get_by_role("button", name="添加备注").click()
-    page.locator(".notes li").wait_for()
+    case_id = trail.report(category=None, text="楼道里有很浓的煤气味", danger=True)
+    with handset(browser, district.base) as phone:
+        page = phone.sign_in(WORKER, "/today")
+        phone.signed_in(page)
+        phone.has_stored()
+        with phone.offline():
+            page.locator(f"a[href='/cases/{case_id}']").click()
+            page.locator("a[href='tel:119']").wait_for()
+            page.locator("section.card", has_text="找人帮忙").locator("a[href^='tel:']").first.wait_for()
+            page.get_by_label("新备注").fill("已关总阀")
+        page.get_by_role("button", name="添加备注").click()
+        page.locator(".notes li").wait_for()
     assert "已关总阀" in str(trail.person("dispatcher").get(f"/cases/{case_id}/notes").json())
     trail.take("dispatcher", case_id, "danger/dismissal")
     trail.take(RESIDENT, case_id, "withdrawal")

@@ -13,7 +13,7 @@ vi.mock('../src/outbox/photo', () => ({ reduce: async (address: string) => `redu
 function district() {
   const state = { version: 1, due: 'due', photo: 'before' }
   const answers = (): Record<string, object> => ({
-    '/cases': { items: [{ case_id: 'gas', version: 1 }], next_cursor: null },
+    '/cases': { items: [{ case_id: 'gas', version: 1, danger: true, grid: 'g1' }], next_cursor: null },
     '/desks/checks': { items: [{ ...CASE, version: state.version }], next_cursor: null },
     '/department/orders': { items: [{ ...ORDER, ...CASE, version: 1 }], next_cursor: null },
     '/cases/c1/evidence': { items: [{ media_id: state.photo, kind: 'photo', stage: 'report', url: state.photo }] },
@@ -65,6 +65,9 @@ test.each([
   [true, url('/cases/{case_id}/timeline', CASE)],
   [true, url('/cases', { live_danger: true, limit: 20 })],
   [true, url('/cases/{case_id}', { case_id: 'gas' })],
+  [true, url('/cases/{case_id}/notes', { case_id: 'gas' })],
+  [true, url('/offices/{code}', { code: 'g1' })],
+  [true, '/district' as const],
   [true, '/round/homes' as const],
   [true, url('/cases', { mine: true, limit: 20 })],
   [false, url('/department/orders/{order_id}', ORDER)],

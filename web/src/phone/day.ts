@@ -57,6 +57,13 @@ async function fetchPage(own: Target<'get'>, version: number, others: Target<'ge
 
 const storyOf = (of: { case_id: string }) => [url('/cases/{case_id}/timeline', of), url('/cases/{case_id}/orders', of)]
 
+/** Whom to ring from a danger, which needs no network, and the notes below which one can be drafted. */
+const helpAt = (of: CasePage['items'][number]) => [
+  '/district' as const,
+  url('/offices/{code}', { code: of.grid }),
+  url('/cases/{case_id}/notes', of),
+]
+
 /** Keep the photos of lists of evidence that have been fetched, and return them. */
 async function fetchPhotos(lists: Target<'get'>[]): Promise<EvidenceFile[]> {
   const photosOf = async (list: string) => worthKeeping((await copyOf<EvidenceFiles>(list))?.answer.items ?? [])
@@ -81,6 +88,7 @@ async function fetchCases(cases: CasePage['items']): Promise<EvidenceFile[]> {
     await fetchPage(url('/cases/{case_id}', each), each.version, [
       ...storyOf(each),
       url('/cases/{case_id}/evidence', each),
+      ...(each.danger ? helpAt(each) : []),
     ])
   return fetchPhotos(cases.map(each => url('/cases/{case_id}/evidence', each)))
 }
