@@ -8,6 +8,7 @@ import type { DemoLogin } from '../api/types'
 import { Letterhead } from '../district/lazyLetterhead'
 import { isFinal } from '../outbox/delivery'
 import { inChinese, words } from '../words/words'
+import { t } from './words'
 import Comfort from './Comfort.vue'
 import PhoneSignIn from './PhoneSignIn.vue'
 import { account, signIn, TRIED_AGAIN_AFTER_MS, type Farewell } from './session'
@@ -111,7 +112,7 @@ function run(enter: () => Promise<void>) {
       </header>
       <Resume v-if="account?.guest === 'lookup_code'" />
       <div v-if="farewell" class="farewell" role="status">
-        <p>{{ farewell.reason === 'closed' ? words.accountClosed : words.signedOutEverywhere }}</p>
+        <p>{{ farewell.reason === 'closed' ? t.accountClosed : t.signedOutEverywhere }}</p>
         <p v-if="farewell.lost">{{ words.unsentDeleted(farewell.lost) }}</p>
       </div>
       <div class="choice" role="radiogroup" :aria-label="words.signIn">

@@ -43,10 +43,6 @@ export const en: typeof zh = {
   password: 'Password',
   signInWith: provider => `Sign in with ${provider}`,
   sessionEnded: 'Your session has ended. Sign in again: what you have typed stays.',
-  signedOutEverywhere:
-    'Your community has changed your record or signed you out. Sign in with the phone number on record. If no code arrives, ask the service centre.',
-  accountClosed:
-    'This account is closed, and its data has been deleted from this device. If that is a surprise, ask the service centre or your administrator.',
   unsentDeleted: n =>
     `${n === 1 ? '1 unsent item was' : `${n} unsent items were`} deleted too. Tell the service centre about anything that still needs doing.`,
   signedOut: 'Your session has ended. Everything not sent yet is safe on this phone and goes out once you sign in.',

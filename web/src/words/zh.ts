@@ -43,9 +43,6 @@ export const zh = {
   password: '密码',
   signInWith: (provider: string): string => `用${provider}登录`,
   sessionEnded: '登录已过期。填写的内容不会丢失，请重新登录。',
-  signedOutEverywhere:
-    '社区更改了登记信息，或为您退出了登录。请用登记的手机号重新登录；收不到验证码，请联系社区服务中心。',
-  accountClosed: '账号已停用，本机保存的资料已清除。如有疑问，请联系社区服务中心或管理员。',
   unsentDeleted: (n: number): string => `有${n}条内容还没发送，已一并删除。仍需办理的，请告知社区服务中心。`,
   signedOut: '登录已过期。还没发送的内容都在手机里，重新登录后自动发送。',
 

@@ -14,7 +14,8 @@ import { caseTitle } from '../../words/title'
 import { words } from '../../words/words'
 import { offset, wayTo, whereAmI } from '../../phone/place'
 import { addedSinceResult, type Line } from '../story'
-import { t } from '../words'
+import { t as ofCase } from '../words'
+import { t } from './words'
 import AddedSince from './AddedSince.vue'
 
 /** 核查: the grid worker looks at the place and says whether it has been done. */
@@ -68,7 +69,7 @@ async function submit() {
   here.value = fields.value.madeAt ?? here.value
   if (!afar?.trim() && !(await isAtThePlace())) {
     fields.value.afar ??= ''
-    fault.value = here.value ? t.tooFar : t.noPosition
+    fault.value = here.value ? ofCase.tooFar : t.noPosition
     return
   }
   fields.value.madeAt = here.value
@@ -96,9 +97,9 @@ async function submit() {
     <h2>{{ t.checkAsk }}</h2>
     <p v-if="way || map" class="way">
       <span v-if="way">{{ way }}</span>
-      <a v-if="map" :href="map" target="_blank" rel="noreferrer">{{ t.openMap }}</a>
+      <a v-if="map" :href="map" target="_blank" rel="noreferrer">{{ ofCase.openMap }}</a>
     </p>
-    <Photos v-model="shots.evidence!" :label="t.checkHow" />
+    <Photos v-model="shots.evidence!" :label="ofCase.checkHow" />
     <AddedSince :added="addedSince" />
     <div class="choice" role="radiogroup" :aria-label="t.checkAsk">
       <label><input v-model="fields.passes" class="unseen" type="radio" name="passes" :value="true"><span class="button">{{ t.passes }}</span></label>

@@ -6,7 +6,7 @@ import type { CaseView } from '../../api/types'
 import { entries, keep } from '../../outbox/outbox'
 import { caseTitle } from '../../words/title'
 import { words } from '../../words/words'
-import { t } from '../words'
+import { t } from './words'
 
 /** 保密: change who reads a report, also without a network. */
 const props = defineProps<{ case: CaseView }>()
