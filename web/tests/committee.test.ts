@@ -34,8 +34,10 @@ test.each([
 
 test('the turnout that a lift needs is shown in its form and during the vote', async () => {
   const valid_if = ['area', 'heads'].map(of => ({ left: [3, `P_${of}`], op: '>=', right: [2, `T_${of}`] }))
-  const rule = { code: 'CN-OWNERS.major', notice_days: 15, valid_if }
-  const said = '参加投票的面积须达到三分之二，人数须达到三分之二（至少8人），结果才有效。'
+  const passes_if = [{ left: [4, 'Y_heads'], op: '>=', right: [3, 'P_heads'] }]
+  const rule = { code: 'CN-OWNERS.major', notice_days: 15, valid_if, passes_if }
+  const said =
+    '参加投票的面积须达到三分之二，人数须达到三分之二（至少8人），结果才有效。 同意的须达到参加投票人数的四分之三'
   const answers = {
     '/topics/subjects': { items: [{ code: 'rebuilding', of_owners: true, major: true }] },
     '/decision-rules': { items: [{ rule }] },
