@@ -46,7 +46,8 @@ def test_a_listed_check_opens_without_a_network_and_a_waiting_report_is_edited_o
         phone.has_stored()
         with phone.offline():
             page.get_by_role("link", name="今天").click()
-            page.locator('main a[href^="/cases/"]').first.click()
+            checks = page.locator("section", has=page.get_by_role("heading", name="核查", exact=True))
+            checks.locator('a[href^="/cases/"]').first.click()
             page.get_by_text("处理好了", exact=True).wait_for()
             for text in (wrong, needless):
                 report(page, text)
