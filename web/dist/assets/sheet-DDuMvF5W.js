@@ -1,0 +1,1 @@
+import{Nn as e}from"./index-BVhpA_Vy.js";var t=e(null);export{t};
