@@ -72,7 +72,7 @@ const zh = {
       `编号“${value}”太长，或被表格软件改成了近似数。请用原始文件，或把这一列设为文本后重填。`,
     repeated: (value: string): string => `编号${value}在上面出现过，只导入第一次。如果是两件事，请先改好编号再导入。`,
     other_text: (value: string): string =>
-      `没有导入：这个编号以前导入的是“${value}”。如果是另一件事，请把两件事都写上正确的编号，放在同一张表里，再选一次文件；如果是同一件，请恢复原文，把改动写在后面。`,
+      `没有导入：这个编号以前导入的是“${value}”。如果是另一件事，请把两件事都写上正确的编号，放在同一张表里，再选一次文件；如果是同一件，请恢复原文，改动的内容到案件页用“补充说明”记下。`,
     no_text: (): string => '没有内容。请在表里补上，再选一次文件。',
     too_long: (): string => '内容、结果或地址太长。请在表里缩短，再选一次文件。',
     columns_differ: (): string => '有两列标题相同，内容却不同。请给其中一列改名，再选一次文件。',
@@ -199,7 +199,7 @@ const en: typeof zh = {
     repeated: value =>
       `The number ${value} appears further up; only the first is imported. If they are two matters, correct the numbers first.`,
     other_text: value =>
-      `Not imported: this number was imported as “${value}”. For another matter, put both in one file with their right numbers, and choose it again. For the same one, restore its words and add the change after them.`,
+      `Not imported: this number was imported as “${value}”. For another matter, put both in one file with their right numbers, and choose it again. For the same one, restore its words and add the change on the case’s page.`,
     no_text: () => 'It has no text. Add it and choose the file again.',
     too_long: () => 'Its text, result or address is too long. Shorten it and choose the file again.',
     columns_differ: () => 'Two columns with one heading disagree. Rename one and choose the file again.',
