@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/Letterhead--9l_67r7.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index-BVhpA_Vy.js","assets/index-q8qsVHLL.css","assets/district-B3Ka4a7M.js","assets/DistrictPhones-C4BsXdRk.js","assets/_plugin-vue_export-helper-BDNMzG2s.js","assets/Letterhead-DGgxqW1f.css"])))=>i.map(i=>d[i]);
-import{Lt as e,in as t}from"./index-BVhpA_Vy.js";var n=t(()=>e(()=>import(`./Letterhead--9l_67r7.js`).then(e=>e.n),__vite__mapDeps([0,1,2,3,4,5,6,7])));export{n as t};

@@ -1,1 +1,0 @@
-import{Nn as e}from"./index-BVhpA_Vy.js";var t=e(null);export{t};

@@ -1,0 +1,1 @@
+import{Nn as e}from"./index-pTKxpR_l.js";var t=e(null);export{t};
