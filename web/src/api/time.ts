@@ -37,3 +37,6 @@ export const now = (): number => systemTime(Date.now())
 /** Return today in the district, or a day after it, as `2026-03-02`. */
 export const localDay = (daysAhead = 0): string =>
   new Date(now() + (8 + 24 * daysAhead) * 3_600_000).toISOString().slice(0, 10)
+
+/** Return whether there is such a moment, and it has passed. */
+export const isPast = (at?: string | null): boolean => Date.parse(at ?? '') < now()

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { now } from '../api/time'
+import { isPast } from '../api/time'
 import type { CaseView, OrderView } from '../api/types'
 import { entries } from '../outbox/outbox'
 import Loop from '../ui/Loop.vue'
@@ -13,7 +13,7 @@ const props = defineProps<{ view: CaseView | null; about: CaseView | OrderView; 
 
 const isAlarmed = computed(() => props.about.danger && props.about.state === 'reported')
 const due = computed(() => !isAlarmed.value && props.about.due_at)
-const isLate = computed(() => !!due.value && Date.parse(due.value) < now())
+const isLate = computed(() => !isAlarmed.value && isPast(props.about.due_at))
 const pending = computed(() =>
   entries.value.filter(({ caseId, state }) => caseId === props.about.case_id && state === 'waiting'),
 )

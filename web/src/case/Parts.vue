@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent } from 'vue'
 import { allows } from '../api/actions'
-import { now } from '../api/time'
+import { isPast } from '../api/time'
 import type { OrderView } from '../api/types'
 import { dayOf } from '../words/time'
 import type { Names } from './names'
@@ -27,7 +27,7 @@ const waitsFor = computed(() => {
 /** Only the lead, with no request pending, would look for an extension; it can still ask for a suspension. */
 const isTooLateToExtend = computed(() => {
   const { order } = props
-  return allows(order, 'ask_suspension') && !allows(order, 'ask_extension') && Date.parse(order.due_at ?? '') < now()
+  return allows(order, 'ask_suspension') && !allows(order, 'ask_extension') && isPast(order.due_at)
 })
 /** The story tells a result, unless it was handed in under an order that has been redirected since. */
 const isTold = (department: string): boolean => !!props.order.history?.some(each => each.department === department)

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { now } from '../api/time'
+import { isPast } from '../api/time'
 import type { CasePage } from '../api/types'
 import { stateInList } from '../case/state'
 import { since } from '../words/time'
@@ -15,7 +15,6 @@ import Row from './Row.vue'
  */
 const props = defineProps<{ page: CasePage | null; grids?: boolean; own?: boolean }>()
 
-const isLate = ({ due_at: due }: CasePage['items'][number]) => !!due && Date.parse(due) < now()
 const noteOf = ({ grid, category, excerpt, reported_at: reportedAt }: CasePage['items'][number]) => {
   const codes = [props.grids && grid, excerpt && category].filter(Boolean) as string[]
   return [...codes.map(code => named(props.page?.names, code)), since(Date.parse(reportedAt))].join(' · ')
@@ -31,8 +30,8 @@ const noteOf = ({ grid, category, excerpt, reported_at: reportedAt }: CasePage['
       :preview="each.preview"
       :title="caseTitle(each.excerpt, each.category)"
       :note="noteOf(each)"
-      :state="[isLiveDanger(each) && words.danger, stateInList(each), isLate(each) && words.late].filter(Boolean).join(' · ')"
-      :tone="isLiveDanger(each) || isLate(each) ? 'late' : 'done'"
+      :state="[isLiveDanger(each) && words.danger, stateInList(each), isPast(each.due_at) && words.late].filter(Boolean).join(' · ')"
+      :tone="isLiveDanger(each) || isPast(each.due_at) ? 'late' : 'done'"
     >
       <p v-if="!own && isLiveDanger(each) && each.address">{{ each.address }}</p>
       <p v-if="own && !each.mine" class="soft">{{ t.followed }}</p>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { now } from '../api/time'
+import { isPast } from '../api/time'
 import type { CasePage } from '../api/types'
 import { waiting } from '../outbox/outbox'
 import { moment } from '../words/time'
@@ -18,7 +18,6 @@ const rows = computed(() =>
     .map(each => ({ ...each, isChecked: isChecked(each.case_id) }))
     .sort((one, other) => Number(one.isChecked) - Number(other.isChecked)),
 )
-const isLate = (due: string | null | undefined) => !!due && Date.parse(due) < now()
 </script>
 
 <template>
@@ -30,8 +29,8 @@ const isLate = (due: string | null | undefined) => !!due && Date.parse(due) < no
       :preview="each.preview"
       :title="caseTitle(each.excerpt, each.category)"
       :note="each.address || named(page?.names, each.category)"
-      :state="each.isChecked ? t.checkWaits : each.due_at ? (isLate(each.due_at) ? words.late : words.dueBy(moment(each.due_at))) : ''"
-      :tone="each.isChecked ? 'done' : isLate(each.due_at) ? 'late' : 'waits'"
+      :state="each.isChecked ? t.checkWaits : each.due_at ? (isPast(each.due_at) ? words.late : words.dueBy(moment(each.due_at))) : ''"
+      :tone="each.isChecked ? 'done' : isPast(each.due_at) ? 'late' : 'waits'"
     />
   </ul>
 </template>

@@ -3,7 +3,7 @@ import { computed, defineAsyncComponent, effectScope, ref, shallowRef, watch } f
 import { readList } from '../api/answers'
 import { callerId } from '../api/call'
 import { url } from '../api/routes'
-import { now } from '../api/time'
+import { isPast } from '../api/time'
 import type { OrderPage } from '../api/types'
 import { marksOf } from '../case/steering/marks'
 import { t } from '../case/steering/words'
@@ -68,17 +68,16 @@ const isCompletedHere = ({ order_id: id }: Order) =>
 const dueOf = ({ due_at: due }: Order) => (due ? Date.parse(due) : Number.MAX_SAFE_INTEGER)
 const byUrgency = (one: Order, other: Order) =>
   Number(!!other.danger) - Number(!!one.danger) || dueOf(one) - dueOf(other)
-const isLate = ({ due_at: due }: Order) => !!due && Date.parse(due) < now()
 const isOpen = ({ state }: Order) => ['offered', 'signed', 'suspended'].includes(state)
 const isDanger = (order: Order) => !!order.danger && isOpen(order)
-const toneOf = (order: Order) => (isDanger(order) || isLate(order) ? 'late' : isOpen(order) ? 'waits' : 'done')
+const toneOf = (order: Order) => (isDanger(order) || isPast(order.due_at) ? 'late' : isOpen(order) ? 'waits' : 'done')
 const stateOf = (order: Order) =>
   [
     isDanger(order) && words.danger,
     ...marksOf(order),
     order.cycle > 1 && words.rework(order.cycle),
     words.orderStates[order.state],
-    order.due_at && (isLate(order) ? words.late : words.dueBy(moment(order.due_at))),
+    order.due_at && (isPast(order.due_at) ? words.late : words.dueBy(moment(order.due_at))),
   ]
     .filter(Boolean)
     .join(' · ')

@@ -3,7 +3,7 @@ import { callerId, Problem } from '../api/call'
 import { api } from '../api/client'
 import { ageOf, copiesAt, copyOf, dropCopy, keepCopy } from '../api/copies'
 import { url, type Answer, type Target } from '../api/routes'
-import { now } from '../api/time'
+import { isPast } from '../api/time'
 import type { CasePage, DiaryPage, EvidenceFile, EvidenceFiles, OrderPage, Round } from '../api/types'
 import { keepOnly, keepPicture, keptPicture, worthKeeping } from './keptPictures'
 import { dueIn, lastEntries, storedDiary, storedHomes, storedLedger } from './round/stored'
@@ -71,7 +71,7 @@ async function fetchPhotos(lists: Target<'get'>[]): Promise<EvidenceFile[]> {
   for (const list of lists) {
     // A photo's link lasts only for a while.
     for (const photo of await photosOf(list))
-      if (Date.parse(photo.expires_at ?? '') < now() && !(await keptPicture(photo))) {
+      if (isPast(photo.expires_at) && !(await keptPicture(photo))) {
         await fetchCopy(list)
         break
       }

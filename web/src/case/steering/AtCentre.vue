@@ -4,7 +4,7 @@ import { read, refreshAll } from '../../api/answers'
 import { attempt } from '../../api/attempt'
 import { ReportCentreProgressLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
-import { now } from '../../api/time'
+import { isPast } from '../../api/time'
 import { take } from '../../desk/queue/step'
 import { draft } from '../../outbox/draft'
 import { may } from '../../shell/session'
@@ -28,7 +28,7 @@ const entries = computed(() =>
 const instruction = computed(() =>
   given.value?.entries.filter(({ text, due_on }) => due_on && text === given.value?.text).pop(),
 )
-const isLate = computed(() => Date.parse(endOf(given.value?.due_on ?? '')) < now())
+const isLate = computed(() => isPast(endOf(given.value?.due_on ?? '')))
 const form = draft(`progress ${props.of}`, { text: '' }, [])
 const fields = form.fields
 const sending = attempt()

@@ -4,7 +4,7 @@ import { refreshAll } from '../../api/answers'
 import { attempt } from '../../api/attempt'
 import { ReportProgressLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
-import { now } from '../../api/time'
+import { isPast } from '../../api/time'
 import type { OrderView } from '../../api/types'
 import { take } from '../../desk/queue/step'
 import { draft } from '../../outbox/draft'
@@ -19,9 +19,7 @@ import { t } from './words'
 const props = defineProps<{ order: OrderView; orders: OrderView[]; names: Names; own: boolean }>()
 
 const parts = computed(() => (props.order.parts ?? []).filter(each => each.urged_at || each.progress))
-const isLate = computed(
-  () => props.order.state !== 'completed' && Date.parse(endOf(props.order.supervision?.due_on ?? '')) < now(),
-)
+const isLate = computed(() => props.order.state !== 'completed' && isPast(endOf(props.order.supervision?.due_on ?? '')))
 const isAsked = computed(() => {
   const part = props.order.parts?.find(each => each.department === ownDepartment())
   return props.own && !!(props.order.supervision || part?.urged_at || (part?.progress && part.due_at))

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { now } from '../../api/time'
+import { isPast } from '../../api/time'
 import { moment } from '../../words/time'
 import { t } from './words'
 
 /** Who must bring a referred problem to a decision, and by when. */
 const props = defineProps<{ at: string }>()
-const isLate = computed(() => Date.parse(props.at) < now())
+const isLate = computed(() => isPast(props.at))
 </script>
 
 <template>

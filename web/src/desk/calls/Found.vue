@@ -3,13 +3,14 @@ import { defineAsyncComponent } from 'vue'
 import { read } from '../../api/answers'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
+import { isPast } from '../../api/time'
 import Row from '../../phone/Row.vue'
 import Listing from '../../ui/Listing.vue'
 import { moment } from '../../words/time'
 import { caseTitle } from '../../words/title'
 import { named } from '../../words/words'
 import type { CaseSummary } from '../../api/types'
-import { isLate, standingOf } from './standing'
+import { standingOf } from './standing'
 import { t } from './words'
 
 /** The hotline's calls by number, words or phone, or else the latest. What is typed is in no address, and is not stored. */
@@ -36,7 +37,7 @@ const noteOf = ({ number, reported_at: at, address, grid }: CaseSummary) =>
         :title="caseTitle(each.excerpt, each.category)"
         :note="noteOf(each)"
         :state="standingOf(each, calls.answer.value?.names)"
-        :tone="isLate(each) ? 'late' : 'done'"
+        :tone="isPast(each.due_at) ? 'late' : 'done'"
       >
         <template v-if="search" #title><Match :found="each" /></template>
       </Row>

@@ -1,10 +1,8 @@
-import { now } from '../../api/time'
+import { isPast } from '../../api/time'
 import type { CasePage, CaseSummary } from '../../api/types'
 import { awaitsRedirect, stateInList } from '../../case/state'
 import { moment } from '../../words/time'
 import { named, words } from '../../words/words'
-
-export const isLate = ({ due_at: due }: Pick<CaseSummary, 'due_at'>): boolean => !!due && Date.parse(due) < now()
 
 /** Return what a caller is told: the step, the department and the due time. */
 export function standingOf(
@@ -12,7 +10,7 @@ export function standingOf(
   names: CasePage['names'],
 ): string {
   const lead = each.lead && !awaitsRedirect(each) && named(names, each.lead)
-  return [stateInList(each), lead, each.due_at && words.dueBy(moment(each.due_at)), isLate(each) && words.late]
+  return [stateInList(each), lead, each.due_at && words.dueBy(moment(each.due_at)), isPast(each.due_at) && words.late]
     .filter(Boolean)
     .join(' · ')
 }

@@ -2,7 +2,7 @@
 import { computed, ref } from 'vue'
 import { read } from '../../api/answers'
 import { attempt } from '../../api/attempt'
-import { localDay, now } from '../../api/time'
+import { isPast, localDay } from '../../api/time'
 import type { TicketCase } from '../../api/types'
 import { may } from '../../shell/session'
 import Listing from '../../ui/Listing.vue'
@@ -19,7 +19,6 @@ const open = read(() => '/city-tickets', { isPrivate: true })
 const listed = computed(() =>
   [...(open.answer.value?.items ?? [])].sort((one, other) => Number(other.danger) - Number(one.danger)),
 )
-const isLate = ({ due_at: due }: TicketCase): boolean => !!due && Date.parse(due) < now()
 const stateOf = ({ state, lead, danger }: TicketCase): string =>
   [danger && words.danger, words.states[state], lead && named(open.answer.value?.names, lead)]
     .filter(Boolean)
@@ -50,7 +49,7 @@ const downloading = attempt()
           <ul>
             <li v-for="each in listed" :key="each.case_id">
               <a :href="`/cases/${each.case_id}`">{{ inOneLanguage(each.excerpt ?? '') || each.number }}</a>
-              <span :class="{ late: isLate(each) }">{{ each.due_at ? (isLate(each) ? t.wasDue : t.dueBy)(moment(each.due_at)) : '' }}</span>
+              <span :class="{ late: isPast(each.due_at) }">{{ each.due_at ? (isPast(each.due_at) ? t.wasDue : t.dueBy)(moment(each.due_at)) : '' }}</span>
               <span class="soft">{{ each.ticket }}</span>
               <span :class="each.danger ? 'late' : 'soft'">{{ stateOf(each) }}</span>
             </li>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { nextTick, watch } from 'vue'
-import { now } from '../../api/time'
+import { isPast } from '../../api/time'
 import type { TriageItem, TriagePage } from '../../api/types'
 import { since } from '../../words/time'
 import { caseTitle } from '../../words/title'
@@ -21,10 +21,9 @@ const props = defineProps<{
 const emit = defineEmits<{ choose: [caseId: string]; select: [caseId: string, asRange: boolean] }>()
 
 const placeOf = ({ address, grid }: TriageItem): string => address || named(props.names, grid)
-const isLate = ({ due_at: due }: TriageItem): boolean => !!due && Date.parse(due) < now()
 const dueOf = (item: TriageItem): string => {
   if (!item.due_at) return ''
-  return (isLate(item) ? t.late : t.dueIn)(since(Date.parse(item.due_at)))
+  return (isPast(item.due_at) ? t.late : t.dueIn)(since(Date.parse(item.due_at)))
 }
 
 function showCurrent() {
@@ -47,9 +46,9 @@ watch(
         <span class="soft place">{{ placeOf(each) }}</span>
         <span v-if="each.danger" class="mark danger">{{ t.danger }}<template v-if="refusals.has(each.case_id)"> · {{ t.returned }}</template></span>
         <span v-else-if="refusals.has(each.case_id)" class="mark late">{{ t.returned }}</span>
-        <span v-else-if="each.confidential && !each.held_by && !isLate(each)" class="mark held">{{ ofConfidential.confidential }}</span>
+        <span v-else-if="each.confidential && !each.held_by && !isPast(each.due_at)" class="mark held">{{ ofConfidential.confidential }}</span>
         <span v-else-if="each.held_by" class="mark held">{{ t.heldBy(each.held_by) }}</span>
-        <span v-else class="mark" :class="{ late: isLate(each) }">{{ dueOf(each) }}</span>
+        <span v-else class="mark" :class="{ late: isPast(each.due_at) }">{{ dueOf(each) }}</span>
       </button>
     </li>
   </ol>
