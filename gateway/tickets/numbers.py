@@ -7,7 +7,7 @@ from chassis.tables.cells import compact, half_width
 from contracts.intake.commands.hotline import Renumbering
 from contracts.intake.views.hotline import TicketCase, ticket_key
 from contracts.limits import EXCERPT_CHARACTERS
-from gateway.tickets.rows import SheetCause, SheetFault, TicketRow
+from gateway.tickets.rows import REMARKS, SheetCause, SheetFault, TicketRow
 
 
 def clashes(tickets: Sequence[TicketRow], known: Mapping[str, TicketCase]) -> dict[int, SheetFault]:
@@ -16,7 +16,7 @@ def clashes(tickets: Sequence[TicketRow], known: Mapping[str, TicketCase]) -> di
         each.row: SheetFault(row=each.row, cause=SheetCause.OTHER_TEXT, value=case.excerpt)
         for each in tickets
         if (case := known.get(ticket_key(each.number)))
-        and not (case.withheld or _contains(each.text, case.excerpt))
+        and not (case.withheld or _contains(each.text, _without_remarks(case.excerpt)))
     }
 
 
@@ -25,13 +25,20 @@ def renumberings(tickets: Sequence[TicketRow], known: Mapping[str, TicketCase]) 
     new: dict[str, list[str]] = {}
     for each in tickets:
         if ticket_key(each.number) not in known:
-            new.setdefault(each.text[:EXCERPT_CHARACTERS], []).append(each.number)
+            new.setdefault(_without_remarks(each.text[:EXCERPT_CHARACTERS]), []).append(each.number)
     clashing, found = clashes(tickets, known), {}
     for number in (each.number for each in tickets if each.row in clashing):
         case = known[ticket_key(number)]
-        if len(right := new.pop(case.excerpt, [])) == 1:
+        if len(right := new.pop(_without_remarks(case.excerpt), [])) == 1:
             found[number] = Renumbering(case_id=case.case_id, ticket=right[0])
     return found
+
+
+def _without_remarks(excerpt: str) -> str:
+    """Return an excerpt up to its remarks, which change from file to file. It may end within their label."""
+    for length in range(1, len(REMARKS)):
+        excerpt = excerpt.removesuffix(REMARKS[:length])
+    return excerpt.partition(REMARKS)[0]
 
 
 def _contains(text: str, excerpt: str) -> bool:

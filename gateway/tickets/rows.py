@@ -21,6 +21,8 @@ from contracts.intake.views.hotline import HistoricalCase, ticket_key
 from contracts.limits import LONGEST_PLACE, LONGEST_TEXT
 
 T = TypeVar("T")
+# What stands between a ticket's words and its remarks.
+REMARKS = "\n【备注】"
 _LONGEST_NUMBER = _LONGEST_NAME = 64
 # A spreadsheet keeps 15 digits of a number.
 _EXACT_DIGITS = 15
@@ -171,6 +173,8 @@ def _text(line: Line) -> str:
     text = _words(line, "text", LONGEST_TEXT)
     if not text:
         raise _FaultyRowError(SheetCause.NO_TEXT)
+    if remarks := _words(line, "remarks", max(0, LONGEST_TEXT - len(text + REMARKS))):
+        return text + REMARKS + remarks
     return text
 
 
@@ -186,9 +190,10 @@ def _words(line: Line, column: str, longest: int) -> str:
 
 
 def _is_confidential(line: Line) -> bool:
-    """Return whether secrecy is asked for: in the text, or by anything but a clear no in its column."""
-    if _SECRECY.search(_NO_SECRECY.sub("", half_width(compact(line.text("text") or "")))):
-        return True
+    """Return whether secrecy is asked for: in words, or by anything but a clear no in its column."""
+    for column in ("text", "remarks"):
+        if _SECRECY.search(_NO_SECRECY.sub("", half_width(compact(line.text(column) or "")))):
+            return True
     said = line.text("confidential")
     return said is not None and compact(said).lower() not in _NO
 

@@ -218,8 +218,22 @@ def test_results_stand_in_the_rows_of_their_tickets_as_text_and_replace_earlier_
     assert page["L6"].data_type == "s"
 
 
+@pytest.mark.parametrize(
+    ("remarks", "text", "confidential"),
+    [
+        ("老人耳背，请敲门", "路灯不亮\n【备注】老人耳背，请敲门", False),
+        ("来电人要求保密", "路灯不亮\n【备注】来电人要求保密", True),
+        ("王芳下午在家", "路灯不亮\n【备注】****下午在家", False),
+        ("无", "路灯不亮", False),
+    ],
+)
+def test_the_remarks_count_as_part_of_the_text(remarks, text, confidential):
+    ticket = one(来电人="王芳", 备注=remarks)
+    assert (ticket.text, ticket.confidential) == (text, confidential)
+
+
 def a_case(**changes):
-    empty = dict.fromkeys(("lead", "refusal", "closed_at", "score", "due_at"))
+    empty = dict.fromkeys(("lead", "refusal", "closed_at", "score", "due_at", "text_digest"))
     usual = {"ticket": "A1", "number": "N1", "state": "reported", "excerpt": "路灯不亮", "withheld": False}
     return SimpleNamespace(**empty | usual | changes)
 
@@ -231,6 +245,7 @@ def a_case(**changes):
         (a_case(excerpt="3号楼漏水"), "5号楼漏水", False),
         (a_case(), "【催办】路灯不亮，市民再次来电", True),
         (a_case(excerpt="3号楼，\n漏水"), "３号楼, 漏水", True),
+        (a_case(excerpt="路灯不亮\n【备注】急"), "路灯不亮", True),
         (a_case(excerpt="****反映漏水"), "王芳反映漏水", True),
         (a_case(excerpt="转办稿", withheld=True), "楼顶违建", True),
     ],
