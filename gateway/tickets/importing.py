@@ -20,7 +20,14 @@ from contracts.intake.commands.hotline import (
 from contracts.intake.hotline_queries import FindTickets
 from contracts.intake.queries import GetCase, GetTimeline, ListCases
 from contracts.intake.views.cases import TimelineEntry
-from contracts.intake.views.hotline import HistoricalCase, SheetKind, TicketCase, TicketReceipt, ticket_key
+from contracts.intake.views.hotline import (
+    HistoricalCase,
+    SheetKind,
+    TicketCase,
+    TicketReceipt,
+    text_digest,
+    ticket_key,
+)
 from contracts.limits import EXCERPT_CHARACTERS
 from contracts.registry.commands.people import NoteCaller
 from contracts.registry.events import Tier
@@ -61,6 +68,14 @@ class TicketDanger(msgspec.Struct, frozen=True, kw_only=True):
     case_id: UUID
 
 
+class RewordedTicket(msgspec.Struct, frozen=True, kw_only=True):
+    """A known ticket whose row now has this `text`, which is not imported, and its case."""
+
+    row: int
+    case_id: UUID
+    text: str
+
+
 class SheetReport(msgspec.Struct, frozen=True, kw_only=True):
     """How a spreadsheet was read, and what became or would become of its rows.
 
@@ -80,6 +95,7 @@ class SheetReport(msgspec.Struct, frozen=True, kw_only=True):
     known: int = 0
     rescheduled: int = 0
     renumbered: dict[str, str] = {}
+    reworded: tuple[RewordedTicket, ...] = ()
     faulty: int = 0
     left: int = 0
     next_start: int = 0
@@ -111,7 +127,11 @@ def import_tickets(sheet: Sheet, grids: Mapping[str, str], *, key: UUID, dry_run
         )
         for each in tickets[:_SAMPLES]
     )
-    counts = {"known": len(tickets) - len(new), "samples": tuple(samples)}
+    counts = {
+        "known": len(tickets) - len(new),
+        "samples": tuple(samples),
+        "reworded": _reworded(tickets, known),
+    }
     if dry_run or sheet.missing:
         counts["renumbered"] = {wrong: each.ticket for wrong, each in displaced.items()}
         return _report(sheet, faults, **counts, new=len(placed), rescheduled=len(changes))
@@ -139,6 +159,15 @@ def import_tickets(sheet: Sheet, grids: Mapping[str, str], *, key: UUID, dry_run
         rescheduled=rescheduled,
         left=len(placed) + len(changes),
         dangers=tuple(dangers),
+    )
+
+
+def _reworded(tickets: Sequence[TicketRow], known: Mapping[str, TicketCase]) -> tuple[RewordedTicket, ...]:
+    return tuple(
+        RewordedTicket(row=each.row, case_id=case.case_id, text=each.text)
+        for each in tickets
+        if (case := known.get(ticket_key(each.number)))
+        and case.text_digest not in {None, text_digest(each.text)}
     )
 
 

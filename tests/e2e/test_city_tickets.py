@@ -142,6 +142,21 @@ def test_a_corrected_file_renumbers_the_ticket_that_took_anothers_number(distric
         trail.take("hotline", case_id, "withdrawal")
 
 
+def test_words_that_the_city_added_to_an_imported_ticket_are_pointed_out(district: District) -> None:
+    number, hotline = f"DH{uuid4().hex[:8].upper()}", district.person("hotline")
+    text = "桥头一区2栋下水道堵塞，" + "污水流到了路面上， \r\n" * 10 + "请处理"
+
+    def reworded(words, remarks=""):
+        file = workbook([["工单编号", "诉求内容", "备注"], [number, words, remarks]])
+        return hotline.hand_in("/city-tickets/imports", file).json()["reworded"]
+
+    assert reworded(text) == reworded(text.replace("，", ", ")) == []
+    case_id = open_tickets(district, number)[number]["case_id"]
+    (found,) = reworded(text, "已漫进一楼")
+    assert (found["row"], found["case_id"], found["text"][-5:]) == (2, case_id, "已漫进一楼")
+    Trail(district).take("hotline", case_id, "withdrawal")
+
+
 def test_the_window_shows_an_earlier_question_and_leads_to_the_hotline_and_the_doorway_codes(
     district: District, browser: Browser
 ) -> None:

@@ -2,6 +2,8 @@
 
 from datetime import date, datetime
 from enum import StrEnum
+from hashlib import sha256
+from unicodedata import normalize
 from uuid import UUID
 
 import msgspec
@@ -19,6 +21,11 @@ class SheetKind(StrEnum):
 def ticket_key(number: str) -> str:
     """Return what identifies another system's number: spreadsheets drop its leading zeros."""
     return number.lstrip("0").upper() or number
+
+
+def text_digest(text: str) -> str:
+    """Return what identifies a ticket's words, whatever their spacing and width."""
+    return sha256("".join(normalize("NFKC", text).split()).encode()).hexdigest()[:16]
 
 
 class QuestionReceipt(msgspec.Struct, frozen=True, kw_only=True):
@@ -73,6 +80,7 @@ class TicketCase(msgspec.Struct, frozen=True, kw_only=True):
     `corrections` are what the departments have said is wrong in the latest result.
     `danger` is true if a life may be in danger and no department has answered.
     `withheld` is true if the caller may not read the report, so that `excerpt` is not of the ticket's text.
+    Otherwise `text_digest` is equal for equal words.
     """
 
     ticket: str
@@ -89,6 +97,7 @@ class TicketCase(msgspec.Struct, frozen=True, kw_only=True):
     corrections: tuple[str, ...] = ()
     danger: bool = False
     withheld: bool = False
+    text_digest: str | None = None
 
 
 class TicketCases(msgspec.Struct, frozen=True, kw_only=True):

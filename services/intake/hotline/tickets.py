@@ -22,7 +22,7 @@ from contracts.intake.commands.cases import ReportCase
 from contracts.intake.commands.hotline import ChangeTicketDeadline, ImportTicket
 from contracts.intake.hotline_queries import FindTickets, GetTicketCaller, ListTickets
 from contracts.intake.views.cases import Channel, CityDeadlineChange, ReporterToCall
-from contracts.intake.views.hotline import TicketCase, TicketCases, TicketReceipt, ticket_key
+from contracts.intake.views.hotline import TicketCase, TicketCases, TicketReceipt, text_digest, ticket_key
 from contracts.limits import EXCERPT_CHARACTERS
 from contracts.vocabulary import Role
 from services.intake.case import handlers, reads
@@ -191,6 +191,7 @@ def _views(connection: Connection, found: Sequence[Ticket], principal: Principal
 def _view(ticket: Ticket, case: Case, main: Case, principal: Principal, corrections: list[str]) -> TicketCase:
     disclosure = disclosure_for(principal, case) or OF_OTHER_RESIDENTS
     seen = visible_copy(case, disclosure)
+    withheld = disclosure.access is not Access.ORIGINAL
     return TicketCase(
         ticket=ticket.number,
         due_at=ticket.due_at,
@@ -206,7 +207,8 @@ def _view(ticket: Ticket, case: Case, main: Case, principal: Principal, correcti
         score=case.score,
         corrections=tuple(corrections),
         danger=is_live(main),
-        withheld=disclosure.access is not Access.ORIGINAL,
+        withheld=withheld,
+        text_digest=None if withheld else text_digest(seen.text),
     )
 
 

@@ -166,7 +166,7 @@ def test_a_merged_ticket_stays_open_with_its_main_case_and_a_confidential_one_sh
     receipt(intake.ask((merging, DISPATCHER))[0])
     secret, followed = tickets.open_tickets(intake.database, HOTLINE, asks.ListTickets()).items
     assert (secret.ticket, TEXT[:5] in secret.excerpt) == ("2", False)
-    assert (secret.withheld, followed.withheld) == (True, False)
+    assert (secret.withheld, secret.text_digest, followed.withheld) == (True, None, False)
     assert (followed.handled_as, followed.state, followed.excerpt) == (main.case_id, "classified", TEXT)
 
 

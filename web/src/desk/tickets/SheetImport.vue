@@ -112,6 +112,13 @@ const results = () => working.run(() => downloadResults(file.value!, report.valu
             </li>
           </ul>
         </section>
+        <section v-if="report.reworded?.length">
+          <h3>{{ t.reworded }}</h3>
+          <p class="soft">{{ t.rewordedHow }}</p>
+          <ul>
+            <li v-for="each in report.reworded" :key="each.row">{{ t.row(each.row) }} {{ each.text }} <a :href="`/cases/${each.case_id}`" target="_blank">{{ t.open }}</a></li>
+          </ul>
+        </section>
         <section v-if="faults.length">
           <h3>{{ t.faults }}</h3>
           <ul>

@@ -46,6 +46,8 @@ const zh = {
   stopped: (n: number): string => `导入中断了，还剩${n}行。请点下面的“继续导入”，已导入的不会重复。`,
   unfinished: (file: string): string =>
     `上次导入“${file}”时离开了页面，可能没有导完。请再选一次这个文件，已导入的不会重复。`,
+  reworded: '以前导入过，内容有改动',
+  rewordedHow: '改动不会自动写进案件。需要部门知道、又还没补充过的，请打开案件，点“补充说明”。',
   understood: '知道了',
   ringCaller: '查看来电人电话',
   resume: '继续导入',
@@ -172,6 +174,9 @@ const en: typeof zh = {
   stopped: n => `The import stopped with ${n} to go. Choose Continue below; no row is imported twice.`,
   unfinished: file =>
     `The page was left while “${file}” was being imported, so rows may be missing. Choose the file again; nothing is imported twice.`,
+  reworded: 'Imported before, with changed words',
+  rewordedHow:
+    'Changes are not imported. If the department should know, add them on the case’s page, unless you already have.',
   understood: 'Dismiss',
   ringCaller: 'Show the caller’s number',
   resume: 'Continue',
