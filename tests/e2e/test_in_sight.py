@@ -84,10 +84,11 @@ def test_a_grid_worker_at_a_danger_can_ring_for_help_and_tell_the_centre(
 ) -> None:
     case_id = trail.report(category=None, text="楼道里有很浓的煤气味", danger=True)
     with handset(browser, district.base) as phone:
-        page = phone.sign_in(WORKER, "/today")
+        page = phone.sign_in(WORKER, "/")
         phone.signed_in(page)
         phone.has_stored()
         with phone.offline():
+            page.get_by_role("link", name="网格里有险情").click()
             page.locator(f"a[href='/cases/{case_id}']").click()
             page.locator("a[href='tel:119']").wait_for()
             page.locator("section.card", has_text="找人帮忙").locator("a[href^='tel:']").first.wait_for()

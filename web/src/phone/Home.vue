@@ -1,10 +1,12 @@
 <script setup lang="ts">
+import { defineAsyncComponent } from 'vue'
 import { lazyPage } from '../shell/router'
 import { account, may } from '../shell/session'
 import MyCommunity from './home/MyCommunity.vue'
 
 // Most who open the first page are residents.
 const Report = lazyPage(() => import('./Report.vue'))
+const GridDangers = defineAsyncComponent(() => import('./round/GridDangers.vue'))
 const Orders = lazyPage(() => import('./Orders.vue'))
 const Cases = lazyPage(() => import('./Cases.vue'))
 const FindCalls = lazyPage(() => import('../desk/calls/FindCalls.vue'))
@@ -12,7 +14,7 @@ const FindCalls = lazyPage(() => import('../desk/calls/FindCalls.vue'))
 
 <template>
   <Orders v-if="may('department')" />
-  <Report v-else-if="may('grid_worker') || account?.by_window_code" />
+  <Report v-else-if="may('grid_worker') || account?.by_window_code"><GridDangers v-if="may('grid_worker')" /></Report>
   <MyCommunity v-else-if="may('resident')" />
   <FindCalls v-else-if="account?.roles.join() === 'hotline'" />
   <Cases v-else />

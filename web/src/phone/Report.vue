@@ -230,6 +230,7 @@ usePageClass('has-sticky-buttons')
 
 <template>
   <Frame :back="account ? '' : doorway">
+    <slot />
     <form novalidate @submit.prevent="submit">
       <h1>{{ fields.category === ERRAND ? words.whichErrand : words.whatIsIt }}</h1>
       <div v-if="fields.joined && !id" class="card" role="status">

@@ -2,6 +2,7 @@
 import { computed, onScopeDispose, watchEffect } from 'vue'
 import { read } from '../../api/answers'
 import { path } from '../../shell/router'
+import DangerBar from '../../ui/DangerBar.vue'
 import { t } from './words'
 
 /** The dangers that no dispatcher has answered: a line that leads to them, and a mark in the title of the browser's tab. */
@@ -23,19 +24,5 @@ watchEffect(onCleanup => {
 </script>
 
 <template>
-  <div aria-live="assertive" class="unprinted">
-    <a v-if="count && path !== TRIAGE" :href="TRIAGE">{{ t.dangers(count) }} · <u>{{ t.answerNow }}</u></a>
-  </div>
+  <DangerBar :text="count && path !== TRIAGE ? t.dangers(count) : ''" :action="t.answerNow" :href="TRIAGE" />
 </template>
-
-<style scoped>
-a {
-  display: block;
-  padding: var(--gap-2) var(--gap-4);
-  border-left: 6px solid var(--seal);
-  background: var(--seal-pale);
-  color: var(--seal);
-  font-weight: 650;
-  text-decoration: none;
-}
-</style>

@@ -1,0 +1,13 @@
+<script setup lang="ts">
+import { readList } from '../../api/answers'
+import { url } from '../../api/routes'
+import DangerBar from '../../ui/DangerBar.vue'
+import { t } from './words'
+
+/** Leads from a grid worker's first page to the dangers in the grid. */
+const dangers = readList(url('/cases', { live_danger: true })).answer
+</script>
+
+<template>
+  <DangerBar :text="dangers?.items.length ? t.dangers : ''" :action="t.seeDangers" href="/today" />
+</template>
