@@ -48,7 +48,8 @@ def begin(
         form.get_by_label(each, exact=True).check()
     check(page)
     assert_plain(page)
-    form.get_by_role("button", name="下一步").click()
+    is_published = form.locator("input:checked:is([value=topic], [value=hearing])").count()
+    form.get_by_role("button", name="发布议题" if is_published else "下一步").click()
 
 
 def printed(page: Page, button: str, file: Path) -> str:

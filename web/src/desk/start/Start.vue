@@ -71,11 +71,12 @@ function done(begunId: string) {
   isBegun.value = isChosen.value = false
 }
 
+const beginsAsTopic = computed(() => procedure.value === 'topic' || procedure.value === 'hearing')
 /** A topic that was raised is not raised again when its admission has to be repeated. */
 let raised = ''
 async function goOn() {
   if (!places.value.length) throw new Error(t.needsPlaces)
-  if (procedure.value !== 'topic' && procedure.value !== 'hearing') return void (isBegun.value = true)
+  if (!beginsAsTopic.value) return void (isBegun.value = true)
   raised ||= (await take('/topics', { ...fields.value, text: fields.value.text || fields.value.title })).topic_id
   await take(url('/topics/{topic_id}/admission', { topic_id: raised }), { reason: t.raisedByUs })
   done(raised)
@@ -109,7 +110,7 @@ async function goOn() {
         </label>
       </fieldset>
       <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
-      <button class="button main" :disabled="sending.busy">{{ t.next }}</button>
+      <button class="button main" :disabled="sending.busy">{{ beginsAsTopic ? t.publish : t.next }}</button>
     </form>
     <template v-if="isBegun">
       <div><button type="button" class="button plain" @click="isBegun = false">{{ t.back }}</button></div>

@@ -45,6 +45,7 @@ const zh = {
   mayNeedOwners: (subject: string): string => `从内容看，这件事可能属于“${subject}”，这类事项须由业主按法定比例表决。`,
   doubtedHow: '如果是，请按该类别发起；如果不是，可以继续，但会议或表决的公示页上会有相应提示。',
   next: '下一步',
+  publish: '发布议题',
   back: '返回修改',
   raisedByUs: '居委会提出，予以受理。',
 }
@@ -95,6 +96,7 @@ const en: typeof zh = {
   doubtedHow:
     'If so, start it under that subject. If not, carry on; the public page of the assembly or vote will show a warning.',
   next: 'Next',
+  publish: 'Publish the topic',
   back: 'Back to the matter',
   raisedByUs: 'Raised and admitted by the committee.',
 }
