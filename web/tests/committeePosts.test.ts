@@ -1,6 +1,8 @@
 import { afterEach, expect, test, vi } from 'vitest'
 import voteView from '../../tests/contract/golden/governance.vote_view.json'
 import { callerId } from '../src/api/call'
+import type { VoteView } from '../src/api/types'
+import { givenToCorrect } from '../src/desk/decisions/defaults'
 import { dayIn } from '../src/desk/election/begin'
 import Elect from '../src/desk/election/Elect.vue'
 import Election from '../src/desk/election/Election.vue'
@@ -62,4 +64,20 @@ test.each([
 test('somebody who is elected to two posts is pointed out', async () => {
   const vote = election('m', '换届（委员）')
   await show(Election, { vote, actions: [] }, answersWith(vote, director)).says('王桂兰当选了不止一个职位')
+})
+
+test.each([
+  ['2026-03-01T08:00:00Z', true],
+  ['2026-03-03T08:00:00Z', false],
+])('a roll of %s is outdated by an objection upheld for another post: %s', async (answered_at, isOutdated) => {
+  const vote = election('m', '换届（委员）', { state: 'roll_published', roll: { answered_at } })
+  const other = { ...director, objections: [{ about: 'roll', upheld: true, answered_at: '2026-03-02T08:00:00Z' }] }
+  const { page, says } = show(Election, { vote, actions: [] }, answersWith(vote, other))
+  await says('居委会各职位')
+  expect(page.textContent.includes('本名册是在那之前编制的')).toBe(isOutdated)
+})
+
+test('a roll that is made again keeps the day of the election', () => {
+  const vote = { ...director, roll: { as_of: dayIn(40) } } as unknown as VoteView
+  expect(givenToCorrect('request_roll', vote)).toEqual({ as_of: dayIn(40) })
 })

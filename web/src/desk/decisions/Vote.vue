@@ -136,6 +136,7 @@ async function refresh() {
         <p v-if="until" class="day">{{ (vote.state === 'noticed' ? t.votingFrom : t.until)(moment(until)) }}</p>
         <p v-if="vote.roll?.count && vote.opens_at" class="tally"><strong>{{ vote.participated }}</strong>/{{ vote.roll.count }} {{ t.participated }}</p>
       </section>
+      <p v-if="action?.lacks?.some(({ code }) => code === 'too_few_electors')">{{ t.tooFew }}</p>
       <Prints v-if="vote.roll?.count && !count && !isOver" :vote="vote" />
       <p v-if="vote.opens_at && !count && !isOver" class="soft">{{ t.papersHow }}</p>
       <p v-if="vote.followed_by"><RowLink :to="vote.followed_by">{{ t.openNextRound }}</RowLink></p>

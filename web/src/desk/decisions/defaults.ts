@@ -42,6 +42,7 @@ export function givenToCorrect(step: string, vote: VoteView): Answers {
       topic_subject: topic_subject ?? '',
     }
   }
+  if (step === 'request_roll' && vote.roll && isElection(vote)) return { as_of: vote.roll.as_of }
   if (step !== 'correct_notice') return {}
   const { opens_at, closes_at, extended_until } = vote
   return Object.fromEntries(

@@ -136,6 +136,7 @@ const zh = {
   study: '查看研究意见',
   others: '其他操作',
   correctRegister: '对名册的异议成立。名册来自居民档案：请先在档案里补登或更正这个人，再回来重新编制名册。',
+  tooFew: '名册来自居民档案。档案不全的，请运维人员先导入，再到“其他操作”里重新编制名册。',
   openRegister: '打开居民档案',
   electionStates: { certified: '结果已确认', rejected: '无人当选' } as Record<string, string>,
   seats: (n: number): string => `应选${n}人`,
@@ -328,6 +329,7 @@ const en: typeof zh = {
   others: 'Other steps',
   correctRegister:
     'The objection is upheld. Add or correct the person in the register first, then make the roll again.',
+  tooFew: 'If the register is incomplete, ask the operator to import it, then make the roll again under “Other steps”.',
   openRegister: 'Open the register',
   electionStates: { certified: 'Certified', rejected: 'Nobody elected' },
   seats: n => `Seats: ${n}`,

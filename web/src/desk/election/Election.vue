@@ -10,7 +10,7 @@ import './election.css'
 import Mandates from './Mandates.vue'
 import Members from './Members.vue'
 import Nomination from './Nomination.vue'
-import { postOf, readElections } from './posts'
+import { postOf, readElections, withLaterObjection } from './posts'
 import Posts from './Posts.vue'
 import { take } from '../queue/step'
 import { BEFORE_NOTICE } from '../vote/announcing'
@@ -39,6 +39,7 @@ const elections = computed(() =>
     .filter(({ state }) => state !== 'voided'),
 )
 const others = computed(() => elections.value?.filter(each => each.vote_id !== props.vote.vote_id) ?? [])
+const objected = computed(() => props.vote.state === 'roll_published' && withLaterObjection(props.vote, others.value))
 const correctsDraft = ref(false)
 const isCorrecting = ref(false)
 const sending = attempt()
@@ -58,6 +59,7 @@ const withdraw = ({ code, name }: CandidateView) =>
 
 <template>
   <div class="election">
+    <p v-if="objected" class="warning" role="note">{{ t.rollOutdated(objected.title) }}</p>
     <section v-if="vote.subject !== 'recall' && offers('name_candidates') && (isCorrecting || !vote.candidates.length)" class="next">
       <h3>{{ t.nominate }}</h3>
       <Nomination :vote="vote" :others="others" @done="named" />

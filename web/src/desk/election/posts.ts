@@ -78,3 +78,11 @@ export function electedTwice(elections: VoteView[]): string[] {
   const doubled = seats.filter(one => seats.some(({ name, post }) => name === one.name && post !== one.post))
   return [...new Set(doubled.map(({ name }) => name))]
 }
+
+/** Return another election in which an objection to the roll was upheld after this one's roll was made. */
+export function withLaterObjection({ roll }: VoteView, others: VoteView[]): VoteView | undefined {
+  const madeMs = Date.parse(roll?.answered_at ?? '')
+  return others.find(({ objections }) =>
+    objections.some(each => each.about === 'roll' && each.upheld && Date.parse(each.answered_at ?? '') > madeMs),
+  )
+}

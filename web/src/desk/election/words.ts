@@ -24,6 +24,8 @@ const zh = {
   standsElsewhere: (name: string, post: string): string =>
     `${name}也是${post}候选人。如果是同一个人，可能同时当选两个职位。`,
   electedTwice: (name: string): string => `${name}当选了不止一个职位。如果是同一个人，请交选举委员会处理。`,
+  rollOutdated: (title: string): string =>
+    `“${title}”的名册有异议成立，本名册是在那之前编制的。请先别锁定：更正居民档案后，到“其他操作”里重新编制名册。`,
   group: '居民小组',
   someBuildings: '指定楼栋或单元',
   needsPlaces: '请选择这个居民小组的楼栋或单元。',
@@ -131,6 +133,8 @@ const en: typeof zh = {
     `${name} is also standing for ${post}. If this is the same person, they could win both posts.`,
   electedTwice: name =>
     `${name} was elected to more than one post. If this is the same person, refer it to the election committee.`,
+  rollOutdated: title =>
+    `An objection to the roll of “${title}” was upheld after this roll was made. Before you freeze it, correct the register and make the roll again under “Other steps”.`,
   group: 'Residents’ group',
   someBuildings: 'Some buildings or doorways',
   needsPlaces: 'Choose the buildings or doorways of this group.',
