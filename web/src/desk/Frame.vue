@@ -198,6 +198,7 @@ main {
     display: inline-flex;
   }
   main {
+    position: relative;
     overflow: auto;
   }
   .desk {

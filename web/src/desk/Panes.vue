@@ -38,6 +38,7 @@ const emit = defineEmits<{ back: [] }>()
     grid-template-rows: auto 1fr;
   }
   .detail {
+    position: relative;
     overflow: auto;
     background: var(--paper);
   }

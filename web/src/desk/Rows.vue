@@ -67,6 +67,7 @@ button:hover {
 }
 @media (min-width: 60rem) {
   ul {
+    position: relative;
     overflow: auto;
   }
 }

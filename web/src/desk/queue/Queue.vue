@@ -71,6 +71,7 @@ const pickAll = () => (picked.value = hasAll.value ? [] : props.lines.map(({ key
   min-height: 0;
 }
 .rows {
+  position: relative;
   flex: 1;
   overflow: auto;
 }
