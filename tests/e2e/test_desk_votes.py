@@ -129,6 +129,25 @@ def test_the_desk_asks_for_an_unclear_subject_and_residents_see_the_doubt(
         expect(phone.open(vote).get_by_role("note")).to_contain_text("此事项可能涉及")
 
 
+def test_residents_see_whether_they_are_on_a_published_roll(district: Any, browser: Browser) -> None:
+    people = Neighbourhood(district, [])
+    vote = drafted(people)
+    listed(people, vote)
+    elector = signed_in(district, heads_of(GRID, at_most=1)[0])
+    for person, said in ((elector, "您已列入名册"), (district.person("resident"), "名册里没有您")):
+        with handset(browser, district.base) as phone:
+            phone.use_session(person.token)
+            phone.open(vote).get_by_role("heading", name=said).wait_for()
+
+
+def test_a_long_form_scrolls_in_its_pane_and_the_desk_stays(district: Any, sit_down: SitDown) -> None:
+    vote = drafted(Neighbourhood(district, []), title="义务理发", text="是否免费为老人理发")
+    page = sit_down(COMMITTEE, f"/desk/decisions#{vote.rpartition('/')[2]}")
+    page.set_viewport_size({"width": 1366, "height": 600})
+    page.get_by_label("事项类别").wait_for()
+    assert page.evaluate("document.documentElement.scrollHeight") == 600
+
+
 def test_a_correction_stays_open_while_the_page_refreshes(district: Any, sit_down: SitDown) -> None:
     people = Neighbourhood(district, [])
     vote = drafted(people)

@@ -2,6 +2,7 @@
 import { computed, onScopeDispose, shallowRef } from 'vue'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
+import { isPast } from '../../api/time'
 import type { EntitlementView } from '../../api/types'
 import Concerns from '../../result/Concerns.vue'
 import Turnout from '../../result/Turnout.vue'
@@ -122,6 +123,11 @@ onScopeDispose(() => clearInterval(timer))
           <section v-else-if="isOpen && !kept.length && !unused && mine.answer.value" class="card">
             <h2>{{ mine.answer.value.items.length ? t.usedTitle : t.notOnRoll }}</h2>
             <p>{{ mine.answer.value.items.length ? t.used : vote.roll_kind === 'owners' ? t.ownersOnly : t.notOnRollHow }}</p>
+          </section>
+          <section v-else-if="vote.state === 'roll_published' && may('resident') && !account?.by_window_code && mine.answer.value" class="card">
+            <h2>{{ mine.answer.value.items.length ? t.onRoll : t.notOnRoll }}</h2>
+            <p v-if="!mine.answer.value.items.length">{{ vote.roll_kind === 'owners' ? t.ownersOnly : t.notOnRollHow }}</p>
+            <p v-if="vote.roll_objections_until && !isPast(vote.roll_objections_until)">{{ t.objectUntil(moment(vote.roll_objections_until)) }}</p>
           </section>
           <section v-for="each in mine.answer.value?.items.filter(({ read_as }) => read_as)" :key="each.entitlement_id" class="card">
             <h2>{{ t.readAs(each.read_as!.map(option => t.options[option]).join()) }}</h2>
