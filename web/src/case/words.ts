@@ -243,7 +243,7 @@ const zh = {
   noContact: '未留联系方式',
   isOfAnother: '这是别人的上报。您可以看到进展，看不到原文和照片。',
   urged: (n: number, when: string): string => `已催办${n}次，最近一次：${when}`,
-  release: '公开',
+  release: '设为公开',
   releaseFile: (label: string): string => `公开：${label}`,
   released: '已在“身边事”公开',
   takeBack: '撤下',
