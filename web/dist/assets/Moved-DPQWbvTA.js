@@ -1,1 +1,0 @@
-import{an as e,dt as t,en as n,hn as r,ht as i}from"./index-pTKxpR_l.js";import{i as a}from"./address-BqTP18Ta.js";var o=e({__name:`Moved`,setup(e){return t(a(i.value.includes(`handed`)?{handed_over:!0,sort:`due`}:{}),`replaceState`),(e,t)=>(r(),n(`div`))}});export{o as default};

@@ -1,1 +1,0 @@
-import{an as e,dt as t,en as n,hn as r}from"./index-pTKxpR_l.js";var i=e({__name:`Moved`,setup(e){return t(`/cockpit/review`,`replaceState`),(e,t)=>(r(),n(`div`))}});export{i as default};

@@ -1,1 +1,0 @@
-import{Fn as e,Rn as t,Zt as n,an as r,en as i,hn as a,rn as o}from"./index-pTKxpR_l.js";import{t as s}from"./Register-C3-OCIY5.js";import{t as c}from"./words-DsZgZwbj.js";var l={class:`stack`},u={class:`soft`},d=r({__name:`Representatives`,setup(r){return(r,d)=>(a(),i(`article`,l,[n(`h2`,null,t(e(c).register),1),n(`p`,u,t(e(c).registerHow),1),o(s)]))}});export{d as default};

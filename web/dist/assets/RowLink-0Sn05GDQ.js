@@ -1,1 +1,0 @@
-import{an as e,en as t,hn as n,qt as r,vn as i}from"./index-pTKxpR_l.js";var a=[`href`],o=e({__name:`RowLink`,props:{to:{}},setup(e){let o=e,s=()=>location.hash=o.to;return(o,c)=>(n(),t(`a`,{href:`#${e.to}`,onClick:r(s,[`prevent`,`stop`])},[i(o.$slots,`default`)],8,a))}});export{o as t};

@@ -1,1 +1,0 @@
-import{Fn as e,Rn as t,Zt as n,an as r,en as i,hn as a}from"./index-pTKxpR_l.js";import{t as o}from"./words-cvVnrJzx.js";var s={role:`status`},c=r({__name:`SignInCode`,props:{code:{}},setup(r){return(c,l)=>(a(),i(`p`,s,[n(`strong`,null,t(r.code?e(o).code(r.code):e(o).noCodes),1)]))}});export{c as default};

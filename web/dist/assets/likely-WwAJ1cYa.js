@@ -1,1 +1,0 @@
-import{Lt as e,Nn as t}from"./index-pTKxpR_l.js";var n=t();e(()=>import(`./everyday-cJrurKnk.js`).then(e=>n.value=e.likely,()=>{}),[]);var r=(e,t)=>{var r;return((r=n.value)==null?void 0:r.call(n,e,t))??[]};export{r as t};

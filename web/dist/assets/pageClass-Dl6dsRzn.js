@@ -1,1 +1,0 @@
-import{fn as e,pn as t}from"./index-pTKxpR_l.js";var n=new Map;function r(e,t){let r=(n.get(e)??0)+t;n.set(e,r),document.documentElement.classList.toggle(e,r>0)}function i(n){e(()=>r(n,1)),t(()=>r(n,-1))}export{i as t};

@@ -1,1 +1,0 @@
-import{Nn as e}from"./index-pTKxpR_l.js";var t=e(null);export{t};

@@ -1,1 +1,0 @@
-import{Nn as e,in as t}from"./index-pTKxpR_l.js";function n(n){let r=e(t(n));return n().then(e=>r.value=e.default,()=>{}),r}export{n as t};

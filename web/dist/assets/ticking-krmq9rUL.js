@@ -1,1 +1,0 @@
-import{Nn as e,Ot as t,kn as n}from"./index-pTKxpR_l.js";function r(r=1e3){let i=e(t()),a=setInterval(()=>i.value=t(),r);return n(()=>clearInterval(a)),i}export{r as t};

@@ -1,1 +1,0 @@
-import{Cn as e,Nn as t,i as n}from"./index-pTKxpR_l.js";var r=t(0);e(()=>{var e;return(e=n.value)==null?void 0:e.account_id},()=>r.value=0);export{r as t};
