@@ -131,10 +131,11 @@ def test_the_desk_asks_for_an_unclear_subject_and_residents_see_the_doubt(
 
 def test_residents_see_whether_they_are_on_a_published_roll(district: Any, browser: Browser) -> None:
     people = Neighbourhood(district, [])
-    vote = drafted(people)
+    ours, other = f"{GRID}-s11-d1", f"{GRID}-s11-d2"
+    vote = drafted(people, places=[ours], mode="open")
     listed(people, vote)
-    elector = signed_in(district, heads_of(GRID, at_most=1)[0])
-    for person, said in ((elector, "您已列入名册"), (district.person("resident"), "名册里没有您")):
+    for doorway, said in ((ours, "您已列入名册"), (other, "名册里没有您")):
+        person = signed_in(district, heads_of(doorway, at_most=1)[0])
         with handset(browser, district.base) as phone:
             phone.use_session(person.token)
             phone.open(vote).get_by_role("heading", name=said).wait_for()
