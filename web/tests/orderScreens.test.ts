@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest'
 import { createApp, type Component } from 'vue'
-import type { OrderView, TimelineEntry } from '../src/api/types'
-import { courseOf } from '../src/case/course'
+import type { CaseView, OrderView, TimelineEntry } from '../src/api/types'
+import { courseOf, spanOf } from '../src/case/course'
 import Parts from '../src/case/Parts.vue'
 import CrewNotes from '../src/case/steering/CrewNotes.vue'
 import { supervisorOf } from '../src/case/steering/supervision'
@@ -67,4 +67,13 @@ test('a supervision keeps its author in later rounds', () => {
   const orders = [{}, given('2026-03-03T01:00:00Z', 'inspector'), given('2026-03-02T01:00:00Z', 'dispatcher')]
   expect(supervisorOf(orders as OrderView[])).toBe('督查员')
   expect(t.given('', '3月2日')).toBe('提出时间：3月2日')
+})
+
+test.each([
+  [true, 'reported', false],
+  [true, 'classified', true],
+  [false, 'reported', true],
+])('with danger %s, a %s case counts down to its deadline: %s', (danger, state, counts) => {
+  const view = { danger, state, due_at: '2026-03-05T08:00:00Z', reported_at: '2026-03-02T08:00:00Z' } as CaseView
+  expect(spanOf(view, [], []) !== null).toBe(counts)
 })

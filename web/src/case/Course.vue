@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import type { CaseView, TimelineEntry } from '../api/types'
 import { words } from '../words/words'
 import { clock, date } from '../desk/times'
-import { courseOf } from './course'
+import { courseOf, isAlarm } from './course'
 import { t } from './words'
 
 /** The six steps of a case: when each was entered and by whom, and what has to happen before the next. */
@@ -36,7 +36,7 @@ const lookOf = (step: number) => ({
         <span>{{ who(entry) }}</span>
         <span v-if="latest && index + 1 === view.step" class="latest">{{ t.deeds[latest.step] }} {{ date(latest.at) }}</span>
       </template>
-      <span v-else-if="view.step">{{ t.ahead[index] }}</span>
+      <span v-else-if="view.step">{{ index === 1 && isAlarm(view) ? t.alarmLimit : t.ahead[index] }}</span>
     </li>
   </ol>
 </template>

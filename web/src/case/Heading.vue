@@ -6,12 +6,13 @@ import { entries } from '../outbox/outbox'
 import Loop from '../ui/Loop.vue'
 import { moment } from '../words/time'
 import { words } from '../words/words'
+import { isAlarm } from './course'
 import { t } from './words'
 
 /** The top of a phone's page: where the case or the order stands, until when, and what is still on its way. */
 const props = defineProps<{ view: CaseView | null; about: CaseView | OrderView; state: string }>()
 
-const isAlarmed = computed(() => props.about.danger && props.about.state === 'reported')
+const isAlarmed = computed(() => isAlarm(props.about))
 const due = computed(() => !isAlarmed.value && props.about.due_at)
 const isLate = computed(() => !isAlarmed.value && isPast(props.about.due_at))
 const pending = computed(() =>

@@ -30,6 +30,9 @@ export function courseOf(entries: TimelineEntry[], step: number): (TimelineEntry
   return [1, 2, 3, 4, 5, 6].map(each => (each <= step ? entered.get(each) : undefined))
 }
 
+/** Return whether a danger waits for the dispatcher, who has minutes and not the usual time for classifying. */
+export const isAlarm = ({ danger, state }: CaseView | OrderView): boolean => !!danger && state === 'reported'
+
 export interface Span {
   since: number
   due: number
@@ -39,7 +42,7 @@ export interface Span {
 
 /** Return from when to when the clock of the state at hand runs; null where none does. */
 export function spanOf(view: CaseView, entries: TimelineEntry[], ledger: DeadlineView[]): Span | null {
-  if (!view.due_at) return null
+  if (!view.due_at || isAlarm(view)) return null
   const entered = entries
     .filter((entry, index) => entry.state === view.state && entries[index - 1]?.state !== view.state)
     .pop()

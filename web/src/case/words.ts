@@ -41,6 +41,7 @@ const zh = {
 
   // The six steps
   course: '办理进度',
+  alarmLimit: '5分钟内',
   ahead: ['', '4个工作小时内', '部门签收后', '部门办结后', '回访之后', '结案15天内'],
   deeds: {
     mark_confidential: '设为保密',
@@ -356,6 +357,7 @@ const en: typeof zh = {
   recorded: 'Submitted',
 
   course: 'Progress',
+  alarmLimit: 'within 5 minutes',
   ahead: [
     '',
     'Within 4 working hours',
