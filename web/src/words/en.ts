@@ -121,7 +121,7 @@ export const en: typeof zh = {
   inWordsHow: 'Where, what, and for how long',
   danger: 'Somebody’s life is in danger',
   emergency: { 119: 'Fire', 120: 'Ambulance', 110: 'Police' },
-  dangerHeard: 'A life may be in danger. Call for help now; do not wait for our answer:',
+  dangerHeard: 'A life may be in danger. Get to safety and call for help now; do not wait for our answer:',
   dangerOpen: 'The danger that you reported earlier is still an open case. If anybody is at risk, call now:',
   dangerUnsent: 'This has not arrived yet. If somebody is in danger, call:',
   gas: 'If you smell gas: touch no switch, light no flame, and go outside before you call 119.',

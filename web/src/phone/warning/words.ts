@@ -6,7 +6,7 @@ const zh = {
     trapped: '如果有人被困：不要强行扒门或自行施救。困在电梯里的，按警铃等待救援。',
     collapse: '如果有人晕倒：先打120，照接线员说的做。',
   },
-  callFirst: '情况紧急的，请先打电话，到安全的地方再上报：',
+  callFirst: '情况紧急的，请先到安全的地方打电话，再上报：',
 }
 
 const en: typeof zh = {
@@ -15,7 +15,7 @@ const en: typeof zh = {
     trapped: 'If somebody is trapped: do not force a door or attempt a rescue. In a lift, press the alarm and wait.',
     collapse: 'If somebody has collapsed: ring 120 first, and do as they tell you.',
   },
-  callFirst: 'In an emergency, call first, and report once you are safe:',
+  callFirst: 'In an emergency, get to safety and call before you report:',
 }
 
 /** What the report form advises while a danger is being typed. */
