@@ -75,10 +75,11 @@ def lines(words: Words, vote: VoteView) -> list[Line]:
         return []
     names = {code: words(key) for code, key in _OPTIONS.items()}
     names |= {each.code: each.name for each in vote.candidates}
-    marks = {each.code: words("candidate_withdrawn") for each in vote.candidates if each.withdrawn}
+    marks: dict[str, str] = {}
     if vote.elected is not None:
         marks |= dict.fromkeys(vote.elected.elected, words("elected"))
         marks |= dict.fromkeys(vote.elected.tied, words("tied"))
+    marks |= {each.code: words("candidate_withdrawn") for each in vote.candidates if each.withdrawn}
     areas = vote.totals.options_area_hundredths_m2
     found = [
         Line(names.get(code, code), ballots, areas.get(code, 0), marks.get(code, ""))
@@ -97,9 +98,13 @@ def verdict_of_election(words: Words, vote: VoteView) -> str | None:
     """Return who was elected; None for a vote that is no valid election."""
     if vote.elected is None or not vote.elected.valid:
         return None
-    names = {each.code: each.name for each in vote.candidates}
-    elected = ("、" if words.is_chinese else ", ").join(names[code] for code in vote.elected.elected)
-    return words("elected_are", names=elected) if elected else words("nobody_elected")
+    candidates = {each.code: each for each in vote.candidates}
+    winners = [candidates[code] for code in vote.elected.elected]
+    comma = "、" if words.is_chinese else ", "
+    elected = comma.join(each.name for each in winners if not each.withdrawn)
+    withdrawn = comma.join(each.name for each in winners if each.withdrawn)
+    text = words("elected_are", names=elected) if elected else words("nobody_elected")
+    return text + words("seats_vacated", names=withdrawn) if withdrawn else text
 
 
 def sequel(words: Words, vote: VoteView) -> str | None:

@@ -161,6 +161,7 @@ candidate: { zh: "候选人", en: "Candidate" }
 candidate_withdrawn: { zh: "已退出", en: "Withdrawn" }
 elected: { zh: "当选", en: "Elected" }
 elected_are: { zh: "{names}当选", en: "Elected: {names}" }
+seats_vacated: { zh: "；{names}已退出，名额空缺", en: "; {names} withdrew, leaving a vacancy" }
 nobody_elected: { zh: "无人当选", en: "Nobody was elected" }
 tied: { zh: "票数相同，须再次投票", en: "Tied; another vote decides" }
 spoiled: { zh: "废票", en: "Invalid" }

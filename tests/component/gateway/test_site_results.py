@@ -60,14 +60,15 @@ def test_exactly_half_is_said_to_be_too_few(cell, counts, said):
 
 
 @pytest.mark.parametrize(
-    ("ballots", "seats", "said"),
+    ("ballots", "seats", "withdrawn", "said"),
     [
-        ((5, 8, 2), 1, ["李<b>秀英</b>当选", "李<b>秀英</b> 当选 8 王建国 5 张敏 2"]),
-        ((9, 7, 7), 2, ["王建国当选", "王建国 当选 9", "张敏 票数相同，须再次投票 7"]),
-        ((4, 4, 4), 1, ["无人当选"]),
+        ((5, 8, 2), 1, None, ["李<b>秀英</b>当选", "李<b>秀英</b> 当选 8 王建国 5 张敏 2"]),
+        ((9, 7, 7), 2, None, ["王建国当选", "王建国 当选 9", "张敏 票数相同，须再次投票 7"]),
+        ((4, 4, 4), 1, None, ["无人当选"]),
+        ((9, 2, 8), 2, "c0", ["张敏当选；王建国已退出，名额空缺", "王建国 已退出 9"]),
     ],
 )
-def test_an_election_names_its_candidates_and_who_was_elected(cell, ballots, seats, said):
+def test_an_election_names_its_candidates_and_who_was_elected(cell, ballots, seats, withdrawn, said):
     names = {"c0": "王建国", "c1": "李<b>秀英</b>", "c2": "张敏"}
     options, rule, counts = (
         dict(zip(names, ballots, strict=True)),
@@ -78,7 +79,13 @@ def test_an_election_names_its_candidates_and_who_was_elected(cell, ballots, sea
     text = shown(
         cell,
         candidates=tuple(
-            CandidateView(code=code, name=name, nominated_by=NominatedBy.PARTY, nominators=0)
+            CandidateView(
+                code=code,
+                name=name,
+                nominated_by=NominatedBy.PARTY,
+                nominators=0,
+                withdrawn=code == withdrawn,
+            )
             for code, name in names.items()
         ),
         totals=Totals(

@@ -23,10 +23,15 @@ export const countOf = (of?: { [Part in keyof Count]?: Count[Part] | null } | nu
 const nameIn = ({ candidates }: Vote, code: string): string =>
   candidates.find(each => each.code === code)?.name ?? t.options[code] ?? code
 
+const hasWithdrawn = ({ candidates }: Vote, code: string): boolean =>
+  candidates.some(each => each.code === code && each.withdrawn)
+
 export function verdict(vote: Vote, { outcome, elected }: Count): string {
   if (!outcome.valid) return t.noQuorum
-  if (elected) return t.electedAre(elected.elected.map(code => nameIn(vote, code)))
-  return outcome.passed ? t.passed : t.notPassed
+  if (!elected) return outcome.passed ? t.passed : t.notPassed
+  const seated = elected.elected.filter(code => !hasWithdrawn(vote, code)).map(code => nameIn(vote, code))
+  const withdrawn = elected.elected.filter(code => hasWithdrawn(vote, code)).map(code => nameIn(vote, code))
+  return t.electedAre(seated) + (withdrawn.length ? t.vacatedBy(withdrawn) : '')
 }
 
 /** Return what follows a published count that has failed or has left seats vacant, or else nothing. */
@@ -84,9 +89,9 @@ export function sentences({ roll_kind }: Vote, { outcome }: Count): string[] {
 /** Return the options with their ballots; of candidates, those with most come first. */
 export function lines(vote: Vote, { totals, elected }: Count): Line[] {
   const markOf = (code: string): string => {
+    if (hasWithdrawn(vote, code)) return t.withdrawn
     if (elected?.elected.includes(code)) return t.elected
-    if (elected?.tied.includes(code)) return t.tied
-    return vote.candidates.some(each => each.code === code && each.withdrawn) ? t.withdrawn : ''
+    return elected?.tied.includes(code) ? t.tied : ''
   }
   const codes = vote.candidates.length ? Object.keys(totals.options) : Object.keys(t.options)
   const found = codes.map(code => ({
