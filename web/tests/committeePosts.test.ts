@@ -7,6 +7,7 @@ import { dayIn } from '../src/desk/election/begin'
 import Elect from '../src/desk/election/Elect.vue'
 import Election from '../src/desk/election/Election.vue'
 import { learn } from '../src/outbox/store'
+import { lines, verdict, type Count } from '../src/result/wording'
 import { show } from './committeeDesk'
 
 afterEach(() => vi.dynamicImportSettled())
@@ -80,4 +81,33 @@ test.each([
 test('a roll that is made again keeps the day of the election', () => {
   const vote = { ...director, roll: { as_of: dayIn(40) } } as unknown as VoteView
   expect(givenToCorrect('request_roll', vote)).toEqual({ as_of: dayIn(40) })
+})
+
+const vacated = election('m', '换届（委员）', {
+  state: 'certified',
+  candidates: [
+    { code: 'c01', name: '王桂兰', withdrawn: true },
+    { code: 'c02', name: '张敏' },
+  ],
+  elected: { elected: ['c01', 'c02'], tied: [] },
+  totals: { options: { c01: 9, c02: 8 } },
+  outcome: { valid: true },
+}) as unknown as VoteView & Count
+
+test('a winner who has withdrawn is not announced as elected', () => {
+  expect(verdict(vacated, vacated)).toBe('张敏当选；王桂兰已退出，名额空缺')
+  expect(lines(vacated, vacated).map(({ mark }) => mark)).toEqual(['已退出', '当选'])
+})
+
+test('the seat of a winner who has withdrawn leads to a by-election', async () => {
+  const { page, says, sent } = show(Election, { vote: vacated, actions: [] }, answersWith(vacated))
+  await says('发起补选')
+  page.querySelector<HTMLElement>('[aria-label=居委会各职位] li:last-child button')!.click()
+  await says('发起选举并公布名册')
+  page.querySelector('form')!.dispatchEvent(new Event('submit'))
+  await vi.waitFor(() => expect(sent()).toMatchObject([{ title: '换届（委员）（补选）', seats: 1 }]), 4000)
+  const begun = election('b', '换届（委员）（补选）', { seats: 1, repeats: null, elected: null })
+  const later = show(Election, { vote: vacated, actions: [] }, answersWith(begun, vacated))
+  await later.says('（补选）')
+  expect(later.page.textContent).not.toContain('发起补选')
 })

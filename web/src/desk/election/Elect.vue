@@ -17,8 +17,8 @@ import { t } from './words'
 /** The first form of an election of the committee or of representatives, with the days that the law sets. */
 const props = defineProps<{
   matter?: { title: string; text: string; places: string[] }
-  /** The election for another post of the same committee, and the post to elect now. */
-  follows?: { vote: VoteView; post: Post }
+  /** The election for another post of the same committee, the post to elect now, and its seats if this is a by-election. */
+  follows?: { vote: VoteView; post: Post; vacated: number }
 }>()
 const emit = defineEmits<{ done: [id: string] }>()
 
@@ -41,7 +41,8 @@ watch(office, (chosen, before) => {
 const SEATS = { all: USUAL_SEATS, director: 1, deputies: 1, members: 3 }
 const post = ref<Post>(props.follows?.post ?? 'director')
 const usualSeats = (): number => (office.value === 'committee' ? SEATS[post.value] : USUAL_SEATS)
-const seats = ref(usualSeats())
+const vacated = props.follows?.vacated
+const seats = ref(vacated || usualSeats())
 watch([office, post], () => (seats.value = usualSeats()))
 const kind = ref<'adults' | 'households'>(earlier?.roll_kind === 'households' ? 'households' : 'adults')
 const day = ref(sharedDay() ?? dayIn(USUAL_DAYS))
@@ -55,7 +56,7 @@ function sharedDay(): string | undefined {
 
 const elections = readElections(community)
 const duplicate = computed(() =>
-  office.value === 'committee' ? overlapping(post.value, elections.answer.value ?? []).pop() : undefined,
+  office.value === 'committee' && !vacated ? overlapping(post.value, elections.answer.value ?? []).pop() : undefined,
 )
 
 const rules = read(() => '/decision-rules' as const).answer
@@ -82,7 +83,10 @@ const submit = () =>
       place,
       places: isSome ? chosenPlaces.value : [],
       office: office.value,
-      title: office.value === 'committee' ? withPost(title.value, post.value) : title.value,
+      title:
+        office.value === 'committee'
+          ? withPost(title.value, post.value, vacated ? t.byElectionEnding : '')
+          : title.value,
       text: text.value,
     }
     const draft = { ...about, subject: 'election', seats: seats.value, roll_kind: kind.value } as const

@@ -3,7 +3,7 @@ import { computed, defineAsyncComponent, ref } from 'vue'
 import type { VoteView } from '../../api/types'
 import RowLink from '../decisions/RowLink.vue'
 import { stateOf } from '../decisions/words'
-import { electedTwice, overlapping, POSTS, winnersOf, type Post } from './posts'
+import { electedTwice, overlapping, POSTS, vacatedSeats, winnersOf, type Post } from './posts'
 import { t } from './words'
 
 const Elect = defineAsyncComponent(() => import('./Elect.vue'))
@@ -32,6 +32,7 @@ function open(id: string) {
           <strong>{{ t.posts[post] }}</strong>
           <button v-if="chosen === post" type="button" class="button plain last" @click="chosen = undefined">{{ t.notNow }}</button>
           <button v-else-if="!rounds.length" type="button" class="button last" :class="{ main: post === next && !chosen }" @click="chosen = post">{{ t.beginPost[post] }}</button>
+          <button v-else-if="vacatedSeats(rounds)" type="button" class="button main last" @click="chosen = post">{{ t.beginByElection(vacatedSeats(rounds)) }}</button>
         </div>
         <div v-for="each in rounds" :key="each.vote_id" class="beside">
           <span v-if="each.vote_id === vote.vote_id">{{ t.thisElection }}</span>
@@ -40,7 +41,7 @@ function open(id: string) {
           <span v-if="winnersOf(each).length">{{ t.winners(winnersOf(each).map(({ name }) => name)) }}</span>
           <span v-if="each.run_off && !each.followed_by" class="warning">{{ t.seatsLeft(each.run_off.seats) }}</span>
         </div>
-        <Elect v-if="chosen === post" :follows="{ vote, post }" @done="open" />
+        <Elect v-if="chosen === post" :follows="{ vote, post, vacated: vacatedSeats(rounds) }" @done="open" />
       </li>
     </ol>
   </section>

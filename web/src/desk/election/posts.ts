@@ -26,8 +26,8 @@ export function withoutPost(title: string): string {
   return found ? title.slice(0, title.indexOf(found.ending)) : title
 }
 
-export const withPost = (title: string, post: Post): string =>
-  post === 'all' ? withoutPost(title) : withEnding(withoutPost(title), t.postEnding(t.posts[post]))
+export const withPost = (title: string, post: Post, round = ''): string =>
+  post === 'all' ? withoutPost(title) : withEnding(withoutPost(title), t.postEnding(t.posts[post]) + round)
 
 const mayFillCommittee = (vote: VoteSummary): boolean =>
   ['election', 'run_off'].includes(vote.subject) &&
@@ -58,6 +58,16 @@ export const overlapping = (post: Post, elections: VoteView[]): VoteView[] =>
 
 export const winnersOf = ({ candidates, elected }: VoteView): CandidateView[] =>
   candidates.filter(({ code, withdrawn }) => !withdrawn && elected?.elected.includes(code))
+
+/** Return how many seats winners have given up in these rounds, oldest first, that no later election is filling. */
+export function vacatedSeats(rounds: VoteView[]): number {
+  let seats = 0
+  for (const round of rounds) {
+    if (round.subject === 'election' && !round.repeats) seats = Math.max(0, seats - round.seats)
+    if (round.state === 'certified' && round.elected) seats += round.elected.elected.length - winnersOf(round).length
+  }
+  return seats
+}
 
 /** Published candidates have no id, so they are compared by name. */
 const bareName = ({ name }: { name: string }): string => name.replace(NAMESAKE_MARK, '')

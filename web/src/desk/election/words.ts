@@ -23,7 +23,8 @@ const zh = {
     `${name}已当选${post}。如果是同一个人，请核对是否还要提名。`,
   standsElsewhere: (name: string, post: string): string =>
     `${name}也是${post}候选人。如果是同一个人，可能同时当选两个职位。`,
-  electedTwice: (name: string): string => `${name}当选了不止一个职位。如果是同一个人，请交选举委员会处理。`,
+  electedTwice: (name: string): string =>
+    `${name}当选了不止一个职位。如果是同一个人，请交选举委员会处理，并在确认结果前，到放弃的那场选举里登记“退出选举”。`,
   rollOutdated: (title: string): string =>
     `“${title}”的名册有异议成立，本名册是在那之前编制的。请先别锁定：更正居民档案后，到“其他操作”里重新编制名册。`,
   group: '居民小组',
@@ -77,7 +78,8 @@ const zh = {
   correct: '更正候选人名单',
   withdraw: '退出选举',
   withdrawn: '已退出',
-  reallyWithdraw: (name: string): string => `登记${name}退出选举？登记后不能恢复。`,
+  reallyWithdraw: (name: string): string =>
+    `登记${name}退出选举？登记后不能恢复。如果得票足以当选，名额不递补，须在结果确认后补选。`,
   mandates: '委托投票',
   mandate: (giver: string, holder: string): string => `${giver}委托${holder}`,
   noMandates: '还没有委托。',
@@ -97,8 +99,10 @@ const zh = {
   reallyRevoke: (name: string): string => `撤回${name}的委托？`,
   members: '当选名单',
   ballots: (n: number): string => `${n}票`,
-  seatsLeft: (n: number): string => `还有${n}个名额没有选出，须另行选举。`,
+  seatsLeft: (n: number): string => `还有${n}个名额没有选出，须另行选举（结果确认后发起）。`,
   decidedNothing: '参加投票的人不够，须重新选举。',
+  beginByElection: (seats: number): string => `发起补选（缺${seats}人）`,
+  byElectionEnding: '（补选）',
   runOffEnding: '（另行选举）',
   beginRunOff: '发起另行选举',
   beginAgain: '重新选举',
@@ -132,7 +136,7 @@ const en: typeof zh = {
   standsElsewhere: (name, post) =>
     `${name} is also standing for ${post}. If this is the same person, they could win both posts.`,
   electedTwice: name =>
-    `${name} was elected to more than one post. If this is the same person, refer it to the election committee.`,
+    `${name} was elected to more than one post. If this is the same person, refer it to the election committee, and record the withdrawal from one post before confirming its result.`,
   rollOutdated: title =>
     `An objection to the roll of “${title}” was upheld after this roll was made. Before you freeze it, correct the register and make the roll again under “Other steps”.`,
   group: 'Residents’ group',
@@ -191,7 +195,8 @@ const en: typeof zh = {
   correct: 'Correct the list',
   withdraw: 'Withdraws',
   withdrawn: 'withdrawn',
-  reallyWithdraw: name => `Record that ${name} withdraws? This cannot be undone.`,
+  reallyWithdraw: name =>
+    `Record that ${name} withdraws? This cannot be undone. A seat that they win is filled by a by-election once the result is final.`,
   mandates: 'Mandates',
   mandate: (giver, holder) => `${holder} votes for ${giver}`,
   noMandates: 'No mandates yet.',
@@ -212,8 +217,10 @@ const en: typeof zh = {
   reallyRevoke: name => `Revoke the mandate of ${name}?`,
   members: 'Those elected',
   ballots: n => `${n} votes`,
-  seatsLeft: n => `Seats still to fill: ${n}. A run-off is needed.`,
+  seatsLeft: n => `Seats still to fill: ${n}. A run-off is needed once the result is final.`,
   decidedNothing: 'Too few took part, so the election is held again.',
+  beginByElection: seats => `Begin a by-election (${seats} vacant)`,
+  byElectionEnding: ' (by-election)',
   runOffEnding: ' (run-off)',
   beginRunOff: 'Begin the run-off',
   beginAgain: 'Hold it again',
