@@ -124,6 +124,7 @@ const followUp = () =>
       <p v-if="hearing?.held_at">{{ moment(hearing.opened_at ?? hearing.held_at) }} · {{ hearing.venue }}</p>
     </header>
     <div class="now">
+      <p v-if="hearing?.report && hearing.led_to !== 'no_action'"><button type="button" class="button" @click="emit('topic', hearing.topic_id)">{{ deciding || hearing.led_to ? t.openTopic : t.toTopic }}</button></p>
       <Floor v-if="offered.state === 'open'" :hearing-id="hearingId" :panel="people.panel" @changed="readAgain" />
       <section v-if="waiting" class="next" :aria-label="t.next"><h3>{{ waiting.title }}</h3><p v-for="line in waiting.lines" :key="line">{{ line }}</p></section>
       <section v-else-if="deciding && next === 'to_assembly'" class="next" :aria-label="t.next">
@@ -138,7 +139,6 @@ const followUp = () =>
       <Prints v-if="hearing" :hearing="hearing" :people="people" :reveal="reveal" />
       <Attendance v-if="hearing" :hearing="hearing" :people="people" @changed="readAgain" />
       <Opinions v-if="hearing && (hearing.opinions.length || ['open', 'closed', 'minutes_signed'].includes(hearing.state))" :hearing="hearing" :people="people.panel" @answered="refresh" />
-      <p v-if="hearing?.report && hearing.led_to !== 'no_action'"><button type="button" class="button" @click="emit('topic', hearing.topic_id)">{{ deciding || hearing.led_to ? t.openTopic : t.toTopic }}</button></p>
       <section v-if="hearing?.work.length">
         <h3>{{ t.work }}</h3>
         <ul><li v-for="each in hearing.work" :key="each.case_id"><WorkLine :work="each" /></li></ul>
