@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { PlaceView, Point } from '../api/types'
+import { relearn } from '../shell/session'
 import Finder from '../ui/Finder.vue'
 import { nameOf, words } from '../words/words'
 import { isBuilding } from './address'
@@ -27,5 +28,5 @@ const way = {
 </script>
 
 <template>
-  <Finder :items="items" :label="words.search" :hint="words.buildingHow" :way="way" @chosen="emit('chosen', $event)" />
+  <Finder :items="items" :label="words.search" :hint="words.buildingHow" :way="way" @chosen="emit('chosen', $event)" @missed.once="relearn" />
 </template>
