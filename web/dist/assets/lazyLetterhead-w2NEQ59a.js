@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/Letterhead-Ccaw2Jin.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index-CqQ6AiFD.js","assets/index-q8qsVHLL.css","assets/district-DQ7Cm_5C.js","assets/DistrictPhones-fQq7rI6o.js","assets/_plugin-vue_export-helper-BDNMzG2s.js","assets/Letterhead-DGgxqW1f.css"])))=>i.map(i=>d[i]);
-import{Rt as e,an as t}from"./index-CqQ6AiFD.js";var n=t(()=>e(()=>import(`./Letterhead-Ccaw2Jin.js`).then(e=>e.n),__vite__mapDeps([0,1,2,3,4,5,6,7])));export{n as t};

@@ -1,1 +1,0 @@
-import{Pn as e}from"./index-CqQ6AiFD.js";var t=e(null);export{t};

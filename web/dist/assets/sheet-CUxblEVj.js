@@ -1,0 +1,1 @@
+import{Pn as e}from"./index-d6InZzur.js";var t=e(null);export{t};
