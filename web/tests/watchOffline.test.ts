@@ -1,0 +1,21 @@
+import { expect, test, vi } from 'vitest'
+import { createApp } from 'vue'
+import watches from '../../tests/contract/golden/registry.watches.json'
+import { keepCopy } from '../src/api/copies'
+import Watches from '../src/phone/care/Watches.vue'
+import { fakeServer, offline } from './server'
+
+test('without a network, the case of a watch shows its own address', async () => {
+  const watch = (id: string) => ({
+    ...watches.items[0],
+    commitment_id: id,
+    case_id: id,
+    address: { zh: `${id}室`, en: id },
+  })
+  await keepCopy('/watches', { items: [watch('401'), watch('502')] })
+  fakeServer(offline)
+  const page = document.createElement('div')
+  createApp(Watches, { of: { case_id: '401' } }).mount(page)
+  await vi.waitFor(() => expect(page.textContent).toContain('401室'), 4000)
+  expect(page.textContent).not.toContain('502室')
+})
