@@ -1,1 +1,0 @@
-import{Pn as e}from"./index-d6InZzur.js";var t=e(null);export{t};
