@@ -29,7 +29,7 @@ import Colleague from '../queue/Colleague.vue'
 import { readNames } from '../queue/names'
 import Ask from './Ask.vue'
 import Asked from './Asked.vue'
-import { decide, refusals, resume, stuck, undo, waiting, type Step, type StepBody } from './decisions'
+import { decide, hasEndedSince, refusals, resume, stuck, undo, waiting, type Step, type StepBody } from './decisions'
 import { leadsOf } from './leads'
 import List from './List.vue'
 import { fetchAhead, opened } from './details'
@@ -118,7 +118,9 @@ const refusal = computed(() => refusals.get(current.value?.case_id ?? ''))
 const targets = computed(() =>
   selected.size ? items.value.filter(each => selected.has(each.case_id)) : current.value ? [current.value] : [],
 )
-const similar = computed(() => similarToAll(targets.value))
+const similar = computed(() =>
+  similarToAll(targets.value).filter(each => !hasEndedSince(each.case_id, reading.at.value)),
+)
 const offered = computed(() => {
   const known = new Map(departments.answer.value?.items.map(each => [each.code, nameOf(each)]))
   return categories.value

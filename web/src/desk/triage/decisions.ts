@@ -40,6 +40,14 @@ export const decided = shallowReactive(new Map<string, number>())
 /** Decisions that the system has refused, by case, with its reason. */
 export const refusals = shallowReactive(new Map<string, { decision: Decision; problem: Problem }>())
 
+/** When the system accepted the merge or refusal of each report. */
+const endedAt = shallowReactive(new Map<string, number>())
+const ends = ({ step }: Decision): boolean => step === 'merge' || step === 'refusal'
+
+/** Tell whether a report has been merged or refused here, which a list that was read at this time does not know. */
+export const hasEndedSince = (caseId: string, readAt: number): boolean =>
+  (endedAt.get(caseId) ?? 0) > readAt || [...waiting.values()].some(each => each.caseId === caseId && ends(each))
+
 const sending = new Set<string>()
 let timer: ReturnType<typeof setTimeout> | undefined
 
@@ -108,6 +116,7 @@ async function deliver(decision: Decision): Promise<void> {
       headers: { 'If-Match': `"v${version}"` },
     })
     decided.set(caseId, receipt.version)
+    if (ends(decision)) endedAt.set(caseId, Date.now())
     forget(decision)
   } catch (problem) {
     if (isFinal(problem)) {

@@ -1,0 +1,23 @@
+import { expect, test, vi } from 'vitest'
+import { decide, hasEndedSince, send, undo, waiting } from '../src/desk/triage/decisions'
+import { fakeServer, json } from './server'
+
+test.each([
+  ['merge', true],
+  ['refusal', true],
+  ['classification', false],
+] as const)('after a %s, an older list no longer offers the report as a main case: %s', async (step, hasEnded) => {
+  fakeServer(() => json({ version: 2 }))
+  const readAt = Date.now() - 1000
+  const decision = { caseId: step, number: '1', version: 1, step, body: {} as never }
+  decide([decision])
+  expect(hasEndedSince(step, readAt)).toBe(hasEnded)
+  undo()
+  expect(hasEndedSince(step, readAt)).toBe(false)
+
+  decide([decision])
+  send(true)
+  await vi.waitFor(() => expect(waiting.size).toBe(0))
+  expect(hasEndedSince(step, readAt)).toBe(hasEnded)
+  expect(hasEndedSince(step, Date.now())).toBe(false)
+})
