@@ -8,8 +8,8 @@ from playwright.sync_api import Browser, Page, expect
 from qiaotou_verifier.bundle import Bundle
 
 from tests.e2e.phone import SIZE, handset, has_no_barriers, show_as
-from tests.support.ballots import Object
-from tests.support.tampering import AN_ID, a_secret_bundle, an_open_bundle, flip
+from tests.support.ballots import Object, a_bundle
+from tests.support.tampering import AN_ID, ELECTION, a_secret_bundle, an_open_bundle, flip
 
 pytestmark = pytest.mark.slow
 
@@ -45,6 +45,14 @@ def test_a_vote_is_recounted_without_a_network(page: Page) -> None:
     page.context.set_offline(offline=True)
     choose(page, a_secret_bundle())
     expect(page.get_by_role("heading", level=1)).to_have_text("结果一致：表决通过")
+
+
+def test_an_election_names_who_had_the_votes_and_leads_to_who_took_office(page: Page) -> None:
+    content = a_bundle(ELECTION)
+    choose(page, content)
+    expect(page.get_by_role("heading", level=1)).to_contain_text("得票达到当选要求")
+    posted = page.get_by_role("link", name="查看结果公告")
+    expect(posted).to_have_attribute("href", f"/public/votes/{content['vote']['id']}")
 
 
 def test_a_page_that_was_opened_once_opens_without_a_network(page: Page) -> None:

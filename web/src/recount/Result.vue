@@ -64,6 +64,7 @@ function told({ check, state, why, what }: Finding): string {
       <p v-if="head" class="soft">{{ head.vote.question.title }}</p>
       <h1 :class="{ wrong: differing.length }">{{ sentence }}</h1>
       <p>{{ meaning }}</p>
+      <p v-if="head?.vote.candidates.length && !differing.length">{{ t.withdrawals }} <a :href="`/public/votes/${encodeURIComponent(head.vote.id)}`">{{ t.posted }}</a></p>
     </header>
     <section class="card">
       <h2>{{ t.checks }}</h2>
