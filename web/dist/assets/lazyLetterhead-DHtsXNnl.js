@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/Letterhead-Bo-4zpZP.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index-DHsVM5Lr.js","assets/index-q8qsVHLL.css","assets/district-CveLvc_2.js","assets/DistrictPhones-C-KU8ibW.js","assets/_plugin-vue_export-helper-BDNMzG2s.js","assets/Letterhead-DGgxqW1f.css"])))=>i.map(i=>d[i]);
-import{Rt as e,an as t}from"./index-DHsVM5Lr.js";var n=t(()=>e(()=>import(`./Letterhead-Bo-4zpZP.js`).then(e=>e.n),__vite__mapDeps([0,1,2,3,4,5,6,7])));export{n as t};

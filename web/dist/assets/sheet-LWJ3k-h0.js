@@ -1,1 +1,0 @@
-import{Pn as e}from"./index-DHsVM5Lr.js";var t=e(null);export{t};
