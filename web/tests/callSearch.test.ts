@@ -21,3 +21,20 @@ test('the case of an earlier caller is not shown while a search is under way', a
   await vi.waitUntil(() => server.received.some(({ path }) => path === '/calls/search'), WAIT)
   expect(page.querySelector('a[href="/cases/c"]')).toBeNull()
 })
+
+test('Back returns to the words that were searched for, and a new visit does not', async () => {
+  const server = fakeServer(() => json({ items: [] }))
+  function open() {
+    const page = document.createElement('div')
+    createApp(Find).mount(page)
+    return page.querySelector('input')!
+  }
+  const field = open()
+  field.value = '下水道'
+  field.dispatchEvent(new Event('input'))
+  await vi.waitUntil(() => JSON.stringify(server.received).includes('下水道'), WAIT)
+  expect(open().value).toBe('下水道')
+  expect(JSON.stringify(history.state)).not.toContain('下水道')
+  history.pushState(null, '')
+  expect(open().value).toBe('')
+})

@@ -5,13 +5,14 @@ import SearchField from '../../ui/SearchField.vue'
 import Frame from '../Frame.vue'
 import Historical from '../tickets/Historical.vue'
 import Found from './Found.vue'
+import { useLastSearch } from './lastSearch'
 import { wholeNumber } from './number'
 import Progress from './Progress.vue'
 import Questions from './Questions.vue'
 import { t } from './words'
 
 /** Somebody rings again and asks what became of their report. */
-const search = ref('')
+const search = useLastSearch()
 const questions = ref<InstanceType<typeof Questions>>()
 const historical = ref<InstanceType<typeof Historical>>()
 const number = computed(() => (may('hotline') ? wholeNumber(search.value) : ''))
