@@ -97,13 +97,15 @@ def test_more_than_a_hundred_reports_are_sorted_by_keyboard_alone_without_waitin
     eventually(lambda: waiting & set(left(district)), lambda found: not found)
 
 
-def test_a_category_is_found_by_the_initials_of_its_pinyin(district: District, sit_down: SitDown) -> None:
+def test_a_category_is_found_by_everyday_words_or_initials(district: District, sit_down: SitDown) -> None:
     (case_id,) = report(district, 1)
     triage = sit_down("dispatcher", "/desk/triage")
     triage.locator("article .channel").wait_for()
     check(triage)
     go_to(triage, case_id)
     triage.keyboard.press("Enter")
+    triage.get_by_role("combobox").fill("灯不亮")
+    expect(triage.get_by_role("dialog").get_by_role("option").first).to_contain_text("路灯故障")
     triage.get_by_role("combobox").fill("ldgz")
     check(triage)
     triage.keyboard.press("Enter")

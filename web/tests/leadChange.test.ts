@@ -32,3 +32,14 @@ test.each([true, false])(
     expect(sent.body).toEqual({ ...given, lead: 'GDS' })
   },
 )
+
+test('each category is offered with the department that it goes to', async () => {
+  categories.value = [{ code: '0101', parent: '01', name_zh: '暴露垃圾', department: 'CGJ' } as CategoryView]
+  fakeServer(({ path }) => json({ items: path.endsWith('/orders') ? [] : departments }))
+  const page = document.body.appendChild(document.createElement('div'))
+  const app = createApp(ActionForm, { step: 'correct_category', view: { case_id: 'case' } })
+  app.mount(page)
+  page.querySelector<HTMLElement>('.pick .button')!.click()
+  await vi.waitFor(() => expect(document.querySelector('[role=option]')?.textContent).toBe('暴露垃圾城管局'), WAIT)
+  app.unmount()
+})

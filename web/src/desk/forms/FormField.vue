@@ -15,7 +15,7 @@ import PickField from './PickField.vue'
 import PointField from './PointField.vue'
 import Replies from './Replies.vue'
 import { t } from './words'
-import { offeredKinds } from './work'
+import { kindsWithDepartments, offeredKinds } from './work'
 import WorkField from './WorkField.vue'
 
 /** One field of a form, as its kind wants it. */
@@ -56,8 +56,8 @@ const codes = computed({
 })
 const point = computed({ get: () => answer.value as Point | null, set: chosen => (answer.value = chosen) })
 
-const isOfDepartments = props.field.kind.startsWith('department')
-const departments = isOfDepartments ? read(() => '/reference/departments').answer : null
+const namesDepartments = props.field.kind.startsWith('department') || props.field.kind === 'category'
+const departments = namesDepartments ? read(() => '/reference/departments').answer : null
 const orders =
   ['redirect.department', 'correct_category.lead'].includes(`${props.step}.${props.field.name}`) && props.view.case_id
     ? read(() => url('/cases/{case_id}/orders', { case_id: props.view.case_id! })).answer
@@ -78,8 +78,8 @@ const excusable = computed(() =>
 )
 
 const items = computed(() => {
+  if (props.field.kind === 'category') return kindsWithDepartments(departments?.value?.items ?? [])
   const offered = {
-    category: () => offeredKinds.value,
     grid: () => places.value.filter(each => each.tier === 'grid' && isOffered(each)),
     communities: () => communities.value.filter(each => isOffered(each) && !each.street_office),
     building: () => places.value.filter(each => each.tier === 'building' && isOffered(each)),

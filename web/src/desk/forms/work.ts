@@ -1,13 +1,24 @@
 import { computed } from 'vue'
 import { read } from '../../api/answers'
-import type { WorkItem } from '../../api/types'
+import type { DepartmentView, WorkItem } from '../../api/types'
 import { account, categories, isOffered, places } from '../../shell/session'
 import { likelyCategories } from '../../words/likely'
+import { nameOf } from '../../words/words'
 
 export const ownGrids = computed(() =>
   places.value.filter(each => each.tier === 'grid' && each.parent === account.value?.community && isOffered(each)),
 )
 export const offeredKinds = computed(() => categories.value.filter(each => each.parent && isOffered(each)))
+
+/** Return the categories to choose from, each with the department that it goes to. */
+export function kindsWithDepartments(departments: DepartmentView[]): { key: string; name: string; hint: string }[] {
+  const names = new Map(departments.map(each => [each.code, nameOf(each)]))
+  return offeredKinds.value.map(each => ({
+    key: each.code,
+    name: nameOf(each),
+    hint: names.get(each.department ?? '') ?? '',
+  }))
+}
 
 /** Return a function that proposes where work for the whole community goes, from its words and the unit that was named. */
 export function useProposal(): (text: string, owner: string) => Pick<WorkItem, 'grid' | 'category'> {

@@ -6,10 +6,11 @@ import { explain } from '../../api/attempt'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { CaseSummary, TriageItem } from '../../api/types'
-import { categories, isOffered } from '../../shell/session'
+import { categories } from '../../shell/session'
 import { go } from '../../shell/router'
 import Finder from '../../ui/Finder.vue'
 import Sheet from '../../ui/Sheet.vue'
+import { likelyCategories } from '../../words/likely'
 import { named, nameOf, words } from '../../words/words'
 import Cap from '../Cap.vue'
 import { tableAddress } from '../cases/address'
@@ -23,6 +24,7 @@ import { t as ofConfidential } from '../confidential/words'
 import Dangers from '../danger/Dangers.vue'
 import { ActionForm } from '../forms/lazyForm'
 import { dangersLeftOut, differences, similarToAll, type Compared, type Difference } from '../forms/merging'
+import { kindsWithDepartments, offeredKinds } from '../forms/work'
 import Frame from '../Frame.vue'
 import { useKeys } from '../keys'
 import Colleague from '../queue/Colleague.vue'
@@ -121,16 +123,7 @@ const targets = computed(() =>
 const similar = computed(() =>
   similarToAll(targets.value).filter(each => !hasEndedSince(each.case_id, reading.at.value)),
 )
-const offered = computed(() => {
-  const known = new Map(departments.answer.value?.items.map(each => [each.code, nameOf(each)]))
-  return categories.value
-    .filter(each => each.parent && isOffered(each))
-    .map(each => ({
-      key: each.code,
-      name: nameOf(each),
-      hint: [known.get(each.department ?? '') ?? each.department, each.code].filter(Boolean).join(' · '),
-    }))
-})
+const offered = computed(() => kindsWithDepartments(departments.answer.value?.items ?? []))
 
 /** The lead department for the next classification; without one, the category's own leads. */
 const lead = shallowRef<{ key: string; name: string }>()
@@ -381,7 +374,7 @@ useKeys([
 
     <p class="told" role="status"><template v-if="stuck.size">{{ t.sendingLater(stuck.size) }}</template><template v-else-if="notice">{{ notice }} {{ waiting.size > 1 ? t.stillSending(waiting.size) : '' }} <a v-if="merged?.notice === notice" :href="`/cases/${merged.into}`">{{ t.openMain }}</a> <button v-if="waiting.size" type="button" @click="takeBack">{{ t.undo }} <Cap of="z" /></button></template><button v-else-if="refusals.size" type="button" @click="choose(items[0]?.case_id)">{{ t.cameBack(refusals.size) }}</button></p>
 
-    <Sheet v-model="choosing" :title="t.choose"><Finder :items="offered" :label="t.category" @chosen="classify($event.key)" /></Sheet>
+    <Sheet v-model="choosing" :title="t.choose"><Finder :items="offered" :label="t.category" :likely="typed => likelyCategories(typed, offeredKinds)" @chosen="classify($event.key)" /></Sheet>
     <Sheet v-model="choosingLead" :title="t.chooseLead"><Finder :items="leads" :label="ofTable.columns.department" @chosen="chooseLead" /></Sheet>
     <Sheet v-model="refusing" :title="t.refuse"><Refuse @refuse="take('refusal', $event, t.done.refusal())" /></Sheet>
     <Sheet v-model="questioning" :title="t.ask"><Ask :about="targets[0]?.case_id ?? ''" @ask="take('question', { question: $event }, t.done.question())" /></Sheet>
