@@ -1,5 +1,7 @@
 import { expect, test, vi } from 'vitest'
 import { createApp } from 'vue'
+import { entries } from '../src/outbox/outbox'
+import type { Entry } from '../src/outbox/store'
 import Records from '../src/phone/Records.vue'
 import { fakeServer, json } from './server'
 
@@ -11,4 +13,14 @@ test('a case that one only follows is marked among one’s reports', async () =>
   createApp(Records).mount(page)
   const marks = () => [...page.querySelectorAll('li')].map(row => row.textContent.includes('我关注的'))
   await vi.waitFor(() => expect(marks()).toEqual([false, true]))
+})
+
+test('a guest who is told to ring the service centre gets its number', async () => {
+  const centre = { name: { zh: '段南沟' }, number: '0000-0000102' }
+  fakeServer(({ path }) => json(path === '/offices/c02-g02' ? { centre, grids: [] } : { items: [] }))
+  const refused = { kind: 'report', state: 'refused', problem: { code: 'guest_limit' }, keptAt: 0, attachments: [] }
+  entries.value = [{ ...refused, body: { grid: 'c02-g02' } } as unknown as Entry]
+  const page = document.createElement('div')
+  createApp(Records).mount(page)
+  await vi.waitFor(() => expect(page.textContent).toContain(centre.number), 4000)
 })

@@ -14,6 +14,7 @@ import Kept from './Kept.vue'
 
 const AskPlace = defineAsyncComponent(() => import('../case/steps/AskPlace.vue'))
 const GuestStanding = defineAsyncComponent(() => import('../shell/guest/Standing.vue'))
+const Offices = defineAsyncComponent(() => import('./home/Offices.vue'))
 const Warning = defineAsyncComponent(() => import('./warning/Warning.vue'))
 const WindowLimits = defineAsyncComponent(() => import('../shell/window/WindowLimits.vue'))
 
@@ -47,6 +48,7 @@ const isUnsent = computed(() =>
       (body.danger || state === 'refused' || (state === 'waiting' && connection.value === 'unreachable')),
   ),
 )
+const overLimit = computed(() => kept.value.find(({ problem }) => problem?.code === 'guest_limit'))
 const isTicked = computed(() => kept.value.some(({ state, body }) => state !== 'arrived' && body.danger))
 const unsentWords = computed(() =>
   kept.value
@@ -63,6 +65,7 @@ const unsentWords = computed(() =>
     <Warning v-else-if="unsentWords" :text="unsentWords" />
     <AskPlace v-if="latest?.mine && isLiveDanger(latest)" v-show="!isUnsent" :key="latest.case_id" :of="latest.case_id" :is-missing="lacksPlace(latest)" />
     <Kept :entries="kept" />
+    <Offices v-if="overLimit" :place="String(overLimit.body.grid ?? '')" />
     <Listing :reading="cases" :empty="!cases.answer.value?.items.length && !kept.length" :nothing="words.nothingYet">
       <CaseRows :page="cases.answer.value" own />
     </Listing>

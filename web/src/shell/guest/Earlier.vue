@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { attempt } from '../../api/attempt'
+import DistrictPhones from '../../district/DistrictPhones.vue'
 import Frame from '../../phone/Frame.vue'
 import { words } from '../../words/words'
 import PhoneSignIn from '../PhoneSignIn.vue'
@@ -26,6 +27,7 @@ const open = () => sending.run(async () => (await phoneForm.value!.proceed()) &&
       <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
       <button class="button main" :disabled="sending.busy">{{ isSent ? t.open : words.sendCode }}</button>
       <a href="/follow">{{ words.byLookupCode }}</a>
+      <p class="soft">{{ t.byCall }} <DistrictPhones /></p>
     </form>
   </Frame>
 </template>

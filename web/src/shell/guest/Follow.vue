@@ -2,6 +2,7 @@
 import { ref } from 'vue'
 import { attempt } from '../../api/attempt'
 import { LookupCodeSignInLimits } from '../../api/lengths'
+import DistrictPhones from '../../district/DistrictPhones.vue'
 import Frame from '../../phone/Frame.vue'
 import { inChinese } from '../../words/words'
 import { eraseLookupCodes, lookupCodes } from '../erasure'
@@ -47,6 +48,7 @@ async function wipe() {
         <button type="button" class="button plain" :disabled="sending.busy" @click="sending.run(wipe)">{{ t.wipe }}</button>
       </section>
       <a href="/earlier">{{ t.byPhone }}</a>
+      <p class="soft">{{ t.byCall }} <DistrictPhones /></p>
     </form>
   </Frame>
 </template>

@@ -26,6 +26,7 @@ const zh = {
   wipeForGood: '清除后，要重新输入查询码才能看到这些记录，办理不受影响。确定清除吗？',
   byPhone: '上报时留了手机号',
   keptApart: '验证当时留的手机号，就能接着查看、补充和评价。已登记的居民，在这里看到的是登记前反映的事。',
+  byCall: '打电话或到窗口反映的事，这里查不到。请联系当时受理的地方，或拨打热线，报案件编号查询。',
   open: '查询',
 }
 
@@ -59,6 +60,8 @@ const en: typeof zh = {
   wipeForGood: 'The reports will still be handled, but you will need their lookup codes to see them. Remove them?',
   byPhone: 'I reported with my phone number',
   keptApart: 'Confirm the number that you gave. Registered residents see here what they reported before registering.',
+  byCall:
+    'What you reported by calling or at a window is not shown here. Ask there, or give the hotline the case number.',
   open: 'Look it up',
 }
 
