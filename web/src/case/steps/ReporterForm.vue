@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, defineAsyncComponent, nextTick, ref } from 'vue'
+import { computed, defineAsyncComponent, nextTick, ref, watch } from 'vue'
 import { allows } from '../../api/actions'
 import { AnswerQuestionLimits } from '../../api/lengths'
 import { url, type Target } from '../../api/routes'
@@ -30,6 +30,7 @@ const form = draft(`reporter ${props.case.case_id}`, { text: '', solved: null as
 const { fields, shots } = form
 const files = computed(() => [...shots.value.evidence!, ...shots.value.sounds!])
 const fault = ref('')
+watch([() => fields.value.text, () => files.value.length], () => (fault.value = ''))
 /** The problem has come back: only then is there anything to write. */
 const isBack = ref(false)
 const waits = computed(() =>

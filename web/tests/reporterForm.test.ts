@@ -1,0 +1,13 @@
+import { expect, test, vi } from 'vitest'
+import ReporterForm from '../src/case/steps/ReporterForm.vue'
+import { show } from './committeeDesk'
+
+test('the refusal of an empty answer goes once there is an answer', async () => {
+  const asked = { case_id: 'c', question: '哪个单元？', actions: [{ step: 'answer_question' }] }
+  const { page, says } = show(ReporterForm, { case: asked, lines: [] }, {})
+  page.querySelector('form')!.dispatchEvent(new Event('submit'))
+  await says('请写几个字')
+  page.querySelector('textarea')!.value = '五单元'
+  page.querySelector('textarea')!.dispatchEvent(new Event('input'))
+  await vi.waitFor(() => expect(page.textContent).not.toContain('请写几个字'))
+})
