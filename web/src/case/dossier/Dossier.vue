@@ -58,7 +58,7 @@ const facts = [
           <tr v-for="order in orders" :key="order.order_id">
             <td>{{ fullMoment(order.offered_at) }}</td>
             <td>{{ names.department(order.department, order.offered_at) }} · {{ words.orderStates[order.state] }}</td>
-            <td><p v-for="(each, index) in deadlines.filter(({ order_id: id }) => id === order.order_id)" :key="index">{{ fullMoment(each.due_at) }} · {{ ofCase.reasons[each.reason] }} · {{ names.department(each.party, each.recorded_at) }}</p><strong>{{ punctuality(order, dossier) }}</strong></td>
+            <td><p v-for="(each, index) in deadlines.filter(({ order_id: id }) => id === order.order_id)" :key="index">{{ fullMoment(each.due_at) }} · {{ ofCase.reasons[each.reason] }} · {{ names.department(each.party, each.recorded_at) }}<template v-if="each.provisional"> · {{ ofCase.provisionalShort }}</template></p><strong>{{ punctuality(order, dossier) }}</strong></td>
           </tr>
         </tbody>
       </table>

@@ -9,7 +9,7 @@ const zh = {
   coHandlers: '协办',
   score: '评价',
   closure: '结案方式',
-  noAddress: '（详细地址只有经办人员能看到，不列入案卷）',
+  noAddress: '（详细地址只有经办人员能看到，不列入案卷；正文和照片中仍可能有楼栋、门牌，请勿外传）',
   offered: '派单时间',
   department: '承办单位',
   completedInTime: '在最后确定的期限内办结',
@@ -45,7 +45,8 @@ const en: typeof zh = {
   coHandlers: 'Co-handlers',
   score: 'Score',
   closure: 'Closed as',
-  noAddress: '(The exact address is for those who handle the case, and is left out.)',
+  noAddress:
+    '(The exact address is for those who handle the case, and is left out. Texts and photos may still show it, so do not pass this on.)',
   offered: 'Sent',
   department: 'Department',
   completedInTime: 'Completed by its last deadline',
