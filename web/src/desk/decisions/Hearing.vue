@@ -124,6 +124,7 @@ const followUp = () =>
       <p v-if="hearing?.held_at">{{ moment(hearing.opened_at ?? hearing.held_at) }} · {{ hearing.venue }}</p>
     </header>
     <div class="now">
+      <p v-if="next === 'dispatch' && !hearing?.led_to"><strong>{{ t.needsDecision }}</strong></p>
       <p v-if="hearing?.report && hearing.led_to !== 'no_action'"><button type="button" class="button" @click="emit('topic', hearing.topic_id)">{{ deciding || hearing.led_to ? t.openTopic : t.toTopic }}</button></p>
       <Floor v-if="offered.state === 'open'" :hearing-id="hearingId" :panel="people.panel" @changed="readAgain" />
       <section v-if="waiting" class="next" :aria-label="t.next"><h3>{{ waiting.title }}</h3><p v-for="line in waiting.lines" :key="line">{{ line }}</p></section>

@@ -53,7 +53,7 @@ function endOfPublication(): string {
           <p>{{ t.votedOn(fullDate(vote.closes_at!), count.totals.roll) }}</p>
           <VoteResult :vote="vote" :count="count" />
           <p v-if="['certified', 'rejected'].includes(vote.state)">{{ t.isFinal }}</p>
-          <SheetFoot :vote="vote" :digest="vote.void_reason ? '' : digest">{{ vote.state === 'published' ? t.mayObject(endOfPublication()) : t.scanResult }}</SheetFoot>
+          <SheetFoot :vote="vote" :digest="vote.void_reason ? '' : digest">{{ vote.state === 'published' ? t.mayObject(fullDate(vote.published_at!), endOfPublication()) : t.scanResult }}</SheetFoot>
         </section>
       </PrintOut>
       <a :href="`/public/votes/${vote.vote_id}`" target="_blank">{{ t.publicResult }}</a>

@@ -45,6 +45,7 @@ const zh = {
   courtyards: '楼院里的事',
   decide: '选择怎样议决',
   openTopic: '查看议题',
+  needsDecision: '这件事还要由居民决定吗？如果要，请先开会或表决，再交办。',
   toTopic: '回到议题，提交会议或表决',
   nothing: '还没有议事。',
   search: '查找标题',
@@ -151,8 +152,8 @@ const zh = {
   notPublicYet: '结果尚未公示，居民还看不到。',
   printResult: '打印结果',
   resultOf: (title: string): string => `${title}：结果公示`,
-  mayObject: (until: string): string =>
-    `公示到${until}。对结果有异议的，请在此之前向居委会提出。扫左边的二维码可查看详情。`,
+  mayObject: (from: string, until: string): string =>
+    `公示期为${from}至${until}。有异议的，请在公示期内向社区服务中心或居委会提出。扫左边的二维码可查看详情。`,
   openNextRound: '已发起下一轮投票，点此查看',
   votedOn: (day: string, roll: number): string => `投票于${day}结束，名册共${roll}票。`,
   isFinal: '公示期已满，结果已经确认。',
@@ -237,6 +238,7 @@ const en: typeof zh = {
   courtyards: 'In the courtyards',
   decide: 'Choose how it is decided',
   openTopic: 'Open the topic',
+  needsDecision: 'If residents have to decide this, hold an assembly or a vote before you hand on any work.',
   toTopic: 'Put the topic to an assembly or a vote',
   nothing: 'No matters yet.',
   search: 'Find a title',
@@ -344,7 +346,8 @@ const en: typeof zh = {
   notPublicYet: 'Residents cannot see this result until you publish it.',
   printResult: 'Print the result',
   resultOf: title => `Result: ${title}`,
-  mayObject: until => `Objections can be made to the committee until ${until}. Scan the code on the left for details.`,
+  mayObject: (from, until) =>
+    `Published on ${from}. Objections can be made at the service centre or to the committee until ${until}. Scan the code on the left for details.`,
   openNextRound: 'Open the next round',
   votedOn: (day, roll) => `Voting ended on ${day}. Ballots on the roll: ${roll}.`,
   isFinal: 'The days of publication have passed, and the result is final.',
