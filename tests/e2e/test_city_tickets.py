@@ -48,7 +48,7 @@ def return_to_city(desk: Page, case_id: str) -> None:
     expect(desk.get_by_role("button", name="撤回", exact=True)).to_have_count(0)
     check(desk)
     desk.get_by_role("button", name="退回市平台").click()
-    desk.get_by_text("这张工单已撤回").wait_for()
+    desk.get_by_text("这张工单已由热线处理").wait_for()
     desk.get_by_role("button", name="查看来电人电话").click()
     desk.get_by_text("对方没有留电话").wait_for()
     desk.get_by_role("link", name="12345工单").click()

@@ -65,7 +65,7 @@ const facts = computed(() => {
     </p>
     <p v-if="view?.supporters" class="soft">{{ t.supporters(view.supporters) }}</p>
     <p v-if="isToDo && view?.point && !wide.matches"><a :href="mapLink(view.point)" target="_blank" rel="noreferrer">{{ t.openMap }}</a></p>
-    <OnMap v-if="view" :point="view.point" :grid="view.grid" />
+    <OnMap v-if="view" :point="view.point" :grid="view.grid"><p v-if="!view.point" class="soft">{{ t.gridOnly }}</p></OnMap>
   </section>
 </template>
 

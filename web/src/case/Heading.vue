@@ -37,6 +37,11 @@ header {
   align-items: center;
   gap: var(--gap-4);
 }
+/* A Chinese heading breaks at its comma, not within a word. */
+h1 {
+  overflow-wrap: anywhere;
+  word-break: keep-all;
+}
 .late {
   color: var(--seal);
 }

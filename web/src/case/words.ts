@@ -226,7 +226,8 @@ const zh = {
   cityTicket: '12345工单',
   formerTicket: (number: string): string => `曾误记为${number}`,
   phoneLater: '对方没有留电话。后来留了的，请带电话再登记一次，写上本件的编号，由调度员并案。',
-  ticketWithdrawn: '这张工单已撤回，不再转部门办理。',
+  gridOnly: '没有标出位置，图上只是所在网格。请按地址找。',
+  ticketWithdrawn: '这张工单已由热线处理，不再转部门办理。',
   cityDueFirst: (at: string): string => `市12345的期限是${at}，早于部门期限，请按市里的期限办理。`,
   cityDeadlineChanged: (at: string, was: string | null): string =>
     was ? `${at}更新期限，原为${was}` : `${at}补上期限`,
@@ -547,7 +548,8 @@ const en: typeof zh = {
   formerTicket: number => `first entered as ${number}`,
   phoneLater:
     'They left no phone. If they give one later, take the report again with it and name this number; the dispatcher merges the two.',
-  ticketWithdrawn: 'This ticket was withdrawn, and no department will handle it.',
+  gridOnly: 'No spot was marked, so the map shows only the grid. Go by the address.',
+  ticketWithdrawn: 'The hotline has dealt with this ticket, and no department will handle it.',
   cityDueFirst: at => `The city’s deadline, ${at}, comes before the department’s. Work to the city’s.`,
   cityDeadlineChanged: (at, was) => (was ? `deadline changed ${at} (was ${was})` : `deadline added ${at}`),
   madeAt: when => `written ${when}`,

@@ -12,6 +12,7 @@ const isOpen = ref(false)
 <template>
   <details @toggle="isOpen = ($event.target as HTMLDetailsElement).open">
     <summary>{{ words.onMap }}</summary>
+    <slot />
     <PlaceMap v-if="isOpen" :point="point" :grid="grid" />
   </details>
 </template>

@@ -83,7 +83,7 @@ const zh = {
     reported: (value: string): string => `反映时间“${value}”无法确定是哪一天。请写成“2026-03-05”，或不用这一列。`,
     closed: (value: string): string => `结案时间“${value}”无法确定是哪一天。请写成“2026-03-05”，或不用这一列。`,
     place: (): string => '请选择网格。',
-    phone: (): string => '已导入，但电话不完整或不止一个，没有记下；回访请通过市平台。',
+    phone: (): string => '已导入，但电话不完整或不止一个，没有记下，重新导入也不会补上；回访请通过市平台。',
     refused: (): string => '系统没有受理。请在“一口受理”手工登记。',
   } as Record<string, (value: string) => string>,
   waiting: '还没办结的工单',
@@ -214,7 +214,8 @@ const en: typeof zh = {
     reported: unclear('time of the report', '2026-03-05'),
     closed: unclear('closing time', '2026-03-05'),
     place: () => 'Choose its grid.',
-    phone: () => 'Imported without its phone, which is incomplete or not the only one. Call back through the city.',
+    phone: () =>
+      'Imported without its phone, which is incomplete or not the only one. Importing it again adds no phone: call back through the city.',
     refused: () => 'It was refused. Enter it by hand at the window’s page.',
   },
   waiting: 'Tickets that are still open',
