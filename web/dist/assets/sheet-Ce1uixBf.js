@@ -1,1 +1,0 @@
-import{Pn as e}from"./index-4M4CI5Qz.js";var t=e(null);export{t};
