@@ -35,7 +35,8 @@ const zh = {
   digitsRepeat: '编号的后六位每天重复，找到的可能是别人的事。请向对方要完整编号。',
   progressOnly: '这里只显示进展，不显示内容。',
   noProgress: '查不到这个编号，请再核对一遍。如果是保密件，请对方向受理的窗口询问，或在自己的手机上查看。',
-  notFound: '没有找到。请换个说法，或问对方的电话、编号；不能按姓名查，保密件只能按编号查。',
+  notFound:
+    '没有找到。请换个说法，或问对方的电话、编号；不能按姓名查，保密件只能按编号查。在窗口反映又没有编号的，请对方问那个社区服务中心。',
   onlySome: (n: number): string => `只列出了${n}件。要找更早的，请再加上地点，或输入对方的电话、编号。`,
   noCalls: '还没有登记过来电。',
   earlier: '这个电话以前反映的',
@@ -95,7 +96,7 @@ const en: typeof zh = {
   noProgress:
     'Nothing under this number; read it back to them. For a confidential case, they ask the window that took it or look on their own phone.',
   notFound:
-    'Nothing found. Try other words, or ask for their phone or the case’s number. Names are not searched, and a confidential case is found by its number only.',
+    'Nothing found. Try other words, or ask for their phone or the case’s number. Names are not searched, and a confidential case is found by its number only. Somebody who reported at a window and has no number should ask that service centre.',
   onlySome: n => `Only ${n} are listed. To find an earlier one, add the place, or type their phone or the case number.`,
   noCalls: 'No calls have been taken yet.',
   earlier: 'Earlier calls from this phone',

@@ -22,7 +22,7 @@ const zh = {
   electedElsewhere: (name: string, post: string): string =>
     `${name}已当选${post}。如果是同一个人，请核对是否还要提名。`,
   standsElsewhere: (name: string, post: string): string =>
-    `${name}也是${post}候选人。如果是同一个人，可能同时当选两个职位。`,
+    `${name}也是${post}候选人。如果是同一个人，可能同时当选两个职位；退出其中一个后，名额不递补，须另行补选。`,
   electedTwice: (name: string): string =>
     `${name}当选了不止一个职位。如果是同一个人，请交选举委员会处理，并在确认结果前，到放弃的那场选举里登记“退出选举”。`,
   rollOutdated: (title: string): string =>
@@ -134,7 +134,7 @@ const en: typeof zh = {
   electedElsewhere: (name, post) =>
     `${name} has already been elected ${post}. If this is the same person, check the nomination.`,
   standsElsewhere: (name, post) =>
-    `${name} is also standing for ${post}. If this is the same person, they could win both posts.`,
+    `${name} is also standing for ${post}. If this is the same person, they could win both posts, and the one that they give up needs a by-election.`,
   electedTwice: name =>
     `${name} was elected to more than one post. If this is the same person, refer it to the election committee, and record the withdrawal from one post before confirming its result.`,
   rollOutdated: title =>
