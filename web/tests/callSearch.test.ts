@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest'
 import { createApp } from 'vue'
-import Find from '../src/desk/calls/FindCalls.vue'
+import Find from '../src/desk/search/FindCalls.vue'
 import { fakeServer, json } from './server'
 
 const WAIT = { timeout: 4000 }

@@ -134,7 +134,7 @@ const DESKS: readonly Desk[] = [
     name: 'search',
     to: '/desk/search',
     roles: ['hotline'],
-    page: () => (may('hotline') ? import('./calls/FindCalls.vue') : import('./cases/Moved.vue')),
+    page: () => (may('hotline') ? import('./search/FindCalls.vue') : import('./cases/Moved.vue')),
   },
   { name: 'cases', to: '/desk/handed', roles: [], page: () => import('./cases/Moved.vue') },
 ]

@@ -9,7 +9,7 @@ const Report = lazyPage(() => import('./Report.vue'))
 const GridDangers = defineAsyncComponent(() => import('./round/GridDangers.vue'))
 const Orders = lazyPage(() => import('./Orders.vue'))
 const Cases = lazyPage(() => import('./Cases.vue'))
-const FindCalls = lazyPage(() => import('../desk/calls/FindCalls.vue'))
+const FindCalls = lazyPage(() => import('../desk/search/FindCalls.vue'))
 </script>
 
 <template>

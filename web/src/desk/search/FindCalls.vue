@@ -2,13 +2,13 @@
 import { computed, ref } from 'vue'
 import { may } from '../../shell/session'
 import SearchField from '../../ui/SearchField.vue'
+import Found from '../calls/Found.vue'
+import { wholeNumber } from '../calls/number'
+import Progress from '../calls/Progress.vue'
+import Questions from '../calls/Questions.vue'
 import Frame from '../Frame.vue'
 import Historical from '../tickets/Historical.vue'
-import Found from './Found.vue'
 import { useLastSearch } from './lastSearch'
-import { wholeNumber } from './number'
-import Progress from './Progress.vue'
-import Questions from './Questions.vue'
 import { t } from './words'
 
 /** Somebody rings again and asks what became of their report. */
