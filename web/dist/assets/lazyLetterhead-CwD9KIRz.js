@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/Letterhead-DtHqWkCf.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index-B3yR7_1k.js","assets/index-q8qsVHLL.css","assets/district-C4aJMUkw.js","assets/DistrictPhones-DtOwDuUg.js","assets/_plugin-vue_export-helper-BDNMzG2s.js","assets/Letterhead-DGgxqW1f.css"])))=>i.map(i=>d[i]);
-import{Rt as e,an as t}from"./index-B3yR7_1k.js";var n=t(()=>e(()=>import(`./Letterhead-DtHqWkCf.js`).then(e=>e.n),__vite__mapDeps([0,1,2,3,4,5,6,7])));export{n as t};

@@ -1,1 +1,0 @@
-import{Pn as e}from"./index-B3yR7_1k.js";var t=e(null);export{t};
