@@ -20,6 +20,10 @@ _FIRST_SERIAL = date(1899, 12, 30)
 _MONTHS = 12
 _THOUSANDS = re.compile(r"\d{1,3}(,\d{3})+(\.\d+)?", re.ASCII)
 _AREA_UNIT = re.compile(r"(平方米|平米|平方|㎡|m2|m²|平)$", re.IGNORECASE)
+# A mobile number, or a landline number with its area code; digits only.
+_PHONE = re.compile(r"1[3-9][0-9]{9}|0[0-9]{9,11}")
+# An unassigned prefix for demo cells.
+_DEMO_PHONE = re.compile(r"120[0-9]{8}")
 _MOBILES = re.compile(r"1\d{10}", re.ASCII)
 # A number with a fraction, as programs write columns that also have empty cells: 13800000001.0
 _PHONE_SIGNS = re.compile(r"(?<=^\d{11})\.0$|[-()·.]", re.ASCII)
@@ -71,6 +75,11 @@ def phone_of(text: str) -> str:
     if len(_MOBILES.findall(digits)) > 1:
         raise Unreadable("several_phones")
     return digits
+
+
+def is_phone(text: str, *, demo: bool) -> bool:
+    """Return whether `text` is a valid phone number, or an invented one if `demo`."""
+    return _PHONE.fullmatch(text) is not None or (demo and _DEMO_PHONE.fullmatch(text) is not None)
 
 
 def id_number_of(text: str) -> str:

@@ -9,6 +9,8 @@ from uuid import UUID
 import msgspec
 
 from chassis.rpc_client import RemoteRefusal
+from chassis.tables.errors import Unreadable
+from chassis.tables.values import is_phone, phone_of
 from contracts.dispatch.queries import ListOrdersOfCase
 from contracts.intake.commands.hotline import (
     AddHistory,
@@ -133,6 +135,7 @@ def import_tickets(sheet: Sheet, grids: Mapping[str, str], *, key: UUID, dry_run
         "reworded": _reworded(tickets, known),
     }
     if dry_run or sheet.missing:
+        faults += (SheetFault(row=each.row, cause=SheetCause.PHONE) for each in new if _has_bad_phone(each))
         counts["renumbered"] = {wrong: each.ticket for wrong, each in displaced.items()}
         return _report(sheet, faults, **counts, new=len(placed), rescheduled=len(changes))
     _remember(sheet, SheetKind.TICKETS, key)
@@ -236,6 +239,14 @@ def _import_ticket(
             raise
         faults.append(SheetFault(row=ticket.row, cause=SheetCause.REFUSED))
         return None
+
+
+def _has_bad_phone(ticket: TicketRow) -> bool:
+    """Return whether registry would refuse the phone. Only it knows whether a demo's numbers count."""
+    try:
+        return ticket.phone is not None and not is_phone(phone_of(ticket.phone), demo=True)
+    except Unreadable:
+        return True
 
 
 def _note_caller(ticket: TicketRow, caller_id: UUID, faults: list[SheetFault]) -> UUID | None:
@@ -370,12 +381,13 @@ def _remember(sheet: Sheet, kind: SheetKind, key: UUID) -> None:
 
 
 def _report(sheet: Sheet, faults: Sequence[SheetFault], **counts: object) -> SheetReport:
+    listed = sorted(faults, key=lambda each: (each.cause is SheetCause.PHONE, each.row))[:_MOST_FAULTS]
     report = SheetReport(
         headings=tuple(dict.fromkeys(each.heading for each in sheet.heading.columns)),
         columns=sheet.columns,
         missing=sheet.missing,
         rows=len(sheet.lines),
         faulty=sum(each.cause is not SheetCause.PHONE for each in faults),
-        faults=tuple(sorted(faults, key=lambda each: each.row)[:_MOST_FAULTS]),
+        faults=tuple(sorted(listed, key=lambda each: each.row)),
     )
     return msgspec.structs.replace(report, **counts)

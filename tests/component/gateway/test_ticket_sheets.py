@@ -359,3 +359,24 @@ def test_a_second_import_takes_over_and_counts_only_changed_deadlines(
     assert (report.new, report.known, report.rescheduled, report.left) == (0, 3, 1, 0)
     changes = [(each.ticket, each.due_at) for each in sent if isinstance(each, ChangeTicketDeadline)]
     assert changes == ([] if dry_run else [("A2", due_at.replace(day=9))])
+
+
+def check_phones(monkeypatch, phones):
+    known = SimpleNamespace(items=[])
+    monkeypatch.setattr(
+        importing, "send_query", lambda query: known if isinstance(query, FindTickets) else ()
+    )
+    given = [[f"A{at}", "路灯不亮", phone] for at, phone in enumerate(phones)]
+    content = text_file([["工单编号", "诉求内容", "联系电话"], *given])
+    return importing.import_tickets(read(content), {}, key=uuid4(), dry_run=True).faults
+
+
+def test_a_check_names_the_phones_that_an_import_would_drop(monkeypatch):
+    phones = ["139****0001", "1390000", "13900000001/13900000002", "139 0000 0001", "(0353)2021234", ""]
+    faults = check_phones(monkeypatch, phones)
+    assert [each.row for each in faults if each.cause is SheetCause.PHONE] == [2, 3, 4]
+
+
+def test_masked_phones_do_not_crowd_out_rows_that_need_a_grid(monkeypatch):
+    faults = check_phones(monkeypatch, ["139****0001"] * 1_200)
+    assert sum(each.cause is SheetCause.PLACE for each in faults) == 1_200

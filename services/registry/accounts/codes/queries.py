@@ -15,6 +15,7 @@ from chassis.local_time import local_day
 from chassis.principal import the_system
 from chassis.processing.queries import answer_anyone, answer_in_context
 from chassis.refusal import Refusal, Unavailable
+from chassis.tables.values import is_phone
 from contracts.envelope import uuid7
 from contracts.registry.queries.sessions import GetCodeDelivery, ListPhoneHolders, RequestCode, SignInByCode
 from contracts.registry.views.accounts import AccountView
@@ -51,7 +52,7 @@ from services.registry.residents.people import masking
 from services.registry.residents.people import reads as reads_people
 from services.registry.residents.people.caller import parse_phone
 from services.registry.residents.people.errors import ProofNeeded, SeveralPersons
-from services.registry.residents.people.person import Person, is_phone
+from services.registry.residents.people.person import Person
 from services.registry.residents.people.repository import PersonStore
 from services.registry.residents.people.settings import person_settings
 

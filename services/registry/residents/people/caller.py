@@ -7,9 +7,9 @@ import msgspec
 
 from chassis.refusal import Invalid
 from chassis.tables.errors import Unreadable
-from chassis.tables.values import name_of, phone_of
+from chassis.tables.values import is_phone, name_of, phone_of
 from contracts.retention import period_of
-from services.registry.residents.people.person import LONGEST_NAME, is_phone
+from services.registry.residents.people.person import LONGEST_NAME
 from services.wording import is_words
 
 KEPT_FOR = period_of("registry", "noted_caller")

@@ -1,12 +1,12 @@
 """Persons and where they live. Pure."""
 
-import re
 from datetime import date
 from typing import NamedTuple
 from uuid import UUID
 
 import msgspec
 
+from chassis.tables.values import is_phone
 from contracts.registry.views.people import UNKNOWN_BIRTHDAY, IdKind, Relation
 from services.registry.residents.people import documents
 from services.registry.residents.people import id_number as numbers
@@ -15,10 +15,6 @@ from services.wording import is_words
 
 LONGEST_NAME, LONGEST_ADDRESS = 64, 200
 SHORTEST_REASON, LONGEST_REASON = 5, 200
-# A mobile number, or a landline number with its area code; digits only.
-_PHONE = re.compile(r"1[3-9][0-9]{9}|0[0-9]{9,11}")
-# An unassigned prefix for demo cells.
-_DEMO_PHONE = re.compile(r"120[0-9]{8}")
 
 
 class Person(msgspec.Struct, frozen=True, kw_only=True):
@@ -137,11 +133,6 @@ def move(resident: Resident, *, to: str | None, relation: Relation, on: date, to
         return ended
     person_id = resident.person.person_id
     return [*ended, Residence(person_id=person_id, household=to, relation=relation, valid_from=on)]
-
-
-def is_phone(text: str, *, demo: bool) -> bool:
-    """Return whether `text` is a valid phone number, or an invented one if `demo`."""
-    return _PHONE.fullmatch(text) is not None or (demo and _DEMO_PHONE.fullmatch(text) is not None)
 
 
 def validate_reason(text: str) -> str:
