@@ -365,6 +365,27 @@ test('what is typed just before a reload is in its draft, though the disk had no
   expect(sessionStorage).toHaveLength(0)
 })
 
+test('what is typed before the disk has been read survives a reload, beside what was stored', async () => {
+  async function open() {
+    const { draft } = await import('../src/outbox/draft')
+    return effectScope().run(() => draft('step', { text: '', address: '' }, []))!.fields
+  }
+  await openPage()
+  ;(await open()).value.address = '2号楼'
+  await idle()
+  const slow = vi
+    .spyOn(IDBDatabase.prototype, 'transaction')
+    .mockReturnValue({ objectStore: () => ({ get: () => ({}) }) } as never)
+  ;(await open()).value.text = '路灯不亮'
+  await idle()
+  slow.mockRestore()
+  await openPage()
+  const again = await open()
+  await idle()
+  expect(again.value).toEqual({ text: '路灯不亮', address: '2号楼' })
+  expect(sessionStorage).toHaveLength(0)
+})
+
 test('only the number of an anonymous report stays once it has arrived', async () => {
   const server = fakeServer(offline)
   const page = await openPage()

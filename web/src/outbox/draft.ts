@@ -34,17 +34,21 @@ function nameOf(title: string): string {
   return name === `${own} ${key}` ? name : own
 }
 
+function keepInTab(name: string, text: string): void {
+  try {
+    sessionStorage.setItem(name, text)
+  } catch {
+    // The disk may take it all the same.
+  }
+}
+
 /**
  * Store a draft's text. A reload ends the writes that still wait for the disk, one for each letter, so the tab has the
  * latest until it is written.
  */
 async function save(name: string, stored?: StoredDraft<unknown>): Promise<void> {
   const text = JSON.stringify(stored ?? null)
-  try {
-    sessionStorage.setItem(name, text)
-  } catch {
-    // The disk may take it all the same.
-  }
+  keepInTab(name, text)
   await learn(name, stored)
   if (sessionStorage.getItem(name) === text) sessionStorage.removeItem(name)
 }
@@ -66,7 +70,18 @@ export function draft<Fields extends object>(
   const shots = ref(noShots()) as Ref<Shots>
   let key = uuid()
   let isRead = false
+  let isLeft = false
   let last = ''
+
+  /** What is typed before a slow phone has read the draft waits in the tab, under this name. */
+  const early = `typed ${name}`
+  if (!anew) Object.assign(fields.value, JSON.parse(sessionStorage.getItem(early) ?? '{}'))
+  const typed = () =>
+    Object.fromEntries(
+      Object.entries(fields.value).filter(
+        ([field, value]) => JSON.stringify(value) !== JSON.stringify(blank[field as keyof Fields]),
+      ),
+    )
 
   async function read(): Promise<void> {
     const unwritten = sessionStorage.getItem(`draft ${name}`)
@@ -76,18 +91,18 @@ export function draft<Fields extends object>(
       fact<StoredDraft<Fields>>(`draft ${name}`),
       fact<Shots>(`files ${name}`),
     ])
+    if (isLeft) return
     if (stored) [key, last] = [stored.key, JSON.stringify(stored.said)]
-    // What has been typed before a slow phone had read this stays.
-    const typed = Object.entries(fields.value).filter(
-      ([field, value]) => JSON.stringify(value) !== JSON.stringify(blank[field as keyof Fields]),
-    )
-    fields.value = { ...blank, ...stored?.said, ...Object.fromEntries(typed) }
+    fields.value = { ...blank, ...stored?.said, ...typed() }
     for (const field of fileFields) shots.value[field] = [...(taken?.[field] ?? []), ...shots.value[field]!]
     isRead = true
+    write()
+    sessionStorage.removeItem(early)
   }
 
   function write(): void {
-    if (!isRead) return
+    if (isLeft) return
+    if (!isRead) return keepInTab(early, JSON.stringify(typed()))
     const text = JSON.stringify(fields.value)
     // A correction that has been emptied still stands for its entry.
     const isBlank = text === nothing && !Object.values(shots.value).some(each => each.length) && !name.endsWith(key)
@@ -121,7 +136,7 @@ export function draft<Fields extends object>(
     // What was changed in the moment of leaving has not been watched yet.
     write()
     if (isRead && name.endsWith(key)) releaseIfUnchanged(key, form())
-    isRead = false
+    isLeft = true
   })
 
   return {
@@ -137,6 +152,7 @@ export function draft<Fields extends object>(
       ;[key, last] = [uuid(), '']
       fields.value = JSON.parse(nothing)
       shots.value = noShots()
+      sessionStorage.removeItem(early)
       void save(`draft ${name}`)
       void learnFiles(name, noShots(), [])
     },
