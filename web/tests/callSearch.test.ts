@@ -1,12 +1,23 @@
 import { expect, test, vi } from 'vitest'
 import { createApp } from 'vue'
 import Find from '../src/desk/search/FindCalls.vue'
+import Receipt from '../src/desk/window/Receipt.vue'
+import Window from '../src/desk/window/Window.vue'
+import { account } from '../src/shell/session'
+import { show } from './committeeDesk'
 import { fakeServer, json } from './server'
 
 const WAIT = { timeout: 4000 }
 vi.mock('../src/desk/Frame.vue', () => ({
   default: (_: object, { slots }: { slots: { default: () => unknown } }) => slots.default(),
 }))
+vi.mock('../src/desk/print/PrintOut.vue', () => import('../src/desk/Frame.vue'))
+const OFFICES = { centre: { name: { zh: '段南沟' }, number: '0000-0000102' }, grids: [] }
+
+function enter(field: HTMLInputElement | HTMLSelectElement, value: string, event = 'input') {
+  field.value = value
+  field.dispatchEvent(new Event(event))
+}
 
 test('the case of an earlier caller is not shown while a search is under way', async () => {
   const earlier = { case_id: 'c', excerpt: '路灯不亮', state: 'reported', reported_at: '2026-03-02T01:00:00Z' }
@@ -37,4 +48,32 @@ test('Back returns to the words that were searched for, and a new visit does not
   expect(JSON.stringify(history.state)).not.toContain('下水道')
   history.pushState(null, '')
   expect(open().value).toBe('')
+})
+
+test('the hotline gets a service centre’s phone for a caller without a number', async () => {
+  const { page, says } = show(
+    Find,
+    {},
+    {
+      '/reference/places?tier=community&ended=true': { items: [{ code: 'c02', name_zh: '段南沟' }] },
+      '/reference/departments': { items: [] },
+      '/offices/c02': OFFICES,
+    },
+  )
+  account.value = { roles: ['hotline'] } as typeof account.value
+  enter(page.querySelector('input')!, '井盖')
+  await says('段南沟')
+  enter(page.querySelector('select')!, 'c02', 'change')
+  await says(OFFICES.centre.number)
+})
+
+test('a receipt says which window to ask', async () => {
+  const taken = { at: '2026-03-02T01:00:00Z', kind: 'report' }
+  await show(Receipt, { taken }, { '/offices/c02': OFFICES }).says('段南沟 0000-0000102')
+})
+
+test('the window looks a mobile number up at its last digit', async () => {
+  const { page, sent } = show(Window, {}, {})
+  for (const phone of ['1390000000', '13900000001']) enter(page.querySelector<HTMLInputElement>('#phone')!, phone)
+  await vi.waitFor(() => expect(sent()).toEqual([{ phone: '13900000001' }]))
 })

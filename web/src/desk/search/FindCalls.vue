@@ -8,6 +8,7 @@ import Progress from '../calls/Progress.vue'
 import Questions from '../calls/Questions.vue'
 import Frame from '../Frame.vue'
 import Historical from '../tickets/Historical.vue'
+import AskCentre from './AskCentre.vue'
 import { useLastSearch } from './lastSearch'
 import { t } from './words'
 
@@ -38,6 +39,7 @@ const nothing = computed(() => {
       </section>
       <Questions ref="questions" :search="search" />
       <div><Historical ref="historical" :search="search" /></div>
+      <div v-if="search && !number && may('hotline')"><AskCentre /></div>
     </article>
   </Frame>
 </template>

@@ -1,6 +1,10 @@
 <script setup lang="ts">
+import { read } from '../../api/answers'
+import { url } from '../../api/routes'
 import { district } from '../../district/district'
 import { Letterhead } from '../../district/lazyLetterhead'
+import { account } from '../../shell/session'
+import { inWords } from '../../words/words'
 import PrintOut from '../print/PrintOut.vue'
 import { dateAndClock } from '../times'
 import type { Taken } from './matter'
@@ -8,6 +12,8 @@ import { t } from './words'
 
 /** 受理回执: what somebody takes home. It names nobody, and says nothing of a confidential matter. */
 defineProps<{ taken: Taken }>()
+const code = account.value?.community
+const offices = code ? read(() => url('/offices/{code}', { code }), { isPushed: true }).answer : null
 </script>
 
 <template>
@@ -19,6 +25,7 @@ defineProps<{ taken: Taken }>()
         <tbody>
           <tr v-if="taken.case"><th scope="row">{{ t.number }}</th><td><strong>{{ taken.case.number }}</strong></td></tr>
           <tr><th scope="row">{{ t.takenAt }}</th><td>{{ dateAndClock(taken.at) }}</td></tr>
+          <tr v-if="offices"><th scope="row">{{ t.window }}</th><td>{{ inWords(offices.centre.name) }} {{ offices.centre.number }}</td></tr>
           <tr><th scope="row">{{ t.kind }}</th><td>{{ t.kinds[taken.kind] }}</td></tr>
           <tr v-if="taken.where && !taken.isSecret"><th scope="row">{{ t.where }}</th><td>{{ taken.where }}</td></tr>
         </tbody>

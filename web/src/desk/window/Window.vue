@@ -112,7 +112,10 @@ function lookUp() {
 }
 lookUp()
 
-function changePhone() {
+/** A mobile number is looked up at its last digit, any other when its field is left. */
+function changePhone({ type }: Event) {
+  const { phone } = caller.value
+  if (type === 'input' ? !/^1\d{10}$/.test(phone) : phone && phone === known.value) return
   caller.value.isOther = false
   lookUp()
 }
@@ -186,7 +189,7 @@ const submit = () =>
         <div v-if="asksPhone" class="pair">
           <div class="field">
             <label for="phone">{{ ofCalls.phone }} <small class="soft">{{ ofForms.optional }}</small></label>
-            <input id="phone" v-model="caller.phone" class="input" :readonly="sending.busy" type="tel" v-bind="PhoneNumberLimits.phone" autocomplete="off" aria-describedby="phone-how" @change="changePhone">
+            <input id="phone" v-model="caller.phone" class="input" :readonly="sending.busy" type="tel" v-bind="PhoneNumberLimits.phone" autocomplete="off" aria-describedby="phone-how" @input="changePhone" @change="changePhone">
             <p id="phone-how" class="soft" role="status">{{ resident ? onRecord(resident.name) : ofCalls.phoneHow }}</p>
           </div>
           <div>
@@ -252,7 +255,7 @@ const submit = () =>
             <Found :key="known" :search="known" :nothing="questions?.hasFound ? '' : ofCalls.noneEarlier" />
           </section>
           <Questions ref="questions" :search="known" />
-          <p v-if="isClerk" class="soft">{{ ofCalls.askHotline }}</p>
+          <p class="soft">{{ isClerk ? ofCalls.askHotline : ofCalls.askCentre }}</p>
         </template>
         <Household v-if="isClerk" :household="home?.code ?? null" />
       </aside>

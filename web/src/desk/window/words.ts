@@ -35,6 +35,7 @@ const zh = {
   said: (text: string): string => `情况：${text}`,
   answered: (text: string): string => `答复：${text}`,
   secretOnPaper: '保密件，回执上不打印内容和地点。',
+  window: '受理窗口',
   howToAsk: '请保存好回执。想了解进展，可以向受理的窗口或热线询问，并报上完整编号。',
   howToAskSecret: '请保存好回执。保密件的进展只能向原受理的窗口或热线询问，请报完整编号。',
   ring: (phones: string[]): string => `电话：${phones.join('；')}`,
@@ -94,6 +95,7 @@ const en: typeof zh = {
   said: text => `In your words: ${text}`,
   answered: text => `Our answer: ${text}`,
   secretOnPaper: 'This matter is confidential, so its text and place are not printed.',
+  window: 'Window',
   howToAsk: 'Keep this receipt. For news, give the whole number to the hotline or to the window that took it.',
   howToAskSecret:
     'Keep this receipt. Only the window or hotline that took a confidential matter has news of it. Give the whole number.',
