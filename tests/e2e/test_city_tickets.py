@@ -79,9 +79,10 @@ def test_sixty_tickets_go_in_twice_make_sixty_cases_and_come_back_with_results(
         desk.keyboard.press("Enter")
         desk.get_by_text("共60行：60行可以导入。").wait_for()
         check(desk)
+        desk.get_by_text("第5行的电话不完整或不止一个。 能改的请先改好").wait_for()
         desk.get_by_role("button", name="导入60行").click()
         desk.get_by_text("共60行：已导入60行。").wait_for(timeout=120_000)
-        desk.get_by_text("第5行： 已导入，但电话不完整").wait_for()
+        desk.get_by_text("第5行的电话不完整或不止一个。 已导入").wait_for()
 
         again = hotline.hand_in("/city-tickets/imports", content).json()
         assert (again["new"], again["known"], again["faults"]) == (0, 60, [])

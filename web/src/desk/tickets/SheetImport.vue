@@ -21,7 +21,9 @@ const places = computed(() =>
   offeredPlaces().map(each => ({ key: each.code, name: nameOf(each), hint: nameOf(placeOf(each.parent)) })),
 )
 const unplaced = computed(() => report.value?.faults?.filter(({ cause }) => cause === 'place') ?? [])
-const faults = computed(() => report.value?.faults?.filter(({ cause }) => cause !== 'place') ?? [])
+const faults = computed(() => report.value?.faults?.filter(({ cause }) => !['place', 'phone'].includes(cause)) ?? [])
+/** A city may mask every phone, so these rows share one line. */
+const badPhones = computed(() => report.value?.faults?.filter(({ cause }) => cause === 'phone').map(({ row }) => row))
 const withoutGrid = computed(() => unplaced.value.filter(({ row }) => !chosen.grids[row]))
 const placed = computed(() => unplaced.value.length - withoutGrid.value.length)
 const ready = computed(
@@ -126,6 +128,7 @@ const results = () => working.run(() => downloadResults(file.value!, report.valu
           </ul>
           <p v-if="faults.length > MOST_SHOWN" class="soft">{{ t.moreFaults }}</p>
         </section>
+        <p v-if="badPhones?.length"><strong>{{ t.badPhones(badPhones) }}</strong> {{ isImported || report.left ? t.phonesDropped : t.correctPhones }}</p>
         <p v-if="lacksPhones" class="fault" role="alert">{{ t.noPhones }}</p>
         <div class="wrap">
           <button v-if="ready || report.left" type="button" class="button main" :disabled="working.busy" @click="take">{{ report.left ? t.resume : t.take(ready) }}</button>

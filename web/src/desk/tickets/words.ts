@@ -67,6 +67,9 @@ const zh = {
   rest: (n: number): string => `其余${n}行都放在同一个网格（调度员可以再更正）`,
   alike: (n: number): string => `同一地址的另外${n}行也改成这里`,
   faults: '有问题的行',
+  badPhones: (rows: number[]): string => `第${rows.join('、')}行的电话不完整或不止一个。`,
+  correctPhones: '能改的请先改好，再选一次文件。不改也能导入，但不记电话，以后也补不上。',
+  phonesDropped: '已导入，但没有记下电话；回访请通过市平台。',
   moreFaults: '后面还有。改好这些再选一次文件，就能看到。',
   row: (n: number): string => `第${n}行：`,
   causes: {
@@ -83,7 +86,6 @@ const zh = {
     reported: (value: string): string => `反映时间“${value}”无法确定是哪一天。请写成“2026-03-05”，或不用这一列。`,
     closed: (value: string): string => `结案时间“${value}”无法确定是哪一天。请写成“2026-03-05”，或不用这一列。`,
     place: (): string => '请选择网格。',
-    phone: (): string => '已导入，但电话不完整或不止一个，没有记下，重新导入也不会补上；回访请通过市平台。',
     refused: (): string => '系统没有受理。请在“一口受理”手工登记。',
   } as Record<string, (value: string) => string>,
   waiting: '还没办结的工单',
@@ -197,6 +199,10 @@ const en: typeof zh = {
   rest: n => `One grid for the other ${n} rows (the dispatcher can correct it)`,
   alike: n => `Use it for the other rows with this address (${n})`,
   faults: 'Rows with a problem',
+  badPhones: rows => `Rows with an incomplete phone, or more than one: ${rows.join(', ')}.`,
+  correctPhones:
+    'Correct what you can and choose the file again. Otherwise they are imported without a phone, which cannot be added later.',
+  phonesDropped: 'They were imported without a phone: call back through the city.',
   moreFaults: 'There are more. Correct these and choose the file again to see them.',
   row: n => `Row ${n}:`,
   causes: {
@@ -214,8 +220,6 @@ const en: typeof zh = {
     reported: unclear('time of the report', '2026-03-05'),
     closed: unclear('closing time', '2026-03-05'),
     place: () => 'Choose its grid.',
-    phone: () =>
-      'Imported without its phone, which is incomplete or not the only one. Importing it again adds no phone: call back through the city.',
     refused: () => 'It was refused. Enter it by hand at the window’s page.',
   },
   waiting: 'Tickets that are still open',
