@@ -6,6 +6,7 @@ import { endOf } from '../../case/steering/marks'
 import { inOneLanguage } from '../../words/title'
 import { named } from '../../words/words'
 import { dueOf } from '../queue/due'
+import { t as ofQueue } from '../queue/words'
 import { firstDue, joined, OVERDUE, UNSIGNED, whomToRing } from './behind'
 import { t } from './words'
 
@@ -32,7 +33,7 @@ const hasMore = computed(() => pages.some(page => page.value?.next_cursor))
   <section v-if="orders.length" class="behind" :aria-label="t.title">
     <a href="/desk/urging"><strong>{{ t.behind(orders.length, hasMore) }}</strong></a>
     <a v-for="each in orders.slice(0, SHOWN)" :key="each.order_id" class="order" :href="`/desk/urging#${each.case_id}`">
-      <span>{{ inOneLanguage(each.excerpt ?? '') || named(names, each.category) }}</span>
+      <span><b v-if="each.danger" class="fault">{{ ofQueue.danger }}</b> {{ inOneLanguage(each.excerpt ?? '') || named(names, each.category) }}</span>
       <small>{{ whomToRing(each, names, phones?.phones) }} · {{ each.state === 'offered' ? t.unsigned : dueOf(firstDue(each)?.due_at)?.text }}</small>
     </a>
   </section>

@@ -1,0 +1,16 @@
+import { expect, test, vi } from 'vitest'
+import Behind from '../src/desk/urging/Behind.vue'
+import { show } from './committeeDesk'
+
+test('an unsigned danger is marked among the orders that are behind', async () => {
+  const items = [false, true].map(danger => ({
+    order_id: `${danger}`,
+    state: 'offered',
+    department: 'CGJ',
+    excerpt: '井盖',
+    danger,
+  }))
+  const { page } = show(Behind, {}, { '/orders?waiting=signature&order=due&limit=10': { items } })
+  const marks = () => [...page.querySelectorAll('.order')].map(row => row.textContent.includes('危及人身'))
+  await vi.waitFor(() => expect(marks()).toEqual([true, false]), 4000)
+})
