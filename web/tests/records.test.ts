@@ -24,3 +24,16 @@ test('a guest who is told to ring the service centre gets its number', async () 
   createApp(Records).mount(page)
   await vi.waitFor(() => expect(page.textContent).toContain(centre.number), 4000)
 })
+
+test.each([
+  [0, true],
+  [3_600_000, false],
+])('an empty list shows a report that was sent %i ms ago: %s', async (ago, isShown) => {
+  fakeServer(() => json({ items: [] }))
+  const sent = { kind: 'report', state: 'arrived', caseId: 'c', title: '路灯不亮', body: {}, attachments: [] }
+  entries.value = [{ ...sent, keptAt: Date.now() - ago } as unknown as Entry]
+  const page = document.createElement('div')
+  createApp(Records).mount(page)
+  await vi.waitUntil(() => !page.querySelector('.aside[role=status]'))
+  expect(page.textContent.includes(sent.title)).toBe(isShown)
+})

@@ -20,14 +20,15 @@ const WindowLimits = defineAsyncComponent(() => import('../shell/window/WindowLi
 
 const cases = readList(url('/cases', { mine: true }))
 const latest = computed(() => cases.answer.value?.items[0])
+const LISTED_WITHIN_MS = 60_000
 /** What the list of the system does not have yet, or never will: an anonymous report is nobody's. */
 const kept = computed(() => {
-  const known = new Set(cases.answer.value?.items.map(each => each.case_id))
+  const isEmpty = !latest.value
   return entries.value.filter(
-    ({ state, caseId, kind, body }) =>
+    ({ state, caseId, kind, body, keptAt }) =>
       state !== 'arrived' ||
       !!body.anonymous ||
-      (kind === 'report' && !!caseId && !known.has(caseId) && !cases.answer.value),
+      (kind === 'report' && !!caseId && isEmpty && cases.at.value < keptAt + LISTED_WITHIN_MS),
   )
 })
 /** Nobody can follow an anonymous report, so its danger counts for a day. */
