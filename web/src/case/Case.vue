@@ -176,6 +176,11 @@ function recorded() {
 /** A browser lets a page write to the clipboard only over TLS, or on the machine itself. */
 const canCopy = !!navigator.clipboard
 const copyLink = () => navigator.clipboard.writeText(location.origin + location.pathname).then(() => tell(t.copied))
+const offices = ref<{ $el: HTMLElement }>()
+function showOffices() {
+  offices.value?.$el.scrollIntoView({ block: 'center' })
+  offices.value?.$el.querySelector('a')?.focus()
+}
 const print = () => window.print()
 provide(
   IS_DISPUTED,
@@ -236,6 +241,7 @@ provide(
       <Standing v-if="view" :view="view" :lines="lines" />
       <p v-else class="soft">{{ t.handedOn }}</p>
       <template v-if="isPhone">
+        <button v-if="view && !order && may('resident')" type="button" class="button plain unprinted" @click="showOffices">{{ t.whomToRing }}</button>
         <CrewNotes v-if="order" :order="order" />
         <Parts v-if="order" :order="order" :names="names" />
         <ReporterForm v-if="view?.mine" :case="view" :lines="lines" />
@@ -258,7 +264,7 @@ provide(
         <Steer v-if="steers && view" :view="view" :order="steered" :names="names" @done="recorded" />
         <PhoneSteps v-model="step" :view="withSteps" :order="order" :title="text" @done="recorded" />
       </template>
-      <Offices v-if="isPhone && view && !order && (may('resident') || isCalledOut)" :place="view.confidential ? '' : (view.grid ?? '')" />
+      <Offices v-if="isPhone && view && !order && (may('resident') || isCalledOut)" ref="offices" :place="view.confidential ? '' : (view.grid ?? '')" />
       <Inside v-if="order" :order="order" :class="{ card: isPhone }" />
       <slot :lines="lines" />
       <Orders v-if="otherOrders.length" :orders="otherOrders" :anonymous="!!view?.anonymous" :at-hand="atHand" :redirects="redirectsIn(entries)" :ledger="ledger" :names="names" :class="{ card: isPhone }" @done="recorded" />

@@ -148,6 +148,7 @@ const zh = {
     string
   >,
   master: (number: string): string => `主案 ${number}`,
+  whomToRing: '想打电话问问',
   laterDanger: '已按险情上报，查看进展',
   splitWith: (number: string): string => `同一上报分出的案件 ${number}`,
 
@@ -473,6 +474,7 @@ const en: typeof zh = {
     contact_note: 'Note on the contact: ',
   },
   master: number => `Main case ${number}`,
+  whomToRing: 'Ring somebody',
   laterDanger: 'Reported as a danger. See its progress',
   splitWith: number => `Case ${number}, from the same report`,
 
