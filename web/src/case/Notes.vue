@@ -56,7 +56,7 @@ async function add() {
     <form novalidate @submit.prevent="add">
       <div class="field">
         <label for="note">{{ t.newNote }}</label>
-        <textarea id="note" v-model="note.text" class="input" rows="2" v-bind="AddNoteLimits.text" :aria-invalid="!!sending.fault" aria-describedby="note-fault" />
+        <textarea id="note" v-model="note.text" class="input" :readonly="sending.busy" rows="2" v-bind="AddNoteLimits.text" :aria-invalid="!!sending.fault" aria-describedby="note-fault" />
       </div>
       <p id="note-fault" class="fault" role="alert">{{ sending.fault }}</p>
       <div class="ends">

@@ -41,7 +41,7 @@ const send = () =>
   <form class="stack" @submit.prevent="send">
     <div class="field">
       <label for="unmerge-reason">{{ t.oneReason }}</label>
-      <textarea id="unmerge-reason" v-model.trim="fields.reason" class="input" v-bind="UnmergeCaseLimits.reason" required />
+      <textarea id="unmerge-reason" v-model.trim="fields.reason" class="input" :readonly="sending.busy" v-bind="UnmergeCaseLimits.reason" required />
       <p class="soft">{{ t.severalHow }}</p>
     </div>
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>

@@ -57,7 +57,7 @@ async function report() {
     <form v-if="given.at_centre && may('dispatcher')" class="unprinted" novalidate @submit.prevent="report">
       <div class="field">
         <label for="centre-progress">{{ t.newProgress }}</label>
-        <textarea id="centre-progress" v-model="fields.text" class="input" rows="2" v-bind="ReportCentreProgressLimits.text" />
+        <textarea id="centre-progress" v-model="fields.text" class="input" :readonly="sending.busy" rows="2" v-bind="ReportCentreProgressLimits.text" />
       </div>
       <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
       <button class="button" :disabled="sending.busy">{{ t.report }}</button>

@@ -53,7 +53,7 @@ async function report() {
     <form v-if="isAsked" class="unprinted" novalidate @submit.prevent="report">
       <div class="field">
         <label for="progress">{{ t.newProgress }}</label>
-        <textarea id="progress" v-model="fields.text" class="input" rows="2" v-bind="ReportProgressLimits.text" />
+        <textarea id="progress" v-model="fields.text" class="input" :readonly="sending.busy" rows="2" v-bind="ReportProgressLimits.text" />
       </div>
       <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
       <button class="button" :disabled="sending.busy">{{ t.report }}</button>

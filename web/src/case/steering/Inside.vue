@@ -83,7 +83,7 @@ async function add() {
       </div>
       <div class="field">
         <label for="crew">{{ t.crew }}</label>
-        <input id="crew" v-model.trim="crew" class="input" list="crews" autocomplete="off" v-bind="AssignOrderLimits.crew" @change="assign">
+        <input id="crew" v-model.trim="crew" class="input" :readonly="sending.busy" list="crews" autocomplete="off" v-bind="AssignOrderLimits.crew" @change="assign">
         <datalist id="crews"><option v-for="each in notes.answer.value.crews" :key="each" :value="each" /></datalist>
       </div>
     </div>
@@ -96,7 +96,7 @@ async function add() {
     </div>
     <div class="field">
       <label for="order-note">{{ t.newNote }}</label>
-      <textarea id="order-note" v-model="fields.text" class="input" rows="2" v-bind="AddOrderNoteLimits.text" />
+      <textarea id="order-note" v-model="fields.text" class="input" :readonly="sending.busy" rows="2" v-bind="AddOrderNoteLimits.text" />
     </div>
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
     <button type="button" class="button" :disabled="sending.busy" @click="add">{{ t.addNote }}</button>

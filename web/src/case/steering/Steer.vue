@@ -71,7 +71,7 @@ async function supervise() {
     <form v-if="fields.isWriting" novalidate @submit.prevent="supervise">
       <div class="field">
         <label for="instruction">{{ t.instruction }}</label>
-        <textarea id="instruction" v-model="fields.text" class="input" rows="3" v-bind="SuperviseOrderLimits.text" />
+        <textarea id="instruction" v-model="fields.text" class="input" :readonly="sending.busy" rows="3" v-bind="SuperviseOrderLimits.text" />
       </div>
       <div class="field">
         <label for="supervised-until">{{ t.dueOn }}</label>

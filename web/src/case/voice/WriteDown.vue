@@ -42,7 +42,7 @@ function save() {
   <form v-if="isNeeded" class="field unprinted" novalidate @submit.prevent="save">
     <label :for="id">{{ t.line }}</label>
     <p class="soft">{{ view.confidential ? t.lineHowConfidential : t.lineHow }}</p>
-    <textarea :id="id" v-model="fields.text" class="input" rows="2" v-bind="AddTextLimits.text" />
+    <textarea :id="id" v-model="fields.text" class="input" :readonly="sending.busy" rows="2" v-bind="AddTextLimits.text" />
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
     <p><button class="button" :disabled="sending.busy">{{ t.save }}</button></p>
   </form>

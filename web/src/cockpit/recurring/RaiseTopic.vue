@@ -43,8 +43,8 @@ const raise = () =>
         <option v-for="each in subjects.answer.value?.items" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
       </select>
     </div>
-    <div class="field"><label for="topic-title">{{ t.topicTitle }}</label><input id="topic-title" v-model="fields.title" class="input" required v-bind="RaiseProblemTopicLimits.title" /></div>
-    <div class="field"><label for="topic-text">{{ t.topicText }}</label><textarea id="topic-text" v-model="fields.text" class="input" rows="4" required v-bind="RaiseProblemTopicLimits.text" /></div>
+    <div class="field"><label for="topic-title">{{ t.topicTitle }}</label><input id="topic-title" v-model="fields.title" class="input" :readonly="sending.busy" required v-bind="RaiseProblemTopicLimits.title" /></div>
+    <div class="field"><label for="topic-text">{{ t.topicText }}</label><textarea id="topic-text" v-model="fields.text" class="input" :readonly="sending.busy" rows="4" required v-bind="RaiseProblemTopicLimits.text" /></div>
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
     <button type="submit" class="button main" :disabled="sending.busy">{{ t.raise }}</button>
   </form>

@@ -84,7 +84,7 @@ usePageClass('has-sticky-buttons')
         </div>
         <div class="field">
           <label for="text">{{ t.text }}</label>
-          <textarea id="text" v-model="fields.text" class="input" rows="3" v-bind="AnnounceLimits.text" required aria-describedby="text-how" />
+          <textarea id="text" v-model="fields.text" class="input" :readonly="sending.busy" rows="3" v-bind="AnnounceLimits.text" required aria-describedby="text-how" />
           <p id="text-how" class="soft">{{ t.textHow }}</p>
         </div>
         <label class="tick"><input v-model="fields.danger" type="checkbox"><span>{{ t.danger }}<small class="soft">{{ t.dangerHow }}</small></span></label>

@@ -80,9 +80,9 @@ const submit = () => sending.run(convene, error => void (isFinal(error) && (next
         <option v-for="(name, who) in t.meetings" :key="who" :value="who">{{ name }}</option>
       </select>
     </div>
-    <div class="field"><label :for="`${id}title`">{{ t.title }}</label><input :id="`${id}title`" v-model="fields.title" class="input" required></div>
+    <div class="field"><label :for="`${id}title`">{{ t.title }}</label><input :id="`${id}title`" v-model="fields.title" class="input" :readonly="sending.busy" required></div>
     <div class="field"><label :for="`${id}at`">{{ t.heldAt }}</label><input :id="`${id}at`" v-model="fields.heldAt" class="input" type="datetime-local" :min="thisMinute()" required></div>
-    <div class="field"><label :for="`${id}venue`">{{ t.venue }}</label><input :id="`${id}venue`" v-model="fields.venue" class="input" required></div>
+    <div class="field"><label :for="`${id}venue`">{{ t.venue }}</label><input :id="`${id}venue`" v-model="fields.venue" class="input" :readonly="sending.busy" required></div>
     <EntitledFields v-if="registered !== undefined" v-model="fields.typed" :who="fields.who" :registered="registered" />
     <p v-else-if="problem" class="fault" role="alert">{{ explain(problem) }}</p>
     <details v-if="fields.who === 'representatives'" @toggle="isRegisterOpen = true">
@@ -91,7 +91,7 @@ const submit = () => sending.run(convene, error => void (isFinal(error) && (next
     </details>
     <div v-for="(point, at) in fields.agenda" :key="at" class="field">
       <label :for="`${id}point${at}`">{{ t.point(at + 1) }}</label>
-      <textarea :id="`${id}point${at}`" v-model="point.question" class="input" required />
+      <textarea :id="`${id}point${at}`" v-model="point.question" class="input" :readonly="sending.busy" required />
       <label :for="`${id}topic${at}`">{{ t.topic(at + 1) }}</label>
       <select :id="`${id}topic${at}`" v-model="point.topic" class="input">
         <option value="">{{ t.noTopic }}</option>

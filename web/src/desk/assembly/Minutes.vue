@@ -35,7 +35,7 @@ const save = () =>
   <section class="stack">
     <h3>{{ t.minutes }}</h3>
     <form v-if="isEditing || !latest" class="stack" @submit.prevent="save">
-      <div class="field"><label :for="id">{{ t.minutesText }}</label><textarea :id="id" v-model="fields.text" class="input" rows="6" required v-bind="limits.text" /></div>
+      <div class="field"><label :for="id">{{ t.minutesText }}</label><textarea :id="id" v-model="fields.text" class="input" :readonly="sending.busy" rows="6" required v-bind="limits.text" /></div>
       <p class="soft">{{ t.minutesHow }}</p>
       <p v-if="fields.text && fields.text !== latest?.text"><strong>{{ t.minutesUnsaved }}</strong></p>
       <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>

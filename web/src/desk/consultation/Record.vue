@@ -34,10 +34,10 @@ async function send() {
   <form class="stack" @submit.prevent="sending.run(send)">
     <p class="soft">{{ t.isPublic }}</p>
     <label class="field"><span class="label">{{ t.attended }}</span><input v-model.number="form.attended" class="input" type="number" required></label>
-    <label class="field"><span class="label">{{ shared.heard }}</span><textarea v-model="form.heard" class="input" required v-bind="limits.heard" /></label>
-    <label class="field"><span class="label">{{ shared.agreement }}</span><textarea v-model="form.agreement" class="input" v-bind="limits.agreement" /></label>
+    <label class="field"><span class="label">{{ shared.heard }}</span><textarea v-model="form.heard" class="input" :readonly="sending.busy" required v-bind="limits.heard" /></label>
+    <label class="field"><span class="label">{{ shared.agreement }}</span><textarea v-model="form.agreement" class="input" :readonly="sending.busy" v-bind="limits.agreement" /></label>
     <div><p class="label">{{ shared.work }}</p><WorkField id="work" v-model="form.actions" :grid="hearing.places[0]?.grid ?? undefined" /></div>
-    <label v-if="hearing.state === 'recorded'" class="field"><span class="label">{{ t.reason }}</span><input v-model="form.reason" class="input" required v-bind="limits.reason"></label>
+    <label v-if="hearing.state === 'recorded'" class="field"><span class="label">{{ t.reason }}</span><input v-model="form.reason" class="input" :readonly="sending.busy" required v-bind="limits.reason"></label>
     <label v-if="hearing.state === 'recorded'"><input v-model="form.erase_earlier" type="checkbox"> {{ t.eraseEarlier }}</label>
     <NumberWarning :texts="[form.heard, form.agreement, form.reason]" />
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>

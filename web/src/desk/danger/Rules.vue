@@ -132,7 +132,7 @@ const load = () =>
     <article v-if="typed" class="rules">
       <form class="trial" @submit.prevent="tryIt">
         <label for="sentence">{{ t.trial }}</label>
-        <input id="sentence" v-model="sentence" class="input" required autocomplete="off" :placeholder="t.trialHow">
+        <input id="sentence" v-model="sentence" class="input" :readonly="saving.busy" required autocomplete="off" :placeholder="t.trialHow">
         <button class="button" :disabled="trying.busy">{{ t.tryIt }}</button>
         <p v-if="trying.fault" class="fault" role="alert">{{ trying.fault }}</p>
         <p v-else role="status"><template v-if="trial">{{ !trial.danger ? t.noDanger : trial.rule ? t.byRule(trial.rule, trial.words!) : t.byExamples(trial.words!) }}</template></p>
@@ -141,24 +141,24 @@ const load = () =>
       <form @submit.prevent="save">
         <fieldset :disabled="!canSave">
           <template v-if="rule">
-            <div class="field"><label for="name">{{ t.name }}</label><input id="name" v-model="rule.name" class="input"></div>
+            <div class="field"><label for="name">{{ t.name }}</label><input id="name" v-model="rule.name" class="input" :readonly="saving.busy"></div>
             <div class="field"><label for="category">{{ t.category }}</label><PickField id="category" v-model="rule.category" :label="t.category" :items="kinds" /></div>
             <div class="field">
               <label for="lines">{{ t.lines }}</label>
               <ul id="lines-how" class="soft"><li v-for="each in t.linesHow" :key="each">{{ each }}</li><li>{{ t.listsKnown(rulesOf(typed).lists.map(({ name }) => name)) }}</li></ul>
-              <textarea id="lines" v-model="rule.lines" class="input" rows="12" aria-describedby="lines-how" />
+              <textarea id="lines" v-model="rule.lines" class="input" :readonly="saving.busy" rows="12" aria-describedby="lines-how" />
             </div>
             <div><button type="button" class="button" @click="typed.rules.splice(Number(shown) - 1, 1)">{{ t.remove }}</button></div>
           </template>
           <div v-else-if="shown === 'lists' || shown === 'misspellings'" class="field">
             <label for="words">{{ t.sections[shown] }}</label>
             <p class="soft">{{ t.sectionsHow[shown] }}</p>
-            <textarea id="words" v-model="typed[shown]" class="input" rows="18" />
+            <textarea id="words" v-model="typed[shown]" class="input" :readonly="saving.busy" rows="18" />
           </div>
           <template v-else-if="shown === 'context'">
             <div v-for="(label, name) in t.context" :key="name" class="field">
               <label :for="name">{{ label }}</label>
-              <textarea :id="name" v-model="typed.context[name]" class="input" rows="3" />
+              <textarea :id="name" v-model="typed.context[name]" class="input" :readonly="saving.busy" rows="3" />
             </div>
           </template>
           <template v-else>

@@ -43,7 +43,7 @@ const submit = () =>
 
 <template>
   <form class="stack" @submit.prevent="submit">
-    <label class="field"><span class="label">{{ target.label }}</span><textarea v-model="fields.text" class="input" required v-bind="target.limits" /></label>
+    <label class="field"><span class="label">{{ target.label }}</span><textarea v-model="fields.text" class="input" :readonly="sending.busy" required v-bind="target.limits" /></label>
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
     <p v-if="isTaken" role="status">{{ target.done }}</p>
     <div><button class="button" :disabled="sending.busy">{{ ofAssemblies.takeObjection }}</button></div>

@@ -195,6 +195,7 @@ const showFaults = () => void nextTick(() => focusFirst('.faulty'))
       :field="field"
       :view="view"
       :needed="needed.has(field.name)"
+      :readonly="sending.busy"
       :fault="faults[field.name]"
     />
     <LeadChange v-if="step === 'correct_category' && !isAnswered && view.lead" :of="view.case_id!" :lead="view.lead" :answers="answers" @keep="answers.lead = $event" />

@@ -25,6 +25,7 @@ const props = defineProps<{
   field: Field
   view: View
   needed: boolean
+  readonly?: boolean
   fault: string | undefined
 }>()
 /** A field for files has those, any other an answer. */
@@ -137,7 +138,7 @@ const isGroup = computed(() => isChoice.value || props.field.kind === 'work')
       </label>
     </div>
     <template v-else-if="field.kind === 'text'">
-      <textarea :id="id" v-model="texts" class="input" :maxlength="field.most" :aria-describedby="described" :aria-invalid="!!fault" />
+      <textarea :id="id" v-model="texts" class="input" :readonly="readonly" :maxlength="field.most" :aria-describedby="described" :aria-invalid="!!fault" />
       <Replies v-if="!may('resident')" v-model="texts" />
     </template>
     <template v-else-if="field.kind === 'files'">
@@ -166,7 +167,7 @@ const isGroup = computed(() => isChoice.value || props.field.kind === 'work')
       <input :id="id" v-model="texts" class="input short" type="datetime-local" :max="thisMinute()" :aria-describedby="`${id}-now`">
       <p :id="`${id}-now`" class="soft">{{ t.now }}</p>
     </template>
-    <input v-else-if="field.kind === 'line'" :id="id" v-model="texts" class="input" :maxlength="field.most" autocomplete="off" :aria-describedby="described" :aria-invalid="!!fault">
+    <input v-else-if="field.kind === 'line'" :id="id" v-model="texts" class="input" :readonly="readonly" :maxlength="field.most" autocomplete="off" :aria-describedby="described" :aria-invalid="!!fault">
     <PickField v-else :id="id" v-model="codes" :items="items" :likely="likely" :label="label" :several="isSeveral" />
     <p v-if="allowed?.most_days" :id="`${id}-most`" class="soft">{{ t.mostDays(allowed.most_days, !!allowed.working_days) }}</p>
     <p v-if="fault" :id="`${id}-fault`" class="fault">{{ fault }}</p>

@@ -43,7 +43,7 @@ const submit = () =>
       </fieldset>
       <label v-else class="field">{{ label }}
         <select v-if="kind === 'one'" v-model="answers[name]" class="input" required :autofocus="!index"><option value="" disabled>{{ t.choose }}</option><option v-for="each in options" :key="each.value" :value="each.value">{{ each.label }}</option></select>
-        <textarea v-else-if="kind === 'text'" v-model="answers[name]" class="input" :required="!isOptional" :autofocus="!index" />
+        <textarea v-else-if="kind === 'text'" v-model="answers[name]" class="input" :readonly="sending.busy" :required="!isOptional" :autofocus="!index" />
         <input v-else-if="kind === 'yuan' || kind === 'number'" v-model="answers[name]" class="input" type="number" min="0" :step="kind === 'yuan' ? 0.01 : 1" :required="!isOptional" :autofocus="!index">
         <input v-else v-model="answers[name]" class="input" :type="kind" :required="!isOptional" :autofocus="!index">
       </label>

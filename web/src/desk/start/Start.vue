@@ -89,8 +89,8 @@ async function goOn() {
     <form v-show="!isBegun" class="stack" :aria-label="t.start" @submit.prevent="sending.run(goOn)">
       <template v-if="!topic">
         <h2>{{ t.start }}</h2>
-        <label class="field"><span class="label">{{ t.title }}</span><input v-model="fields.title" class="input" required v-bind="RaiseTopicLimits.title"></label>
-        <label class="field"><span class="label">{{ t.text }}</span><textarea v-model="fields.text" class="input" v-bind="RaiseTopicLimits.text" /></label>
+        <label class="field"><span class="label">{{ t.title }}</span><input v-model="fields.title" class="input" :readonly="sending.busy" required v-bind="RaiseTopicLimits.title"></label>
+        <label class="field"><span class="label">{{ t.text }}</span><textarea v-model="fields.text" class="input" :readonly="sending.busy" v-bind="RaiseTopicLimits.text" /></label>
         <div class="field">
           <label :for="`${id}subject`">{{ t.subject }}</label>
           <select :id="`${id}subject`" v-model="fields.subject" class="input" required>

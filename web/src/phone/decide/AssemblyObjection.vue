@@ -26,7 +26,7 @@ async function submit() {
     <summary>{{ t.object.result }}</summary>
     <form @submit.prevent="submit">
       <label :for="assemblyId">{{ ofAssemblies.objectHow }}</label>
-      <textarea :id="assemblyId" v-model="fields.text" class="input" required />
+      <textarea :id="assemblyId" v-model="fields.text" class="input" :readonly="sending.busy" required />
       <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
       <button class="button" :disabled="sending.busy">{{ t.handIn }}</button>
     </form>

@@ -41,7 +41,7 @@ async function submit() {
       <summary>{{ t.object[about] }}</summary>
       <form @submit.prevent="submit">
         <label for="objection">{{ t.objectHow[about] }}</label>
-        <textarea id="objection" v-model="fields.text" class="input" required v-bind="ObjectToVoteLimits.text" />
+        <textarea id="objection" v-model="fields.text" class="input" :readonly="sending.busy" required v-bind="ObjectToVoteLimits.text" />
         <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
         <button class="button" :disabled="sending.busy">{{ t.handIn }}</button>
       </form>

@@ -75,12 +75,12 @@ const save = () =>
       </fieldset>
       <div class="field">
         <label :for="entry.entry_id">{{ t.heard }}</label>
-        <textarea :id="entry.entry_id" v-model="fields.heard" class="input" rows="3" v-bind="CorrectEntryLimits.heard" :required="!!entry.heard" />
+        <textarea :id="entry.entry_id" v-model="fields.heard" class="input" :readonly="sending.busy" rows="3" v-bind="CorrectEntryLimits.heard" :required="!!entry.heard" />
       </div>
       <template v-if="entry.promise">
         <div class="field">
           <label :for="`promise-${entry.entry_id}`">{{ t.promise }}</label>
-          <input :id="`promise-${entry.entry_id}`" v-model="fields.promise" class="input" v-bind="CorrectEntryLimits.promise" required>
+          <input :id="`promise-${entry.entry_id}`" v-model="fields.promise" class="input" :readonly="sending.busy" v-bind="CorrectEntryLimits.promise" required>
         </div>
         <div class="field">
           <label :for="`by-${entry.entry_id}`">{{ t.promiseBy }}</label>

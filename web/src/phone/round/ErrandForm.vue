@@ -79,15 +79,15 @@ const print = () => window.print()
     </Person>
     <div class="field">
       <label for="about">{{ t.matter }}</label>
-      <input id="about" v-model="fields.about" class="input" v-bind="TakeErrandLimits.about" :placeholder="t.matterHow">
+      <input id="about" v-model="fields.about" class="input" :readonly="sending.busy" v-bind="TakeErrandLimits.about" :placeholder="t.matterHow">
     </div>
     <div class="field">
       <label for="scope">{{ t.scope }}</label>
-      <input id="scope" v-model="fields.scope" class="input" v-bind="TakeErrandLimits.scope" :placeholder="t.scopeHow">
+      <input id="scope" v-model="fields.scope" class="input" :readonly="sending.busy" v-bind="TakeErrandLimits.scope" :placeholder="t.scopeHow">
     </div>
     <div class="field">
       <label for="deputy">{{ t.deputy }}</label>
-      <input id="deputy" v-model="fields.deputy" class="input" v-bind="TakeErrandLimits.deputy">
+      <input id="deputy" v-model="fields.deputy" class="input" :readonly="sending.busy" v-bind="TakeErrandLimits.deputy">
     </div>
     <div class="field">
       <label for="until">{{ t.until }}</label>
@@ -95,11 +95,11 @@ const print = () => window.print()
     </div>
     <div class="field">
       <label for="originals">{{ t.originals }}</label>
-      <textarea id="originals" v-model="fields.originals" class="input" rows="2" :placeholder="t.originalsHow" />
+      <textarea id="originals" v-model="fields.originals" class="input" :readonly="sending.busy" rows="2" :placeholder="t.originalsHow" />
     </div>
     <div class="field">
       <label for="copies">{{ t.copies }}</label>
-      <textarea id="copies" v-model="fields.copies" class="input" rows="2" :placeholder="t.copiesHow" />
+      <textarea id="copies" v-model="fields.copies" class="input" :readonly="sending.busy" rows="2" :placeholder="t.copiesHow" />
     </div>
     <button type="button" class="button" @click="print">{{ t.printIt }}</button>
     <label v-if="needsSignature" class="tick"><input v-model="fields.signed" type="checkbox"><span>{{ taken ? t.isSignedAgain : t.isSigned }}</span></label>

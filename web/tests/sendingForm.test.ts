@@ -1,0 +1,15 @@
+import { expect, test, vi } from 'vitest'
+import ActionForm from '../src/desk/forms/ActionForm.vue'
+import { show } from './committeeDesk'
+import { fakeServer, refusal } from './server'
+
+test('a form takes no more words while it is sent, and takes them again once it is refused', async () => {
+  const { page } = show(ActionForm, { step: 'add_text', view: { case_id: 'c', given: { text: '还在漏水' } } }, {})
+  let answer: (response: Response) => void
+  const response = new Promise<Response>(resolve => (answer = resolve))
+  fakeServer(() => response)
+  page.querySelector('form')!.dispatchEvent(new Event('submit'))
+  await vi.waitFor(() => expect(page.querySelector('textarea')!.readOnly).toBe(true))
+  answer!(refusal(422, 'invalid'))
+  await vi.waitFor(() => expect(page.querySelector('textarea')!.readOnly).toBe(false))
+})
