@@ -6,6 +6,7 @@ import { api } from '../api/client'
 import { CodeSignInLimits } from '../api/lengths'
 import type { PhoneHolder } from '../api/types'
 import { words } from '../words/words'
+import { t } from './words'
 import { signInByCode } from './session'
 
 /** The fields with which somebody signs in by a code. The step outlasts a reload, as when the code is looked up. */
@@ -74,24 +75,24 @@ defineExpose({ proceed })
 
 <template>
   <div class="field">
-    <label for="phone">{{ words.phone }}</label>
+    <label for="phone">{{ t.phone }}</label>
     <input id="phone" v-model="phone" class="input" type="tel" inputmode="tel" autocomplete="tel" required @input="startAgain">
   </div>
   <div v-if="requested" class="field">
     <SignInCode v-if="isDemo && (demoCode || !isRegisteredOnly)" :code="demoCode" />
-    <p v-else class="soft" role="status">{{ isRegisteredOnly ? words.codeForRegistered : isRepeated ? words.codeSentAgain : words.codeSent }}</p>
-    <label for="code">{{ words.code }}</label>
+    <p v-else class="soft" role="status">{{ isRegisteredOnly ? t.codeForRegistered : isRepeated ? t.codeSentAgain : t.codeSent }}</p>
+    <label for="code">{{ t.code }}</label>
     <input id="code" v-model="code" class="input" inputmode="numeric" autocomplete="one-time-code" v-bind="CodeSignInLimits.code" required>
-    <button type="button" class="button plain" :disabled="again.busy" @click="again.run(send)">{{ words.sendCodeAgain }}</button>
+    <button type="button" class="button plain" :disabled="again.busy" @click="again.run(send)">{{ t.sendCodeAgain }}</button>
     <p v-if="again.fault" class="fault" role="alert">{{ again.fault }}</p>
   </div>
   <fieldset v-if="holders.length" class="field">
-    <legend>{{ words.whichOfYou }}</legend>
+    <legend>{{ t.whichOfYou }}</legend>
     <label v-for="each in holders" :key="each.person_id" class="holder">
       <input v-model="who" type="radio" name="holder" :value="each.person_id" required>
-      {{ each.name }} <span v-if="each.born_in > 1" class="soft">{{ words.bornIn(each.born_in) }}</span>
+      {{ each.name }} <span v-if="each.born_in > 1" class="soft">{{ t.bornIn(each.born_in) }}</span>
     </label>
-    <label for="id-number-end">{{ words.idNumberEnd }}</label>
+    <label for="id-number-end">{{ t.idNumberEnd }}</label>
     <input id="id-number-end" v-model="idNumberEnd" class="input" autocomplete="off" v-bind="CodeSignInLimits.id_number_end">
   </fieldset>
 </template>

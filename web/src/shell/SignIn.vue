@@ -113,23 +113,23 @@ function run(enter: () => Promise<void>) {
       <Resume v-if="account?.guest === 'lookup_code'" />
       <div v-if="farewell" class="farewell" role="status">
         <p>{{ farewell.reason === 'closed' ? t.accountClosed : t.signedOutEverywhere }}</p>
-        <p v-if="farewell.lost">{{ words.unsentDeleted(farewell.lost) }}</p>
+        <p v-if="farewell.lost">{{ t.unsentDeleted(farewell.lost) }}</p>
       </div>
       <div class="choice" role="radiogroup" :aria-label="words.signIn">
-        <label><input v-model="asStaff" class="unseen" type="radio" name="who" :value="false"><span class="button">{{ words.asResident }}</span></label>
-        <label><input v-model="asStaff" class="unseen" type="radio" name="who" :value="true"><span class="button">{{ words.asStaff }}</span></label>
+        <label><input v-model="asStaff" class="unseen" type="radio" name="who" :value="false"><span class="button">{{ t.asResident }}</span></label>
+        <label><input v-model="asStaff" class="unseen" type="radio" name="who" :value="true"><span class="button">{{ t.asStaff }}</span></label>
       </div>
       <template v-if="asStaff">
         <div class="field">
-          <label for="login">{{ words.login }}</label>
+          <label for="login">{{ t.login }}</label>
           <input id="login" v-model="login" class="input" autocomplete="username" autocapitalize="off" required>
         </div>
         <div class="field">
-          <label for="password">{{ words.password }}</label>
+          <label for="password">{{ t.password }}</label>
           <input id="password" v-model="password" class="input" type="password" autocomplete="current-password" required>
         </div>
         <div v-if="needsFactor" class="field">
-          <label for="factor">{{ words.code }}</label>
+          <label for="factor">{{ t.code }}</label>
           <input id="factor" v-model="factor" class="input" autocomplete="one-time-code" autocapitalize="characters" v-bind="CredentialsLimits.code" required>
         </div>
       </template>
@@ -138,13 +138,13 @@ function run(enter: () => Promise<void>) {
       <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
       <button class="button main" :disabled="sending.busy">{{ action }}</button>
       <button v-if="asStaff && provider" type="button" class="button" :disabled="sending.busy" @click="run(leaveForProvider)">
-        {{ words.signInWith(provider) }}
+        {{ t.signInWith(provider) }}
       </button>
-      <button v-if="!asStaff && !atWindow" type="button" class="button plain" @click="atWindow = true">{{ words.windowCode }}</button>
-      <a v-if="!asStaff && !account" class="button" href="/report">{{ words.reportAsGuest }}</a>
+      <button v-if="!asStaff && !atWindow" type="button" class="button plain" @click="atWindow = true">{{ t.windowCode }}</button>
+      <a v-if="!asStaff && !account" class="button" href="/report">{{ t.reportAsGuest }}</a>
       <p class="public">
         <a v-if="!asStaff" href="/follow">{{ words.byLookupCode }}</a>
-        <a v-if="!account" href="/public/">{{ words.publicSite }}</a>
+        <a v-if="!account" href="/public/">{{ t.publicSite }}</a>
         <a :href="`/public/manual/?lang=${inChinese() ? 'zh' : 'en'}`" target="_blank">{{ words.manual }}</a>
       </p>
     </form>
