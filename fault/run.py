@@ -252,8 +252,8 @@ class Run:
         """Wait until every service has applied all events, and record what is left over."""
         self._line.phase("looking behind 查库")
         url, until = self.target.servers.databases.url, time.monotonic() + _CONSISTENT_S
-        received = {each.event_id for each in received_messages(self._folder)}
         while True:
+            received = {each.event_id for each in received_messages(self._folder)}
             found = find_inconsistencies(url, received=received, departments=departments)
             if not any(found) or time.monotonic() > until:
                 break
