@@ -39,6 +39,7 @@ def check_phone_warning(desk: Page, heading: str) -> None:
     desk.get_by_text("再导入一次也补不上电话").wait_for()
     desk.get_by_label("电话", exact=True).select_option(heading)
     desk.get_by_text("再导入一次也补不上电话").wait_for(state="detached")
+    desk.get_by_text("第5行的电话不完整或不止一个。 能改的请先改好").wait_for()
 
 
 def return_to_city(desk: Page, case_id: str) -> None:
@@ -79,7 +80,6 @@ def test_sixty_tickets_go_in_twice_make_sixty_cases_and_come_back_with_results(
         desk.keyboard.press("Enter")
         desk.get_by_text("共60行：60行可以导入。").wait_for()
         check(desk)
-        desk.get_by_text("第5行的电话不完整或不止一个。 能改的请先改好").wait_for()
         desk.get_by_role("button", name="导入60行").click()
         desk.get_by_text("共60行：已导入60行。").wait_for(timeout=120_000)
         desk.get_by_text("第5行的电话不完整或不止一个。 已导入").wait_for()
