@@ -67,7 +67,7 @@ def test_sixty_tickets_go_in_twice_make_sixty_cases_and_come_back_with_results(
 ) -> None:
     prefix, hotline, trail = f"DH{uuid4().hex[:8].upper()}", district.person("hotline"), Trail(district)
     rows = tickets(60, ["桥头一区2栋"], prefix=prefix, day=date(2026, 3, 2))
-    rows[0][1], rows[2][5], rows[3][4] = "市级单据", "河边", "120****0003"
+    rows[0][1], rows[0][4], rows[2][5], rows[3][4] = "市级单据", "联系\n电话", "河边", "120****0003"
     content = workbook([["12345热线转办工单"], *rows])
     with open_desk(browser, district.base, "hotline", "/desk/tickets") as desk:
         hand_in(desk, content)

@@ -69,7 +69,7 @@ function done(what: string) {
         <input ref="field" v-model="typed" class="input" type="search" :aria-label="t.find" :placeholder="t.find">
         <select v-model="community" class="input" :aria-label="t.every">
           <option value="">{{ t.every }}</option>
-          <option v-for="each in streets" :key="each">{{ each }}</option>
+          <option v-for="each in streets" :key="each" :value="each">{{ each }}</option>
           <option v-for="each in communities" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
         </select>
         <label class="tick"><input v-model="onlyVacant" type="checkbox">{{ t.onlyVacant }}</label>

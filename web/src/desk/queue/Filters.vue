@@ -109,7 +109,7 @@ function clear() {
       <div class="fields">
         <select v-if="by === 'community' && (streets.length || street)" v-model="street" class="input" :aria-label="t.street" @change="place = ''">
           <option value="">{{ t.everyStreet }}</option>
-          <option v-for="each in streets" :key="each">{{ each }}</option>
+          <option v-for="each in streets" :key="each" :value="each">{{ each }}</option>
         </select>
         <select v-model="place" class="input" :aria-label="t.place">
           <option value="">{{ by === 'community' ? t.everyCommunity : t.everyPlace }}</option>

@@ -86,7 +86,7 @@ const results = () => working.run(() => downloadResults(file.value!, report.valu
             <label :for="`column-${field}`">{{ t.fields[field] }}</label>
             <select :id="`column-${field}`" class="input" :value="heading" :disabled="working.busy" @change="map(field, $event)">
               <option value="">{{ t.notRead }}</option>
-              <option v-for="each in report.headings" :key="each">{{ each }}</option>
+              <option v-for="each in report.headings" :key="each" :value="each">{{ each }}</option>
             </select>
           </div>
         </div>
