@@ -1,1 +1,0 @@
-import{Pn as e}from"./index-CuGrWFTC.js";var t=e(null);export{t};
