@@ -5,7 +5,6 @@ import { Problem } from '../api/call'
 import { api } from '../api/client'
 import { CodeSignInLimits } from '../api/lengths'
 import type { PhoneHolder } from '../api/types'
-import { words } from '../words/words'
 import { t } from './words'
 import { signInByCode } from './session'
 

@@ -1,0 +1,1 @@
+import{Pn as e}from"./index-BAEX4lMb.js";var t=e(null);export{t};

@@ -1,1 +1,0 @@
-import{Pn as e}from"./index-DdUllsYw.js";var t=e(null);export{t};
