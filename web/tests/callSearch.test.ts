@@ -77,3 +77,13 @@ test('the window looks a mobile number up at its last digit', async () => {
   for (const phone of ['1390000000', '13900000001']) enter(page.querySelector<HTMLInputElement>('#phone')!, phone)
   await vi.waitFor(() => expect(sent()).toEqual([{ phone: '13900000001' }]))
 })
+
+test('the window forgets a caller whose number is deleted before its field is left', async () => {
+  const { page, says } = show(Window, {}, {})
+  fakeServer(() => json({ items: [] }))
+  const field = page.querySelector<HTMLInputElement>('#phone')!
+  enter(field, '13900000002')
+  await says('查找来电')
+  enter(field, '')
+  await vi.waitFor(() => expect(page.textContent).not.toContain('查找来电'))
+})

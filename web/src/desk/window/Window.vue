@@ -115,7 +115,7 @@ lookUp()
 /** A mobile number is looked up at its last digit, any other when its field is left. */
 function changePhone({ type }: Event) {
   const { phone } = caller.value
-  if (type === 'input' ? !/^1\d{10}$/.test(phone) : phone && phone === known.value) return
+  if (phone && (type === 'input' ? !/^1\d{10}$/.test(phone) : phone === known.value)) return
   caller.value.isOther = false
   lookUp()
 }
