@@ -1,1 +1,0 @@
-import{Pn as e}from"./index-BAEX4lMb.js";var t=e(null);export{t};
