@@ -5,7 +5,7 @@ import Receipt from '../src/desk/window/Receipt.vue'
 import Window from '../src/desk/window/Window.vue'
 import { account } from '../src/shell/session'
 import { show } from './committeeDesk'
-import { fakeServer, json } from './server'
+import { fakeServer, json, refusal } from './server'
 
 const WAIT = { timeout: 4000 }
 vi.mock('../src/desk/Frame.vue', () => ({
@@ -86,4 +86,19 @@ test('the window forgets a caller whose number is deleted before its field is le
   await says('查找来电')
   enter(field, '')
   await vi.waitFor(() => expect(page.textContent).not.toContain('查找来电'))
+})
+
+test('the late refusal of a number is not shown for the corrected one', async () => {
+  const { page, says } = show(Window, {}, {})
+  let refuse: (response: Response) => void
+  const late = new Promise<Response>(resolve => (refuse = resolve))
+  const server = fakeServer(({ body }) => (JSON.stringify(body) === '{"phone":"139"}' ? late : json({ items: [] })))
+  const field = page.querySelector<HTMLInputElement>('#phone')!
+  enter(field, '139')
+  enter(field, '139', 'change')
+  await vi.waitUntil(() => JSON.stringify(server.received).includes('"139"'), WAIT)
+  enter(field, '13900000003')
+  refuse!(refusal(422, 'invalid'))
+  await says('查找来电')
+  expect(page.querySelector('form > .fault')).toBeNull()
 })

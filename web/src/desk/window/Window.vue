@@ -107,7 +107,9 @@ function lookUp() {
     found => {
       if (phone === caller.value.phone) [holder.value, known.value] = [found, phone]
     },
-    error => void (sending.fault = explain(error)),
+    error => {
+      if (phone === caller.value.phone) sending.fault = explain(error)
+    },
   )
 }
 lookUp()
