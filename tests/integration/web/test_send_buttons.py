@@ -21,11 +21,12 @@ def test_the_first_click_after_correcting_a_phone_number_submits(browser: Browse
         fault = page.locator("form > .fault")
         expect(fault).to_be_in_viewport()
         page.route("**/people/callers", lambda route: route.fulfill(status=404, json={"code": "not_found"}))
-        page.get_by_label("对方的电话").fill("13912345678")
+        # A landline is looked up only when its field is left, so the fault is still there at the click.
+        page.get_by_label("对方的电话").fill("0000-1234567")
         fault.evaluate("each => each.scrollIntoView()")
         with page.expect_request("**/people/callers") as asked:
             page.get_by_role("button", name="登记并上报").click(delay=100)
-        assert asked.value.post_data_json == {"phone": "13912345678"}
+        assert asked.value.post_data_json == {"phone": "0000-1234567"}
         expect(fault).to_contain_text("请选择楼栋或网格。")
 
 
