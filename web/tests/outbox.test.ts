@@ -386,6 +386,20 @@ test('what is typed before the disk has been read survives a reload, beside what
   expect(sessionStorage).toHaveLength(0)
 })
 
+test('a closed account leaves no typed words in the tab, and those of others stay', async () => {
+  for (const account of ['anna', 'bo']) {
+    const page = await openPage(account)
+    // The form is left before its draft has been read.
+    const scope = effectScope()
+    const { draft } = await import('../src/outbox/draft')
+    scope.run(() => draft('report', { text: '' }, []))!.fields.value.text = `words of ${account}`
+    scope.stop()
+    await page.send()
+  }
+  await (await import('../src/shell/erasure')).eraseAll('anna')
+  expect(Object.values(sessionStorage)).toEqual(['{"text":"words of bo"}'])
+})
+
 test('only the number of an anonymous report stays once it has arrived', async () => {
   const server = fakeServer(offline)
   const page = await openPage()

@@ -23,10 +23,9 @@ export async function eraseLookupCodes(): Promise<void> {
 /** Delete everything of an account; return how many unsent entries were among it. */
 export async function eraseAll(account: string): Promise<number> {
   const own = (await allEntries()).filter(({ owner }) => owner === account)
-  // The second word of a fact's name is its account.
-  await erase(
-    own,
-    (await factsOf('')).filter(name => name.split(' ')[1] === account),
-  )
+  // The second word of a name is its account, on the disk and in the tab.
+  const isOwn = (name: string) => name.split(' ')[1] === account
+  for (const name of Object.keys(sessionStorage).filter(isOwn)) sessionStorage.removeItem(name)
+  await erase(own, (await factsOf('')).filter(isOwn))
   return own.filter(({ state }) => state !== 'arrived').length
 }
