@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/Letterhead-Bq_zG8wt.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index-CnsNY2ql.js","assets/index-q8qsVHLL.css","assets/district-BI2wIoG8.js","assets/DistrictPhones-HrW3Psmk.js","assets/_plugin-vue_export-helper-BDNMzG2s.js","assets/Letterhead-DGgxqW1f.css"])))=>i.map(i=>d[i]);
-import{Rt as e,an as t}from"./index-CnsNY2ql.js";var n=t(()=>e(()=>import(`./Letterhead-Bq_zG8wt.js`).then(e=>e.n),__vite__mapDeps([0,1,2,3,4,5,6,7])));export{n as t};

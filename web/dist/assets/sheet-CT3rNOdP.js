@@ -1,0 +1,1 @@
+import{Pn as e}from"./index-Fk3AF3-o.js";var t=e(null);export{t};

@@ -1,1 +1,0 @@
-import{Pn as e}from"./index-CnsNY2ql.js";var t=e(null);export{t};
