@@ -1,5 +1,6 @@
 import { expect, test, vi } from 'vitest'
 import { createApp } from 'vue'
+import Table from '../src/desk/cases/Table.vue'
 import Find from '../src/desk/search/FindCalls.vue'
 import Receipt from '../src/desk/window/Receipt.vue'
 import Window from '../src/desk/window/Window.vue'
@@ -101,4 +102,19 @@ test('the late refusal of a number is not shown for the corrected one', async ()
   refuse!(refusal(422, 'invalid'))
   await says('查找来电')
   expect(page.querySelector('form > .fault')).toBeNull()
+})
+
+test('a clerk whose search finds nothing gets the number to ring about other communities', async () => {
+  const { page, says } = show(
+    Table,
+    {},
+    {
+      '/cases/table': { items: [], total: 0, open: 0, late: 0, related: 0 },
+      '/district': { phones: [{ label: '区指导中心', number: '0000-0000100' }] },
+    },
+  )
+  account.value = { community: 'c02', roles: ['clerk'] } as typeof account.value
+  enter(page.querySelector<HTMLInputElement>('input[type=search]')!, '140303-20261231-000011')
+  await says('这里只有本社区的案件')
+  await says('区指导中心 0000-0000100')
 })

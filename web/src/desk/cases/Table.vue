@@ -3,6 +3,7 @@ import { computed, onMounted, ref, shallowReactive, shallowRef, watch } from 'vu
 import { api } from '../../api/client'
 import type { Body } from '../../api/routes'
 import type { TableRow } from '../../api/types'
+import DistrictPhones from '../../district/DistrictPhones.vue'
 import { may } from '../../shell/session'
 import Listing from '../../ui/Listing.vue'
 import Cap from '../Cap.vue'
@@ -114,7 +115,10 @@ useKeys([
       <Listing :reading="found" :empty="!rows.length" :nothing="filters.handed_over ? t.noneHandedOver : t.nothing">
         <Rows v-if="rows.length" v-model="filters" :rows="rows" :selection="selection" :refused="refused" :aria-busy="!found.isCurrent.value" />
       </Listing>
-      <p v-if="page && !rows.length && filters.q && may('clerk')"><a href="/desk/window">{{ t.byPhone }}</a></p>
+      <template v-if="page && !rows.length && filters.q && may('clerk')">
+        <p><a href="/desk/window">{{ t.byPhone }}</a></p>
+        <p>{{ t.elsewhere }} <DistrictPhones /></p>
+      </template>
       <nav v-if="listed > PAGE" class="line pages" :aria-label="t.pages">
         <button type="button" class="button" :disabled="!offset" @click="turn(-1)">{{ t.previousPage }} <Cap of="p" /></button>
         <span>{{ t.pageOf(offset / PAGE + 1, Math.ceil(listed / PAGE)) }}</span>
