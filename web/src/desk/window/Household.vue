@@ -18,8 +18,8 @@ const open = computed(
 <template>
   <section>
     <h3>{{ t.now }}</h3>
-    <p v-if="!household" class="soft">{{ t.nothingOpen }}</p>
     <Watches :of="household ? { household } : {}" />
+    <p v-if="!household" class="soft">{{ t.nothingOpen }}</p>
     <ul class="stack">
       <Item
         v-for="each in open"
