@@ -45,6 +45,7 @@ async function search() {
 async function register(entry: OnRoll) {
   await run(async () => {
     const { id } = entry
+    const sought = address.value
     if (pending.id !== id + channel.value) pending = { id: id + channel.value, key: uuid() }
     try {
       await api.post(url('/votes/{vote_id}/hand-ins', props.vote), {
@@ -57,7 +58,9 @@ async function register(entry: OnRoll) {
     }
     last.value = entry
     pending.id = ''
-    ;[notice.value, address.value, found.value] = [t.registered(labelOf(entry)), '', null]
+    ;[notice.value, found.value] = [t.registered(labelOf(entry)), null]
+    // A quick clerk has typed the next address by now.
+    if (address.value === sought) address.value = ''
     emit('registered')
   })
   field.value?.focus()

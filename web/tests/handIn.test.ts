@@ -1,0 +1,28 @@
+import { expect, test, vi } from 'vitest'
+import HandIn from '../src/desk/papers/HandIn.vue'
+import { show } from './committeeDesk'
+import { fakeServer, json } from './server'
+
+vi.mock('../src/desk/decisions/onRoll', () => ({
+  find: async (_: object, name: string) => ({ items: [{ id: 'e', name, electors: '王某' }], hasMore: false }),
+}))
+
+test.each(['', '1-1-102'])('a registered envelope leaves only what was typed meanwhile: "%s"', async typed => {
+  const { page, says } = show(HandIn, { vote: { vote_id: 'v' } }, {})
+  let answer: (response: Response) => void
+  const response = new Promise<Response>(resolve => (answer = resolve))
+  fakeServer(() => response)
+  const field = page.querySelector<HTMLInputElement>('input[type=search]')!
+  function enter(address: string) {
+    field.value = address
+    field.dispatchEvent(new Event('input'))
+  }
+  enter('1-1-101')
+  page.querySelector('form')!.dispatchEvent(new Event('submit'))
+  await says('王某')
+  page.querySelector<HTMLButtonElement>('li button')!.click()
+  if (typed) enter(typed)
+  answer!(json({}))
+  await says('已登记')
+  expect(field.value).toBe(typed)
+})
