@@ -13,6 +13,8 @@ defineProps<{ back?: string }>()
 
 const PendingDangers = defineAsyncComponent(() => import('../desk/frame/PendingDangers.vue'))
 
+/** A visitor's first page is that of the code which they have scanned, if any. */
+const doorway: string = sessionStorage.doorway ?? '/'
 const unfinished = computed(() => entries.value.filter(({ state }) => state !== 'arrived').length)
 /** What was waiting to be sent, if this page was opened to change it. */
 const changedKey: unknown = history.state?.key
@@ -51,7 +53,7 @@ function tabsOf(): (keyof typeof ICONS)[] {
 <template>
   <div class="frame">
     <header class="place soft unprinted">
-      <a v-if="back" :href="back" class="back">‹ {{ words.back }}</a>
+      <a v-if="back" :href="back === '/' && !account ? doorway : back" class="back">‹ {{ words.back }}</a>
       <template v-else><img src="/icon.svg" alt="" width="20" height="20">{{ place }}</template>
       <ManualLink v-if="connection !== 'unreachable'" />
     </header>

@@ -72,8 +72,6 @@ if (!account.value) Promise.all([refreshFacts(), import('../shell/guest/Identify
 
 /** 长辈模式 asks for a photo and a sentence; the centre finds the rest. */
 const simple = 'elder' in document.documentElement.dataset
-/** Where a visitor came from: the page of a scanned code, or the first page. */
-const doorway: string = sessionStorage.doorway ?? '/'
 const isChoosing = ref(false)
 const isIdentifying = ref(false)
 const named = ref<readonly Home[]>([])
@@ -229,7 +227,7 @@ usePageClass('has-sticky-buttons')
 </script>
 
 <template>
-  <Frame :back="account ? '' : doorway">
+  <Frame :back="account ? '' : '/'">
     <slot />
     <form novalidate @submit.prevent="submit">
       <h1>{{ fields.category === ERRAND ? words.whichErrand : words.whatIsIt }}</h1>
