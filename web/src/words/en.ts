@@ -67,7 +67,8 @@ export const en: typeof zh = {
   dangerNow: 'A life may be in danger. Please act now.',
   keptSecret: 'This report will be confidential. You can change that below.',
   notConfidential: 'It is not confidential now. Tick it again if it should be.',
-  confidentialHow: 'Departments, the community and the grid worker read only the guidance centre’s version.',
+  confidentialHow:
+    'Departments, the community and the grid worker read only the guidance centre’s version. If you have just sent another report, staff may guess: use another day.',
   anonymous: 'Anonymous',
   anonymousHow:
     'The case does not say who reported it, and is confidential. Leave out your name and home, also as the place. If you have just sent another report, staff may guess: use another day. You cannot follow, add to or withdraw it, and nobody calls you.',
