@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/Letterhead-Cs5CGoXD.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index-Fk3AF3-o.js","assets/index-q8qsVHLL.css","assets/district-hjDN95WI.js","assets/DistrictPhones-Dk7whe5V.js","assets/_plugin-vue_export-helper-BDNMzG2s.js","assets/Letterhead-DGgxqW1f.css"])))=>i.map(i=>d[i]);
-import{Rt as e,an as t}from"./index-Fk3AF3-o.js";var n=t(()=>e(()=>import(`./Letterhead-Cs5CGoXD.js`).then(e=>e.n),__vite__mapDeps([0,1,2,3,4,5,6,7])));export{n as t};

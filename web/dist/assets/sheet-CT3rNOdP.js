@@ -1,1 +1,0 @@
-import{Pn as e}from"./index-Fk3AF3-o.js";var t=e(null);export{t};
