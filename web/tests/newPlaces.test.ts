@@ -1,26 +1,50 @@
-import { test } from 'vitest'
+import { expect, test } from 'vitest'
 import { h } from 'vue'
 import type { PlaceView } from '../src/api/types'
 import { url } from '../src/api/routes'
+import { find, wholeRoll } from '../src/desk/decisions/onRoll'
 import { learn } from '../src/outbox/store'
 import PlaceFinder from '../src/place/PlaceFinder.vue'
 import { places } from '../src/shell/session'
 import { show } from './committeeDesk'
 
-test('a building that was added after the list was stored is found', async () => {
-  const grid = { code: 'g', tier: 'grid', name_zh: '第一网格' } as PlaceView
-  const building = { code: 'b', tier: 'building', parent: 'g', name_zh: '东风家园1号楼' }
+const grid = { code: 'g', tier: 'grid', parent: 'c02', name_zh: '第一网格' } as PlaceView
+const building = { code: 'b', tier: 'building', parent: 'g', name_zh: '东风家园1号楼' }
+const homes = { items: [{ code: 'b-h101', name_zh: '东风家园1号楼101' }] }
+const entries = { items: [{ entitlement_id: 'e', places: ['b-h101'], electors: [], organisations: [] }] }
+
+/** Show the finder of a device that stored its places just before a building was added. */
+async function showWithOldPlaces() {
   places.value = [grid]
   await learn('learntAt', Date.now())
   const answers = {
-    '/me': { account: { roles: ['resident'] } },
+    '/me': { account: { roles: ['committee'], community: 'c02' } },
     '/reference/categories': { items: [] },
     [url('/reference/places', { tier: 'grid', ended: true })]: { items: [grid] },
     [url('/reference/places', { tier: 'building', ended: true })]: { items: [building] },
+    '/homes?place=b': homes,
+    '/homes/search': homes,
+    '/rolls/r/names': entries,
   }
-  const { page, says } = show({ render: () => h(PlaceFinder, { among: places.value }) }, {}, answers)
+  return show({ render: () => h(PlaceFinder, { among: places.value }) }, {}, answers)
+}
+
+test('a building that was added after the list was stored is found', async () => {
+  const { page, says } = await showWithOldPlaces()
   const search = page.querySelector('input')!
   search.value = '东风'
   search.dispatchEvent(new Event('input'))
   await says('东风家园1号楼')
+})
+
+const vote = { place: 'c02', subject: 'election', roll: { roll_id: 'r' } } as Parameters<typeof wholeRoll>[0]
+
+test('a roll names the flats of a new building', async () => {
+  await showWithOldPlaces()
+  expect(await wholeRoll(vote)).toMatchObject([{ name: '东风家园1号楼101' }])
+})
+
+test('a flat of a new building is found on a roll', async () => {
+  await showWithOldPlaces()
+  expect((await find(vote, '101')).items).toMatchObject([{ name: '东风家园1号楼101' }])
 })

@@ -1,7 +1,7 @@
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { Homes, HomeView, RollEntryPage, RollEntryView, VoteView } from '../../api/types'
-import { account, isOffered, may, places } from '../../shell/session'
+import { account, isOffered, may, places, relearn } from '../../shell/session'
 import { nameOf } from '../../words/words'
 import { buildingOf } from '../people/found'
 
@@ -39,9 +39,15 @@ function row(
 
 const named = (homes: HomeView[]): Map<string, HomeView> => new Map(homes.map(each => [each.code, each]))
 
+/** A roster may have brought new buildings since this device stored the list. */
+async function learnBuildingsOf(homes: string[]): Promise<void> {
+  if (!homes.every(buildingOf)) await relearn()
+}
+
 /** Return entries by name. An owner may have other flats than those that are `known`. */
 async function rows(entries: RollEntryView[], known = new Map<string, HomeView>()): Promise<OnRoll[]> {
   const unknown = entries.flatMap(each => each.places).filter(code => !known.has(code))
+  await learnBuildingsOf(unknown)
   const homes = new Map(known)
   for (const place of new Set(unknown.flatMap(code => buildingOf(code)?.code ?? [])))
     for (const home of (await homesAt(place)).items) homes.set(home.code, home)
@@ -96,6 +102,7 @@ export async function find(vote: Vote, text: string): Promise<Matches> {
     api.post('/homes/search', { body: { address: text } }),
     isName ? api.post('/people/search', { body: { name: text } }) : null,
   ])
+  await learnBuildingsOf(homes.items.map(({ code }) => code))
   const known = named(homes.items.filter(({ code }) => isWithin(code, vote.place)))
   const others = [
     ...new Set(
