@@ -59,6 +59,7 @@ const onRecord = computed(() =>
 )
 const isResident = computed(() => asksPhone.value && !!resident.value && !caller.value.isOther)
 const Receipt = defineAsyncComponent(() => import('./Receipt.vue'))
+const DistrictPhones = defineAsyncComponent(() => import('../../district/DistrictPhones.vue'))
 const Found = defineAsyncComponent(() => import('../calls/Found.vue'))
 const PlaceFromWords = defineAsyncComponent(() => import('../../place/PlaceFromWords.vue'))
 const named = shallowRef<readonly PlaceView[]>([])
@@ -257,7 +258,7 @@ const submit = () =>
             <Found :key="known" :search="known" :nothing="questions?.hasFound ? '' : ofCalls.noneEarlier" />
           </section>
           <Questions ref="questions" :search="known" />
-          <p class="soft">{{ isClerk ? ofCalls.askHotline : ofCalls.askCentre }}</p>
+          <p class="soft">{{ isClerk ? ofCalls.askHotline : ofCalls.askCentre }} <DistrictPhones v-if="isClerk" /></p>
         </template>
         <Household v-if="isClerk" :household="home?.code ?? null" />
       </aside>
