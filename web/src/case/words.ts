@@ -10,7 +10,7 @@ const zh = {
   late: '已超期',
   due: (date: string, weekday: string, clock: string): string => `${date}${weekday} ${clock} 到期`,
   provisionalShort: '暂定，等放假安排公布',
-  provisional: '期限暂定：新一年的放假安排尚未公布，元旦调休也可能涉及12月底',
+  provisional: '期限暂定：这段时间的放假、调休安排还没有录入',
   asDecided: '按议定的日期。',
   because: {
     reported: '上报后4个工作小时内分类。',
@@ -327,7 +327,7 @@ const en: typeof zh = {
   late: 'Overdue',
   due: (date, weekday, clock) => `Due ${weekday} ${date}, ${clock}`,
   provisionalShort: 'Provisional until the holidays are published',
-  provisional: "Provisional: the new year's holidays are not published yet, and can affect the end of December too",
+  provisional: 'Provisional: the holidays and make-up working days of this period have not been entered yet',
   asDecided: 'The date that was decided.',
   because: {
     reported: 'To be classified within 4 working hours of the report.',
