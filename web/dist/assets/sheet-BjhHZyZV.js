@@ -1,1 +1,0 @@
-import{Pn as e}from"./index-MD-gm3CS.js";var t=e(null);export{t};
