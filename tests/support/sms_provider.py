@@ -6,7 +6,7 @@ import json
 import re
 import threading
 from collections.abc import Iterator
-from datetime import UTC, datetime
+from datetime import datetime, timedelta, timezone
 from hashlib import sha256
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import Any
@@ -25,6 +25,8 @@ _FORBIDDEN = {
     r"https?:|www\.|\w\.(com|cn)": "isv.PARAM_NOT_SUPPORT_URL",
     r"[【】]|(?<!\d)(1[3-9]\d{9}|0\d{2,3}-?\d{7,8})(?!\d)": "isv.TEMPLATE_PARAMS_ILLEGAL",
 }
+_BEIJING = timezone(timedelta(hours=8))
+_SERVING: list["SmsProvider"] = []
 
 
 class SmsProvider(ThreadingHTTPServer):
@@ -40,6 +42,7 @@ class SmsProvider(ThreadingHTTPServer):
     def __init__(self) -> None:
         super().__init__(("127.0.0.1", 0), _Handler)
         self.sent: list[dict[str, str]] = []
+        self.sent_at: dict[str, datetime] = {}
         self.asked: list[str] = []
         self.behaviour = "accept"
         self.status = 3
@@ -99,16 +102,16 @@ class SmsProvider(ThreadingHTTPServer):
             return {"Code": self.behaviour, "Message": given["PhoneNumbers"]}
         if ILLEGAL in given["PhoneNumbers"]:
             return {"Code": "isv.MOBILE_NUMBER_ILLEGAL"}
+        self.sent_at[given["OutId"]] = datetime.now(_BEIJING)
         self.sent.extend(given | {"PhoneNumbers": each} for each in given["PhoneNumbers"].split(","))
         return {"Code": "OK", "Message": "OK", "BizId": f"{len(self.sent)}^0"}
 
     def _details(self, given: dict[str, str]) -> list[dict[str, Any]]:
-        today = f"{datetime.now(UTC).timestamp() + 8 * 3600:.0f}"
-        day = datetime.fromtimestamp(int(today), UTC).strftime("%Y%m%d")
         return [
             {"OutId": each["OutId"], "SendStatus": self.status, "ErrCode": "MOBILE_NOT_ON_SERVICE"}
             for each in self.sent
-            if each["PhoneNumbers"] == given["PhoneNumber"] and given["SendDate"] == day
+            if each["PhoneNumbers"] == given["PhoneNumber"]
+            and given["SendDate"] == f"{self.sent_at[each['OutId']]:%Y%m%d}"
         ]
 
 
@@ -158,9 +161,17 @@ def sms_provider() -> Iterator[SmsProvider]:
     server = SmsProvider()
     thread = threading.Thread(target=server.serve_forever, kwargs={"poll_interval": 0.05})
     thread.start()
+    _SERVING.append(server)
     try:
         yield server
     finally:
+        _SERVING.remove(server)
         server.shutdown()
         server.server_close()
         thread.join()
+
+
+def backdate_messages(by: timedelta) -> None:
+    """Let the running providers have accepted their messages so much earlier: they file them by day."""
+    for server in _SERVING:
+        server.sent_at = {out_id: at - by for out_id, at in server.sent_at.items()}

@@ -22,7 +22,7 @@ from tests.integration.registry.delivering import configure, forget_settings
 from tests.integration.registry.test_codes import CLERK, HOME, NOBODY, PHONE
 from tests.support.mailbox import Mailbox
 from tests.support.messages import a_command, rows
-from tests.support.sms_provider import SmsProvider, sms_provider
+from tests.support.sms_provider import SmsProvider, backdate_messages, sms_provider
 from tests.unit.registry.neighbours import registering
 
 # aiosmtpd does not see that a connection is encrypted from its first byte.
@@ -82,6 +82,7 @@ def let_time_pass(database: Database, *, seconds: int) -> None:
     moved = "UPDATE delivery SET " + ", ".join(f"{each} = {each} - :passed" for each in times)  # noqa: S608
     with database.engine.begin() as connection:
         connection.execute(sa.text(moved), {"passed": timedelta(seconds=seconds)})
+    backdate_messages(timedelta(seconds=seconds))
 
 
 def test_a_resident_signs_in_by_the_code_that_the_provider_was_given(
@@ -134,6 +135,14 @@ def test_a_message_that_may_have_arrived_is_never_sent_again(
     arrived = behaviour == "lose the answer"
     assert state_of(district, asked) is (State.DELIVERED if arrived else State.UNKNOWN)
     assert rows(district, "SELECT sealed, next_at FROM delivery") == [(None, None)]
+
+
+def test_a_receipt_is_found_on_the_day_after_sending(district: Database, provider: SmsProvider) -> None:
+    asked = ask(district)
+    sender.send_due(district, Channel.SMS)
+    let_time_pass(district, seconds=24 * 3600)
+    sender.follow_up(district)
+    assert state_of(district, asked) is State.DELIVERED
 
 
 def test_a_process_killed_while_it_sends_leaves_something_unknown_behind(
