@@ -15,7 +15,7 @@ from fault.load.loops import REST, Loops, Pace
 from fault.pruning import prune_checked
 from fault.restarts import Restarts
 from fault.scale import Scale
-from fault.suspects import replay_suspects
+from fault.suspects import settle_suspects
 from fault.target import Target
 from fault.traffic import Traffic, percentile
 from ops.cell import PROCESSES
@@ -121,10 +121,10 @@ class Run:
             self._line.fault_healed(number, len(faults), injected)
             time.sleep(self._scale.pause_s)
         servers = self.target.servers
-        self.results.suspected += replay_suspects(
+        self.results.suspected += settle_suspects(
             ParkedMessages(databases=servers.databases, broker=servers.broker)
         )
-        self._line.done("wrongly suspected 误判", f"{self.results.suspected} replayed")
+        self._line.done("wrongly suspected 误判", f"{self.results.suspected} settled")
 
     def _inject_and_heal(self, fault: Fault) -> InjectedFault:
         injected_at, pids, was_injected = time.time(), self._pids_by_process(), False
