@@ -21,11 +21,13 @@ from contracts.governance.queries import (
     ListTopics,
     ListVotes,
 )
+from contracts.governance.views.assemblies import AssemblyState
 from contracts.governance.views.courtyard import ConcernedPlace, ConsultationView, SmallHearingView
 from contracts.rpc import Query
 from gateway.app_services import send_query
 from gateway.concerned import with_concerned
 from gateway.site import results
+from gateway.site.notices import end_of_display, if_ahead
 from gateway.site.pages import page
 from gateway.site.words import Words
 
@@ -108,7 +110,8 @@ def assembly(words: Words, assembly_id: UUID) -> dict[str, Any]:
         each.point_id: results.percent(each.yes or 0, found.present or 0, needed=Fraction(1, 2))
         for each in found.agenda
     }
-    return {"found": found, "doubts": doubts, "shares": shares}
+    until = if_ahead(found.certifiable_from) if found.state is AssemblyState.PUBLISHED else None
+    return {"found": found, "doubts": doubts, "shares": shares, "objections_until": until}
 
 
 @page("/votes/<uuid:vote_id>", "vote.html")
@@ -120,6 +123,7 @@ def vote(words: Words, vote_id: UUID) -> dict[str, Any]:
         "doubt": _subject_warning(words, found.doubted_subjects),
         "elected": results.verdict_of_election(words, found),
         "sentences": results.sentences(words, found),
+        "objections_until": if_ahead(end_of_display(found)),
         "sequel": results.sequel(words, found),
         "turnout_needed": results.turnout_needed(words, found),
         "lines": results.lines(words, found),

@@ -8,6 +8,7 @@ import msgspec
 from contracts.governance.queries import GetVote, ListAssemblies, ListHearings, ListVotes
 from contracts.governance.views.assemblies import AssemblyState
 from contracts.governance.views.hearings import HearingState
+from contracts.governance.views.votes import VoteView
 from gateway.app_services import app_services, send_query
 from gateway.site.pages import page
 from gateway.site.words import Words
@@ -30,7 +31,7 @@ class Notice(msgspec.Struct, frozen=True, kw_only=True):
 @page("/notices", "notices.html")
 def notices(_words: Words) -> dict[str, Any]:
     """Show every notice, ordered by its end date."""
-    now = app_services().clock.now() or datetime.now(UTC)
+    now = _now()
     found = [*_vote_notices(), *_hearing_notices(), *_assembly_notices()]
     current = [
         Notice(
@@ -40,6 +41,22 @@ def notices(_words: Words) -> dict[str, Any]:
         if until is not None and until > now
     ]
     return {"notices": sorted(current, key=lambda each: each.until)}
+
+
+def end_of_display(vote: VoteView) -> datetime | None:
+    """Return the deadline for objections to the roll or the result that a vote displays, if any."""
+    if vote.state == "published" and vote.rule_data and vote.published_at:
+        return vote.published_at + timedelta(days=vote.rule_data.publication_days)
+    return vote.roll_objections_until if vote.state == "roll_published" else None
+
+
+def if_ahead(moment: datetime | None) -> datetime | None:
+    """Return a moment unless it has passed on the cell's clock."""
+    return moment if moment is not None and moment > _now() else None
+
+
+def _now() -> datetime:
+    return app_services().clock.now() or datetime.now(UTC)
 
 
 _Found = tuple[str, str, str, str, datetime | None]
@@ -55,11 +72,7 @@ def _vote_notices() -> list[_Found]:
         for each in send_query(ListVotes(state=state, limit=_LOOKED_AT)).items:
             path, until = f"/votes/{each.vote_id}", each.opens_at
             if state != "noticed":
-                vote = send_query(GetVote(vote_id=each.vote_id))
-                rule, published = vote.rule_data, vote.published_at
-                until = vote.roll_objections_until
-                if state == "published" and rule and published:
-                    until = published + timedelta(days=rule.publication_days)
+                until = end_of_display(send_query(GetVote(vote_id=each.vote_id)))
             found.append((kind, each.title, each.community, path, until))
     return found
 

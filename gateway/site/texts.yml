@@ -189,6 +189,9 @@ history: { zh: "经过", en: "Course" }
 recount: { zh: "自己重新计票", en: "Recount it yourself" }
 recount_how: { zh: "在您自己的设备上核对全部选票。", en: "Check every ballot on your own device." }
 objections: { zh: "异议和答复", en: "Objections and their answers" }
+object_until:
+  zh: "公示到{at}。有异议的，请在此之前到社区服务中心窗口或居委会提出，也可以用手机登录，在“议事”中提出。"
+  en: "Published until {at}. Until then you can object at the service centre, to the committee, or on your phone at Decide."
 upheld: { zh: "成立", en: "Upheld" }
 not_upheld: { zh: "不成立", en: "Not upheld" }
 

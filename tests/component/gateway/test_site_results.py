@@ -1,12 +1,14 @@
 """The public result of a vote is in words and names, with its formula folded away."""
 
 import re
+from datetime import UTC, datetime
 from html import escape
 
 import pytest
 from msgspec.structs import replace
 
-from contracts.governance.queries import GetVote
+from contracts.governance.queries import GetAssembly, GetVote
+from contracts.governance.views.assemblies import AssemblyState, AssemblyView
 from contracts.governance.views.elections import CandidateView, NominatedBy, RunOff
 from contracts.governance.views.rules import Counts, Subject
 from contracts.governance.views.votes import EarlierCount, Totals, VoteCorrection
@@ -17,6 +19,7 @@ from services.governance.rule.deciding import decide
 from services.governance.rule.rules import RULES
 from services.governance.vote.counting import elect, outcome_of
 from services.governance.vote.tally import Total
+from tests.contract.samples import assembled
 from tests.contract.samples.votes import _VIEW
 
 RULE = {each.code: each for each in RULES}
@@ -157,3 +160,31 @@ def test_a_vote_that_passed_says_nothing_of_failure_or_needed_turnout(cell):
 def test_the_turnout_that_is_needed_is_shown_before_the_count(cell, rule, kind, said):
     roll = replace(_VIEW.roll, count=12)
     assert said in shown(cell, outcome=None, totals=None, rule_data=RULE[rule], roll_kind=kind, roll=roll)
+
+
+@pytest.mark.parametrize(
+    ("state", "said"), [("published", "2099年3月9日09:00"), ("roll_published", "2099年2月6日09:00")]
+)
+def test_a_vote_on_display_says_until_when_and_where_to_object(cell, state, said):
+    text = shown(
+        cell,
+        state=state,
+        rule_data=replace(RULE["CN-2026.residents"], publication_days=7),
+        roll_objections_until=datetime(2099, 2, 6, 1, tzinfo=UTC),
+        published_at=datetime(2099, 3, 2, 1, tzinfo=UTC) if state == "published" else None,
+    )
+    assert f"公示到{said}。有异议的，请在此之前到社区服务中心窗口或居委会提出" in text
+
+
+@pytest.mark.parametrize(("state", "year"), [("published", 2001), ("certified", 2099), ("void", 2099)])
+def test_a_vote_that_is_no_longer_on_display_invites_no_objection(cell, state, year):
+    assert "有异议的" not in shown(cell, state=state, published_at=datetime(year, 3, 2, tzinfo=UTC))
+
+
+@pytest.mark.parametrize("state", [AssemblyState.PUBLISHED, AssemblyState.CERTIFIED])
+def test_an_assembly_invites_objections_while_it_is_on_display(cell, state):
+    (view,) = (each for each in assembled.ANSWERS if isinstance(each, AssemblyView))
+    until = datetime(2099, 3, 9, 1, tzinfo=UTC)
+    cell.rpc.tell("governance", GetAssembly.method, replace(view, state=state, certifiable_from=until))
+    page = cell.client.get(f"/public/assemblies/{view.assembly_id}?lang=zh").get_data(as_text=True)
+    assert ("公示到2099年3月9日09:00。有异议的" in page) is (state is AssemblyState.PUBLISHED)
