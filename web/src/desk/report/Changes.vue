@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import type { PeriodReview } from '../../api/types'
 import { nameOfCode, UNCLASSIFIED } from '../queue/names'
 import { changesOf, groupOf, type Change } from './changes'
-import { casesBehind, countsOf, rateOf } from './review'
+import { casesBehind, countsOf, nameOfDays, rateOf } from './review'
 import { t } from './words'
 
 /** What has changed most since the period before, in sentences that open their cases. */
@@ -29,6 +29,7 @@ function sentenceOf({ measure, now, before, rose }: Change): string {
   <section>
     <h3>{{ t.changes }}</h3>
     <p>{{ whole }}</p>
+    <p v-if="lastYear" class="soft">{{ t.comparedWith(nameOfDays(before), nameOfDays(lastYear)) }}</p>
     <ul v-if="changes.length">
       <li v-for="each in changes" :key="each.now.scope + each.now.group + each.measure"><a :href="casesBehind(shown, each.now, each.measure)">{{ sentenceOf(each) }}</a></li>
     </ul>

@@ -23,7 +23,7 @@ import DepartmentSheets from './DepartmentSheets.vue'
 import Groups from './Groups.vue'
 import { compared, districtDay, periodOf, plus } from './period'
 import PeriodPicker from './PeriodPicker.vue'
-import { nameOfDays, readReview } from './review'
+import { nameOfDays, readReview, readWorkload } from './review'
 import Review from './Review.vue'
 import { t } from './words'
 
@@ -42,15 +42,21 @@ const before = readReview(() => days.value.before)
 const lastYear = readReview(() => days.value.lastYear)
 const reviews = computed(
   () =>
-    shown.review.value && { shown: shown.review.value, before: before.review.value, lastYear: lastYear.review.value },
+    shown.answer.value && { shown: shown.answer.value, before: before.answer.value, lastYear: lastYear.answer.value },
 )
-const failed = computed(() => [shown, before, lastYear].filter(({ reading }) => reading.problem.value))
-const found = read(() => url('/figures/workload', period.value), { isPushed: true })
-const workBefore = read(() => url('/figures/workload', days.value.before), { isPushed: true, canWait: true }).answer
+const failed = computed(() => [shown, before, lastYear].filter(({ problem }) => problem.value))
+const found = readWorkload(() => period.value)
+const workBefore = readWorkload(() => days.value.before, { canWait: true }).answer
 const isPast = computed(() => period.value.until <= today)
-const figures = read(() => (isPast.value ? url('/figures', { until: period.value.until }) : '/figures'), {
+const lastFigures = read(() => (isPast.value ? url('/figures', { until: period.value.until }) : '/figures'), {
   canWait: true,
 }).answer
+const figures = computed(() => {
+  const found = lastFigures.value
+  // Those of a running period end on the system's today, which is later if the page has been open overnight.
+  const fits = found && (isPast.value ? found.until === period.value.until : found.until > today)
+  return fits ? found : null
+})
 const lateNow = read(() => url('/orders', { overdue: true, order: 'due', limit: LISTED }), { canWait: true }).answer
 void readNames()
 
@@ -130,7 +136,7 @@ usePageClass('has-report')
         </div>
       </header>
       <p v-if="exporting.fault" class="fault" role="alert">{{ exporting.fault }}</p>
-      <Listing v-if="failed[0]" :reading="failed[0].reading" :empty="false" nothing="" />
+      <Listing v-if="failed[0]" :reading="failed[0]" :empty="false" nothing="" />
       <Changes v-if="reviews?.before" :shown="reviews.shown" :before="reviews.before" :last-year="reviews.lastYear" />
       <Listing :reading="found" :empty="false" nothing="">
         <template v-if="work">

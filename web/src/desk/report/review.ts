@@ -1,5 +1,5 @@
 import { computed } from 'vue'
-import { read } from '../../api/answers'
+import { read, type Reading } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { PeriodReview, ReviewedGroup, Share } from '../../api/types'
 import { percent } from '../../words/rate'
@@ -14,15 +14,26 @@ export interface Reviews {
   lastYear: PeriodReview | null
 }
 
-/** Read the review of some days. While other days are being read there is none, so no number stands under a wrong heading. */
-export function readReview(days: () => Days) {
-  const reading = read(() => url('/figures/review', days()), { isPushed: true })
-  const review = computed(() => {
+/** Return a reading that has no answer while other days are being read, so that no number stands under a wrong heading. */
+function ofDays<Value extends Days>(reading: Reading<Value>, days: () => Days): Reading<Value> {
+  const answer = computed(() => {
     const found = reading.answer.value
     return found?.since === days().since && found.until === days().until ? found : null
   })
-  return { reading, review }
+  return { ...reading, answer }
 }
+
+export const readReview = (days: () => Days) =>
+  ofDays(
+    read(() => url('/figures/review', days()), { isPushed: true }),
+    days,
+  )
+
+export const readWorkload = (days: () => Days, { canWait = false } = {}) =>
+  ofDays(
+    read(() => url('/figures/workload', days()), { isPushed: true, canWait }),
+    days,
+  )
 
 export const nameOfDays = ({ since, until }: Days): string =>
   plus(since, 1) === until ? dayOf(since) : daysOf(since, plus(until, -1))
