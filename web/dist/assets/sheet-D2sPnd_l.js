@@ -1,1 +1,0 @@
-import{Pn as e}from"./index-DxCob8-b.js";var t=e(null);export{t};

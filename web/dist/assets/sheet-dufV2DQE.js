@@ -1,0 +1,1 @@
+import{Pn as e}from"./index-w0aU87BG.js";var t=e(null);export{t};
