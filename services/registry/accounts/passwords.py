@@ -49,8 +49,11 @@ class Passwords:
         return _beside_the_service(lambda: self._hasher.hash(password))
 
     def unknown(self) -> str:
-        """Return the hash of a random password, so that every sign-in fails as with a wrong password."""
-        return self.hash(token_urlsafe())
+        """Return the hash of a random password, so that every sign-in fails as with a wrong password.
+
+        It is not computed anew, which on a busy machine would take longer than a command may.
+        """
+        return self._nobodys
 
     def matches(self, stored_hash: str | None, password: str) -> bool:
         """Return whether a password is correct; `stored_hash` is None if there is no such account."""

@@ -84,3 +84,12 @@ def test_a_cost_that_cannot_be_read_is_an_error_and_never_a_default(
     monkeypatch.setenv("QIAOTOU_ARGON2", given)
     with pytest.raises(ValueError, match=r"."):
         Cost.from_env()
+
+
+def test_an_invitation_does_not_wait_for_a_hash(monkeypatch: pytest.MonkeyPatch) -> None:
+    passwords = Passwords(CHEAP)
+    with monkeypatch.context() as patch:
+        patch.setattr("argon2.PasswordHasher.hash", lambda *_: pytest.fail("a password was hashed"))
+        unknown = passwords.unknown()
+    assert extract_parameters(unknown) == extract_parameters(passwords.hash(RIGHT))
+    assert not passwords.matches(unknown, "")
