@@ -10,9 +10,10 @@ _PAGE = """<!doctype html><html lang="zh-CN"><meta name="viewport" content="widt
 <title>桥头 Qiaotou</title>
 <main style="font: 1rem/1.6 system-ui, sans-serif; max-width: 32rem; margin: 18vh auto; padding: 1rem">
 <h1>正在准备演示数据</h1>
-<p>大约需要半分钟，完成后自动进入。如果启动被中断，请重新启动，数据会接着加载。</p>
+<p>大约需要半分钟，机器繁忙时要几分钟，完成后自动进入。如果启动被中断，请重新启动，数据会接着加载。</p>
 <h2 lang="en">Preparing the demo</h2>
-<p lang="en">This takes about half a minute, and the demo then opens by itself.
+<p lang="en">This takes about half a minute, or a few minutes on a busy machine.
+The demo then opens by itself.
 If the start was interrupted, start it again: it continues where it stopped.</p>
 </main></html>""".encode()
 _HEADERS = (
