@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 
 from devtools.web import CHECKS, DIST, WEB, prepare, run_script, stale
+from ops.errors import OperatorError
 
 PHONE_GZIP_KB, DESK_GZIP_KB = 70, 120
 ASSETS = DIST / "assets"
@@ -42,8 +43,13 @@ def prepared() -> None:
 @pytest.mark.usefixtures("prepared")
 @pytest.mark.parametrize("script", CHECKS)
 def test_the_source_passes(script: str, capfd: pytest.CaptureFixture[str]) -> None:
-    with capfd.disabled():  # CI's log shows each script's time.
+    try:
         run_script(script)
+    except OperatorError:
+        # A long log is cut off, so the failure itself says what went wrong.
+        said = re.sub(r"\x1b\[[\d;]*m", "", capfd.readouterr().err).splitlines()
+        causes = [line for line in said if re.search(r"FAIL|Error\b|\berror\b|originated in", line)]
+        pytest.fail("\n".join([*causes[:20], "…", *said[-80:]]), pytrace=False)
 
 
 def test_the_lock_file_names_no_registry() -> None:
