@@ -1,19 +1,22 @@
-import { expect, test, vi } from 'vitest'
-import { createApp } from 'vue'
+import { afterEach, expect, test, vi } from 'vitest'
+import { hangUp } from '../src/desk/calls/caller'
 import Table from '../src/desk/cases/Table.vue'
 import Find from '../src/desk/search/FindCalls.vue'
 import Receipt from '../src/desk/window/Receipt.vue'
 import Window from '../src/desk/window/Window.vue'
 import { account } from '../src/shell/session'
 import { show } from './committeeDesk'
+import { mount } from './pages'
 import { fakeServer, json, refusal } from './server'
+import { waitFor, waitUntil } from './waiting'
 
-const WAIT = { timeout: 4000 }
 vi.mock('../src/desk/Frame.vue', () => ({
   default: (_: object, { slots }: { slots: { default: () => unknown } }) => slots.default(),
 }))
 vi.mock('../src/desk/print/PrintOut.vue', () => import('../src/desk/Frame.vue'))
 const OFFICES = { centre: { name: { zh: '段南沟' }, number: '0000-0000102' }, grids: [] }
+
+afterEach(hangUp)
 
 function enter(field: HTMLInputElement | HTMLSelectElement, value: string, event = 'input') {
   field.value = value
@@ -26,11 +29,11 @@ test('the case of an earlier caller is not shown while a search is under way', a
     path.startsWith('/cases') ? json({ items: [earlier] }) : new Promise(() => undefined),
   )
   const page = document.createElement('div')
-  createApp(Find).mount(page)
-  await vi.waitUntil(() => page.querySelector('a[href="/cases/c"]'), WAIT)
+  mount(page, Find)
+  await waitUntil(() => page.querySelector('a[href="/cases/c"]'))
   page.querySelector('input')!.value = '井盖'
   page.querySelector('input')!.dispatchEvent(new Event('input'))
-  await vi.waitUntil(() => server.received.some(({ path }) => path === '/calls/search'), WAIT)
+  await waitUntil(() => server.received.some(({ path }) => path === '/calls/search'))
   expect(page.querySelector('a[href="/cases/c"]')).toBeNull()
 })
 
@@ -38,13 +41,13 @@ test('Back returns to the words that were searched for, and a new visit does not
   const server = fakeServer(() => json({ items: [] }))
   function open() {
     const page = document.createElement('div')
-    createApp(Find).mount(page)
+    mount(page, Find)
     return page.querySelector('input')!
   }
   const field = open()
   field.value = '下水道'
   field.dispatchEvent(new Event('input'))
-  await vi.waitUntil(() => JSON.stringify(server.received).includes('下水道'), WAIT)
+  await waitUntil(() => JSON.stringify(server.received).includes('下水道'))
   expect(open().value).toBe('下水道')
   expect(JSON.stringify(history.state)).not.toContain('下水道')
   history.pushState(null, '')
@@ -76,7 +79,7 @@ test('a receipt says which window to ask', async () => {
 test('the window looks a mobile number up at its last digit', async () => {
   const { page, sent } = show(Window, {}, {})
   for (const phone of ['1390000000', '13900000001']) enter(page.querySelector<HTMLInputElement>('#phone')!, phone)
-  await vi.waitFor(() => expect(sent()).toEqual([{ phone: '13900000001' }]))
+  await waitFor(() => expect(sent()).toEqual([{ phone: '13900000001' }]))
 })
 
 test('the window forgets a caller whose number is deleted before its field is left', async () => {
@@ -86,7 +89,7 @@ test('the window forgets a caller whose number is deleted before its field is le
   enter(field, '13900000002')
   await says('查找来电')
   enter(field, '')
-  await vi.waitFor(() => expect(page.textContent).not.toContain('查找来电'))
+  await waitFor(() => expect(page.textContent).not.toContain('查找来电'))
 })
 
 test('the late refusal of a number is not shown for the corrected one', async () => {
@@ -97,7 +100,7 @@ test('the late refusal of a number is not shown for the corrected one', async ()
   const field = page.querySelector<HTMLInputElement>('#phone')!
   enter(field, '139')
   enter(field, '139', 'change')
-  await vi.waitUntil(() => JSON.stringify(server.received).includes('"139"'), WAIT)
+  await waitUntil(() => JSON.stringify(server.received).includes('"139"'))
   enter(field, '13900000003')
   refuse!(refusal(422, 'invalid'))
   await says('查找来电')

@@ -7,6 +7,7 @@ import NewVote from '../src/desk/vote/NewVote.vue'
 import hearingView from '../../tests/contract/golden/governance.hearing_view.json'
 import voteView from '../../tests/contract/golden/governance.vote_view.json'
 import { show } from './committeeDesk'
+import { waitFor } from './waiting'
 
 afterEach(() => vi.dynamicImportSettled())
 
@@ -16,7 +17,7 @@ const showVote = (changes: object, actions: object[] = []) =>
 test('an election form that is left as it is elects the director', async () => {
   const { page, sent } = show(Elect, {}, {})
   page.querySelector('form')!.dispatchEvent(new Event('submit'))
-  await vi.waitFor(() => expect(sent()).toMatchObject([{ title: '居民委员会换届选举（主任）', seats: 1 }]), 4000)
+  await waitFor(() => expect(sent()).toMatchObject([{ title: '居民委员会换届选举（主任）', seats: 1 }]))
   page.querySelector('[value=representatives]')!.dispatchEvent(new Event('change'))
   await nextTick()
   expect(page.querySelector<HTMLInputElement>('[type=number]')!.value).toBe('5')
@@ -81,5 +82,5 @@ test('a hearing whose assembly has decided goes on to its follow-up', async () =
   const { page, says, sent } = showHearing('report_published', { step: 'dispatch' }, true)
   await says('“代表会议”已作出决定')
   page.querySelector<HTMLElement>('.next button')!.click()
-  await vi.waitFor(() => expect(sent()).toMatchObject([{ step: 'to_assembly' }, { step: 'begin_follow_up' }]), 4000)
+  await waitFor(() => expect(sent()).toMatchObject([{ step: 'to_assembly' }, { step: 'begin_follow_up' }]))
 })

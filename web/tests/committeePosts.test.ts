@@ -9,6 +9,7 @@ import Election from '../src/desk/election/Election.vue'
 import { learn } from '../src/outbox/store'
 import { lines, verdict, type Count } from '../src/result/wording'
 import { show } from './committeeDesk'
+import { waitFor } from './waiting'
 
 afterEach(() => vi.dynamicImportSettled())
 
@@ -37,7 +38,7 @@ test('the election of the director leads to that of the deputies, with the same 
   await says('发起选举并公布名册')
   expect(page.querySelector<HTMLInputElement>('[type=date]')!.value).toBe(dayIn(40))
   page.querySelector('form')!.dispatchEvent(new Event('submit'))
-  await vi.waitFor(() => expect(sent()).toMatchObject([{ title: '换届（副主任）', roll_kind: 'households' }]), 4000)
+  await waitFor(() => expect(sent()).toMatchObject([{ title: '换届（副主任）', roll_kind: 'households' }]))
 })
 
 test.each(['换届（主任）', 'Election (Director) (round 2)', '换届'])(
@@ -48,7 +49,7 @@ test.each(['换届（主任）', 'Election (Director) (round 2)', '换届'])(
     const { page, says, sent } = show(Elect, {}, answersWith(election('d', title)))
     page.querySelector('form')!.dispatchEvent(new Event('submit'))
     await says('已经发起过')
-    await vi.waitFor(() => expect(confirm).toHaveBeenCalled(), 4000)
+    await waitFor(() => expect(confirm).toHaveBeenCalled())
     expect(sent()).toEqual([])
   },
 )
@@ -105,7 +106,7 @@ test('the seat of a winner who has withdrawn leads to a by-election', async () =
   page.querySelector<HTMLElement>('[aria-label=居委会各职位] li:last-child button')!.click()
   await says('发起选举并公布名册')
   page.querySelector('form')!.dispatchEvent(new Event('submit'))
-  await vi.waitFor(() => expect(sent()).toMatchObject([{ title: '换届（委员）（补选）', seats: 1 }]), 4000)
+  await waitFor(() => expect(sent()).toMatchObject([{ title: '换届（委员）（补选）', seats: 1 }]))
   const begun = election('b', '换届（委员）（补选）', { seats: 1, repeats: null, elected: null })
   const later = show(Election, { vote: vacated, actions: [] }, answersWith(begun, vacated))
   await later.says('（补选）')

@@ -1,6 +1,7 @@
-import { expect, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import { decide, hasEndedSince, send, undo, waiting } from '../src/desk/triage/decisions'
 import { fakeServer, json } from './server'
+import { waitFor } from './waiting'
 
 test.each([
   ['merge', true],
@@ -17,7 +18,7 @@ test.each([
 
   decide([decision])
   send(true)
-  await vi.waitFor(() => expect(waiting.size).toBe(0))
+  await waitFor(() => expect(waiting.size).toBe(0))
   expect(hasEndedSince(step, readAt)).toBe(hasEnded)
   expect(hasEndedSince(step, Date.now())).toBe(false)
 })

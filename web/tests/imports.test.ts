@@ -5,6 +5,7 @@ import { begin, isUnanswered, recall } from '../src/desk/imports/job'
 import { byCause, gridWithCommunity, missingColumns, otherFaults } from '../src/desk/imports/preview'
 import { isMapFile } from '../src/desk/reference/mapFile'
 import { fakeServer, json, refusal } from './server'
+import { waitFor } from './waiting'
 
 const ROSTER = { file: new File(['姓名'], '居民.csv'), kind: 'persons', correct: false }
 const TAKE = { dry_run: false, skip_faulty: true }
@@ -23,7 +24,7 @@ test('a page that is loaded anew before an import is answered knows that it was 
   const hanging = vi.fn(() => new Promise<Response>(() => {}))
   vi.stubGlobal('fetch', hanging)
   void begin(ROSTER, TAKE)
-  await vi.waitFor(() => expect(hanging).toHaveBeenCalled())
+  await waitFor(() => expect(hanging).toHaveBeenCalled())
 
   vi.stubGlobal('fetch', answering)
   callAs('ben')

@@ -11,9 +11,7 @@ async function load(accountId: string) {
   return (await import('../src/desk/window/matter')).lastTaken
 }
 
-test('the last receipt outlasts a reload, without its words and for its account alone', {
-  timeout: 20_000,
-}, async () => {
+test('the last receipt outlasts a reload, without its words and for its account alone', async () => {
   ;(await load('mine')).value = { ...taken, ...said }
   expect(JSON.stringify({ ...sessionStorage })).not.toMatch(/王大爷|301/)
   expect((await load('mine')).value).toEqual({ ...taken, text: '', answer: '', where: '' })

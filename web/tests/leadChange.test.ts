@@ -1,11 +1,11 @@
-import { expect, test, vi } from 'vitest'
-import { createApp } from 'vue'
+import { expect, test } from 'vitest'
 import type { CategoryView } from '../src/api/types'
 import ActionForm from '../src/desk/forms/ActionForm.vue'
 import { categories } from '../src/shell/session'
+import { mount } from './pages'
 import { fakeServer, json } from './server'
+import { waitFor, waitUntil } from './waiting'
 
-const WAIT = { timeout: 4000 }
 const departments = [
   { code: 'CGJ', name_zh: '城管局' },
   { code: 'GDS', name_zh: '供电所' },
@@ -20,15 +20,15 @@ test.each([true, false])(
     const given = { category: '0101', reason: '类别选错了' }
     const view = { case_id: `${designated}`, state: 'in_progress', lead: 'GDS', given }
     const page = document.createElement('div')
-    createApp(ActionForm, { step: 'correct_category', view }).mount(page)
-    await vi.waitFor(() => {
+    mount(page, ActionForm, { step: 'correct_category', view })
+    await waitFor(() => {
       expect(page.textContent).toContain('由供电所改为城管局')
       expect(page.textContent.includes('指定主办')).toBe(designated)
-    }, WAIT)
+    })
     page.querySelector<HTMLElement>('.lead-change button')!.click()
-    await vi.waitFor(() => expect(page.textContent).toContain('主办不变'), WAIT)
+    await waitFor(() => expect(page.textContent).toContain('主办不变'))
     page.querySelector('form')!.dispatchEvent(new Event('submit'))
-    const sent = await vi.waitUntil(() => server.received.find(each => each.method === 'POST'), WAIT)
+    const sent = await waitUntil(() => server.received.find(each => each.method === 'POST'))
     expect(sent.body).toEqual({ ...given, lead: 'GDS' })
   },
 )
@@ -37,9 +37,7 @@ test('each category is offered with the department that it goes to', async () =>
   categories.value = [{ code: '0101', parent: '01', name_zh: '暴露垃圾', department: 'CGJ' } as CategoryView]
   fakeServer(({ path }) => json({ items: path.endsWith('/orders') ? [] : departments }))
   const page = document.body.appendChild(document.createElement('div'))
-  const app = createApp(ActionForm, { step: 'correct_category', view: { case_id: 'case' } })
-  app.mount(page)
+  mount(page, ActionForm, { step: 'correct_category', view: { case_id: 'case' } })
   page.querySelector<HTMLElement>('.pick .button')!.click()
-  await vi.waitFor(() => expect(document.querySelector('[role=option]')?.textContent).toBe('暴露垃圾城管局'), WAIT)
-  app.unmount()
+  await waitFor(() => expect(document.querySelector('[role=option]')?.textContent).toBe('暴露垃圾城管局'))
 })

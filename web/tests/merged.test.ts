@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
-import { createApp, nextTick } from 'vue'
+import { nextTick } from 'vue'
 import Merged from '../src/case/Merged.vue'
+import { mount } from './pages'
 
 function show(count: number) {
   const merged = Array.from({ length: count }, (_, at) => ({
@@ -14,7 +15,7 @@ function show(count: number) {
   }))
   const page = document.createElement('div')
   const view = { community: 'own', category: '0202', merged, merged_count: count }
-  createApp(Merged, { files: [], view, names: { place: (code: string) => code } }).mount(page)
+  mount(page, Merged, { files: [], view, names: { place: (code: string) => code } })
   return { page, rows: () => [...page.querySelectorAll('li')].map(row => row.textContent) }
 }
 

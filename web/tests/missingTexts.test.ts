@@ -1,8 +1,9 @@
 import { afterEach, expect, test, vi } from 'vitest'
-import { createApp } from 'vue'
 import AtDesk from '../src/desk/orders/Orders.vue'
 import OnPhone from '../src/phone/Orders.vue'
+import { mount } from './pages'
 import { fakeServer, json } from './server'
+import { waitFor } from './waiting'
 
 const { frame } = vi.hoisted(() => ({
   frame: () => ({
@@ -16,7 +17,6 @@ vi.mock('../src/desk/orders/Order.vue', frame)
 vi.mock('../src/case/steering/Tools.vue', frame)
 vi.mock('../src/phone/day', () => ({ keepOrders: () => {} }))
 
-const WAIT = { timeout: 4000 }
 afterEach(() => void vi.useRealTimers())
 
 test.each([
@@ -32,15 +32,13 @@ test.each([
   }))
   fakeServer(({ path }) => json({ items: path.startsWith('/department/orders') ? items : [], next_cursor: null }))
   const page = document.createElement('div')
-  const app = createApp(list)
-  app.mount(page)
-  await vi.waitFor(() => expect(page.textContent).toContain('1张工单的内容和地址'), WAIT)
+  mount(page, list)
+  await waitFor(() => expect(page.textContent).toContain('1张工单的内容和地址'))
   await vi.advanceTimersByTimeAsync(10_000)
   items[0]!.excerpt = '路灯不亮'
-  await vi.waitFor(() => {
+  await waitFor(() => {
     vi.advanceTimersByTime(3000)
     expect(page.textContent).toContain('路灯不亮')
-  }, WAIT)
+  })
   expect(page.textContent).not.toContain('内容和地址')
-  app.unmount()
 })

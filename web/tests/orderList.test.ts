@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest'
-import { createApp } from 'vue'
 import Orders from '../src/phone/Orders.vue'
+import { mount } from './pages'
 
 const { frame } = vi.hoisted(() => ({
   frame: () => ({
@@ -27,7 +27,7 @@ vi.mock('../src/api/answers', async original => {
 
 test('an order whose result waits to be sent is not listed as work to do', () => {
   const page = document.createElement('div')
-  createApp(Orders).mount(page)
+  mount(page, Orders)
   const listed = [...page.querySelectorAll('a[href^="/orders/"]')].map(each => each.getAttribute('href'))
   expect(listed).toEqual(['/orders/drain', '/orders/bench'])
 })

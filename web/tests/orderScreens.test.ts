@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest'
-import { createApp, type Component } from 'vue'
+import { type Component } from 'vue'
 import type { CaseView, OrderView, TimelineEntry } from '../src/api/types'
 import { courseOf, spanOf } from '../src/case/course'
 import Parts from '../src/case/Parts.vue'
@@ -7,6 +7,7 @@ import CrewNotes from '../src/case/steering/CrewNotes.vue'
 import { supervisorOf } from '../src/case/steering/supervision'
 import { t } from '../src/case/steering/words'
 import LastCompletion from '../src/phone/orders/LastCompletion.vue'
+import { mount } from './pages'
 
 vi.mock('../src/outbox/outbox', () => {
   const path = '/department/orders/first/completion'
@@ -25,7 +26,7 @@ vi.mock('../src/api/answers', async original => {
 
 function textOf(component: Component, props: Record<string, unknown>) {
   const page = document.createElement('div')
-  createApp(component, props).mount(page)
+  mount(page, component, props)
   return page.textContent
 }
 

@@ -4,6 +4,7 @@ import { effectScope } from 'vue'
 import { url } from '../src/api/routes'
 import type { Shot } from '../src/outbox/photo'
 import { fakeServer, json, offline, refusal, type Received } from './server'
+import { waitFor } from './waiting'
 
 const CASE = '00000000-0000-4000-8000-000000000001'
 const accept = ({ path }: Received) =>
@@ -342,10 +343,10 @@ test('a draft whose key was refused has its new key after a reload', async () =>
   const form = effectScope().run(() => draft('step', { text: '' }, []))!
   form.fields.value.text = '已修好'
   const refused = form.key()
-  await vi.waitFor(async () => expect((await stored())?.key).toBe(refused))
+  await waitFor(async () => expect((await stored())?.key).toBe(refused))
   form.renewKey()
   expect(form.key()).not.toBe(refused)
-  await vi.waitFor(async () => expect((await stored())?.key).toBe(form.key()))
+  await waitFor(async () => expect((await stored())?.key).toBe(form.key()))
 })
 
 test('what is typed just before a reload is in its draft, though the disk had not taken it yet', async () => {

@@ -1,18 +1,19 @@
-import { expect, test, vi } from 'vitest'
-import { createApp } from 'vue'
+import { expect, test } from 'vitest'
 import { entries } from '../src/outbox/outbox'
 import type { Entry } from '../src/outbox/store'
 import Records from '../src/phone/Records.vue'
+import { mount } from './pages'
 import { fakeServer, json } from './server'
+import { waitFor, waitUntil } from './waiting'
 
 test('a case that one only follows is marked among one’s reports', async () => {
   const common = { state: 'reported', step: 1, reported_at: '2026-03-02T01:00:00Z' }
   const items = [true, false].map(mine => ({ ...common, case_id: `${mine}`, excerpt: '路灯不亮', mine }))
   fakeServer(() => json({ items, next_cursor: null }))
   const page = document.createElement('div')
-  createApp(Records).mount(page)
+  mount(page, Records)
   const marks = () => [...page.querySelectorAll('li')].map(row => row.textContent.includes('我关注的'))
-  await vi.waitFor(() => expect(marks()).toEqual([false, true]))
+  await waitFor(() => expect(marks()).toEqual([false, true]))
 })
 
 test('a guest who is told to ring the service centre gets its number', async () => {
@@ -21,8 +22,8 @@ test('a guest who is told to ring the service centre gets its number', async () 
   const refused = { kind: 'report', state: 'refused', problem: { code: 'guest_limit' }, keptAt: 0, attachments: [] }
   entries.value = [{ ...refused, body: { grid: 'c02-g02' } } as unknown as Entry]
   const page = document.createElement('div')
-  createApp(Records).mount(page)
-  await vi.waitFor(() => expect(page.textContent).toContain(centre.number), 4000)
+  mount(page, Records)
+  await waitFor(() => expect(page.textContent).toContain(centre.number))
 })
 
 test.each([
@@ -33,7 +34,7 @@ test.each([
   const sent = { kind: 'report', state: 'arrived', caseId: 'c', title: '路灯不亮', body: {}, attachments: [] }
   entries.value = [{ ...sent, keptAt: Date.now() - ago } as unknown as Entry]
   const page = document.createElement('div')
-  createApp(Records).mount(page)
-  await vi.waitUntil(() => !page.querySelector('.aside[role=status]'))
+  mount(page, Records)
+  await waitUntil(() => !page.querySelector('.aside[role=status]'))
   expect(page.textContent.includes(sent.title)).toBe(isShown)
 })

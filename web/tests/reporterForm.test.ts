@@ -1,6 +1,7 @@
-import { expect, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import ReporterForm from '../src/case/steps/ReporterForm.vue'
 import { show } from './committeeDesk'
+import { waitFor } from './waiting'
 
 test('the refusal of an empty answer goes once there is an answer', async () => {
   const asked = { case_id: 'c', question: '哪个单元？', actions: [{ step: 'answer_question' }] }
@@ -9,5 +10,5 @@ test('the refusal of an empty answer goes once there is an answer', async () => 
   await says('请写几个字')
   page.querySelector('textarea')!.value = '五单元'
   page.querySelector('textarea')!.dispatchEvent(new Event('input'))
-  await vi.waitFor(() => expect(page.textContent).not.toContain('请写几个字'))
+  await waitFor(() => expect(page.textContent).not.toContain('请写几个字'))
 })

@@ -1,9 +1,10 @@
-import { expect, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import { signedOut } from '../src/api/call'
 import type { Account, RestoreView } from '../src/api/types'
 import { acknowledge, unreadRestore } from '../src/shell/restore/restore'
 import { account } from '../src/shell/session'
 import { fakeServer, json } from './server'
+import { waitFor } from './waiting'
 
 const restore: RestoreView = { restored_at: '2026-12-02T01:30:00Z', known_until: '2026-12-01T18:00:00Z' }
 const signIn = (id: string) => (account.value = { account_id: id, roles: ['clerk'] } as Account)
@@ -11,19 +12,19 @@ const signIn = (id: string) => (account.value = { account_id: id, roles: ['clerk
 test('whoever signs in after a restore is told of it until they have acknowledged it themselves', async () => {
   const server = fakeServer(() => json({ items: [] }))
   signIn('a1')
-  await vi.waitFor(() => expect(server.received.map(({ path }) => path)).toContain('/restores'))
+  await waitFor(() => expect(server.received.map(({ path }) => path)).toContain('/restores'))
   expect(unreadRestore.value).toBeUndefined()
 
   // The session ends under the open page, and they sign in again.
   server.handler = () => json({ items: [restore] })
   await Promise.resolve((signedOut.value = true))
   signedOut.value = false
-  await vi.waitFor(() => expect(unreadRestore.value).toEqual(restore))
+  await waitFor(() => expect(unreadRestore.value).toEqual(restore))
   acknowledge()
   expect(unreadRestore.value).toBeUndefined()
 
   signIn('a2')
-  await vi.waitFor(() => expect(unreadRestore.value).toEqual(restore))
+  await waitFor(() => expect(unreadRestore.value).toEqual(restore))
   signIn('a1')
-  await vi.waitFor(() => expect(unreadRestore.value).toBeUndefined())
+  await waitFor(() => expect(unreadRestore.value).toBeUndefined())
 })

@@ -1,9 +1,9 @@
-import { expect, test, vi } from 'vitest'
-import { createApp } from 'vue'
+import { expect, test } from 'vitest'
 import ActionForm from '../src/desk/forms/ActionForm.vue'
+import { mount } from './pages'
 import { fakeServer, json } from './server'
+import { waitFor } from './waiting'
 
-const WAIT = { timeout: 4000 }
 const departments = [
   { code: 'CGJ', name_zh: '城管局' },
   { code: 'GDS', name_zh: '供电所' },
@@ -19,10 +19,8 @@ test('a redirect offers the departments that have returned the case last, and ma
   ]
   fakeServer(({ path }) => json({ items: path.endsWith('/orders') ? orders : departments }))
   const page = document.body.appendChild(document.createElement('div'))
-  const app = createApp(ActionForm, { step: 'redirect', view: { case_id: 'case', order_id: 'order' } })
-  app.mount(page)
+  mount(page, ActionForm, { step: 'redirect', view: { case_id: 'case', order_id: 'order' } })
   page.querySelector<HTMLElement>('.pick .button')!.click()
   const offered = () => [...document.querySelectorAll('[role=option]')].map(each => each.textContent)
-  await vi.waitFor(() => expect(offered()).toEqual(['住建局', '燃气所', '城管局退回过本案', '供电所退回过本案']), WAIT)
-  app.unmount()
+  await waitFor(() => expect(offered()).toEqual(['住建局', '燃气所', '城管局退回过本案', '供电所退回过本案']))
 })

@@ -1,7 +1,8 @@
-import { expect, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import ActionForm from '../src/desk/forms/ActionForm.vue'
 import { show } from './committeeDesk'
 import { fakeServer, refusal } from './server'
+import { waitFor } from './waiting'
 
 test('a form takes no more words while it is sent, and takes them again once it is refused', async () => {
   const { page } = show(ActionForm, { step: 'add_text', view: { case_id: 'c', given: { text: '还在漏水' } } }, {})
@@ -9,7 +10,7 @@ test('a form takes no more words while it is sent, and takes them again once it 
   const response = new Promise<Response>(resolve => (answer = resolve))
   fakeServer(() => response)
   page.querySelector('form')!.dispatchEvent(new Event('submit'))
-  await vi.waitFor(() => expect(page.querySelector('textarea')!.readOnly).toBe(true))
+  await waitFor(() => expect(page.querySelector('textarea')!.readOnly).toBe(true))
   answer!(refusal(422, 'invalid'))
-  await vi.waitFor(() => expect(page.querySelector('textarea')!.readOnly).toBe(false))
+  await waitFor(() => expect(page.querySelector('textarea')!.readOnly).toBe(false))
 })

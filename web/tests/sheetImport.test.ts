@@ -1,6 +1,7 @@
 import { expect, test, vi } from 'vitest'
 import { useSheet } from '../src/desk/tickets/sheet'
 import { fact } from '../src/outbox/store'
+import { waitFor } from './waiting'
 
 const post = vi.hoisted(() => vi.fn())
 vi.mock('../src/api/client', () => ({ api: { post } }))
@@ -29,7 +30,7 @@ test('the next page knows of an import that has not ended', async () => {
   await fact('')
   await expect(importAll()).rejects.toThrow('closed')
   const next = useSheet('history')
-  await vi.waitFor(() => expect(next.begun.fields.value.name).toBe('old.csv'))
+  await waitFor(() => expect(next.begun.fields.value.name).toBe('old.csv'))
   await importAll()
   expect(begun.fields.value.name).toBe('')
 })

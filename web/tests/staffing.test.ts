@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { type App, type Component, createApp, nextTick } from 'vue'
+import { type Component, nextTick } from 'vue'
 import { callAs, signedOut } from '../src/api/call'
 import Departments from '../src/desk/departments/Departments.vue'
 import { t as departments } from '../src/desk/departments/words'
@@ -8,25 +8,26 @@ import Issued from '../src/desk/Issued.vue'
 import StaffFile from '../src/desk/staffing/StaffFile.vue'
 import { t } from '../src/desk/staffing/words'
 import { t as accounts } from '../src/desk/words'
+import { mount } from './pages'
 import { fakeServer, json, refusal } from './server'
+import { waitUntil } from './waiting'
 
 const TOKEN = 'a'.repeat(43)
 const appointments = [{ roles: ['dispatcher'] }, { roles: ['archivist'] }]
 const person = { account_id: 'one', login: 'zhangsan', display_name: '张三', appointments }
 const slip = { ...person, qr: 'data:,', expires_at: '2030-01-01T00:00:00Z' }
-let app: App | undefined
+let unmount: (() => void) | undefined
 let site: string
 let answered: Promise<void>
 let server: ReturnType<typeof fakeServer>
 
 function show(component: Component, props = {}) {
-  app?.unmount()
-  app = createApp(component, props)
-  app.mount(document.body.appendChild(document.createElement('div')))
+  unmount?.()
+  unmount = mount(document.body.appendChild(document.createElement('div')), component, props)
 }
 const text = () => document.body.textContent
 const button = (name: string) => [...document.querySelectorAll('button')].find(each => each.textContent === name)
-const found = (name: string) => vi.waitUntil(() => !button(name)?.disabled && button(name), { timeout: 4000 })
+const found = (name: string) => waitUntil(() => !button(name)?.disabled && button(name))
 const requests = (path: string) => server.received.filter(each => each.path === path)
 const warns = () => !dispatchEvent(new Event('beforeunload', { cancelable: true }))
 
@@ -49,7 +50,7 @@ function preview(list: object) {
   chooseFile()
 }
 
-const shown = (words: string) => vi.waitUntil(() => text()?.includes(words), { timeout: 4000 })
+const shown = (words: string) => waitUntil(() => text()?.includes(words))
 
 beforeEach(() => {
   callAs('operator')
@@ -219,7 +220,7 @@ async function loseImport() {
   show(StaffFile)
   chooseFile()
   ;(await found(t.load(1))).click()
-  await vi.waitUntil(() => document.querySelector('.list [role=alert]'), { timeout: 4000 })
+  await waitUntil(() => document.querySelector('.list [role=alert]'))
 }
 
 test('an import that is repeated after a lost answer counts its accounts and makes their slips', async () => {

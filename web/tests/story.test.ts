@@ -146,9 +146,7 @@ test("a recall is the dispatcher's step, and the system's reason for it is told 
   expect(whoOf(recalled, NAMES)).toBe(t.roles.dispatcher)
   const quoted = (text: string) =>
     storyOf([recalled], [order({ state: 'recalled', ending: { at: at(1), text } })], NAMES)[0]!.quotes[0]!.text
-  await expect
-    .poll(() => quoted('上报人已撤回。 The reporter has withdrawn the report.'), { timeout: 4000 })
-    .toBe('上报人已撤回。')
+  await expect.poll(() => quoted('上报人已撤回。 The reporter has withdrawn the report.')).toBe('上报人已撤回。')
   expect(quoted('上报人已撤回。 She rang us.')).toBe('上报人已撤回。 She rang us.')
 })
 

@@ -1,37 +1,37 @@
 import { expect, test, vi } from 'vitest'
-import { createApp, h, nextTick } from 'vue'
+import { h, nextTick } from 'vue'
 import type { CaseView } from '../src/api/types'
 import Standing from '../src/case/Standing.vue'
+import { mount } from './pages'
 import { fakeServer, json, offline, refusal } from './server'
+import { waitFor, waitUntil } from './waiting'
 
 vi.mock('../src/shell/session', async original => ({
   ...(await original()),
   may: (role: string) => role === 'hotline',
 }))
 
-const WAIT = { timeout: 10_000 }
-
 /** Show a ticket's case, choose a way to end it and type the words. */
 async function fill(id: string, way: string, text: string) {
   const view = { case_id: id, state: 'reported', city_ticket: { number: 'DH1' }, actions: [{ step: 'withdraw' }] }
   const page = document.createElement('div')
-  createApp(() => h(Standing, { view: view as CaseView, lines: [] })).mount(page)
+  mount(page, () => h(Standing, { view: view as CaseView, lines: [] }))
   const button = () => [...page.querySelectorAll('button')].find(each => each.textContent === way)
-  ;(await vi.waitUntil(button, WAIT)).click()
+  ;(await waitUntil(button)).click()
   await nextTick()
   const box = page.querySelector('textarea')!
   box.value = text
   box.dispatchEvent(new Event('input'))
-  const says = (words: string) => vi.waitFor(() => expect(page.textContent).toContain(words), WAIT)
+  const says = (words: string) => waitFor(() => expect(page.textContent).toContain(words))
   return { says, submit: () => page.querySelector('form')!.dispatchEvent(new Event('submit')) }
 }
 
-test('a ticket is returned once, whichever answer is lost', { timeout: 20_000 }, async () => {
+test('a ticket is returned once, whichever answer is lost', async () => {
   const server = fakeServer(() => (server.received.length % 2 ? offline() : json({})))
   const { says, submit } = await fill('a', '退回市平台', '属郊区管辖')
   for (const sent of [1, 3]) {
     submit()
-    await vi.waitUntil(() => server.received.length === sent, WAIT)
+    await waitUntil(() => server.received.length === sent)
     await says('再点一次')
   }
   submit()

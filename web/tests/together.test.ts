@@ -1,11 +1,12 @@
 import { expect, test, vi } from 'vitest'
-import { createApp, nextTick, type Component } from 'vue'
+import { nextTick, type Component } from 'vue'
 import UnmergeSeveral from '../src/case/centre/UnmergeSeveral.vue'
 import Group from '../src/desk/danger/Group.vue'
 import MergeSelection from '../src/desk/triage/MergeSelection.vue'
+import { mount } from './pages'
 import { fakeServer, json, refusal } from './server'
+import { waitFor } from './waiting'
 
-const WAIT = { timeout: 4000 }
 const reports = ['路面有坑', '水管爆裂', '路口冒水', '家里停水'].map((text, at) => ({
   case_id: `${at}`,
   number: `N${at}`,
@@ -20,7 +21,7 @@ const reports = ['路面有坑', '水管爆裂', '路口冒水', '家里停水']
 
 function show(component: Component, props: Record<string, unknown>) {
   const page = document.body.appendChild(document.createElement('div'))
-  createApp(component, props).mount(page)
+  mount(page, component, props)
   return page
 }
 
@@ -42,7 +43,7 @@ test('several merges are undone with one reason, although one is refused', async
   field.value = '并错了'
   field.dispatchEvent(new Event('input'))
   page.querySelector('form')!.dispatchEvent(new Event('submit'))
-  await vi.waitFor(() => expect(onDone).toHaveBeenCalledWith(['1', '2']), WAIT)
+  await waitFor(() => expect(onDone).toHaveBeenCalledWith(['1', '2']))
   expect(server.received.map(each => each.body)).toEqual(Array(3).fill({ reason: '并错了' }))
   expect(page.querySelector('[role=alert]')!.textContent).toContain('N0')
 })
@@ -54,7 +55,7 @@ test('a group of dangers shows every text, and dismisses only those that are tic
   page.querySelector('input')!.click()
   await nextTick()
   page.querySelectorAll('button')[1]!.click()
-  await vi.waitFor(() => expect(page.textContent).toContain('N3已排除'), WAIT)
+  await waitFor(() => expect(page.textContent).toContain('N3已排除'))
   expect(server.received.map(each => each.path)).toEqual(['/cases/2/danger/dismissal', '/cases/3/danger/dismissal'])
 })
 
@@ -66,7 +67,7 @@ test('a group repeats a dismissal that got no answer, and says which dangers sti
   )
   const page = show(Group, { dangers: reports.slice(0, 3), open: reports, nameOf: String })
   page.querySelectorAll('button')[1]!.click()
-  await vi.waitFor(() => expect(page.textContent).toContain('这里还有1件'), WAIT)
+  await waitFor(() => expect(page.textContent).toContain('这里还有1件'))
   expect(page.textContent).toContain('N0已排除')
   expect(keysOf(0)).toEqual(Array(2).fill(keysOf(0)[0]))
   expect(page.querySelector('[role=alert]')!.closest('li')!.textContent).toContain('水管爆裂')

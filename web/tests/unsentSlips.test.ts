@@ -6,10 +6,11 @@ import type { Slips, VoteView } from '../src/api/types'
 import { useEntering } from '../src/desk/papers/slipEntry'
 import { erase, factsOf } from '../src/outbox/store'
 import { fakeServer, json } from './server'
+import { waitFor } from './waiting'
 
 const slips = { answer: shallowRef(null), refresh: async () => {} } as Reading<Slips>
 const ruling = { number: 7, typed: '2', choice: ['no'], scan: new File(['scan'], '7.jpg'), resolves: true }
-const stored = (count: number) => vi.waitFor(async () => expect(await factsOf('slip ')).toHaveLength(count), 2000)
+const stored = (count: number) => waitFor(async () => expect(await factsOf('slip ')).toHaveLength(count))
 
 /** Open the page anew: the timers of the last one have ended with it. */
 async function openPage(clerk = 'anna', steps: object[] = []) {

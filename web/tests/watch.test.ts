@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { createApp } from 'vue'
 import { entries } from '../src/outbox/outbox'
 import type { Entry } from '../src/outbox/store'
 import Watch from '../src/phone/care/Watch.vue'
+import { mount } from './pages'
 
 const HOUR_MS = 3_600_000
 
@@ -18,7 +18,7 @@ test.each([
     const address = { zh: '5单元401', en: 'Flat 401' }
     const shown = { commitment_id: 'w1', state, address, about: '窗帘', expected_at: '2026-03-02T10:00:00Z' }
     const page = document.createElement('div')
-    createApp(Watch, { shown }).mount(page)
+    mount(page, Watch, { shown })
     expect(page.textContent.includes('已经收到')).toBe(isSaid)
   },
 )

@@ -1,9 +1,10 @@
-import { expect, test, vi } from 'vitest'
-import { createApp } from 'vue'
+import { expect, test } from 'vitest'
 import watches from '../../tests/contract/golden/registry.watches.json'
 import { keepCopy } from '../src/api/copies'
 import Watches from '../src/phone/care/Watches.vue'
+import { mount } from './pages'
 import { fakeServer, offline } from './server'
+import { waitFor } from './waiting'
 
 test('without a network, the case of a watch shows its own address', async () => {
   const watch = (id: string) => ({
@@ -15,7 +16,7 @@ test('without a network, the case of a watch shows its own address', async () =>
   await keepCopy('/watches', { items: [watch('401'), watch('502')] })
   fakeServer(offline)
   const page = document.createElement('div')
-  createApp(Watches, { of: { case_id: '401' } }).mount(page)
-  await vi.waitFor(() => expect(page.textContent).toContain('401室'), 4000)
+  mount(page, Watches, { of: { case_id: '401' } })
+  await waitFor(() => expect(page.textContent).toContain('401室'))
   expect(page.textContent).not.toContain('502室')
 })
