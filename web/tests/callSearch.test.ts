@@ -121,3 +121,12 @@ test('a clerk whose search finds nothing gets the number to ring about other com
   await says('这里只有本社区的案件')
   await says('区指导中心 0000-0000100')
 })
+
+test.each(['139 0000 0004', '139-0000-0004'])(
+  'the window looks up a mobile number that is typed as %s',
+  async phone => {
+    const { page, sent } = show(Window, {}, {})
+    enter(page.querySelector<HTMLInputElement>('#phone')!, phone)
+    await waitFor(() => expect(sent()).toEqual([{ phone }]))
+  },
+)

@@ -118,7 +118,7 @@ lookUp()
 /** A mobile number is looked up at its last digit, any other when its field is left. */
 function changePhone({ type }: Event) {
   const { phone } = caller.value
-  if (phone && (type === 'input' ? !/^1\d{10}$/.test(phone) : phone === known.value)) return
+  if (phone && (type === 'input' ? !/^1\d{10}$/.test(phone.replace(/[\s-]/g, '')) : phone === known.value)) return
   caller.value.isOther = false
   lookUp()
 }
