@@ -143,7 +143,7 @@ def test_one_tap_says_that_a_danger_is_at_home(page: Page) -> None:
     with page.expect_request("**/additions") as sent:
         page.get_by_role("button", name="就在我家").click()
     assert "具体位置：3号楼1单元101" in str(sent.value.post_data_json)
-    expect(page.get_by_text("已记下位置：3号楼1单元101")).to_be_visible()
+    expect(page.get_by_text("位置还没有送达：3号楼1单元101")).to_be_visible()
 
 
 def test_a_tap_that_undoes_the_automatic_secrecy_is_pointed_out(page: Page) -> None:

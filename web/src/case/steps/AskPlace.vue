@@ -24,11 +24,11 @@ const told = ref('')
 const timeline = read(() => url('/cases/{case_id}/timeline', { case_id: props.of })).answer
 const home = may('resident') && !account.value?.guest ? read(() => '/me/home', { isPrivate: true }).answer : null
 const flat = computed(() => home?.value?.items[1])
-const isTold = computed(
-  () =>
-    timeline.value?.entries.some(({ detail }) => isPlace(detail.text)) ||
-    entries.value.some(({ caseId, state, body }) => caseId === props.of && state !== 'refused' && isPlace(body.text)),
+const kept = computed(() =>
+  entries.value.filter(({ caseId, state, body }) => caseId === props.of && state !== 'refused' && isPlace(body.text)),
 )
+const isTold = computed(() => kept.value.length || timeline.value?.entries.some(({ detail }) => isPlace(detail.text)))
+const isUnsent = computed(() => kept.value.some(({ state }) => state !== 'arrived'))
 
 function sendHome() {
   fields.value.place = nameOf(flat.value)
@@ -59,7 +59,7 @@ async function submit() {
     <p v-if="fault" class="fault" role="alert">{{ fault }}</p>
     <button class="button" :disabled="unready > 0">{{ t.tellPlace }}</button>
   </form>
-  <p v-else-if="told" class="card" role="status">{{ t.placeNoted(told) }}</p>
+  <p v-else-if="told" class="card" role="status">{{ (isUnsent ? t.placeUnsent : t.placeNoted)(told) }}</p>
 </template>
 
 <style scoped>

@@ -2,6 +2,7 @@
 import { computed, ref } from 'vue'
 import { attempt } from '../../api/attempt'
 import type { SheetFault } from '../../api/types'
+import { isFinal } from '../../outbox/delivery'
 import { offeredPlaces, placeOf } from '../../place/place'
 import { nameOf } from '../../words/words'
 import PickField from '../forms/PickField.vue'
@@ -61,7 +62,10 @@ function pick(event: Event) {
   if (picked) void working.run(() => open(picked)).then(() => (input.value = ''))
 }
 const map = (field: string, event: Event) => working.run(() => choose(field, (event.target as HTMLSelectElement).value))
-const take = () => working.run(() => importAll().finally(() => emit('imported')))
+const take = () => working.run(() => importAll().finally(() => emit('imported')), failed)
+function failed(error: unknown) {
+  if (!isFinal(error) && !report.value?.left) working.fault = t.unanswered
+}
 const results = () => working.run(() => downloadResults(file.value!, report.value!.columns))
 </script>
 

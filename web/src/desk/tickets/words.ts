@@ -44,6 +44,7 @@ const zh = {
     `以前按${wrong}导入的工单，在这张表里是${right}。导入后更正它的编号，${wrong}另立新案。`,
   rescheduled: (n: number): string => `已更新${n}件工单的市里期限。`,
   stopped: (n: number): string => `导入中断了，还剩${n}行。请点下面的“继续导入”，已导入的不会重复。`,
+  unanswered: '没有收到系统的回应，可能已经导入了一部分。请再点一次导入，已导入的不会重复。',
   unfinished: (file: string): string =>
     `上次导入“${file}”时离开了页面，可能没有导完。请再选一次这个文件，已导入的不会重复。`,
   reworded: '以前导入过，内容有改动',
@@ -174,6 +175,7 @@ const en: typeof zh = {
     `The ticket imported as ${wrong} is ${right} in this file. Importing corrects its number, and makes a new case of ${wrong}.`,
   rescheduled: n => `City’s deadlines updated: ${n}.`,
   stopped: n => `The import stopped with ${n} to go. Choose Continue below; no row is imported twice.`,
+  unanswered: 'The system did not answer, and some rows may have gone in. Import again; no row is imported twice.',
   unfinished: file =>
     `The page was left while “${file}” was being imported, so rows may be missing. Choose the file again; nothing is imported twice.`,
   reworded: 'Imported before, with changed words',

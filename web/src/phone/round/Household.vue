@@ -32,6 +32,10 @@ function choose({ key }: { key: string }) {
     <Sheet v-model="isChoosing" :title="t.chooseHome"><Finder :items="items" :label="words.search" :way="{ finds: isAddress, hint: t.findHomeHow }" @chosen="choose" /></Sheet>
   </div>
   <p v-else-if="homes.answer.value || homes.problem.value" class="card" role="status">{{ homes.answer.value ? t.noHomes : t.homesLater }}</p>
+  <div v-else class="field">
+    <p class="label">{{ label ?? t.home }}</p>
+    <p class="soft">{{ words.loading }}</p>
+  </div>
 </template>
 
 <style scoped>
