@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/Letterhead-DY7BnleR.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index-w0aU87BG.js","assets/index-q8qsVHLL.css","assets/district-C-gl4n95.js","assets/DistrictPhones-C2FMJyEr.js","assets/_plugin-vue_export-helper-BDNMzG2s.js","assets/Letterhead-DGgxqW1f.css"])))=>i.map(i=>d[i]);
-import{Rt as e,an as t}from"./index-w0aU87BG.js";var n=t(()=>e(()=>import(`./Letterhead-DY7BnleR.js`).then(e=>e.n),__vite__mapDeps([0,1,2,3,4,5,6,7])));export{n as t};

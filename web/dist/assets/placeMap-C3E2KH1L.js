@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/PlaceMap-D_RnIGbR.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index-w0aU87BG.js","assets/index-q8qsVHLL.css","assets/tiles-DVy241_h.js","assets/tiles-ltrEmLwk.css","assets/shapes-DP-7wEWY.js","assets/_plugin-vue_export-helper-BDNMzG2s.js","assets/PlaceMap-CwMFREQZ.css"])))=>i.map(i=>d[i]);
-import{Lt as e,Rt as t,an as n}from"./index-w0aU87BG.js";var r=n({loader:()=>t(()=>import(`./PlaceMap-D_RnIGbR.js`),__vite__mapDeps([0,1,2,3,4,5,6,7,8])),errorComponent:()=>e.noMapNow});export{r as t};

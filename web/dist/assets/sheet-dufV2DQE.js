@@ -1,1 +1,0 @@
-import{Pn as e}from"./index-w0aU87BG.js";var t=e(null);export{t};

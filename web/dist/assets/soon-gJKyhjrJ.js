@@ -1,1 +1,0 @@
-import{Pn as e,an as t}from"./index-w0aU87BG.js";function n(n){let r=e(t(n));return n().then(e=>r.value=e.default,()=>{}),r}export{n as t};
