@@ -53,7 +53,7 @@ _RESTS_AFTER_S, _RESTING_POLL_S = 2 * NOTIFY_INTERVAL_S, 2.0
 _POLL_PER_ROW_S, _LONGEST_POLL_S = 0.002, 0.2
 _FIRST_HOLD_S, _LONGEST_HOLD_S = 1.0, 60.0
 _COUNT_EVERY_S = 1.0
-_STOP_S = 10.0
+_SIGNAL_POLL_S, _STOP_S = 0.5, 10.0
 _COUNTED = (metrics.OUTBOX_UNSENT, metrics.OUTBOX_OLDEST, metrics.RELAY_HELD)
 _COUNT = sa.text("SELECT count(*), min(created_at) FROM outbox WHERE sent_at IS NULL")
 
@@ -267,7 +267,9 @@ def main() -> int:
         each.start()
     tune_garbage_collector()
     log.info("relay.started", databases=len(relays))
-    stopping.wait()
+    # Python runs a handler in this thread alone, and only once it wakes: another may have got the signal.
+    while not stopping.is_set():
+        time.sleep(_SIGNAL_POLL_S)
     for thread in wait_for(relays, within_s=_STOP_S):
         # Messages that were sent but not marked are sent again; none is lost.
         log.warning("relay.abandoned", thread=thread.name)
