@@ -51,7 +51,7 @@ def stale() -> list[str]:
     """
     with TemporaryDirectory() as folder:
         built = Path(folder) / "dist"
-        run_script("build", "--outDir", str(built), "--logLevel", "error")
+        run_script("build", "--outDir", str(built))
         return list(_differing_files(built, DIST))
 
 

@@ -22,7 +22,7 @@ _CONTENT_POLICY = (
 # The API, Open311 and the public site.
 _ELSEWHERE = ("api", "open311", "public")
 _COMPRESSED = ("text/", "application/manifest+json", "image/svg+xml")
-# The names of these files have a hash of their content.
+# The paths of these files have a hash of the build.
 _ASSETS = "/assets/"
 _IMMUTABLE, _REVALIDATED = "public, max-age=31536000, immutable", "no-cache"
 _VERIFICATION = re.compile(r"(?P<name>(?:MP|WW)_verify_(?P<token>\w+)\.txt)(?:=(?P<content>\w+))?", re.ASCII)

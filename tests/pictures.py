@@ -90,7 +90,7 @@ def take(browser: Browser, base: str, picture: Picture, language: str) -> Image.
         requests = Requests(window.context.new_page())
         # A real district has no bar for switching roles.
         window.context.route(
-            "**/assets/mount-*.js", lambda route: route.fulfill(content_type="text/javascript")
+            "**/assets/*/mount-*.js", lambda route: route.fulfill(content_type="text/javascript")
         )
         page = window.open(picture.path)
         page.locator("a.manual").wait_for()

@@ -43,14 +43,14 @@ def test_a_browser_without_dialogs_is_told_that_it_is_too_old(phone: Handset) ->
 
 
 def test_the_sentence_needs_no_script_and_current_browsers_never_show_it(phone: Handset) -> None:
-    phone.context.route("**/assets/*.js", lambda route: route.abort())
+    phone.context.route("**/assets/*/*.js", lambda route: route.abort())
     expect(phone.open().get_by_text(CHINESE)).to_be_hidden()
 
     def as_unknown(css: str) -> str:
         return css.replace("selector(:focus-visible)", "selector(:unknown)")
 
     phone.context.route(
-        "**/assets/*.css",
+        "**/assets/*/*.css",
         lambda route: route.fulfill(content_type="text/css", body=as_unknown(route.fetch().text())),
     )
     expect(phone.open().get_by_text(CHINESE)).to_be_visible()

@@ -10,12 +10,12 @@ from devtools.web import CHECKS, DIST, WEB, prepare, run_script, stale
 from ops.errors import OperatorError
 
 PHONE_GZIP_KB, DESK_GZIP_KB = 70, 120
-ASSETS = DIST / "assets"
+(ASSETS,) = (DIST / "assets").iterdir()
 
 
 def first_load_kb(*pages: str) -> float:
     """Return how much compressed JavaScript a browser fetches for pages: the entry and all they need."""
-    entry = re.findall(r"/assets/([\w.-]+\.js)", (DIST / "index.html").read_text(encoding="utf-8"))
+    entry = re.findall(r"/assets/\w+/([\w.-]+\.js)", (DIST / "index.html").read_text(encoding="utf-8"))
     queue, sizes = [*entry, *pages], dict[str, int]()
     while queue:
         name = queue.pop()

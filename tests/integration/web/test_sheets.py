@@ -15,8 +15,8 @@ def test_a_sheet_that_is_asked_for_before_its_code_has_arrived_opens(browser: Br
         page, held = context.new_page(), []
         page.route("**/api/v1/me", lambda route: route.fulfill(json={"account": account}))
         page.route("**/api/v1/reference/**", lambda route: route.fulfill(json={"items": []}))
-        page.route("**/assets/ChooseHome-*.js", lambda route: held.insert(0, route))
-        with page.expect_request("**/assets/ChooseHome-*.js"):
+        page.route("**/assets/*/ChooseHome-*.js", lambda route: held.insert(0, route))
+        with page.expect_request("**/assets/*/ChooseHome-*.js"):
             page.goto(client, wait_until="commit")
         page.get_by_role("button", name="选择我的楼栋或社区").click()
         held[0].continue_()

@@ -54,10 +54,10 @@ def recount(client: str, browser: Browser) -> Iterator[Recount]:
     """Return the browser's verifier, as it is built."""
     page: Page = browser.new_page()
     page.goto(f"{client}/recount")
-    (script,) = (DIST / "assets").glob("counter-*.js")
+    (script,) = DIST.glob("assets/*/counter-*.js")
 
     def call(text: str, **known: Any) -> dict[str, Any]:
-        return dict(page.evaluate(RECOUNT, [f"/assets/{script.name}", text, KNOWN | known]))
+        return dict(page.evaluate(RECOUNT, [f"/{script.relative_to(DIST)}", text, KNOWN | known]))
 
     yield call
     page.close()

@@ -12,5 +12,5 @@ def test_every_file_that_the_phone_stores_for_offline_use_exists():
     """A single 404 stops the installation, and the phone then opens nothing without a network."""
     (listed,) = re.findall(r"(?m)^const FILES = (.*)$", (DIST / "worker.js").read_text("utf-8"))
     names = json.loads(listed)
-    assert any(name.startswith("/assets/Report-") for name in names)
+    assert any("/Report-" in name for name in names)
     assert [name for name in names if not (DIST / name.lstrip("/")).exists()] == []

@@ -1,0 +1,1 @@
+import{Pn as e}from"./index-0eb5.js";var t=e(null);export{t};

@@ -1,1 +1,0 @@
-import{In as e,Qt as t,gn as n,in as r,on as i,tn as a,zn as o}from"./index-Cg6f3Emf.js";import{t as s}from"./Register-C-fjF6_v.js";import{t as c}from"./words-8Pf5r55V.js";var l={class:`stack`},u={class:`soft`},d=i({__name:`Representatives`,setup(i){return(i,d)=>(n(),a(`article`,l,[t(`h2`,null,o(e(c).register),1),t(`p`,u,o(e(c).registerHow),1),r(s)]))}});export{d as default};

@@ -1,1 +1,0 @@
-import{Pn as e,Rt as t}from"./index-Cg6f3Emf.js";var n=e();t(()=>import(`./everyday-cJrurKnk.js`).then(e=>n.value=e.likely,()=>{}),[]);var r=(e,t)=>{var r;return((r=n.value)==null?void 0:r.call(n,e,t))??[]};export{r as t};

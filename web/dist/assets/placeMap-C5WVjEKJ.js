@@ -1,2 +1,0 @@
-const __vite__mapDeps=(i,m=__vite__mapDeps,d=(m.f||(m.f=["assets/PlaceMap-Dsfn8oWg.js","assets/rolldown-runtime-BLXQ4ufn.js","assets/index-Cg6f3Emf.js","assets/index-q8qsVHLL.css","assets/tiles-B7wC_pvl.js","assets/tiles-ltrEmLwk.css","assets/shapes-DP-7wEWY.js","assets/_plugin-vue_export-helper-BDNMzG2s.js","assets/PlaceMap-CwMFREQZ.css"])))=>i.map(i=>d[i]);
-import{Lt as e,Rt as t,an as n}from"./index-Cg6f3Emf.js";var r=n({loader:()=>t(()=>import(`./PlaceMap-Dsfn8oWg.js`),__vite__mapDeps([0,1,2,3,4,5,6,7,8])),errorComponent:()=>e.noMapNow});export{r as t};

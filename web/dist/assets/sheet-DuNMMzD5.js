@@ -1,1 +1,0 @@
-import{Pn as e}from"./index-Cg6f3Emf.js";var t=e(null);export{t};
