@@ -8,6 +8,7 @@ import msgspec
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, MalformedRequest
 from contracts.envelope import UNREADABLE
+from contracts.nesting import depth_checked
 
 _PRINCIPAL = "nameko.principal"
 _CORRELATION = "nameko.correlation_id"
@@ -48,7 +49,7 @@ class Context(msgspec.Struct, frozen=True, kw_only=True):
             principal = headers.get(_PRINCIPAL)
             deadline = headers.get(_DEADLINE)
             return cls(
-                principal=None if principal is None else _principals.decode(principal),
+                principal=None if principal is None else _principals.decode(depth_checked(principal)),
                 correlation_id=str(headers.get(_CORRELATION, "")),
                 deadline=None if deadline is None else float(deadline),
             )

@@ -13,6 +13,8 @@ from uuid import UUID
 
 import msgspec
 
+from contracts.nesting import depth_checked
+
 T = TypeVar("T")
 
 CONTENT_TYPE = "application/cloudevents+json"
@@ -23,9 +25,8 @@ LONGEST_NAME = 255
 _LAST_SEQUENCE = 2**63 - 1
 # The type Integer of CloudEvents has 32 bits.
 FIRST_EPOCH, LAST_EPOCH = 1, 2**31 - 1
-# What decoding of untrusted JSON can raise. Very deep nesting exceeds Python's recursion limit, even in parts
-# that the decoder skips.
-UNREADABLE = (msgspec.MsgspecError, UnicodeDecodeError, RecursionError)
+# What decoding of untrusted JSON can raise.
+UNREADABLE = (msgspec.MsgspecError, UnicodeDecodeError)
 
 
 class Payload(Protocol):
@@ -103,7 +104,7 @@ def encode(event: CloudEvent) -> bytes:
 def decode(body: bytes) -> CloudEvent:
     """Decode an envelope. Raises: MalformedEvent."""
     try:
-        event = _decoder.decode(body)
+        event = _decoder.decode(depth_checked(body))
     except (*UNREADABLE, TypeError) as error:
         raise MalformedEvent(str(error)) from error
     if event.specversion != "1.0" or not 1 <= event.sequence <= _LAST_SEQUENCE:
@@ -131,7 +132,7 @@ def split(body: bytes) -> list[bytes]:
     if not body.startswith(b"[{"):
         return [body]
     try:
-        events = [bytes(each) for each in _batch_decoder.decode(body)]
+        events = [bytes(each) for each in _batch_decoder.decode(depth_checked(body))]
     except UNREADABLE:
         return [body]
     return events if all(each.startswith(b"{") for each in events) else [body]
@@ -140,7 +141,7 @@ def split(body: bytes) -> list[bytes]:
 def decode_data(raw: msgspec.Raw | bytes, payload_type: type[T]) -> T:
     """Decode a message body as `payload_type`. Raises: MalformedEvent."""
     try:
-        return msgspec.json.decode(raw, type=payload_type)
+        return msgspec.json.decode(depth_checked(raw), type=payload_type)
     except UNREADABLE as error:
         raise MalformedEvent(str(error)) from error
 

@@ -11,6 +11,7 @@ from webargs.flaskparser import FlaskParser
 from werkzeug.datastructures import FileStorage, MultiDict
 
 from chassis.refusal import MalformedRequest, NotFound
+from contracts.nesting import depth_checked
 from gateway.http.refusals import PayloadTooLarge, UnsupportedMediaType, invalid
 from gateway.http.responses import FORM
 
@@ -69,8 +70,8 @@ class Parser(FlaskParser):
         if not req.is_json:
             raise UnsupportedMediaType("send application/json")
         try:
-            return msgspec.json.decode(body)
-        except (msgspec.MsgspecError, UnicodeDecodeError, RecursionError) as error:
+            return msgspec.json.decode(depth_checked(body))
+        except (msgspec.MsgspecError, UnicodeDecodeError) as error:
             raise MalformedRequest("the body is no JSON") from error
 
     def load_querystring(self, req: Request, schema: ma.Schema) -> Any:

@@ -14,6 +14,7 @@ from chassis.refusal import MalformedRequest, Refusal
 from contracts import department as messages
 from contracts.dispatch import commands
 from contracts.envelope import UNREADABLE, CloudEvent, MalformedEvent, decode, decode_data
+from contracts.nesting import depth_checked
 from contracts.topology import department_of_user
 from contracts.vocabulary import Role
 
@@ -78,7 +79,7 @@ def sender_of(message: Inbound) -> str:
 def message_id_of(message: Inbound) -> UUID:
     """Return the message id to reply to: the envelope's id, or else an id derived from the body."""
     try:
-        return msgspec.json.decode(message.body, type=_OnlyId).id
+        return msgspec.json.decode(depth_checked(message.body), type=_OnlyId).id
     except UNREADABLE:
         return uuid5(NAMESPACE_OID, sha256(message.body).hexdigest())
 

@@ -7,6 +7,7 @@ from typing import Annotated
 import msgspec
 from msgspec import Meta
 
+from contracts.nesting import NestingError, depth_checked
 from services.registry.places.organisation.errors import ReferenceDataError
 from services.registry.places.outlines.reading.layer import (
     Feature,
@@ -78,9 +79,10 @@ class _Collection(msgspec.Struct, tag_field="type", tag="FeatureCollection"):
 def geojson_layer(content: bytes) -> Layer:
     """Return the features of a file. Raises: ReferenceDataError."""
     try:
-        read: _Collection | _Feature = msgspec.json.Decoder(_Collection | _Feature).decode(text_of(content))
+        document = depth_checked(text_of(content))
+        read: _Collection | _Feature = msgspec.json.Decoder(_Collection | _Feature).decode(document)
         stated = _EPSG.search(str(read.crs))
-    except RecursionError as error:
+    except NestingError as error:
         raise ReferenceDataError("the file", "too_deep") from error
     except msgspec.MsgspecError as error:
         raise ReferenceDataError("the file", "no_geojson", cause=str(error)) from error
