@@ -74,7 +74,7 @@ def _check_machine(disk: Callable[[], Finding]) -> list[Finding]:
 def _check_python() -> Finding:
     version = sys.version.split()[0]
     if not interpreter.is_supported():
-        return Finding(BAD, "Python", f"{version}; 3.11 to 3.13 are tested")
+        return Finding(BAD, "Python", f"{version}; 3.11 to 3.14 are tested")
     if not interpreter.is_optimized():
         text = f"{version}, built without optimizations, so everything is slower"
         return Finding(

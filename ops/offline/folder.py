@@ -69,7 +69,7 @@ def _check_possible(folder: Path, *, with_debs: bool) -> None:
 def _supported_version(python: str) -> str:
     version = wheels.version_of(python)
     if not interpreter.OLDEST <= tuple(map(int, version.split("."))) <= interpreter.NEWEST:
-        raise OperatorError(f"{python} is Python {version}. Name one of 3.11 to 3.13 with --python.")
+        raise OperatorError(f"{python} is Python {version}. Name one of 3.11 to 3.14 with --python.")
     return version
 
 

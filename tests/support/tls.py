@@ -55,8 +55,8 @@ class TlsServer(threading.Thread):
 
     def __init__(self, file: Path) -> None:
         super().__init__(daemon=True)
-        self._context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
-        self._context.load_cert_chain(file)
+        self._tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+        self._tls.load_cert_chain(file)
         self._listener = socket.create_server(("127.0.0.1", 0))
         self._listener.settimeout(_TIMEOUT_S)
         self.port = int(self._listener.getsockname()[1])
@@ -67,7 +67,7 @@ class TlsServer(threading.Thread):
         try:
             plain, _ = self._listener.accept()
             plain.settimeout(_TIMEOUT_S)
-            with self._context.wrap_socket(plain, server_side=True) as taken:
+            with self._tls.wrap_socket(plain, server_side=True) as taken:
                 self.received.put(taken.recv(8))
         except OSError as error:
             self.received.put(error)
@@ -96,8 +96,8 @@ class TlsProxy(threading.Thread):
         super().__init__(daemon=True)
         self.file = file
         self._target = port
-        self._context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
-        self._context.load_cert_chain(file)
+        self._tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+        self._tls.load_cert_chain(file)
         self._listener = socket.create_server(("127.0.0.1", 0))
         self.port = int(self._listener.getsockname()[1])
         self.connections = 0
@@ -108,7 +108,7 @@ class TlsProxy(threading.Thread):
         with contextlib.suppress(OSError):
             while True:
                 plain, _ = self._listener.accept()
-                near = self._context.wrap_socket(plain, server_side=True)
+                near = self._tls.wrap_socket(plain, server_side=True)
                 far = socket.create_connection(("127.0.0.1", self._target))
                 self.connections += 1
                 self._open += [near, far]
