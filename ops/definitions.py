@@ -8,7 +8,7 @@ import os
 import sys
 from collections.abc import Mapping
 from pathlib import Path
-from typing import cast
+from typing import Literal, cast
 from urllib.parse import unquote, urlsplit
 
 import msgspec
@@ -74,6 +74,21 @@ def replicated(content: Entry) -> Entry:
         for queue in cast("list[Entry]", content["queues"])
     ]
     return content | {"queues": queues}
+
+
+def without_topic_permissions(content: Entry) -> Entry:
+    """Return the definitions for a broker that cannot import topic permissions.
+
+    A user without them may write anything, so those who need them get no access to the virtual host.
+    """
+    restricted = {row["user"] for row in rows(content, "topic_permissions")}
+    permissions = [row for row in rows(content, "permissions") if row["user"] not in restricted]
+    return content | {"topic_permissions": [], "permissions": permissions}
+
+
+def rows(content: Entry, section: Literal["permissions", "topic_permissions"]) -> list[dict[str, str]]:
+    """Return the permissions of one kind."""
+    return cast("list[dict[str, str]]", content[section])
 
 
 def shared_path() -> Path:

@@ -103,5 +103,8 @@ class ClusterNode(RabbitNode):
         users = [definitions.administrator_entry(ADMINISTRATOR, self._password)]
         self._write("definitions.json", definitions.text({"users": users}))
 
+    def _admit_restricted_users(self) -> None:
+        """Do nothing: the cell adds its users through the management API."""
+
     def _environment(self) -> dict[str, str]:
         return super()._environment() | {"RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS": erlang.options(alone=False)}

@@ -5,17 +5,24 @@ import re
 from ops.errors import OperatorError
 
 OLDEST, FIRST_UNKNOWN = (3, 10, 0), (5, 0, 0)
-# They crash on importing topic permissions, without which departments could write under each other's names.
-CRASHING = ((4, 0, 0), (4, 1, 4))
+
+
+def parse_version(version: str) -> tuple[int, ...]:
+    """Return the numbers of a version such as `3.10.8`."""
+    return tuple(int(part) for part in re.findall(r"\d+", version)[:3])
 
 
 def check_version(version: str) -> None:
-    """Check that a RabbitMQ version, such as `3.10.8`, is supported. Raises: OperatorError."""
-    number = tuple(int(part) for part in re.findall(r"\d+", version)[:3])
-    if not OLDEST <= number < FIRST_UNKNOWN:
-        reason = "is not supported"
-    elif CRASHING[0] <= number < CRASHING[1]:
-        reason = "crashes on importing topic permissions"
-    else:
-        return
-    raise OperatorError(f"RabbitMQ {version} {reason}. Use 3.10 to 3.13, or 4.1.4 or later.")
+    """Check that a RabbitMQ version is supported. Raises: OperatorError."""
+    if not OLDEST <= parse_version(version) < FIRST_UNKNOWN:
+        raise OperatorError(f"RabbitMQ {version} is not supported. Use 3.10 to 4.x.")
+
+
+def imports_topic_permissions(version: str) -> bool:
+    """Return whether definitions may contain topic permissions: 4.0 to 4.1.3 crash on importing them."""
+    return not (4, 0, 0) <= parse_version(version) < (4, 1, 4)
+
+
+def opens_data(version: str, feature_flags: str) -> bool:
+    """Return whether a version can open a node's data: 4.x needs the feature flags of 3.13 or later."""
+    return parse_version(version) < (4,) or bool(re.search("message_containers|rabbitmq_4", feature_flags))

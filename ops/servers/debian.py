@@ -11,7 +11,7 @@ from pathlib import Path
 
 from ops.errors import OperatorError
 from ops.servers import postgres_programs
-from ops.servers.rabbitmq import server_script
+from ops.servers.rabbitmq_programs import server_script
 
 RABBITMQ, LIBMAGIC, PROMETHEUS, FFMPEG = "rabbitmq-server", "libmagic1", "prometheus", "ffmpeg"
 POSTGRESQL, FAKETIME, NGINX = "postgresql", "faketime", "nginx-light"

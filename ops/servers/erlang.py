@@ -1,4 +1,4 @@
-"""The Erlang VM options of the private RabbitMQ node, and the code that it loads first."""
+"""The Erlang VM options of the private RabbitMQ node, and the Erlang code that it is given."""
 
 import os
 
@@ -29,6 +29,18 @@ Modules = [
 [
     {code:ensure_modules_loaded(lists:sublist(Modules, First, 25)), garbage_collect()}
     || First <- lists:seq(1, length(Modules), 25)
+].
+"""
+
+# What `rabbitmqctl set_topic_permissions` calls. That command takes a second for each of a hundred rows.
+SET_TOPIC_PERMISSIONS = """
+{ok, Json} = file:read_file("topic-permissions.json"),
+[
+    ok = rabbit_auth_backend_internal:set_topic_permissions(User, Vhost, Exchange, Write, Read, <<"qiaotou">>)
+    || #{
+        <<"user">> := User, <<"vhost">> := Vhost, <<"exchange">> := Exchange,
+        <<"write">> := Write, <<"read">> := Read
+    } <- rabbit_json:decode(Json)
 ].
 """
 

@@ -11,7 +11,7 @@ from contracts import topology
 from ops import definitions
 from ops.cell import Cell
 from ops.errors import OperatorError
-from ops.servers.broker_version import check_version
+from ops.servers.broker_version import check_version, imports_topic_permissions
 
 # For connecting, and for the response.
 _TIMEOUTS_S = (10, 30)
@@ -45,7 +45,7 @@ class ExternalBroker:
     def wait(self, check: Callable[[], None]) -> None:
         """Prepare the broker by importing the cell's definitions. Raises: OperatorError."""
         check()
-        check_version(self._request("GET", "/api/overview").json()["rabbitmq_version"])
+        check_version(self._version())
         self.import_definitions()
 
     def import_definitions(self) -> None:
@@ -53,8 +53,12 @@ class ExternalBroker:
         content = definitions.of_cell(self._cell, self._departments)
         if len(self._request("GET", "/api/nodes").json()) > 1:
             content = definitions.replicated(content)
-        self._request("POST", "/api/definitions", content)
-        definitions.replace_shared(content, administrator=self._uri)
+        is_whole = imports_topic_permissions(self._version())
+        importable = content if is_whole else definitions.without_topic_permissions(content)
+        self._request("POST", "/api/definitions", importable)
+        if not is_whole:
+            self._admit_restricted_users(content)
+        definitions.replace_shared(importable, administrator=self._uri)
 
     def delete_user(self, user: str) -> None:
         """Delete a broker user if it exists."""
@@ -73,6 +77,17 @@ class ExternalBroker:
         rights = self._request("GET", f"/api/vhosts/{_url_quote(self._cell.name)}/topic-permissions").json()
         limits = {row["user"]: row["value"] for row in self._request("GET", "/api/user-limits").json()}
         check_permissions(self._departments, rights, limits)
+
+    def _version(self) -> str:
+        return str(self._request("GET", "/api/overview").json()["rabbitmq_version"])
+
+    def _admit_restricted_users(self, content: definitions.Entry) -> None:
+        """Set and check the topic permissions, and only then let their users in. Raises: OperatorError."""
+        for row in definitions.rows(content, "topic_permissions"):
+            path = f"/api/topic-permissions/{_url_quote(row['vhost'])}/{_url_quote(row['user'])}"
+            self._request("PUT", path, {name: row[name] for name in ("exchange", "write", "read")})
+        self.check_departments()
+        self._request("POST", "/api/definitions", {"permissions": content["permissions"]})
 
     def _password(self, user: str) -> str:
         return self._cell.secret(f"broker:{user}")

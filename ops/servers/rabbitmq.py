@@ -6,6 +6,7 @@ import shutil
 import subprocess
 import time
 from collections.abc import Callable
+from functools import cached_property
 from hashlib import sha256
 from pathlib import Path
 
@@ -17,10 +18,10 @@ from ops.ports import LOOPBACK, is_listening
 from ops.program import CELL_VARIABLE, CONFIGURATION_VARIABLE, Program, as_user, base_environment
 from ops.servers import erlang, system_user
 from ops.servers.broker_connection import connected, queue_state
-from ops.servers.broker_version import check_version
+from ops.servers.broker_version import check_version, imports_topic_permissions, opens_data
 from ops.servers.external_broker import check_permissions
+from ops.servers.rabbitmq_programs import server_script, version_of
 
-_SCRIPTS = Path("/usr/lib/rabbitmq/bin")
 # A node that hangs is found earlier, by `check`.
 _START_S = 1800
 _MIB = 2**20
@@ -49,22 +50,6 @@ _ADVANCED = REPOSITORY / "deploy" / "rabbitmq" / "advanced.config"
 _PLUGINS = ("rabbitmq_consistent_hash_exchange", "rabbitmq_prometheus")
 
 
-def server_script() -> Path | None:
-    """Return the server's start script, None if the package is not installed.
-
-    Debian's /usr/sbin/rabbitmq-server only works for root and the user rabbitmq.
-    """
-    script = _SCRIPTS / "rabbitmq-server"
-    if script.exists():
-        return script
-    found = shutil.which("rabbitmq-server")
-    if found is None:
-        return None
-    # conda-forge links to a wrapper beside the script, which leaves the node's folder.
-    linked = Path(found).resolve()
-    return linked.with_name(script.name) if linked.with_name(script.name).exists() else linked
-
-
 class RabbitNode:
     """The broker of one cell."""
 
@@ -89,6 +74,10 @@ class RabbitNode:
                 return Path(last), search_path
         raise OperatorError("RabbitMQ is not installed, or its rabbitmq-server is not on the PATH.")
 
+    @cached_property
+    def _version(self) -> str:
+        return version_of(self._script)
+
     def url(self, user: str) -> str:
         """Return the URL of a broker user of the cell."""
         password, port = self._cell.secret(f"broker:{user}"), self._cell.ports["amqp"]
@@ -97,12 +86,17 @@ class RabbitNode:
     def prepare(self) -> tuple[Program, Program]:
         """Write the configuration; return epmd and the node, to be started in this order.
 
-        Raises: OperatorError if the installed version is not supported.
+        Raises: OperatorError if the installed version is not supported, or cannot open the data.
         """
-        for folder in (self._script.resolve().parents[1] / "plugins").glob("rabbit-[0-9]*"):
-            check_version(folder.name.removeprefix("rabbit-").removesuffix(".ez"))
+        if self._version:
+            check_version(self._version)
         system_user.make_private_folder(self._home, self._user)
         self._discard_partial_start()
+        if self.has_outdated_data():
+            raise OperatorError(
+                f"RabbitMQ {self._version} cannot open the queues that an earlier version has left. "
+                "./qiaotou upgrade --rabbitmq makes new ones and fills them from the databases."
+            )
         unfinished = self._last_start.with_suffix(".unfinished")
         unfinished.write_text(json.dumps([str(self._script), self._search_path]))
         unfinished.replace(self._last_start)
@@ -121,6 +115,15 @@ class RabbitNode:
         node.environment[CONFIGURATION_VARIABLE] = sha256(written.encode()).hexdigest()
         return self._epmd(), node
 
+    def has_outdated_data(self) -> bool:
+        """Return whether the node's data is too old for the installed version."""
+        flags = self._home / "mnesia" / f"{self.name}-feature_flags"
+        return flags.exists() and not opens_data(self._version, flags.read_text())
+
+    def set_data_aside(self) -> Path:
+        """Move the data of a stopped node out of its way; return where it is now."""
+        return (self._home / "mnesia").rename(self._home / f"mnesia-{time.strftime('%Y%m%d-%H%M%S')}")
+
     def empty(self) -> None:
         """Delete the data of a stopped node; it imports its definitions at the next start."""
         shutil.rmtree(self._home / "mnesia", ignore_errors=True)
@@ -137,6 +140,7 @@ class RabbitNode:
                 raise OperatorError(f"RabbitMQ did not start within {_START_S} s; see its log.")
             time.sleep(0.1)
         self._first_start_marker.unlink(missing_ok=True)
+        self._admit_restricted_users()
 
     def ctl(self, *arguments: str, timeout_s: float = 60) -> str:
         """Run rabbitmqctl for this node and return its output. Raises: OperatorError."""
@@ -176,6 +180,7 @@ class RabbitNode:
         """Import the cell's current definitions, and save them for the node's next start."""
         self._write_definitions()
         self.ctl("import_definitions", "definitions.json")
+        self._admit_restricted_users()
 
     def delete_user(self, user: str) -> None:
         """Delete a broker user if it exists."""
@@ -218,7 +223,23 @@ class RabbitNode:
 
     def _write_definitions(self) -> None:
         content = definitions.of_cell(self._cell, self._departments)
+        if not imports_topic_permissions(self._version):
+            content = definitions.without_topic_permissions(content)
         self._write("definitions.json", definitions.text(content))
+
+    def _admit_restricted_users(self) -> None:
+        """Set and check the topic permissions that were not imported, and only then let their users in.
+
+        The node keeps both across restarts. Raises: OperatorError.
+        """
+        if imports_topic_permissions(self._version):
+            return
+        content = definitions.of_cell(self._cell, self._departments)
+        self._write("topic-permissions.json", json.dumps(content["topic_permissions"]))
+        self.ctl("eval", erlang.SET_TOPIC_PERMISSIONS)
+        self.check_departments()
+        self._write("permissions.json", definitions.text({"permissions": content["permissions"]}))
+        self.ctl("import_definitions", "permissions.json")
 
     def _accepts_clients(self) -> bool:
         if not is_listening(self._cell.ports["amqp"]):

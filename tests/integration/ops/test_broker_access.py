@@ -119,6 +119,23 @@ def test_a_message_to_an_added_department_arrives_and_it_replies_under_its_own_k
     assert _replies_under_its_own_key_alone(station)
 
 
+def test_where_topic_permissions_cannot_be_imported_a_department_connects_only_after_their_check(
+    station, known, monkeypatch
+):
+    def refuse():
+        raise OperatorError("lacks topic permissions")
+
+    for module in ("rabbitmq", "external_broker"):
+        monkeypatch.setattr(f"ops.servers.{module}.imports_topic_permissions", lambda _version: False)
+    failing = known(*ALL)
+    failing.check_departments = refuse
+    with pytest.raises(OperatorError, match="lacks topic permissions"):
+        failing.import_definitions()
+    assert not accepts_login(station.url(USER))
+    BrokerAccess(station.cell, known(*ALL)).grant(NEW)
+    assert _replies_under_its_own_key_alone(station)
+
+
 def test_after_a_rotation_the_old_password_is_refused_and_its_connections_are_dead(
     station: Station, known: Known
 ) -> None:

@@ -14,7 +14,7 @@ from contracts import topology
 from ops.cell import Cell
 from ops.errors import OperatorError
 from ops.runtime.department_settings import _external_broker_url
-from ops.servers.broker_version import check_version
+from ops.servers.broker_version import check_version, imports_topic_permissions, opens_data
 from ops.servers.external_broker import ExternalBroker
 
 CODES = ("CGJ", "GAF")
@@ -113,17 +113,17 @@ def test_every_queue_of_a_cluster_outlives_a_node(
     assert (set(types.values()) == {"quorum"}) is replicated
 
 
-@pytest.mark.parametrize("version", ["3.9.29", "4.0.9", "4.1.3", "5.0.0-rc.1"])
+@pytest.mark.parametrize("version", ["3.9.29", "5.0.0-rc.1"])
 def test_a_broker_of_a_version_that_would_fail_is_refused_before_it_is_told_anything(
     management: Management, broker: ExternalBroker, version: str
 ) -> None:
     management.version = version
-    with pytest.raises(OperatorError, match=f"RabbitMQ {version} .*Use 3.10 to 3.13, or 4.1.4 or later"):
+    with pytest.raises(OperatorError, match=f"RabbitMQ {version} .*Use 3.10 to 4.x"):
         broker.wait(lambda: None)
     assert management.told == []
 
 
-@pytest.mark.parametrize("version", ["3.10.8", "3.13.7", "4.1.4", "4.2.5", "4.3.1"])
+@pytest.mark.parametrize("version", ["3.10.8", "3.13.7", "4.0.5", "4.1.4", "4.2.5", "4.3.1"])
 def test_a_supported_version_of_the_broker_is_accepted(version: str) -> None:
     check_version(version)
 
@@ -252,3 +252,14 @@ def test_processes_are_given_every_node_and_departments_the_first(tmp_path: Path
     first, second = f"amqp://{login}@one.test:5673/{cell.name}", f"amqps://{login}@two.test/{cell.name}"
     assert broker.url("intake") == f"{first};{second}"
     assert _external_broker_url(broker.url("intake"), None) == first
+
+
+def test_topic_permissions_are_imported_by_all_versions_but_those_that_crash():
+    versions = ("3.13.7", "4.0.0", "4.1.3", "4.1.4")
+    assert [each for each in versions if not imports_topic_permissions(each)] == ["4.0.0", "4.1.3"]
+
+
+def test_rabbitmq_4_opens_no_data_from_before_3_13():
+    assert opens_data("3.10.8", "[quorum_queue,user_limits].")
+    assert not opens_data("4.0.5", "[quorum_queue,user_limits].")
+    assert opens_data("4.0.5", "[message_containers,quorum_queue,user_limits].")

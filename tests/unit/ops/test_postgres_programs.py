@@ -8,7 +8,7 @@ import pytest
 from ops.cell import Cell
 from ops.errors import OperatorError
 from ops.runtime.display import Display
-from ops.servers import postgres_programs, rabbitmq, system_user
+from ops.servers import postgres_programs, rabbitmq, rabbitmq_programs, system_user
 from ops.servers.postgres import PostgresServer
 from ops.upgrade.postgresql import upgrade_postgresql
 
@@ -94,9 +94,9 @@ def test_a_rabbitmq_on_the_path_is_started_by_its_own_script_and_not_by_a_wrappe
     for name in ("rabbitmq-server", "rabbitmq-script-wrapper"):
         (scripts / name).touch(mode=0o755)
     (tmp_path / "rabbitmq-server").symlink_to(scripts / "rabbitmq-script-wrapper")
-    monkeypatch.setattr(rabbitmq, "_SCRIPTS", tmp_path / "none")
+    monkeypatch.setattr(rabbitmq_programs, "_SCRIPTS", tmp_path / "none")
     monkeypatch.setenv("PATH", os.fspath(tmp_path))
-    assert rabbitmq.server_script() == scripts / "rabbitmq-server"
+    assert rabbitmq_programs.server_script() == scripts / "rabbitmq-server"
 
 
 def test_a_nightly_backup_finds_the_rabbitmq_and_the_erlang_that_the_start_found(
@@ -111,7 +111,7 @@ def test_a_nightly_backup_finds_the_rabbitmq_and_the_erlang_that_the_start_found
         path.parent.mkdir(exist_ok=True)
         path.write_text(f"#!/bin/sh\n{text}\n")
         path.chmod(0o755)
-    monkeypatch.setattr(rabbitmq, "_SCRIPTS", tmp_path / "none")
+    monkeypatch.setattr(rabbitmq_programs, "_SCRIPTS", tmp_path / "none")
     monkeypatch.setenv("PATH", f"{scripts}:{erlang}")
     rabbitmq.RabbitNode(cell, ()).prepare()
     monkeypatch.setenv("PATH", os.fspath(tmp_path / "none"))
