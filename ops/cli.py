@@ -41,6 +41,7 @@ from ops.runtime.display import Display
 from ops.runtime.status import OK, components
 from ops.upgrade.dry_run import dry_run_migrations
 from ops.upgrade.postgresql import upgrade_postgresql
+from ops.upgrade.rabbitmq import upgrade_rabbitmq
 from ops.upgrade.rollout import upgrade
 
 _DAY = click.DateTime(("%Y-%m-%d",))
@@ -105,12 +106,19 @@ def main() -> None:
     type=click.Path(file_okay=False, exists=True, resolve_path=True, path_type=Path),
     help="With --postgresql: the folder with the programs of the old version.",
 )
-def upgrade_(folder: Path, *, dry_run: bool, postgresql: bool, programs: Path | None) -> None:
+@click.option(
+    "--rabbitmq", is_flag=True, help="Replace the queues of a stopped cell that a new RabbitMQ cannot open."
+)
+def upgrade_(folder: Path, *, dry_run: bool, postgresql: bool, rabbitmq: bool, programs: Path | None) -> None:
     """Bring a running cell to the current code: databases, broker, settings and processes."""
+    if dry_run + postgresql + rabbitmq > 1:
+        raise click.UsageError("Give only one of --dry-run, --postgresql and --rabbitmq.")
     cell = existing_cell(folder)
     with cell.locked("cell"):
         if postgresql:
             upgrade_postgresql(cell, Display(), programs=programs)
+        elif rabbitmq:
+            upgrade_rabbitmq(cell, Display())
         elif dry_run:
             dry_run_migrations(cell, Display())
         else:

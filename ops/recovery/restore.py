@@ -27,7 +27,7 @@ from ops.runtime.supervision import Supervisor
 from ops.servers import debian
 from ops.servers.databases import migrations_of
 from ops.servers.postgres import PostgresServer
-from ops.servers.postgres_programs import OTHER_SOURCES
+from ops.servers.postgres_programs import installation_advice
 from ops.servers.servers import Servers, save_servers, saved_servers, servers_from_environment
 
 # Recovery reads every file once to make it durable.
@@ -140,19 +140,24 @@ def resume_databases(
     `ballots` are the secret ballots that were kept apart from the backup. Raises: OperatorError.
     """
     period_keys.allow_earlier_periods(cell)
-    told = [] if known_until is None else ["--known-until", known_until.isoformat()]
     with display.stage("Migrating databases"):
         servers.databases.create()
         migrate(servers)
     with display.stage("Scheduling lost messages"):
         urls = {service: servers.databases.url(service) for service in DATABASES}
         rolled_back = roll_forward(urls, known_until=known_until)
-        module = ("services.dispatch.restored", *told, *DepartmentList(cell).codes())
-        run_module(module, environment(cell, servers, "dispatch", mode=mode), log=cell.logs / "restore.log")
+        resend_orders(cell, servers, mode=mode, known_until=known_until)
     ballot_box.put_back(servers, ballots)
     ballot_box.settle_votes(cell, servers, display, mode=mode)
     nameless.remove_unreadable(cell, servers, display, mode=mode)
     return rolled_back
+
+
+def resend_orders(cell: Cell, servers: Servers, *, mode: str, known_until: datetime | None) -> None:
+    """Tell each department of the new epoch, and send its open orders again. Raises: OperatorError."""
+    told = [] if known_until is None else ["--known-until", known_until.isoformat()]
+    module = ("services.dispatch.restored", *told, *DepartmentList(cell).codes())
+    run_module(module, environment(cell, servers, "dispatch", mode=mode), log=cell.logs / "restore.log")
 
 
 def finish_external_restore(cell: Cell, display: Display) -> RollbackResult:
@@ -218,7 +223,7 @@ def _provide_servers(cell: Cell, major: int) -> None:
     if postgres.find_programs() is None:
         raise OperatorError(
             f"The backup was made by PostgreSQL {major}, and cannot be read by PostgreSQL of another "
-            f"version. Install Debian's postgresql-{major}. {OTHER_SOURCES}"
+            f"version. {installation_advice(major)}"
         )
 
 

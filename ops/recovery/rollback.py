@@ -86,19 +86,25 @@ def roll_forward(urls: Mapping[str, str], *, known_until: datetime | None) -> Ro
     with ExitStack() as stack:
         open_ = {name: stack.enter_context(psycopg.connect(url)) for name, url in urls.items()}
         services = {name: open_[name] for name in SERVICES}
-        sent_again = {name: _mark_for_resending(name, services) for name in SERVICES}
-        epoch = next_epoch(max(_query_int(each, _EPOCH) for each in services.values()), now=datetime.now(UTC))
-        raised = {"sources": list(SERVICES), "epochs": [epoch] * len(SERVICES)}
-        for connection in services.values():
-            connection.execute(ADVANCE_EPOCHS, raised)
-            for table in _KEPT:
-                _set_epoch(epoch, connection, *table)
-            connection.execute(_FORGET_ATTEMPTS)
+        epoch, sent_again = begin_epoch(services)
         _skip_case_numbers(services["intake"])
         sessions = open_["gateway"].execute(_END_SESSIONS).rowcount
         open_["gateway"].execute(_FORGET_TRANSFERS)
         open_["gateway"].execute(_RECORD_RESTORE, (known_until,))
     return RollbackResult(epoch, sent_again, sessions)
+
+
+def begin_epoch(services: Mapping[str, psycopg.Connection]) -> tuple[int, dict[str, int]]:
+    """Mark unprocessed events to be sent again in a new epoch; return it, and their number by service."""
+    sent_again = {name: _mark_for_resending(name, services) for name in SERVICES}
+    epoch = next_epoch(max(_query_int(each, _EPOCH) for each in services.values()), now=datetime.now(UTC))
+    raised = {"sources": list(SERVICES), "epochs": [epoch] * len(SERVICES)}
+    for connection in services.values():
+        connection.execute(ADVANCE_EPOCHS, raised)
+        for table in _KEPT:
+            _set_epoch(epoch, connection, *table)
+        connection.execute(_FORGET_ATTEMPTS)
+    return epoch, sent_again
 
 
 def next_epoch(last: int, *, now: datetime) -> int:

@@ -15,7 +15,7 @@ from ops.errors import OperatorError
 from ops.ports import LOOPBACK
 from ops.program import CELL_VARIABLE, CONFIGURATION_VARIABLE, Program, as_user, base_environment, is_alive
 from ops.servers import debian, postgres_programs, postgres_wheel, system_user
-from ops.servers.postgres_programs import OTHER_SOURCES, Installation
+from ops.servers.postgres_programs import Installation, installation_advice
 
 SUPERUSER = "postgres"
 # A server that hangs is found earlier, by `check`. After a crash it first reads its log.
@@ -208,6 +208,6 @@ class PostgresServer:
         if (wanted := self._major or self.data_major) is None:
             raise OperatorError(debian.NO_POSTGRESQL)
         raise OperatorError(
-            f"The cell's data is of PostgreSQL {wanted}, which is not installed. Install Debian's "
-            f"postgresql-{wanted}; ./qiaotou upgrade --postgresql needs it too. {OTHER_SOURCES}"
+            f"The cell's data is of PostgreSQL {wanted}, which is not installed; "
+            f"./qiaotou upgrade --postgresql needs it too. {installation_advice(wanted)}"
         )

@@ -39,6 +39,16 @@ def installed(user: str | None = None) -> list[Installation]:
     return [*_named(user), *sorted(found, key=lambda each: -each.major)]
 
 
+def installation_advice(major: int) -> str:
+    """Say how to get one major version; each release of Debian offers only one."""
+    folder = f"/opt/postgresql-{major}"
+    return (
+        f"Install Debian's postgresql-{major} if your release has it, or else run\n"
+        f"  micromamba create -y -p {folder} -c conda-forge postgresql={major} && "
+        f"export PATH=$PATH:{folder}/bin\n{OTHER_SOURCES}"
+    )
+
+
 def in_folder(folder: Path, user: str | None) -> Installation | None:
     """Return the installation in a folder, None unless it is supported and the user can run it."""
     if not all(system_user.can_access(user, folder / name) for name in ("postgres", "initdb")):
