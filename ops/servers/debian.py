@@ -11,6 +11,7 @@ from pathlib import Path
 
 from ops.errors import OperatorError
 from ops.servers import postgres_programs
+from ops.servers.preflight import check_offered, root_command_prefix
 from ops.servers.rabbitmq_programs import server_script
 
 RABBITMQ, LIBMAGIC, PROMETHEUS, FFMPEG = "rabbitmq-server", "libmagic1", "prometheus", "ffmpeg"
@@ -119,28 +120,18 @@ def _install(look: Callable[[], dict[str, str]]) -> None:
     """Install the packages that `look` reports as missing. Raises: OperatorError."""
     if not (absent := look()):
         return
-    root = _root_command_prefix()
+    root = root_command_prefix()
     if root is None or shutil.which("apt-get") is None:
         raise OperatorError("\n".join(absent.values()))
     try:
         with _no_service_starts(root), _no_server_is_enabled(root):
             _run([*root, "apt-get", "update", "-q"])
+            check_offered(absent)
             _run([*root, "apt-get", "install", "-q", "-y", "--no-install-recommends", *absent])
     except OperatorError as error:
         raise OperatorError("\n".join([f"{error}\n", *absent.values()])) from error
     if still := look():
         raise OperatorError("\n".join(still.values()))
-
-
-def _root_command_prefix() -> list[str] | None:
-    """Return the prefix that runs a command as root: empty for root itself, None if sudo is unavailable."""
-    if os.geteuid() == 0:
-        return []
-    sudo = shutil.which("sudo")
-    if sudo is None:
-        return None
-    allowed = subprocess.run([sudo, "-n", "true"], check=False, capture_output=True).returncode == 0
-    return [sudo, "-n"] if allowed else None
 
 
 @contextmanager

@@ -9,15 +9,14 @@ from pathlib import Path
 from typing import NamedTuple
 
 from ops.errors import OperatorError
-from ops.servers import system_user
+from ops.servers import preflight, system_user
 
-VARIABLE = "QIAOTOU_POSTGRESQL"
-OLDEST = 15
+VARIABLE, OLDEST = preflight.POSTGRESQL_VARIABLE, preflight.OLDEST_POSTGRESQL
 OTHER_SOURCES = (
     f"Another PostgreSQL is found on the PATH, or in the folder of programs that {VARIABLE} names. "
     "Without apt or root: docs/operator/installation.md#without-apt-or-root."
 )
-_DEBIAN = Path("/usr/lib/postgresql")
+_DEBIAN = preflight.DEBIAN_POSTGRESQL
 _VERSION = re.compile(r"\(PostgreSQL\) (\d+)")
 
 

@@ -33,12 +33,12 @@ def test_the_script_can_be_run() -> None:
 
 
 def test_a_machine_without_python_is_told_what_to_install(machine: Path) -> None:
-    assert "Qiaotou needs Python 3.11, 3.12 or 3.13" in _failing(machine)
+    assert "Qiaotou needs Python 3.11 to 3.14" in _failing(machine)
 
 
 def test_another_python_than_the_tested_one_is_not_taken(machine: Path) -> None:
     _program(machine, "python3", "exit 1")
-    assert "Qiaotou needs Python 3.11, 3.12 or 3.13" in _failing(machine)
+    assert "Qiaotou needs Python 3.11 to 3.14" in _failing(machine)
 
 
 def test_a_python_that_cannot_make_environments_is_told_which_package_can(machine: Path) -> None:
@@ -92,17 +92,36 @@ def test_packages_come_from_where_pip_is_told_to_get_them(machine, settings, uv_
     assert log.read_text().splitlines() == expected
 
 
+@pytest.mark.parametrize("system", ["darwin24", "msys"])
+def test_other_systems_are_pointed_to_containers_and_wsl(machine, system):
+    (machine / "bin" / "flock").unlink()
+    said = _failing(machine, OSTYPE=system)
+    assert ("containers.md" in said, "wsl" in said, "flock" in said) == (True, True, False)
+
+
+@pytest.mark.parametrize(("offered", "is_too_old"), [("3.10.6", True), ("3.13.5", False)])
+def test_a_system_with_an_old_python_is_told_another_source(machine, offered, is_too_old):
+    _program(machine, "apt-cache", f"echo '  Candidate: {offered}-1'")
+    assert ("micromamba create" in _failing(machine)) is is_too_old
+
+
+def test_missing_servers_are_named_before_anything_is_installed(machine):
+    answers = "*interpreter.py) echo plain;; *preflight) echo no servers >&2; exit 1;;"
+    _program(machine, "python3", f'case "$*" in {answers} esac')
+    assert _failing(machine, "up") == "no servers\n"
+
+
 def _program(machine: Path, name: str, body: str) -> None:
     path = machine / "bin" / name
     path.write_text(f"#!/usr/bin/env bash\n{body}\n")
     path.chmod(0o755)
 
 
-def _failing(machine: Path) -> str:
+def _failing(machine: Path, command="status", **variables) -> str:
     ran = subprocess.run(
-        [machine / "clone" / "qiaotou", "up"],
+        [machine / "clone" / "qiaotou", command],
         cwd="/",
-        env={"PATH": str(machine / "bin")},
+        env={"PATH": str(machine / "bin"), **variables},
         capture_output=True,
         text=True,
         check=False,
