@@ -18,7 +18,14 @@ from ops.runtime import mode, production
 from ops.runtime.department_settings import write_settings
 from ops.runtime.display import Display
 from ops.runtime.processes import applications
-from ops.runtime.startup import check_restore_complete, delete_data, install_packages, migrate, seed
+from ops.runtime.startup import (
+    check_restore_complete,
+    delete_data,
+    install_optional_packages,
+    install_packages,
+    migrate,
+    seed,
+)
 from ops.runtime.supervision import Supervisor
 from ops.servers.servers import Servers, save_servers, servers_from_environment
 from services.registry.accounts.first_administrator import (
@@ -66,6 +73,7 @@ class Initialisation:
         self._cell.save_mode(mode.PRODUCTION)
         given = save_servers(self._cell)
         install_packages(self._cell, self._display, given)
+        install_optional_packages(self._display)
         if "DATABASE_URL" not in given:
             end_processes(self._cell.folder)
             self._cell.replace_taken_ports()

@@ -21,7 +21,7 @@ from ops.runtime.department_settings import api_url, load_command
 from ops.runtime.display import Display
 from ops.runtime.mode import DEMO, PRODUCTION, requested_mode, resolve_mode
 from ops.runtime.processes import DIRECT, STOP_STAGES, Wiring
-from ops.runtime.startup import Startup
+from ops.runtime.startup import Startup, install_optional_packages
 from ops.runtime.status import OK, Component, components
 from ops.runtime.supervision import Supervisor
 from ops.servers.prometheus import NAME
@@ -75,10 +75,12 @@ def up(
     if was_running:
         _show_summary(cell, display, lan=False)
         _fill_demo(cell, display, empty=empty)
+        install_optional_packages(display)
         return
     try:
         _show_summary(cell, display, lan=lan)
         _fill_demo(cell, display, empty=empty)
+        install_optional_packages(display)
         if not detach:
             _wait_until_stopped(cell, display)
     except KeyboardInterrupt:

@@ -166,8 +166,12 @@ def install_packages(cell: Cell, display: Display, given: Mapping[str, str]) -> 
     if debian.missing(broker=broker, database=database):
         with display.stage("Installing Debian packages"):
             debian.install_missing(broker=broker, database=database)
+
+
+def install_optional_packages(display: Display) -> None:
+    """Install what videos and recordings need, or say how to. A running cell uses it at once."""
     if debian.missing_optional():
-        with display.stage("Looking for optional packages"):
+        with display.stage("Installing ffmpeg for videos and voice reports"):
             absent = debian.install_optional()
         for advice in absent.values():
             display.warning(advice)
