@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from typing import Any, NamedTuple
 
 from tests.e2e.district import Person
-from tests.e2e.test_kindergarten import GRID, Neighbourhood, made, state_when
+from tests.e2e.neighbourhood import GRID, Neighbourhood, made, state_when
 from tests.support import clock
 
 CLERKS = ("clerk-c02", "clerk2-c02", "clerk3-c02")

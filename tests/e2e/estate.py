@@ -7,12 +7,10 @@ from typing import Any
 from playwright.sync_api import Browser, Page
 
 from tests.e2e.district import Person
+from tests.e2e.neighbourhood import Neighbourhood
 from tests.e2e.neighbours import all_signed_in
 from tests.e2e.phone import Handset, handset
-from tests.e2e.test_kindergarten import Neighbourhood
 from tests.support import clock
-
-AT_ONCE = "(button, at) => void setTimeout(() => button.click(), at - Date.now())"
 
 
 class Estate(Neighbourhood):
@@ -48,16 +46,6 @@ def estate(district: Any, browser: Browser, numbers: list[str]) -> Iterator[Esta
     with people.windows:
         yield people
     clock.reset(district)
-
-
-def press(pages: list[Page], button: str) -> None:
-    """Press the same button on several phones in the same moment."""
-    found = [page.get_by_role("button", name=button, exact=True) for page in pages]
-    for each in found:
-        each.wait_for()
-    at = pages[0].evaluate("Date.now() + 500")
-    for each in found:
-        each.evaluate(AT_ONCE, at)
 
 
 def choose(page: Page, choice: str) -> None:

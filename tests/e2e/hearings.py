@@ -8,9 +8,9 @@ from playwright.sync_api import Page, expect
 from tests.e2e.committee import assert_plain, printed
 from tests.e2e.desk import check
 from tests.e2e.district import Person, eventually
+from tests.e2e.neighbourhood import GRID, Neighbourhood, made
 from tests.e2e.neighbours import seeded
 from tests.e2e.phone import HAS_FACT
-from tests.e2e.test_kindergarten import GRID, Neighbourhood, made
 
 SPECIALIST, ORGANISER = "欧阳园长", "司马经理"
 OPINION, ADDED = "赞成兴办，但须保证居民通行。", "接送车辆不得占用消防通道。"

@@ -7,7 +7,7 @@ from playwright.sync_api import expect
 
 from tests.e2e.committee import begin
 from tests.e2e.conftest import SitDown
-from tests.e2e.test_kindergarten import COMMITTEE
+from tests.e2e.neighbourhood import COMMITTEE
 
 pytestmark = pytest.mark.slow
 

@@ -12,9 +12,9 @@ from tests.e2e.conftest import SitDown
 from tests.e2e.deciding import CLERKS, drafted, entered, listed
 from tests.e2e.desk import check
 from tests.e2e.district import a_photo
+from tests.e2e.neighbourhood import COMMITTEE, GRID, Neighbourhood, cast, made
 from tests.e2e.neighbours import heads_of, signed_in
 from tests.e2e.phone import handset
-from tests.e2e.test_kindergarten import COMMITTEE, GRID, Neighbourhood, cast, made
 from tests.support import clock
 
 pytestmark = pytest.mark.slow

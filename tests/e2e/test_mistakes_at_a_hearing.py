@@ -6,8 +6,8 @@ from typing import Any
 import pytest
 
 from tests.e2e.deciding import Hearing, drafted
+from tests.e2e.neighbourhood import GRID, Neighbourhood, made, refused
 from tests.e2e.neighbours import heads_of, signed_in
-from tests.e2e.test_kindergarten import GRID, Neighbourhood, made, refused
 from tests.support import clock
 
 pytestmark = pytest.mark.slow

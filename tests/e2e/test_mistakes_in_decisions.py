@@ -10,8 +10,8 @@ import pytest
 from tests.e2e import deciding
 from tests.e2e.deciding import QUESTION
 from tests.e2e.district import Person, eventually
+from tests.e2e.neighbourhood import COMMITTEE, GRID, WAIT_S, Neighbourhood, made, refused
 from tests.e2e.neighbours import heads_of, signed_in
-from tests.e2e.test_kindergarten import COMMITTEE, GRID, WAIT_S, Neighbourhood, made, refused
 from tests.support import clock
 
 pytestmark = pytest.mark.slow

@@ -12,8 +12,8 @@ from qiaotou_verifier.cli import main
 from tests.e2e import deciding
 from tests.e2e.deciding import CLERKS, SCAN, entered
 from tests.e2e.district import eventually
+from tests.e2e.neighbourhood import GRID, WAIT_S, Neighbourhood, made, refused, state_when
 from tests.e2e.neighbours import heads_of, signed_in
-from tests.e2e.test_kindergarten import GRID, WAIT_S, Neighbourhood, made, refused, state_when
 from tests.support import clock
 from tests.support.ballots import signed_again
 

@@ -9,8 +9,8 @@ import pytest
 
 from tests.e2e import deciding
 from tests.e2e.district import Person
+from tests.e2e.neighbourhood import GRID, Neighbourhood, made, refused, state_when
 from tests.e2e.neighbours import heads_of, owners_of_a_flat, signed_in
-from tests.e2e.test_kindergarten import GRID, Neighbourhood, made, refused, state_when
 from tests.support import clock
 
 pytestmark = pytest.mark.slow

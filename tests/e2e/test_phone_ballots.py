@@ -9,9 +9,9 @@ from playwright.sync_api import Playwright
 from tests.e2e.conftest import District
 from tests.e2e.deciding import drafted, listed, opened
 from tests.e2e.district import eventually
+from tests.e2e.neighbourhood import GRID, Neighbourhood, made, state_when
 from tests.e2e.neighbours import heads_of, sign_in_by_code
 from tests.e2e.phone import KillablePhone, has_no_barriers
-from tests.e2e.test_kindergarten import GRID, Neighbourhood, made, state_when
 from tests.support import clock
 from tests.support.traces import Trace
 

@@ -8,9 +8,9 @@ from playwright.sync_api import Browser
 from tests.e2e.conftest import District
 from tests.e2e.deciding import drafted, ended, listed, opened
 from tests.e2e.estate import Estate, choose, estate
+from tests.e2e.neighbourhood import GRID
 from tests.e2e.neighbours import owners_of_a_flat
 from tests.e2e.phone import has_no_barriers
-from tests.e2e.test_kindergarten import GRID
 
 pytestmark = pytest.mark.slow
 

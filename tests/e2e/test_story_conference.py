@@ -7,9 +7,9 @@ from tests.e2e.committee import assert_plain, pick
 from tests.e2e.conftest import District, SitDown
 from tests.e2e.desk import check
 from tests.e2e.district import a_word, eventually
+from tests.e2e.neighbourhood import COMMITTEE, DISPATCHER, GRID, Neighbourhood
 from tests.e2e.neighbours import heads_of, signed_in
 from tests.e2e.phone import Handset
-from tests.e2e.test_kindergarten import COMMITTEE, DISPATCHER, GRID, Neighbourhood
 from tests.e2e.walking import Trail
 
 pytestmark = [pytest.mark.slow, pytest.mark.extended]

@@ -11,9 +11,9 @@ from tests.e2e.committee import assert_plain, begin, pick, printed
 from tests.e2e.conftest import District, SitDown
 from tests.e2e.desk import check
 from tests.e2e.district import eventually
+from tests.e2e.neighbourhood import COMMITTEE, GRID, Neighbourhood
 from tests.e2e.neighbours import heads_of, signed_in
 from tests.e2e.phone import Handset
-from tests.e2e.test_kindergarten import COMMITTEE, GRID, Neighbourhood
 from tests.support import clock
 
 pytestmark = pytest.mark.slow

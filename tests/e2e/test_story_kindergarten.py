@@ -16,8 +16,8 @@ from tests.e2e.conftest import SitDown
 from tests.e2e.desk import check
 from tests.e2e.district import eventually
 from tests.e2e.hearings import REPORT, SPECIALIST, correct_title, hear
+from tests.e2e.neighbourhood import CLERK, COMMITTEE, GRID, Neighbourhood
 from tests.e2e.neighbours import heads_of, seeded, signed_in
-from tests.e2e.test_kindergarten import CLERK, COMMITTEE, GRID, Neighbourhood
 from tests.support import clock
 
 pytestmark = [pytest.mark.slow, pytest.mark.extended]

@@ -6,6 +6,7 @@ import time
 from typing import Any
 from uuid import uuid4
 
+import amqp
 import pytest
 
 from chassis.bus import rpc
@@ -15,6 +16,7 @@ from chassis.rpc_client import NoAnswer, RemoteRefusal, RpcClient, ServiceUnavai
 from contracts import naming
 from fault.proxy import Proxy
 from tests.support.messages import answer_of
+from tests.support.servers import connect
 from tests.support.toy.cell import ToyCell, a_thing, to
 from tests.support.toy.process import eventually
 from tests.support.toy.service import Bump, GetThing, Odd, Slow, Thing
@@ -89,6 +91,18 @@ def test_an_answer_that_has_no_json_is_an_internal_error_and_no_exit(toy: ToyCel
         toy.client.query(to(toy.name, Odd(kind=kind)), context=ASKED)
     assert (refused.value.code, refused.value.detail) == ("internal", "")
     assert slow(toy.client, toy.name) == toy.processes[0].pid
+
+
+def test_a_request_without_reply_to_is_served_and_ends_no_process(toy):
+    toy.put_message(amqp.Message(rpc.encode_request(id=uuid4())), naming.query_queue(toy.name))
+    command = a_bump()
+    with connect(toy.amqp_url) as connection:
+        message = amqp.Message(rpc.encode_request(command=command), content_type="application/json")
+        key = naming.command_key(toy.name, "bump")
+        connection.channel().basic_publish(message, exchange=naming.RPC_EXCHANGE, routing_key=key)
+    eventually(lambda: toy.bumps(command.id) == 1)
+    eventually(lambda: toy.depth(naming.query_queue(toy.name)) == 0)
+    assert toy.processes[0].is_running()
 
 
 def test_queries_run_beside_each_other(toy: ToyCell) -> None:
