@@ -60,7 +60,9 @@ class District(RunningCell):
 @pytest.fixture(scope="session")
 def district(running_cell: RunningCell, tmp_path_factory: pytest.TempPathFactory) -> District:
     """Everybody of the running cell."""
-    return District(running_cell.cell, tmp_path_factory.mktemp("photos"))
+    shared = District(running_cell.cell, tmp_path_factory.mktemp("photos"))
+    shared.keeps_real_time = True
+    return shared
 
 
 @pytest.fixture

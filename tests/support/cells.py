@@ -36,6 +36,8 @@ from tests.support.templates import TemplateStartup
 class RunningCell:
     """A running cell, with the operations that tests need."""
 
+    keeps_real_time = False
+
     def __init__(self, cell: Cell) -> None:
         self.cell = cell
         self.servers = Servers(cell)

@@ -31,6 +31,7 @@ def advance(cell: RunningCell, by: timedelta) -> datetime:
     It waits until the gateway tells phones so. Timers run within seconds, so tests have to wait for their
     effects. Other tests of the cell continue at the new time unless it is reset.
     """
+    assert not cell.keeps_real_time, "Tests that move the clock belong in tests/e2e/clock."
     moved = clock.of(cell.cell).advance(by).now
     time.sleep(READ_AGAIN_S)
     return moved

@@ -7,13 +7,13 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Page, expect
 
+from tests.e2e.clock.test_desk_votes import come_later, take
+from tests.e2e.clock.test_story_election import answer_an_objection_to_the_result, cast_all, days_until
 from tests.e2e.committee import FOR_PROGRAMS, assert_plain, begin, printed
 from tests.e2e.conftest import District, SitDown
 from tests.e2e.deciding import CLERKS
 from tests.e2e.neighbourhood import COMMITTEE, Neighbourhood, state_when
 from tests.e2e.neighbours import all_signed_in, heads_of
-from tests.e2e.test_desk_votes import come_later, take
-from tests.e2e.test_story_election import answer_an_objection_to_the_result, cast_all, days_until
 from tests.support import clock
 
 pytestmark = [pytest.mark.slow, pytest.mark.extended]

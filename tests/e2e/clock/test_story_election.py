@@ -11,13 +11,13 @@ from uuid import uuid4
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
+from tests.e2e.clock.test_desk_votes import ENOUGH, come_later, take
 from tests.e2e.committee import assert_plain, begin, printed
 from tests.e2e.conftest import SitDown
 from tests.e2e.desk import check
 from tests.e2e.district import Person
 from tests.e2e.neighbourhood import CLERK, COMMITTEE, GRID, Neighbourhood, made, state_when
 from tests.e2e.neighbours import all_signed_in, heads_of, seeded
-from tests.e2e.test_desk_votes import ENOUGH, come_later, take
 from tests.support import clock
 
 pytestmark = [pytest.mark.slow, pytest.mark.extended]
