@@ -1,6 +1,7 @@
 """What every test may ask for."""
 
 from tests.support.browsers import browser, playwright  # noqa: F401
+from tests.support.calendar import published_until_2026  # noqa: F401
 from tests.support.cells import running_cell  # noqa: F401
 from tests.support.servers import (  # noqa: F401 - fixtures are found by their names here
     _templates,

@@ -1,4 +1,4 @@
-from datetime import date, timedelta
+from datetime import UTC, date, datetime, timedelta
 from typing import Any
 from uuid import UUID
 
@@ -123,8 +123,9 @@ def test_a_certification_that_is_not_right_is_refused_and_changes_nothing(
 
 def test_a_grid_and_a_category_are_known_from_their_first_day(database: Database) -> None:
     ask(database, convening())
-    hear(database, a_place("c01-g01", Tier.GRID, valid_to=date(2030, 1, 1)))
-    hear(database, a_category(valid_from=date(2029, 1, 1)))
+    year = datetime.now(UTC).year
+    hear(database, a_place("c01-g01", Tier.GRID, valid_to=date(year + 3, 1, 1)))
+    hear(database, a_category(valid_from=date(year + 2, 1, 1)))
     assert ask(database, certifying())[0]["code"] == "unknown_category"
     with database.engine.begin() as connection:
         set_offset(connection, timedelta(days=4000), mode="test")

@@ -24,6 +24,7 @@ from services.registry.places.calendar.published import known_years
 from tests.support.messages import an_event
 from tests.support.patience import patient_database
 
+pytestmark = pytest.mark.usefixtures("published_until_2026")
 NOTICE = "date,works,note\n2027-02-05,no,春节\n2027-02-06,no,春节\n2027-02-20,yes,调休\n"
 FOLLOWERS = {"intake": INTAKE, "dispatch": DISPATCH}
 

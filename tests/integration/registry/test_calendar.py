@@ -17,11 +17,18 @@ from services.registry.places.calendar.published import known_years, published_y
 from services.registry.places.calendar.queries import calendar_year
 from tests.support.messages import rows, sent
 
+pytestmark = pytest.mark.usefixtures("published_until_2026")
 NOTICE = Year(year=2027, holidays=(date(2027, 2, 8),), working_weekends=(date(2027, 2, 20),))
 
 
 def seeded(database: Database) -> None:
     seed.seed(database, mode="production")
+
+
+@pytest.fixture
+def founded(database, published_until_2026):
+    seeded(database)
+    return database
 
 
 def told(database: Database, years: Iterable[int]) -> list[tuple[int, int, bool]]:

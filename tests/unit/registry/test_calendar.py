@@ -16,6 +16,7 @@ from services.registry.places.calendar.published import (
 from services.registry.places.organisation.errors import ReferenceDataError
 
 CALENDAR = Calendar.of(known_years())
+pytestmark = pytest.mark.usefixtures("published_until_2026")
 FIRST, LAST = date(2004, 1, 1), date(2026, 12, 31)
 
 
