@@ -1,12 +1,37 @@
-"""`python -m devtools check|test[-all][-extended] [ARGUMENTS]`: `./qiaotou check` and `test`."""
+"""`./qiaotou check` and `test`: `python -m devtools check`, or `test` with the options as JSON."""
 
 import sys
 from collections.abc import Sequence
 
+import msgspec
+
 from devtools import checks, suite
+from devtools.parts import Size
 from ops.commands.common import interrupt_on_sigterm
 from ops.errors import OperatorError
 from ops.runtime.display import Display
+
+
+class Options(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
+    """The command line of `./qiaotou test`."""
+
+    ci: bool = False
+    everything: bool = False
+    extended: bool = False
+    parts: tuple[str, ...] = ()
+    resume: bool = False
+    list_only: bool = False
+    arguments: tuple[str, ...] = ()
+
+    def names(self) -> list[str]:
+        """Return the checks and parts to run. Raises: OperatorError."""
+        known = suite.names_in(set(Size))
+        if unknown := set(self.parts) - set(known):
+            raise OperatorError(f"No part is called {min(unknown)}. Choose from: {', '.join(known)}.")
+        if self.everything:
+            return known
+        sizes = [*([Size.QUICK, Size.CI] if self.ci else []), *([Size.ALL] if self.extended else [])]
+        return [*suite.names_in(sizes), *self.parts] or suite.names_in([Size.QUICK])
 
 
 def main(verb: str, arguments: Sequence[str]) -> int:
@@ -16,14 +41,21 @@ def main(verb: str, arguments: Sequence[str]) -> int:
     try:
         if verb == "check":
             return checks.check(display)
-        return suite.run(
-            display, arguments=arguments, everything="-all" in verb, extended="-extended" in verb
-        )
+        return _test(msgspec.json.decode(arguments[0], type=Options), display)
     except OperatorError as error:
         display.error(str(error))
     except KeyboardInterrupt:
         display.error("Interrupted.")
     return 1
+
+
+def _test(options: Options, display: Display) -> int:
+    if options.list_only:
+        display.print("\n".join(options.names()))
+        return 0
+    if options.arguments:
+        return suite.run_selection(display, options.arguments)
+    return suite.run(display, options.names(), resume=options.resume)
 
 
 if __name__ == "__main__":

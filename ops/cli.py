@@ -161,13 +161,16 @@ def check() -> None:
 
 
 @main.command(context_settings=_PASSED_ON, hidden=not IS_CHECKOUT)
-@click.option("--all", "everything", is_flag=True, help="Include the slow tests, as CI does.")
-@click.option("--extended", is_flag=True, help="Run the longest tests, which --all leaves out.")
+@click.option("--ci", is_flag=True, help="Run what CI runs, within half an hour.")
+@click.option("--all", "everything", is_flag=True, help="Run everything that this machine can.")
+@click.option("--extended", is_flag=True, help="Run what --ci leaves out.")
+@click.option("--part", "parts", multiple=True, metavar="NAME", help="Run this part; may be repeated.")
+@click.option("--resume", is_flag=True, help="Leave out the parts that passed when they last ran.")
+@click.option("--list", "list_only", is_flag=True, help="Name the parts instead of running them.")
 @click.argument("arguments", nargs=-1, type=click.UNPROCESSED)
-def test(arguments: tuple[str, ...], *, everything: bool, extended: bool) -> None:
-    """Run the tests in a cell of their own; ARGUMENTS are passed on to pytest, e.g. paths."""
-    verb = "test-all" if everything else "test"
-    _exec_devtools("devtools", [f"{verb}-extended" if extended else verb, *arguments])
+def test(**options: object) -> None:
+    """Run the checks and the quick tests, or pass ARGUMENTS such as paths on to pytest."""
+    _exec_devtools("devtools", ["test", json.dumps(options)])
 
 
 @main.command(context_settings=_PASSED_ON, add_help_option=False, hidden=not IS_CHECKOUT)

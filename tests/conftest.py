@@ -3,6 +3,7 @@
 from tests.support.browsers import browser, playwright  # noqa: F401
 from tests.support.calendar import published_until_2026  # noqa: F401
 from tests.support.cells import running_cell  # noqa: F401
+from tests.support.parts import pytest_addoption, pytest_collection_modifyitems  # noqa: F401
 from tests.support.servers import (  # noqa: F401 - fixtures are found by their names here
     _templates,
     database,
@@ -13,4 +14,3 @@ from tests.support.servers import (  # noqa: F401 - fixtures are found by their 
     server_cell,
     shared_database,
 )
-from tests.support.shares import pytest_addoption, pytest_collection_modifyitems  # noqa: F401

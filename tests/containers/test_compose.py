@@ -1,4 +1,4 @@
-"""The commands of docs/operator/containers.md. They need Docker, so `test --all` leaves them out."""
+"""The commands of docs/operator/containers.md. They need Docker."""
 
 import json
 from collections.abc import Iterator

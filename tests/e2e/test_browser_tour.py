@@ -7,7 +7,7 @@ from tests.e2e.conftest import District
 from tests.e2e.district import a_word, eventually
 from tests.e2e.phone import SIZE, handset, has_no_barriers, resize
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 LAPTOP = {"width": 1366, "height": 768}
 # The mark that the gateway of a demo cell puts on the page.

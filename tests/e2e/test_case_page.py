@@ -15,7 +15,7 @@ from tests.e2e.district import CLERK, WORKER, a_report, eventually
 from tests.e2e.phone import Handset
 from tests.e2e.walking import Trail
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 TOUR = Path(__file__).parents[2] / "docs" / "tour"
 TEXT = "三号楼门口的路灯两晚不亮，老人看不清台阶。昨晚有人差点摔倒，灯杆编号是0317。"

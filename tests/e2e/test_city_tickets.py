@@ -15,7 +15,7 @@ from tests.e2e.desk import check, open_desk
 from tests.e2e.district import CLERK, a_word
 from tests.e2e.walking import PHONE, Trail
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 
 def hand_in(desk: Page, content: bytes) -> None:

@@ -18,7 +18,7 @@ from tests.e2e.district import CLERK, GRID, WORKER, a_report, eventually
 from tests.e2e.phone import restyle, show_as
 from tests.support import clock
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 PAGE, WALL = "/cockpit", "/cockpit/wall"
 PHONE = {"width": 390, "height": 844}
@@ -196,7 +196,6 @@ def test_every_number_opens_its_cases_and_its_formula(district: District, cockpi
 
 @pytest.mark.parametrize("language", list(DARK))
 @pytest.mark.parametrize(("path", "sizes"), [(PAGE, (DESK, PHONE)), (WALL, (SCREEN, PHONE))])
-@pytest.mark.extended
 def test_a_cockpit_has_no_barriers(
     district: District, cockpit: Page, path: str, sizes: tuple[dict[str, int], ...], language: str
 ) -> None:

@@ -70,7 +70,7 @@ def test_the_dispatcher_confirms_or_dismisses_a_danger_with_one_key(district: Di
     eventually(lambda: dispatcher.get(f"/cases/{case_id}").json()["danger"], bool)
 
 
-@pytest.mark.slow
+@pytest.mark.extended
 def test_a_dismissal_meant_for_another_report_does_not_hit_a_danger(district: District, triage: Page) -> None:
     dismiss_all(district)
     resident, dispatcher = district.person("resident"), district.person("dispatcher")
@@ -99,7 +99,7 @@ def test_a_dismissal_meant_for_another_report_does_not_hit_a_danger(district: Di
     expect(triage.get_by_text("请立即处置")).to_be_visible(timeout=WAIT_MS)
 
 
-@pytest.mark.slow
+@pytest.mark.extended
 def test_a_rule_is_changed_tried_and_saved_at_the_desk(district: District, triage: Page) -> None:
     triage.get_by_role("link", name="危险识别规则").click()
     triage.get_by_role("button", name="新增规则").click()

@@ -13,7 +13,7 @@ from ops.cell import PROCESSES
 from tests.e2e.district import CLERK, WORKER, a_report, eventually
 from tests.support.prometheus import Prometheus, promtool
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 # What Grafana puts in the place of its variables; at one scrape a second these are short.
 VARIABLES = {"$__rate_interval": "30s", "$__range": "5m", "$community": ".*"}

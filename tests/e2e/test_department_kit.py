@@ -20,7 +20,7 @@ from qiaotou_department import ApiProblem, Department, Order, Refused, Settings,
 from ops.ports import pick_free
 from tests.e2e.district import WORKER, a_photo, a_report, eventually
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 WATER, HEATING = "GSS", "GRS"
 BURST_MAIN, COLD_FLAT = "0204", "0303"  # a component wants a photo, a service a paper

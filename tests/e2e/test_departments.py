@@ -18,7 +18,7 @@ from tests.e2e import http_client
 from tests.e2e.district import PASSWORD, WORKER, a_report
 from tests.support import clock
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 CODE, ZH, EN = "LYJ", "林业局", "Forestry"
 OFFICER = "officer-lyj"

@@ -15,7 +15,7 @@ from tests.e2e.district import CLERK, a_word
 from tests.e2e.phone import SIZE, resize, show_as
 from tests.e2e.walking import Trail
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 STRANGER, RESIDENT = "120-8765 0003", "12000000000"
 GRID = "桥头第一网格"

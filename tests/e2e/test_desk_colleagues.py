@@ -11,7 +11,7 @@ from tests.e2e.district import CLERK
 from tests.e2e.sorting import a_colleague
 from tests.e2e.walking import Trail
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 SAYS_SO = "也打开了这一件"
 # Longer than a page waits before it says that its reader is at work.

@@ -13,7 +13,7 @@ from tests.e2e.phone import WAIT_MS, Handset
 from tests.e2e.sorting import choose
 from tests.e2e.walking import DISPATCHER, PHONE, RESIDENT, Trail
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 
 @pytest.fixture

@@ -10,7 +10,7 @@ from tests.e2e.desk import check
 from tests.e2e.district import a_report, eventually
 from tests.e2e.sorting import GRIDS, choose, report
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 
 def select(triage: Page, ids: list[str]) -> None:

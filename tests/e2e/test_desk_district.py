@@ -9,7 +9,7 @@ from playwright.sync_api import Browser, expect
 from tests.e2e.conftest import District
 from tests.e2e.desk import check, open_desk
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 
 def a_large_picture() -> bytes:

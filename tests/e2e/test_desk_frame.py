@@ -10,7 +10,7 @@ from tests.e2e.desk import DESK, check, open_tab, sign_in_again
 from tests.e2e.district import a_report, eventually
 from tests.e2e.phone import SIZE, Handset
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 # The first desk of each role, in the order of the tabs.
 FIRST = {

@@ -9,7 +9,7 @@ from tests.e2e.conftest import District, SitDown
 from tests.e2e.desk import check
 from tests.e2e.phone import show_as
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 GRID = "c03-g08"
 OWN, COVERED = "和平里第八网格", "和平里第九网格"

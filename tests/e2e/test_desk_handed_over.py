@@ -11,7 +11,7 @@ from tests.e2e.desk import check
 from tests.e2e.district import CLERK, a_report
 from tests.e2e.phone import show_as
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 LAMP = Path(__file__).parents[2] / "docs" / "tour" / "lamp-before.jpg"
 NOTE = "上报人上午不在家，请下午六点后联系。"

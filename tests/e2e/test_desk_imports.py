@@ -12,7 +12,7 @@ from tests.e2e.conftest import District
 from tests.e2e.desk import check, open_desk, open_tab
 from tests.e2e.phone import show_as
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 HOME = "c02-g03-s21-d5-h502"
 # Children: no roll that another test asks for counts them. The next run in a cell brings others.

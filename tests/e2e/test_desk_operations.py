@@ -18,7 +18,7 @@ from tests.e2e.phone import SIZE, show_as
 from tests.support.messages import an_event
 from tests.support.servers import connect
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 DEPARTMENT = "ZRZ"
 NAMES = {"zh-CN": "自然资源局", "en": "Natural resources, planning"}

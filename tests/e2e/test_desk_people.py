@@ -15,7 +15,7 @@ from tests.e2e.desk import DESK, LARGE, check, open_desk
 from tests.e2e.district import eventually
 from tests.e2e.phone import TABLET, resize, restyle, show_as
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 HOME, ADDRESS = "c02-g03-s21-d5-h501", "四矿小区21号楼5单元501"
 FAMILY, BUILDING = "四矿小区1号楼1单元101", "c02-g01-s01"
@@ -100,7 +100,6 @@ def test_the_guidance_centre_sees_every_community_behind_masks_and_changes_nothi
     ],
     ids=["english at night", "elder and usual"],
 )
-@pytest.mark.extended
 def test_a_person_a_household_and_a_building_have_no_barriers(
     district: District, desk: Page, language: str, styles: list[dict[str, bool]], headings: tuple[str, ...]
 ) -> None:

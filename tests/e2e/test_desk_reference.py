@@ -13,7 +13,7 @@ from tests.e2e.district import eventually
 from tests.e2e.test_reference_changes import today
 from tests.support.outlines import box, layer, projected, zipped
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 LAST_YEAR_SHOWN = 2
 # Gauss-Krüger metres around 114°, without the number of the zone.

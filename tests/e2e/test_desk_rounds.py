@@ -16,7 +16,7 @@ from tests.e2e.desk import LARGE, check
 from tests.e2e.phone import TABLET, resize
 from tests.e2e.walking import DISPATCHER, RESIDENT, Trail
 
-pytestmark = [pytest.mark.slow, pytest.mark.extended]
+pytestmark = pytest.mark.extended
 
 GRID, WORKER, CLERK = "c07-g01", "worker-c07-g01", "clerk-c07"
 # What the neighbourhood has reported, by the desk at which each case waits now.

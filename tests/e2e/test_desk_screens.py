@@ -14,7 +14,7 @@ from tests.e2e.desk import LARGE, check, open_desk
 from tests.e2e.district import a_report
 from tests.e2e.phone import TABLET, resize, restyle, show_as
 
-pytestmark = [pytest.mark.slow, pytest.mark.extended]
+pytestmark = pytest.mark.extended
 
 GRID = "c04-g01"
 REPORTS = 14

@@ -10,7 +10,7 @@ from tests.e2e.desk import sign_in_again
 from tests.e2e.district import CLERK
 from tests.e2e.walking import Trail
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 DONE = "灯泡和线路都已更换，现场试灯正常。"
 STILL = "修好一天后又不亮了，请再派人查看。"

@@ -11,7 +11,7 @@ from tests.e2e.desk import check, open_desk
 from tests.e2e.district import PASSWORD, WORKER, a_report, eventually
 from tests.support import clock
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 NAME, CODE, LOGIN = "湿地保护站", "SDBHZ", "ouyangqingbo"
 ADDRESS = "ouyang@district.example"

@@ -9,7 +9,7 @@ from tests.e2e.committee import begin
 from tests.e2e.conftest import SitDown
 from tests.e2e.neighbourhood import COMMITTEE
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 TITLE, DETAILS = "是否修订居民公约", "现行公约已经用了十年。"
 

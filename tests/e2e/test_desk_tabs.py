@@ -9,7 +9,7 @@ from tests.e2e.conftest import District, SitDown
 from tests.e2e.desk import check
 from tests.e2e.district import WORKER, a_report, a_word, eventually
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 
 def test_a_grid_worker_at_a_wide_screen_checks_at_the_desk_and_returns_to_reporting(

@@ -13,7 +13,7 @@ from tests.e2e.district import eventually
 from tests.e2e.phone import WAIT_MS
 from tests.e2e.sorting import a_colleague, choose, go_to, left, open_case, report
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 # More than the page loads at once, so that it has to load the rest meanwhile.
 REPORTS = 110
@@ -62,7 +62,6 @@ def cpu_s(devtools: CDPSession) -> float:
     return float(next(each["value"] for each in metrics if each["name"] == "ThreadTime"))
 
 
-@pytest.mark.extended
 def test_more_than_a_hundred_reports_are_sorted_by_keyboard_alone_without_waiting(
     district: District, sit_down: SitDown
 ) -> None:

@@ -16,7 +16,7 @@ from tests.e2e.desk import check
 from tests.e2e.district import CLERK, WORKER, a_word
 from tests.e2e.walking import DISPATCHER, PHONE, REASON, RESIDENT, Trail
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 TEN = 10
 # The second one finds the form as the first one has left it.

@@ -8,7 +8,7 @@ import pytest
 from ops.cell import REPOSITORY
 from tests.e2e.conftest import District
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 # No file can grow; output goes through a pipe.
 _FULL = ("bash", "-c", 'ulimit -f 0 && exec "$0" "$@"')

@@ -17,7 +17,7 @@ from tests.e2e.district import WORKER, Person, a_report, a_word, eventually
 from tests.e2e.neighbours import code_of, signed_in
 from tests.e2e.phone import found, handset, has_no_barriers
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 
 def a_strangers_number():

@@ -19,7 +19,7 @@ from tests.e2e.district import WORKER
 from tests.e2e.phone import Handset, handset
 from tests.support.identity_provider import identity_provider, is_up
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 STAFF, STRANGER, CAREFUL = "248289761001", "248289761002", "248289761003"
 # Who has an authenticator app here; nobody has used this login in the cell before.

@@ -12,7 +12,7 @@ from tests.e2e.district import WORKER, a_photo, a_word, eventually
 from tests.e2e.phone import WAIT_MS, Handset, add_photos, choose, handset, report, write
 from tests.e2e.walking import RESIDENT, Trail
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 OFFICER = "officer-cgj"
 # The households of this grid are on record.

@@ -17,7 +17,7 @@ from tests.e2e.district import WORKER, eventually
 from tests.e2e.walking import RESIDENT, Trail
 from tests.e2e.walks_cases import SATISFIED
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 TEXT = "<b>三号楼</b>门口的路灯不亮了，晚上很黑。"
 

@@ -8,7 +8,7 @@ from tests.e2e.district import a_word, eventually
 from tests.e2e.phone import WAIT_MS, Handset, handset, has_loaded, has_no_barriers, show_as
 from tests.e2e.walking import RESIDENT, Trail
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 LISTENING = "speechSynthesis.speak = utterance => { window.spoken = utterance.text }"
 DOUBLED = "addEventListener('DOMContentLoaded', () => (document.documentElement.style.fontSize = '200%'))"
@@ -103,7 +103,6 @@ def test_categories_follow_everyday_words_without_a_network(district: District, 
 
 
 @pytest.mark.parametrize("language", ["zh-CN", "en"])
-@pytest.mark.extended
 def test_a_residents_pages_hold_with_letters_twice_as_large(
     district: District, browser: Browser, language: str
 ) -> None:

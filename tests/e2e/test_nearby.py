@@ -13,7 +13,7 @@ from tests.e2e.neighbours import code_of
 from tests.e2e.phone import has_no_barriers
 from tests.e2e.planting import new_phone, posted
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 GRID = "c02-g03"
 BUILDING = f"{GRID}-s21"

@@ -11,7 +11,7 @@ from tests.e2e.deciding import QUESTION
 from tests.e2e.desk import DESK
 from tests.e2e.phone import Handset, handset
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 CHROME_86 = """
 for (const name of ['at', 'findLast', 'findLastIndex', 'toSorted', 'toReversed', 'toSpliced', 'with'])

@@ -115,7 +115,7 @@ def test_a_communitys_own_work_is_for_its_own_staff_alone(trail: Trail) -> None:
     assert signing(COMMITTEE, order_id) == 200
 
 
-@pytest.mark.slow
+@pytest.mark.extended
 def test_a_clerk_finds_signs_and_completes_the_communitys_order(
     district: District, trail: Trail, sit_down: SitDown
 ) -> None:
@@ -139,7 +139,7 @@ def test_a_clerk_finds_signs_and_completes_the_communitys_order(
     trail.case_when(case_id, "answered")
 
 
-@pytest.mark.slow
+@pytest.mark.extended
 def test_an_officer_reads_how_many_days_can_be_asked_for(trail: Trail, phone: Handset) -> None:
     page = phone.sign_in(OFFICER, f"/orders/{trail.signed(trail.report())}")
     page.get_by_role("button", name="申请延期").click()

@@ -17,7 +17,7 @@ from gateway.web_client import WebClient
 from tests.e2e.district import PASSWORD, WORKER, a_report
 from tests.e2e.phone import handset
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 KEY, LONGITUDE, LATITUDE = "0123abcd", 113.5712, 37.8704
 IN_WECHAT = "Mozilla/5.0 (Linux; Android 13) Chrome/116.0.0.0 Mobile Safari/537.36 MicroMessenger/8.0.47"

@@ -10,7 +10,7 @@ from tests.e2e.district import WORKER, a_report, a_word, eventually
 from tests.e2e.phone import Handset, choose, found, handset, has_no_barriers, restyle, show_as, write
 from tests.e2e.test_reference_changes import today
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 GROUP, NAME = "77", "临时摊点"
 TEXT = f"{a_word()}西门外的临时摊点占了盲道，轮椅过不去。"

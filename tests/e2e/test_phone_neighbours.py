@@ -7,7 +7,7 @@ from tests.e2e.conftest import District
 from tests.e2e.district import WORKER, a_report, eventually
 from tests.e2e.phone import PLACE, Handset
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 POINT = {f"{name}_deg": degrees for name, degrees in PLACE.items()}
 

@@ -184,6 +184,7 @@ def handled(district: District, browser: Browser) -> str:
     return case_id
 
 
+@pytest.mark.extended
 def test_work_in_the_field_is_sent_later_and_a_refusal_is_corrected(
     district: District, worker: Handset, handled: str
 ) -> None:
@@ -249,6 +250,7 @@ def settle(page: Page, text: str, photo: Path) -> None:
     page.get_by_role("heading", name="我的上报").wait_for()
 
 
+@pytest.mark.extended
 def test_two_tabs_send_once_and_show_the_same(district: District, worker: Handset) -> None:
     first = worker.open("/")
     second = worker.context.new_page()
@@ -272,6 +274,7 @@ def test_two_tabs_send_once_and_show_the_same(district: District, worker: Handse
     assert len(found(district.person(WORKER), text)) == 1
 
 
+@pytest.mark.extended
 def test_a_photo_that_waited_too_long_for_its_report_is_sent_again(
     district: District, worker: Handset
 ) -> None:
@@ -290,6 +293,7 @@ def test_a_photo_that_waited_too_long_for_its_report_is_sent_again(
     assert len(district.person(WORKER).get(f"/cases/{case_id}").json()["evidence"]) == 1
 
 
+@pytest.mark.extended
 def test_a_long_video_goes_on_where_the_line_broke(
     district: District, browser: Browser, tmp_path: Path
 ) -> None:
@@ -336,6 +340,7 @@ def test_a_long_video_goes_on_where_the_line_broke(
         phone.context.close()
 
 
+@pytest.mark.extended
 def test_a_full_phone_says_so_and_loses_nothing(district: District, browser: Browser) -> None:
     phone = handset(browser, district.base)
     page = phone.context.new_page()
@@ -363,6 +368,7 @@ def test_a_full_phone_says_so_and_loses_nothing(district: District, browser: Bro
     phone.context.close()
 
 
+@pytest.mark.extended
 def test_signing_in_without_a_network_says_so(phone: Handset) -> None:
     page = phone.open()
     page.get_by_text("工作人员", exact=True).click()
@@ -374,6 +380,7 @@ def test_signing_in_without_a_network_says_so(phone: Handset) -> None:
 
 
 @pytest.mark.parametrize("script", [WITHOUT_TLS, WITHOUT_TLS + WITHOUT_STORAGE], ids=["no TLS", "private"])
+@pytest.mark.extended
 def test_a_browser_that_can_do_little_sends_all_the_same(
     district: District, browser: Browser, script: str, request: pytest.FixtureRequest
 ) -> None:
@@ -387,6 +394,7 @@ def test_a_browser_that_can_do_little_sends_all_the_same(
     phone.context.close()
 
 
+@pytest.mark.extended
 def test_two_people_on_one_phone_send_each_their_own(district: District, worker: Handset) -> None:
     """What the first one has made waits for the first one, also in a tab that was left open."""
     first = worker.open("/")

@@ -10,7 +10,7 @@ from tests.e2e.conftest import District
 from tests.e2e.district import WORKER, eventually
 from tests.e2e.phone import WAIT_MS, Handset, found, report
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 HEIC = Path(__file__).parents[1] / "component" / "gateway" / "data" / "turned-with-place.heic"
 

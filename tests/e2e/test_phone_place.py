@@ -8,7 +8,7 @@ from tests.e2e.district import WORKER, a_word, eventually
 from tests.e2e.phone import PLACE, Handset, found, handset, has_no_barriers, report, write
 from tests.e2e.walking import Trail
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 
 def test_a_chosen_household_beats_the_position_that_was_shown(district: District, phone: Handset) -> None:

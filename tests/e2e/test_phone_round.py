@@ -43,7 +43,7 @@ STORED = """async () => {
 }"""
 
 
-pytestmark = [pytest.mark.slow, pytest.mark.extended]
+pytestmark = pytest.mark.extended
 
 
 @pytest.fixture(scope="module")

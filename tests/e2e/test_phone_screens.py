@@ -14,7 +14,7 @@ from tests.e2e.phone import Handset, handset, has_no_barriers, restyle, show_as
 from tests.e2e.walking import Trail
 from tests.e2e.walks_cases import SATISFIED
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 TOUR = Path(__file__).parents[2] / "docs" / "tour"
 REPORTS = {
@@ -97,7 +97,6 @@ def _orders(trail: Trail) -> dict[str, str]:
 
 @pytest.mark.parametrize("language", LANGUAGES)
 @pytest.mark.parametrize("screen", list(SCREENS))
-@pytest.mark.extended
 def test_a_screen_has_no_barriers_in_usual_and_large_letters(
     phones: Callable[[str], Handset], things: dict[str, str], screen: str, language: str
 ) -> None:

@@ -18,7 +18,7 @@ from tests.e2e.phone import handset
 from tests.e2e.test_phone_screens import TOUR
 from tests.e2e.test_reference_changes import today
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 # No other test leaves orders with this department, which has a category here only.
 GROUP, CATEGORY, DEPARTMENT, OFFICER = "79", "7901", "XSJ", "officer-xsj"

@@ -6,7 +6,7 @@ from tests.e2e import http_client
 from tests.e2e.conftest import District
 from tests.e2e.phone import Handset, check_by_axe
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 SIZES = ({"width": 390, "height": 844}, {"width": 1440, "height": 900})
 PAGES = ("/", "/figures", "/decisions", "/notices", "/data")

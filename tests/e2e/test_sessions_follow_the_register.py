@@ -12,7 +12,7 @@ from tests.e2e.district import PASSWORD, eventually
 from tests.e2e.neighbours import sign_in_by_code
 from tests.e2e.phone import Handset, handset, has_no_barriers, report
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 # A child: no roll that another test asks for counts her.
 CHILD = {

@@ -10,7 +10,7 @@ from tests.e2e.conftest import District
 from tests.e2e.district import WORKER, a_photo, a_report
 from tests.e2e.phone import Handset, add_photos, choose, handset
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 # What WeChat's bars leave of a small phone.
 SMALL = {"width": 360, "height": 520}

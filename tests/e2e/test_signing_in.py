@@ -48,7 +48,7 @@ def test_a_window_code_hides_every_confidential_report_but_those_of_its_own_sess
         at_home.post(f"/cases/{each}/withdrawal", {})
 
 
-@pytest.mark.slow
+@pytest.mark.extended
 def test_somebody_without_a_phone_gets_a_code_at_the_window_and_reports(district, phone, sit_down):
     desk = sit_down("clerk-c02", f"/people#{registered(district)}")
     desk.get_by_role("button", name="发放窗口登录码").click()

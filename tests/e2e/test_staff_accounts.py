@@ -14,7 +14,7 @@ from tests.e2e.conftest import District
 from tests.e2e.desk import check, open_desk
 from tests.e2e.phone import Handset
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 NEW_PASSWORD = "a sentence that nobody guesses"
 GRID = "c01-g02"

@@ -14,7 +14,7 @@ from tests.e2e.district import eventually
 from tests.e2e.phone import WAIT_MS, Handset
 from tests.e2e.walking import DISPATCHER, Trail
 
-pytestmark = [pytest.mark.slow, pytest.mark.extended]
+pytestmark = pytest.mark.extended
 
 REPORTS, KEYSTROKES = 40, 15
 NOTE = "阀门井在东门内侧"

@@ -12,7 +12,7 @@ from tests.e2e.neighbours import heads_of, signed_in
 from tests.e2e.phone import Handset
 from tests.e2e.walking import Trail
 
-pytestmark = [pytest.mark.slow, pytest.mark.extended]
+pytestmark = pytest.mark.extended
 
 COMMUNITY_NAME, GRID_NAME = "段南沟", "段南沟第二网格"
 

@@ -25,7 +25,7 @@ def test_an_order_cannot_be_assigned_to_somebody_of_another_department(district:
     assert refused.status_code == 422
 
 
-@pytest.mark.slow
+@pytest.mark.extended
 def test_an_order_is_found_on_top_urged_and_answered(district: District, sit_down: SitDown) -> None:
     trail, word = Trail(district), a_word()
     case_id = trail.report(text=f"{word} 路灯不亮")

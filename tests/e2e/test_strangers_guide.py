@@ -20,7 +20,7 @@ FENCE = re.compile(r"```(sh|python)\n(.*?)```", re.DOTALL)
 SAVED_AS = re.compile(r"Save this as `([^`]+)`")
 OLDEST_NODE = 18
 WALKED = "walked.log"
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 
 def section(title: str) -> str:

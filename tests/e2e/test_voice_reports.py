@@ -15,7 +15,7 @@ from tests.e2e.phone import found, handset, has_no_barriers
 from tests.e2e.walking import RESIDENT, Trail
 from tests.support.videos import a_video
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 FORM = "/report"
 PLAY = """sound => new Promise((resolve, reject) => {

@@ -9,7 +9,7 @@ from tests.e2e.conftest import District
 from tests.e2e.relaying import Relay
 from tests.e2e.relays import RELAYS
 
-pytestmark = [pytest.mark.slow, pytest.mark.extended]
+pytestmark = pytest.mark.extended
 
 
 @pytest.mark.parametrize("name", RELAYS)

@@ -4,8 +4,12 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
+
 from ops.cell import REPOSITORY
 from ops.servers.debian import install_for_tests
+
+pytestmark = pytest.mark.extended
 
 INSIDE = Path(__file__).with_name("an_hour_ahead.py")
 

@@ -14,6 +14,8 @@ from tests.support.servers import connect
 from tests.support.toy.process import eventually
 from tests.unit.dispatch.builders import LEAD, an_envelope
 
+pytestmark = pytest.mark.extended
+
 QUEUE = naming.department_queue(MISBEHAVING)
 USER = topology.department_user(MISBEHAVING)
 

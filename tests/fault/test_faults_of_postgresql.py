@@ -28,6 +28,8 @@ from tests.support.toy.process import Process, eventually
 from tests.support.toy.service import Bump, GetThing
 from tests.support.waiting import looks
 
+pytestmark = pytest.mark.extended
+
 DISK = "256M"
 CLIENTS, COMMANDS, EVENTS = 6, 12, 60
 _END = "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = %s"

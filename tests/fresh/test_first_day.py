@@ -23,7 +23,7 @@ from tests.e2e.phone import handset
 from tests.support.cells import own_cell, runner
 from tests.support.outlines import zipped_shapefile
 
-pytestmark = [pytest.mark.slow, pytest.mark.extended]
+pytestmark = pytest.mark.extended
 
 PASSWORD = "a sentence for the first day"
 CODE, NAME = "510107", "武侯区"

@@ -24,7 +24,6 @@ from tests.support.sms_provider import SmsProvider, sms_provider
 from tests.support.tls import certificate
 
 pytestmark = [
-    pytest.mark.slow,
     pytest.mark.filterwarnings("ignore:Requiring AUTH while not requiring TLS"),
     pytest.mark.extended,
 ]

@@ -20,6 +20,8 @@ from playwright.sync_api import Browser
 from contracts.vocabulary import Role
 from tests.support.crawler import EXPECTED, Crawler
 
+pytestmark = pytest.mark.extended
+
 ROOT = Path(__file__).resolve().parents[2]
 WITHIN_S = 120
 RESIDENT = {"login": "resident", "password": "qiaotou-demo-2012"}

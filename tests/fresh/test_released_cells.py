@@ -27,13 +27,14 @@ from tests.support.cells import own_cell, start
 from tests.support.released import verify
 
 RELEASES = baselines()
+OLDER = [pytest.param(each, marks=pytest.mark.extended) for each in RELEASES[:-1]]
 VOTERS = 3
 NEW_CATEGORIES = {WATCH_CATEGORY, "0490", "0491", "0590"}
 NEW_STEPS = {"mark_confidential", "urge", "ask_by_department", "correct_result"}
 QUIET = Display(quiet=True)
 
 
-@pytest.fixture(scope="module", params=RELEASES, ids=lambda each: each.version)
+@pytest.fixture(scope="module", params=[*OLDER, RELEASES[-1]], ids=lambda each: each.version)
 def released(request: pytest.FixtureRequest) -> Baseline:
     return request.param  # type: ignore[no-any-return]
 

@@ -18,7 +18,7 @@ from tests.e2e.bureau import Bureau
 from tests.e2e.district import CLERK, WORKER, Person, a_report, eventually
 from tests.support import clock
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 BEIJING = timezone(timedelta(hours=8))
 LAMP, BENCHES, LAWN = "0202", "0206", "0106"  # three, five and three working days

@@ -12,7 +12,7 @@ from ops.cli import main
 from tests.e2e.district import CLERK, WORKER, a_report
 from tests.support import clock
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 
 @pytest.fixture

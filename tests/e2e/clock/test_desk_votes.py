@@ -17,7 +17,7 @@ from tests.e2e.neighbours import heads_of, signed_in
 from tests.e2e.phone import handset
 from tests.support import clock
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 ENOUGH = 26
 TOPIC = {"subject": "public_facility", "title": "兴办托儿所", "text": "建议利用闲置的锅炉房旧址。"}
@@ -165,7 +165,6 @@ def test_a_correction_stays_open_while_the_page_refreshes(district: Any, sit_dow
     assert page.get_by_label("结束投票").count() == 1
 
 
-@pytest.mark.extended
 def test_a_committee_leads_a_hearing_that_a_program_has_drafted_step_by_step(
     district: Any, sit_down: SitDown
 ) -> None:

@@ -10,7 +10,7 @@ from tests.e2e.neighbourhood import GRID, Neighbourhood, made, refused
 from tests.e2e.neighbours import heads_of, signed_in
 from tests.support import clock
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 KINDERGARTEN = {"title": "兴办幼儿园", "text": "是否同意利用闲置的锅炉房旧址兴办一所幼儿园?"}
 

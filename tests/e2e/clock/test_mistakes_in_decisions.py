@@ -14,7 +14,7 @@ from tests.e2e.neighbourhood import COMMITTEE, GRID, WAIT_S, Neighbourhood, made
 from tests.e2e.neighbours import heads_of, signed_in
 from tests.support import clock
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 HOUSEHOLD = "c02-g02-s11-d1-h101"
 

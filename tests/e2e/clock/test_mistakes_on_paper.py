@@ -17,7 +17,7 @@ from tests.e2e.neighbours import heads_of, signed_in
 from tests.support import clock
 from tests.support.ballots import signed_again
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 FOR, MISREAD = 14, 14
 

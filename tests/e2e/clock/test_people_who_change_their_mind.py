@@ -13,7 +13,7 @@ from tests.e2e.neighbourhood import GRID, Neighbourhood, made, refused, state_wh
 from tests.e2e.neighbours import heads_of, owners_of_a_flat, signed_in
 from tests.support import clock
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 ELECTION = {
     "subject": "election",

@@ -12,7 +12,7 @@ from tests.e2e.neighbourhood import GRID
 from tests.e2e.neighbours import owners_of_a_flat
 from tests.e2e.phone import has_no_barriers
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 
 @pytest.fixture

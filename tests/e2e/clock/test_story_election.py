@@ -20,7 +20,7 @@ from tests.e2e.neighbourhood import CLERK, COMMITTEE, GRID, Neighbourhood, made,
 from tests.e2e.neighbours import all_signed_in, heads_of, seeded
 from tests.support import clock
 
-pytestmark = [pytest.mark.slow, pytest.mark.extended]
+pytestmark = pytest.mark.extended
 
 TITLE = "第二网格居民代表选举"
 

@@ -16,7 +16,7 @@ from tests.e2e.neighbours import heads_of, signed_in
 from tests.e2e.phone import Handset
 from tests.support import clock
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 BUILDING, WORK = "四矿小区11号楼", "请拆除楼前的鸡窝。"
 

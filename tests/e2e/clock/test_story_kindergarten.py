@@ -20,7 +20,7 @@ from tests.e2e.neighbourhood import CLERK, COMMITTEE, GRID, Neighbourhood
 from tests.e2e.neighbours import heads_of, seeded, signed_in
 from tests.support import clock
 
-pytestmark = [pytest.mark.slow, pytest.mark.extended]
+pytestmark = pytest.mark.extended
 
 TITLE, RESOLUTION = "幼儿园事项居民代表会议", "请教育局答复在锅炉房旧址办园的条件。"
 SAID = "居委会介绍了办园方案，三名代表发言。"

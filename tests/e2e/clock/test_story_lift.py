@@ -16,7 +16,7 @@ from tests.e2e.neighbourhood import COMMITTEE, Neighbourhood, state_when
 from tests.e2e.neighbours import all_signed_in, heads_of
 from tests.support import clock
 
-pytestmark = [pytest.mark.slow, pytest.mark.extended]
+pytestmark = pytest.mark.extended
 
 TITLE, DOORWAY = "1单元加装电梯", "c02-g02-s11-d1"
 YES, NO = "1", "2"

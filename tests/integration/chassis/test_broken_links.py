@@ -10,7 +10,7 @@ from tests.support.toy.cell import ToyCell, a_thing, to
 from tests.support.toy.process import Process, eventually
 from tests.support.toy.service import Slow
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 ASKED = Context(correlation_id="a test")
 CHANNEL_OPEN = b"\x00\x14\x00\x0a"

@@ -15,7 +15,7 @@ from fault.proxy import Proxy, proxied
 from tests.support.toy.cell import ToyCell, a_thing
 from tests.support.toy.process import Process, eventually
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 LONGEST_S = 10.0
 ASLEEP = sa.text("SELECT pg_sleep(:seconds)::text")

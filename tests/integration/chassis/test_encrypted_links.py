@@ -19,7 +19,7 @@ def proxy(own_toy: ToyCell, tmp_path: Path) -> Iterator[TlsProxy]:
     made.close()
 
 
-@pytest.mark.slow
+@pytest.mark.extended
 def test_a_service_works_with_a_broker_behind_tls(own_toy: ToyCell, proxy: TlsProxy) -> None:
     """Seen failing: with a context given to py-amqp: the service is never well."""
     parts = urlsplit(own_toy.amqp_url)

@@ -16,7 +16,7 @@ from tests.support.toy.cell import ToyCell, a_thing, to
 from tests.support.toy.process import eventually
 from tests.support.toy.service import Slow, told_to_raise
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 Kind = Callable[[ToyCell], bytes]
 

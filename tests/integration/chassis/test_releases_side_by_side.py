@@ -14,7 +14,7 @@ READER = "tests.support.toy.evolved:Reader"
 WRITER = "tests.support.toy.evolved:Writer"
 TURN_S = 1.0
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 
 class Fleet:

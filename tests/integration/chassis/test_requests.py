@@ -21,7 +21,7 @@ from tests.support.toy.cell import ToyCell, a_thing, to
 from tests.support.toy.process import eventually
 from tests.support.toy.service import Bump, GetThing, Odd, Slow, Thing
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 ASKED = Context(correlation_id="a test")
 

@@ -14,7 +14,7 @@ from tests.support.toy.load import Load
 from tests.support.toy.process import eventually
 from tests.support.toy.service import Bump, Slow, Thing
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 ASKED = Context(correlation_id="a test")
 

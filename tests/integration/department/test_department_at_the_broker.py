@@ -32,7 +32,7 @@ from tests.integration.department.standing_in import CODE, QUEUE, Dispatch, Prox
 from tests.support.servers import connect
 from tests.unit.department.fake_cell import a_change, an_offer
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 TIMES = ("consumer_timeout", "channel_tick_interval")
 

@@ -6,7 +6,7 @@ from deploy.prometheus import targets
 from ops.cell import PORTS
 from tests.support.prometheus import promtool
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 RULES = targets.HERE / "rules.yml"
 ALERTS = Path(__file__).with_name("alerts.yml")

@@ -14,7 +14,7 @@ from ops.servers import prometheus
 from ops.servers.servers import Servers
 from tests.support.toy.process import eventually
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 
 def test_prometheus_knows_every_process_and_every_alert(

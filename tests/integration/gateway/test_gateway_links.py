@@ -22,7 +22,7 @@ NAME = "test_gateway_links"
 # Who asks is looked up, and then what is asked for: nothing else is needed than the database.
 NOBODYS = "/api/v1/media/22222222-2222-5222-8222-222222222222"
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 
 @pytest.fixture

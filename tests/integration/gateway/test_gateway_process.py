@@ -17,7 +17,7 @@ from ops.servers.databases import Databases
 from ops.servers.rabbitmq import RabbitNode
 from tests.integration.gateway.running import Gateway
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 
 @pytest.fixture(scope="module")

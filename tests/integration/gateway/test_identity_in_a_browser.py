@@ -15,7 +15,7 @@ from tests.component.gateway.cell import Cell, an_account
 from tests.e2e.phone import SIZE, TABLET, handset
 from tests.support.identity_provider import identity_provider
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 SUBJECT = "248289761001"
 BUTTON = "用统一身份认证登录"

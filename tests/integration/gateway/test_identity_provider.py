@@ -23,7 +23,7 @@ from tests.component.gateway.cell import Cell, code_of
 from tests.support.identity_provider import CLIENT, Provider, identity_provider
 from tests.support.token_issuer import Issuer, issuing
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 ZHANG = {"sub": "248289761001", "preferred_username": "zhang.san", "amr": ["pwd", "otp"]}
 THREADS = 8

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from PIL import Image
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 MOST_MEMORY_KB = 200 * 1024
 # One thread for each request. `ru_maxrss` would begin with the memory of the parent.

@@ -12,7 +12,7 @@ from gateway.media.rendering import MediaRenderer, Rendition
 from gateway.media.video import Videos
 from tests.support.videos import LOCATION, a_video
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 FORMS: dict[str, dict[str, Any]] = {
     "chrome.webm": {"sound": "libopus", "more": ("-live", "1")},

@@ -22,7 +22,7 @@ from ops.servers.rabbitmq import RabbitNode
 from tests.component.gateway.pictures import PDF
 from tests.integration.gateway.running import Gateway
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 NAME = "test_slow_clients"
 THREADS = 8

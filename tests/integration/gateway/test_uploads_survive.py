@@ -25,7 +25,7 @@ from tests.component.gateway.pictures import PDF
 from tests.integration.gateway.running import Gateway
 from tests.support.videos import a_video_with_location
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 MIB = 1024 * 1024
 NAME = "test_uploads_survive"

@@ -23,7 +23,7 @@ from gateway.media.inspection import FileType, Inspector, libmagic
 from gateway.media.video import RenderedVideo, Videos
 from tests.support.videos import a_video, a_video_with_location, an_iphone_video
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 MP4 = FileType(MediaKind.VIDEO, "video/mp4")
 H264 = ("libx264", "-preset", "ultrafast", "-pix_fmt", "yuv420p")

@@ -30,7 +30,7 @@ from tests.support.servers import remove, temporary_cell
 from tests.support.traces import Trace, any_in
 from tests.unit.governance.a_vote import VOTE, a_ballot, elector
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 CAST = [a_ballot(number, "yes" if number % 3 else "no") for number in range(10)]
 TRACES = [

@@ -19,7 +19,7 @@ from ops.servers.rabbitmq import RabbitNode
 from ops.servers.servers import Broker
 from tests.support.servers import connect, remove, temporary_cell
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 OURS, NEW = ("CGJ", "GAF"), "LHJ"
 ALL = (*OURS, NEW)
@@ -168,7 +168,6 @@ def test_nobody_comes_in_after_removal(station: Station, known: Known) -> None:
     open_still.collect()
 
 
-@pytest.mark.extended
 def test_a_restarted_broker_brings_back_neither_an_old_password_nor_who_was_removed(
     station: Station, foreign: Known
 ) -> None:

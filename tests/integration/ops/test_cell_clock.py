@@ -29,7 +29,7 @@ from tests.support.messages import an_event
 from tests.support.patience import patient_database
 from tests.support.tables import empty
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 DAY = timedelta(days=1)
 SOON = 0.3

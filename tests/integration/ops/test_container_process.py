@@ -17,7 +17,7 @@ from ops.runtime.department_settings import settings
 from ops.servers.postgres import PostgresServer
 from ops.servers.servers import Servers
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 
 @pytest.fixture

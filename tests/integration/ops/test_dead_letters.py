@@ -24,7 +24,7 @@ from ops.servers.rabbitmq import RabbitNode
 from tests.support.servers import connect
 from tests.support.toy.process import eventually
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 CODE = "CGJ"
 QUEUE = department_queue(CODE)

@@ -38,7 +38,7 @@ from tests.support.places import seed_with_places
 from tests.support.servers import remove, temporary_cell
 from tests.unit.registry.neighbours import registering
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 QUIET = Display(quiet=True)
 CLERK = Principal(subject="clerk", roles=frozenset({Role.CLERK}), scope={"community": "c02"})

@@ -8,7 +8,7 @@ from ops.errors import OperatorError
 from ops.parked.repository import ParkedMessages
 from tests.integration.ops.works import SERVICE, Works, a_lamp
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 
 def test_what_is_parked_is_listed_with_what_it_holds_back(works: Works, lot: ParkedMessages) -> None:

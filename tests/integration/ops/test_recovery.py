@@ -39,7 +39,7 @@ from ops.servers.servers import Servers, saved_servers
 from tests.support.patience import patient_database
 from tests.support.servers import remove, temporary_cell
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 QUIET = Display(quiet=True)
 PHOTO = "originals/ab/abcdef"

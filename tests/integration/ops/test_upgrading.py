@@ -15,7 +15,7 @@ from ops.upgrade.dry_run import try_on_a_copy
 from ops.upgrade.postgresql import convert, old_programs
 from tests.support.servers import remove, temporary_cell
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 SERVICE = "gateway"
 

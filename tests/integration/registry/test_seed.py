@@ -44,7 +44,7 @@ from services.registry.residents.roll.repository import metadata as roll_tables
 from services.registry.seed import SeedCounts, WrongCellError
 from tests.support.messages import rows, sent
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 DISTRICT = "140303"
 

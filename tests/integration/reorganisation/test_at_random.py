@@ -16,7 +16,7 @@ from contracts.registry.views.organisation import Renaming
 from services.intake.figures.projection import project_all
 from tests.integration.reorganisation.town import COMMUNITIES, FIRST_DAY, FOUNDED, Town, community, grid, plan
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 
 def tree_of(town, on=None):

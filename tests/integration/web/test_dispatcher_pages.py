@@ -11,7 +11,7 @@ from tests.e2e.phone import SIZE
 from tests.integration.web.test_without_typing import CASE, open_case
 from tests.support.tampering import AN_ID
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 ACCOUNT = {"account_id": AN_ID, "display_name": "李明", "roles": ["dispatcher"]}
 GOLDEN = Path(__file__).parents[2] / "contract/golden/intake.open_dangers.json"
 DANGER = json.loads(GOLDEN.read_text(encoding="utf-8"))["items"][0] | {"case_id": CASE["case_id"]}

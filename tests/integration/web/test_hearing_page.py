@@ -9,7 +9,7 @@ from playwright.sync_api import Browser, expect
 
 from tests.support.tampering import AN_ID
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 GOLDEN = Path(__file__).parents[2] / "contract/golden"
 ACCOUNT = {"account_id": AN_ID, "display_name": "居委会", "roles": ["committee"], "community": "c01"}
 

@@ -6,7 +6,7 @@ from playwright.sync_api import Browser, expect
 from tests.e2e.phone import SIZE
 from tests.support.tampering import AN_ID
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 ACCOUNT = {"account_id": AN_ID, "display_name": "李明", "roles": ["resident"], "community": "c"}
 BUILDING = {"code": "b5", "tier": "building", "parent": "g1", "name_zh": "5号楼"}
 FLAT = {"code": "h101", "tier": "household", "name_zh": "5号楼1单元101"}

@@ -26,7 +26,6 @@ WATCH = """() => {
 }"""
 
 
-@pytest.mark.slow
 def test_200_000_ballots_are_recounted_in_a_minute_without_freezing_the_page(
     client: str, browser: Browser, tmp_path: Path
 ) -> None:

@@ -11,7 +11,7 @@ from tests.e2e.phone import SIZE, handset, has_no_barriers, show_as
 from tests.support.ballots import Object, a_bundle
 from tests.support.tampering import AN_ID, ELECTION, a_secret_bundle, an_open_bundle, flip
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 
 def tampered() -> Object:

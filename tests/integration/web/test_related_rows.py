@@ -6,7 +6,7 @@ from playwright.sync_api import Browser, expect
 from tests.support.tampering import AN_ID
 
 
-@pytest.mark.slow
+@pytest.mark.extended
 def test_a_related_case_is_marked_and_is_selected_only_by_its_own_box(browser: Browser, client: str) -> None:
     case = {"state": "reported", "step": 1, "grid": "c01-g01", "reported_at": "2026-03-15T00:00:00Z"}
     rows = [

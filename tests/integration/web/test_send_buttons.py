@@ -5,7 +5,7 @@ from playwright.sync_api import Browser, expect
 
 from tests.support.tampering import AN_ID
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 
 def test_the_first_click_after_correcting_a_phone_number_submits(browser: Browser, client: str) -> None:

@@ -6,7 +6,7 @@ from playwright.sync_api import Browser, expect
 from tests.e2e.phone import SIZE, WAIT_MS
 from tests.support.tampering import AN_ID
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 
 def test_a_sheet_that_is_asked_for_before_its_code_has_arrived_opens(browser: Browser, client: str) -> None:

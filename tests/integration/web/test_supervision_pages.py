@@ -13,7 +13,7 @@ from playwright.sync_api import Browser, Page, expect
 
 from tests.contract.samples.common import CASE
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 
 def golden(name: str) -> Any:

@@ -34,7 +34,7 @@ from tests.support.tampering import (
     corrected,
 )
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 RECOUNT = """([script, text, known]) => new Promise((resolve, reject) => {
   const worker = new Worker(script)

@@ -5,7 +5,7 @@ from playwright.sync_api import Browser, expect
 
 from tests.support.tampering import AN_ID
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 ACCOUNT = {"account_id": AN_ID, "display_name": "李明", "roles": ["grid_worker"]}
 
 

@@ -5,7 +5,7 @@ from playwright.sync_api import Browser
 
 from tests.e2e.phone import SIZE
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 
 
 def test_each_page_of_a_doorway_leads_back_to_it(browser: Browser, client: str) -> None:

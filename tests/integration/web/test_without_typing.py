@@ -12,7 +12,7 @@ from playwright.sync_api import Browser, Page, expect
 from tests.e2e.desk import reload_with_draft
 from tests.support.tampering import AN_ID
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.extended
 ACCOUNT = {"account_id": AN_ID, "display_name": "李明", "roles": ["resident"]}
 GOLDEN = Path(__file__).parents[2] / "contract/golden/intake.case_view.json"
 CASE = json.loads(GOLDEN.read_text(encoding="utf-8")) | {"closure": None, "score": None, "actions": []}

@@ -1,14 +1,18 @@
 """A whole run: every part runs once, and any failure makes it fail."""
 
 import io
-import re
 import shutil
+from pathlib import Path
 
 import pytest
 from rich.console import Console
 
-from devtools import checks, jobs, suite
+from devtools import checks, jobs, parts, suite
+from devtools.__main__ import Options
 from devtools.jobs import Job
+from devtools.parts import Part, Requirement, Size
+from ops.cell import REPOSITORY
+from ops.errors import OperatorError
 from ops.runtime.display import Display
 
 FAILS_ONCE = """
@@ -23,96 +27,93 @@ def test_fails_in_the_first_attempt_only():
 """
 
 
+def noting(letter, mark="whole"):
+    return f"import pytest\n@pytest.mark.{mark}\ndef test_{letter}(): open('ran', 'a').write('{letter}')\n"
+
+
 @pytest.fixture
 def run(tmp_path, monkeypatch):
-    monkeypatch.setattr(jobs, "REPOSITORY", tmp_path)
+    """Run parts in a repository whose only test file has the given source."""
+    for module in (jobs, suite):
+        monkeypatch.setattr(module, "REPOSITORY", tmp_path)
     monkeypatch.setattr(suite, "_install_packages", lambda _display: None)
     monkeypatch.setenv("PYTEST_DISABLE_PLUGIN_AUTOLOAD", "1")
     monkeypatch.setenv("PYTEST_PLUGINS", "pytest_timeout")
+    monkeypatch.setenv("PYTHONPATH", str(REPOSITORY))
+    shutil.copy(REPOSITORY / "tests/support/parts.py", tmp_path / "conftest.py")
+    for folder in ("tests/unit", "var"):
+        (tmp_path / folder).mkdir(parents=True)
 
-    def whole(*parts, static=(), timed=(), everything=True, extended=True):
+    def whole(*names, source="", static=(), resume=False):
+        (tmp_path / "tests/unit/test_some.py").write_text(source)
         monkeypatch.setattr(checks, "STATIC", static)
-        monkeypatch.setattr(suite, "ALL", (parts,))
-        monkeypatch.setattr(suite, "EXTENDED", (timed,))
         display = Display()
         display.console = Console(file=io.StringIO(), width=100)
-        code = suite.run(display, arguments=(), everything=everything, extended=extended)
+        code = suite.run(display, [*names, *(each.name for each in static)], resume=resume)
         return code, display.console.file.getvalue()
 
     return whole
 
 
-def test_a_test_that_would_pass_the_second_time_fails_the_run(run, tmp_path):
-    (tmp_path / "test_some.py").write_text(FAILS_ONCE)
-    code, shown = run(suite.part("some tests", "test_some.py", marks="", workers=1))
+def test_a_test_that_would_pass_the_second_time_fails_the_run_and_is_named_at_the_end(run, tmp_path):
+    code, shown = run("unit", source=FAILS_ONCE)
     assert (code, (tmp_path / "attempts").read_text()) == (1, "x")
     assert shown.splitlines()[-1].startswith("1 failed, 1 passed in ")
+    assert "FAILED tests/unit/test_some.py::test_fails" in shown.partition("All parts:")[2]
 
 
-def test_a_failure_is_named_again_at_the_end(run, tmp_path):
-    (tmp_path / "test_some.py").write_text("def test_it(): assert 1 + 1 == 3")
-    _, shown = run(suite.part("some tests", "test_some.py", marks="", workers=1))
-    end = shown.partition("All parts:")[2]
-    assert "FAILED test_some.py::test_it" in end
-    assert "E   assert (1 + 1) == 3" in end
+def test_every_test_of_a_file_runs_once_and_a_timed_one_last(run, tmp_path):
+    source = noting("t", "timed") + noting("a") + noting("b", "slow") + noting("c", "extended")
+    code, _ = run("timed", "unit", "integration", "long-integration", source=source)
+    *others, last = (tmp_path / "ran").read_text()
+    assert (code, sorted(others), last) == (0, list("abc"), "t")
 
 
-def test_the_shares_of_a_part_run_every_test_once(run, tmp_path):
-    shutil.copy(suite.REPOSITORY / "tests/support/shares.py", tmp_path / "conftest.py")
-    for name in "abcde":
-        (tmp_path / f"test_{name}.py").write_text(f"def test_it(): open('ran', 'a').write('{name}')")
-    code, _ = run(*suite.shares("some tests", ".", number=2))
-    assert (code, sorted((tmp_path / "ran").read_text())) == (0, list("abcde"))
+def test_a_mark_that_would_hide_a_test_from_every_part_fails_the_run(run):
+    source = noting("a") + "@getattr(pytest.mark, 'slow')\ndef test_hidden(): pass"
+    code, shown = run("unit", source=source)
+    assert (code, "No part would run" in shown) == (1, True)
 
 
 def test_a_failed_part_stops_no_other_and_each_time_is_printed(run):
-    code, shown = run(Job("first", ["false"]), Job("second", ["true"]), timed=[Job("third", ["false"])])
+    code, shown = run(static=[Job("first", ["false"]), Job("second", ["true"]), Job("third", ["false"])])
     assert code == 2
     assert "Failed: first, third" in shown
     summary = shown.partition("All parts:")[2].splitlines()
     assert sorted(line.split()[1] for line in summary if line.endswith(" s")) == ["first", "second", "third"]
 
 
-def test_timed_tests_start_when_all_others_have_ended(run):
-    slow = Job("slow", ["sh", "-c", "sleep 0.3; touch ended"])
-    assert run(slow, timed=[Job("timed", ["test", "-e", "ended"])])[0] == 0
+def test_a_resumed_run_leaves_out_only_what_passed_when_it_last_ran(run):
+    passing, failing = ([Job(name, [command]) for name in "ab"] for command in ("true", "false"))
+    run(static=passing)
+    run(static=failing[1:])
+    code, shown = run(static=failing, resume=True)
+    assert (code, "Failed: b" in shown, "passed on" in shown) == (1, True, True)
 
 
-def test_no_test_runs_after_a_failed_check(run, tmp_path):
-    assert run(Job("tests", ["touch", "ran"]), static=[Job("lint", ["false"])])[0] == 1
-    assert not (tmp_path / "ran").exists()
+def test_a_part_that_the_machine_cannot_run_is_named_and_alone_is_no_success(run, monkeypatch):
+    monkeypatch.setattr(parts, "PARTS", [Part("rare", Size.ALL, ("*",), needs=Requirement("luck", "false"))])
+    code, shown = run("rare", static=[Job("lint", ["true"])])
+    assert (code, "not run: needs luck" in shown) == (0, True)
+    assert run("rare")[0] == 1
 
 
-def test_every_test_file_belongs_to_a_part_of_the_whole_run_or_is_run_by_hand():
-    # CONTRIBUTING.md names them, with the reason for each.
-    by_hand = {"tests/containers", "tests/drills", "tests/installation"}
-    folders = {
-        word for stage in suite.ALL for part in stage for word in part.command if word.startswith("tests/")
-    }
-    files = (path.relative_to(suite.REPOSITORY) for path in suite.REPOSITORY.glob("tests/**/test_*.py"))
-    assert {"/".join(path.parts[:2]) for path in files} == folders | by_hand
+def test_every_file_has_a_part_and_every_part_a_file():
+    assert [part.name for part, files in parts.files_by_part(REPOSITORY).items() if not files] == []
+    with pytest.raises(LookupError):
+        parts.part_of(Path("tests/new/test_it.py"), [])
 
 
-@pytest.mark.parametrize(("mark", "stage"), [("extended", 0), ("timed", 1)])
-def test_every_marked_test_is_in_a_folder_of_its_stage(mark, stage):
-    marked = (
-        path for path in suite.REPOSITORY.glob("tests/*/**/*.py") if f"mark.{mark}" in path.read_text("utf-8")
+def test_each_size_includes_the_smaller_and_extended_is_the_rest():
+    quick, ci, extended, everything = (
+        set(each.names())
+        for each in (Options(), Options(ci=True), Options(extended=True), Options(everything=True))
     )
-    folders = {"/".join(path.relative_to(suite.REPOSITORY).parts[:2]) for path in marked}
-    assert folders <= {word for part in suite.EXTENDED[stage] for word in part.command}
+    assert {"lint", "types", "loop"} < quick < ci < everything
+    assert extended == everything - ci
 
 
-@pytest.mark.parametrize(
-    ("everything", "extended", "expected"), [(True, False, "a"), (False, True, "e"), (True, True, "ae")]
-)
-def test_each_flag_adds_its_own_parts(run, tmp_path, everything, extended, expected):
-    regular, longest = (Job(name, ["sh", "-c", f"printf {name} >>ran"]) for name in "ae")
-    run(regular, timed=[longest], everything=everything, extended=extended)
-    assert (tmp_path / "ran").read_text() == expected
-
-
-def test_every_share_runs_once() -> None:
-    names = [part.name for stage in (*suite.ALL, *suite.EXTENDED) for part in stage]
-    shared = {found.groups() for name in names if (found := re.fullmatch(r"(.*) \d+/(\d+)", name))}
-    wanted = [f"{name} {each}/{number}" for name, number in shared for each in range(1, int(number) + 1)]
-    assert sorted(name for name in names if "/" in name) == sorted(wanted)
+def test_a_part_runs_singly_and_a_misspelt_one_is_refused():
+    assert Options(parts=("drills",)).names() == ["drills"]
+    with pytest.raises(OperatorError, match="drills"):
+        Options(parts=("dril",)).names()

@@ -43,7 +43,8 @@ def test_no_provisional_year_works_on_a_statutory_holiday_with_a_fixed_date(year
     ],
 )
 def test_a_provisional_year_has_the_holidays_that_move(days: tuple[str, ...]) -> None:
-    assert [day for day in days if CALENDAR.works(date.fromisoformat(day))] == []
+    calendar = Calendar.of(known_years())
+    assert [day for day in days if calendar.works(date.fromisoformat(day))] == []
 
 
 @pytest.mark.parametrize("year", range(2006, LAST.year + 1))
