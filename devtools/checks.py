@@ -33,7 +33,7 @@ def check(display: Display) -> int:
 
 def every_check() -> list[Job]:
     """Return the checks, the longest first."""
-    pytest = (*PYTHON, "pytest", "-q", "-p", "no:xdist", "-m", "not slow")
+    pytest = (*PYTHON, "pytest", "-q", "-m", "not slow")
     halves = enumerate(_split_in_two(REPOSITORY / UNIT), start=1)
     return [*(Job(f"unit tests {number}", (*pytest, *half)) for number, half in halves), *STATIC]
 
