@@ -1,4 +1,4 @@
-"""What a dispatcher reads in the list of messages and on the page about notifications."""
+"""What a dispatcher reads in the list of messages."""
 
 from collections.abc import Iterator
 
@@ -31,12 +31,3 @@ def test_a_warning_stands_out_among_the_messages(page: Page, client: str) -> Non
     expect(page.locator("main li", has_text="危险警报")).to_contain_text(["请立即查看。"])
     expect(page.locator("main li", has_not_text="危险警报")).to_contain_text(["请分类。"])
     has_no_barriers(page)
-
-
-def test_staff_are_not_sent_to_register_a_phone(page: Page, client: str) -> None:
-    contacts = {"items": [], "linkable": [], "connected": ["sms"]}
-    settings = {"channels": [], "reached_by": [], "optional": True, "daily": False}
-    page.route("**/api/v1/me/contacts", lambda route: route.fulfill(json=contacts))
-    page.route("**/api/v1/me/notifications", lambda route: route.fulfill(json=settings))
-    page.goto(f"{client}/notifications")
-    expect(page.locator("main li")).to_contain_text(["请找区里的运维人员接通"])

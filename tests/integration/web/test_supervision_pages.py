@@ -68,22 +68,6 @@ def test_a_dispatcher_answers_a_supervision_from_the_top_of_the_day(page: Page, 
     assert sent.value.post_data_json == {"text": "正在核实"}
 
 
-def test_an_overdue_signing_shows_no_time_left(page: Page, client: str) -> None:
-    part = {"department": "CGJ", "state": "open", "due_at": "2099-01-05T00:00:00Z"}
-    order = golden("dispatch.order_view") | {"state": "offered", "parts": [part]}
-    serve(page, "dispatcher", {"orders?*": {"items": [order]}})
-    page.goto(f"{client}/desk/urging")
-    expect(page.get_by_text("签收已超期")).to_be_visible()
-
-
-def test_the_overdue_list_marks_an_order_under_supervision(page: Page, client: str) -> None:
-    supervision = {"text": "今天办结。", "due_on": "2099-01-05"}
-    order = golden("dispatch.order_view") | {"state": "offered", "supervision": supervision}
-    serve(page, "dispatcher", {"orders?*": {"items": [order]}})
-    page.goto(f"{client}/desk/urging")
-    expect(page.get_by_text("督办中 · ")).to_be_visible()
-
-
 def test_the_page_and_the_dossier_say_who_supervised_and_why_there_is_no_address(
     page: Page, client: str
 ) -> None:

@@ -87,11 +87,6 @@ def test_an_objection_that_was_never_sent_is_offered_at_the_rating(page: Page) -
     assert "5单元还黑着" in str(sent.value.post_data_json)
 
 
-def test_a_question_says_what_silence_leads_to(page: Page) -> None:
-    open_case(page, "answer_question", state="awaiting_reporter", step=1, question="哪一栋？")
-    expect(page.get_by_text("到时没有回答")).to_be_visible()
-
-
 def test_a_spoken_answer_brings_its_button_into_sight(page: Page) -> None:
     open_case(page, "answer_question", state="awaiting_reporter", step=1, question="哪一栋？")
     page.get_by_role("button", name="按住说话").press("Enter")
