@@ -14,3 +14,10 @@ def test_every_file_that_the_phone_stores_for_offline_use_exists():
     names = json.loads(listed)
     assert any("/Report-" in name for name in names)
     assert [name for name in names if not (DIST / name.lstrip("/")).exists()] == []
+
+
+def test_only_the_page_and_the_worker_name_the_build():
+    """Any other file that did would be a new one for git after every change."""
+    (build,) = (DIST / "assets").iterdir()
+    naming = {file.name for file in DIST.rglob("*.*") if build.name.encode() in file.read_bytes()}
+    assert naming == {"index.html", "worker.js"}
