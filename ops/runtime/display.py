@@ -63,7 +63,7 @@ class Display:
 
     def error(self, text: str) -> None:
         """Print what is wrong and what to do about it."""
-        self.console.print(f"[red]✗[/red] {escape(as_typed(text))}")
+        self.console.print(f"[red]✗[/red] {escape(as_typed(text))}", soft_wrap=True)
 
     def finding(self, verdict: str, about: str, text: str) -> None:
         """Print the result of one check."""

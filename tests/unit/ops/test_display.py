@@ -37,3 +37,9 @@ def test_no_font_is_loaded() -> None:
     shown = pictured("x")
     assert "@font-face" not in shown
     assert "url(http" not in shown
+
+
+def test_a_long_command_in_an_error_stays_on_one_line_to_be_copied(capsys):
+    command = "micromamba create" + " package" * 40
+    Display().error(f"Run\n  {command}")
+    assert command in capsys.readouterr().out
