@@ -317,7 +317,8 @@ def test_the_weekly_report_says_what_the_system_counts_and_prints(trail: Trail, 
     expect(desk.locator(".numbers dd").first).to_have_text(str(reported))
     expect(desk.get_by_role("heading", name=f"月{monday.day}日")).to_be_visible()
     check(desk)
-    assert 1 <= sheets(desk) <= 4
+    # The tables have a row for each community, department and category that any test has reported to.
+    assert 1 <= sheets(desk) <= 4 + desk.locator("tbody tr").count() // 40
     desk.get_by_role("button", name="上一周").click()
     desk.get_by_role("heading", name=f"月{(monday - timedelta(days=7)).day}日至").wait_for()
     check(desk)
