@@ -78,6 +78,8 @@ def missing_for_tests() -> dict[str, str]:
     absent = missing_prometheus()
     if not shutil.which("chromium"):
         absent |= {CHROMIUM: _NO_CHROMIUM, FONTS: _NO_CHROMIUM}
+    if not shutil.which("git"):
+        absent["git"] = "git, which some tests run, is not installed: sudo apt-get install git"
     if not nginx():
         absent[NGINX] = _NO_NGINX
     return missing_optional() | absent | ({} if shutil.which("faketime") else {FAKETIME: _NO_FAKETIME})
