@@ -10,6 +10,8 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from tests.e2e.desk import reload_with_draft
+from tests.e2e.phone import show_as
+from tests.e2e.test_my_community import DOUBLED, SPILLING
 from tests.support.tampering import AN_ID
 
 pytestmark = pytest.mark.extended
@@ -64,6 +66,15 @@ def test_a_danger_in_added_words_is_confirmed_in_sight_with_the_emergency_number
     expect(link).to_have_attribute("href", "/cases/new")
     for each in (link, page.get_by_role("link", name="119")):
         expect(each).to_be_in_viewport(ratio=1)
+
+
+def test_the_emergency_numbers_hold_their_english_names_in_large_letters(page):
+    page.add_init_script(DOUBLED)
+    open_case(page, "add_text", state="answered", step=4, danger=True)
+    show_as(page, "en", elder=False)
+    page.reload()
+    page.get_by_text("Ambulance").wait_for()
+    assert [each for each in page.evaluate(SPILLING) if "tel:" in each] == []
 
 
 def test_a_bad_rating_takes_only_taps(page: Page) -> None:

@@ -42,6 +42,7 @@ p {
   flex-direction: column;
   gap: 0;
   padding: var(--gap-1);
+  overflow-wrap: anywhere;
 }
 small {
   font-size: var(--size-s);
