@@ -1,3 +1,4 @@
+import re
 import signal
 from collections.abc import Callable
 from pathlib import Path
@@ -107,7 +108,9 @@ def test_a_broker_whose_first_start_was_interrupted_begins_again() -> None:
     epmd = RunningProgram(node.prepare()[0], cell.logs / "epmd.log")
     broker = RunningProgram(node.prepare()[1], log)
     try:
-        assert wait_until(lambda: "[~]" in log.read_text(errors="replace"), seconds=90, pause_s=0.01)
+        # RabbitMQ 4 does not log its feature flags, and is interrupted a step later.
+        halfway = re.compile(r"\[~\]|Running boot step recovery")
+        assert wait_until(lambda: halfway.search(log.read_text(errors="replace")), seconds=90, pause_s=0.01)
         end(broker, signal.SIGKILL)
         broker = RunningProgram(node.prepare()[1], log)
         node.wait(broker.check)
