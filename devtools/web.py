@@ -1,9 +1,9 @@
 """`./qiaotou web`: builds the web client into `web/dist`, which is committed so that `up` needs no Node."""
 
 import os
+import re
 import sys
 from collections.abc import Iterator, Sequence
-from filecmp import cmp
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
@@ -69,11 +69,17 @@ def check() -> list[str]:
 
 
 def _differing_files(built: Path, committed: Path) -> Iterator[str]:
-    files = ((top, file) for top in (built, committed) for file in top.rglob("*") if file.is_file())
-    for name in sorted({str(file.relative_to(top)) for top, file in files}):
-        pair = built / name, committed / name
-        if not all(file.is_file() for file in pair) or not cmp(*pair, shallow=False):
-            yield str((committed / name).relative_to(REPOSITORY))
+    new, old = _contents(built), _contents(committed)
+    return (f"web/dist/{name}" for name in sorted(new | old) if new.get(name) != old.get(name))
+
+
+def _contents(build: Path) -> dict[str, bytes]:
+    """Return a build's files by name, without the build's hash: any change would rename them all."""
+    files = (file for file in build.rglob("*") if file.is_file())
+    return {
+        re.sub(r"^assets/\w+/", "assets/*/", str(file.relative_to(build))): file.read_bytes()
+        for file in files
+    }
 
 
 def _install() -> None:
