@@ -185,6 +185,9 @@ _HIDDEN_ROWS = Text(
 )
 
 SENTENCES = {
+    "a rescue needs a rescue category; to call it off, dismiss the danger": (
+        "救援案件只能改为其他救援类别；不再需要救援的，请点“不是危险”"
+    ),
     "a report of wrongdoing is always confidential": "检举控告一律保密，不能取消",
     "the reporter has asked for confidentiality; only the reporter can lift it": (
         "保密是上报人要求的，只能由上报人本人取消"

@@ -635,8 +635,8 @@ CODES: dict[str, Problem] = {
     ),
     "danger_would_be_lost": Problem(
         409,
-        "A danger cannot be merged into an ordinary case. Confirm or dismiss the danger first",
-        "险情不能并入普通案件。确有危险请单独确认派遣；没有危险请先排除，再并案",
+        "A danger cannot be merged into a repair or a doubtful danger. Confirm or dismiss it first",
+        "险情不能并入普通案件或未确认的疑似险情。确有危险请单独确认派遣；没有危险请先排除，再并案",
     ),
     "others_follow": Problem(
         409,

@@ -51,7 +51,8 @@ class CaseEvent(msgspec.Struct, frozen=True, kw_only=True):
 
     `reporter_id` is the account of the reporter, None for an anonymous report. `cycle` counts from 1.
     `at` is the time of the step by the cell's clock. With `danger`, somebody's life may be in danger.
-    `building` is absent if none was chosen, and for a confidential case.
+    `building` is absent if none was chosen, and for a confidential case. `rescue` marks the steps that give a
+    danger to its rescuer.
     """
 
     type: ClassVar[str]
@@ -64,6 +65,7 @@ class CaseEvent(msgspec.Struct, frozen=True, kw_only=True):
     at: datetime
     danger: bool = False
     building: Building | UnsetType = UNSET
+    rescue: bool | UnsetType = UNSET
 
 
 class OpenCaseEvent(CaseEvent, frozen=True, kw_only=True):
@@ -74,7 +76,13 @@ class OpenCaseEvent(CaseEvent, frozen=True, kw_only=True):
     urgency: Urgency | None
 
 
-class CaseReported(OpenCaseEvent, frozen=True, kw_only=True):
+class WordsEvent(OpenCaseEvent, frozen=True, kw_only=True):
+    """A step that brings new words. `danger_kind` names the rule of a danger, unless it is confidential."""
+
+    danger_kind: str | UnsetType = UNSET
+
+
+class CaseReported(WordsEvent, frozen=True, kw_only=True):
     """上报: a case was reported, with or without a category.
 
     `suspected` is true if a danger was detected only in the report's text, and a dispatcher has yet to
@@ -102,7 +110,7 @@ class CaseReporterAsked(OpenCaseEvent, frozen=True, kw_only=True):
     due_at: datetime
 
 
-class CaseReporterAnswered(OpenCaseEvent, frozen=True, kw_only=True):
+class CaseReporterAnswered(WordsEvent, frozen=True, kw_only=True):
     """The reporter has answered; a case without a `lead` waits for its classification again."""
 
     type: ClassVar[str] = "intake.case.reporter_answered.v1"
@@ -128,7 +136,7 @@ class CaseTriageResumed(OpenCaseEvent, frozen=True, kw_only=True):
     type: ClassVar[str] = "intake.case.triage_resumed.v1"
 
 
-class CaseTextAdded(OpenCaseEvent, frozen=True, kw_only=True):
+class CaseTextAdded(WordsEvent, frozen=True, kw_only=True):
     """补充说明: words were added to the report; `state` is unchanged.
 
     `suspected` is true if the new words suggest a danger to life and have not become a report of their own.
@@ -143,7 +151,7 @@ class CaseTextAdded(OpenCaseEvent, frozen=True, kw_only=True):
 
 
 class CaseDangerConfirmed(OpenCaseEvent, frozen=True, kw_only=True):
-    """确认危险: a dispatcher confirmed a danger, or none responded in five minutes. The state is unchanged.
+    """确认危险: a dispatcher confirmed a danger, or none responded in time. The state is unchanged.
 
     If `alerted`, the grid worker and the `lead` have already been notified of the danger.
     """
@@ -156,12 +164,34 @@ class CaseDangerConfirmed(OpenCaseEvent, frozen=True, kw_only=True):
 class CaseDangerDismissed(OpenCaseEvent, frozen=True, kw_only=True):
     """排除危险: a dispatcher has found that no life is in danger.
 
-    `alerted` is true if the grid worker and the lead department had already been warned.
+    `alerted` is true if the grid worker and the lead department had already been warned. If `called_off`,
+    the order was only a rescue, and is recalled.
     """
 
     type: ClassVar[str] = "intake.case.danger_dismissed.v1"
     lead: str | None
     alerted: bool
+    called_off: bool | UnsetType = UNSET
+
+
+class CaseDangerStated(OpenCaseEvent, frozen=True, kw_only=True):
+    """答复有无危险: the reporter of a possible danger has said whether somebody is `in_danger` now."""
+
+    type: ClassVar[str] = "intake.case.danger_stated.v1"
+    in_danger: bool
+
+
+class CaseDangerEscalated(OpenCaseEvent, frozen=True, kw_only=True):
+    """上报值班领导: no rescuer has signed for a danger. It goes `to` these accounts, else to inspectors."""
+
+    type: ClassVar[str] = "intake.case.danger_escalated.v1"
+    to: tuple[UUID, ...]
+
+
+class CaseRecordingUnheard(OpenCaseEvent, frozen=True, kw_only=True):
+    """A report's recording has waited ten minutes for somebody to listen to it."""
+
+    type: ClassVar[str] = "intake.case.recording_unheard.v1"
 
 
 class CaseCancelled(OpenCaseEvent, frozen=True, kw_only=True):
@@ -448,6 +478,9 @@ ALL = (
     CaseDepartmentAsked,
     CaseDangerConfirmed,
     CaseDangerDismissed,
+    CaseDangerStated,
+    CaseDangerEscalated,
+    CaseRecordingUnheard,
     CaseCancelled,
     CaseMerged,
     CaseRestored,

@@ -24,7 +24,7 @@ from contracts.intake.views.cases import (
     Timeline,
     TriagePage,
 )
-from contracts.intake.views.danger import DangerRules, DangerRulesView, DangerTrial, OpenDangers
+from contracts.intake.views.danger import DangerRules, DangerRulesView, DangerTrial, DutyList, OpenDangers
 from contracts.intake.views.exports import ExportChunk, ExportView, ReportedSince, ReportedUntil
 from contracts.intake.views.figures import (
     CurrentCases,
@@ -163,6 +163,12 @@ class ListAutomaticCases(IntakeQuery[AutomaticCases]):
     """The cases that were last dispatched automatically, and which of them were corrected."""
 
     method: ClassVar[str] = "automatic_cases"
+
+
+class GetDutyList(IntakeQuery[DutyList]):
+    """The duty list 值班表: who is woken, and when, while no rescuer has signed for a danger."""
+
+    method: ClassVar[str] = "duty_list"
 
 
 class GetDangerRules(IntakeQuery[DangerRulesView]):

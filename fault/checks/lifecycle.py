@@ -83,7 +83,7 @@ _OPEN = {
 }
 # A danger is confirmed or dismissed until a department has answered.
 _DANGER = {
-    state: {"confirm_danger": state, "dismiss_danger": state}
+    state: dict.fromkeys(("confirm_danger", "dismiss_danger", "state_danger", "escalate_danger"), state)
     for state in ("reported", "awaiting_reporter", "classified", "in_progress", "suspended")
 }
 _AMENDMENTS = ("add_text", "remove_evidence")

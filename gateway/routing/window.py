@@ -46,6 +46,7 @@ ALLOWED = frozenset(
         "corrections.add_text",
         "corrections.remove_evidence",
         "corrections.restore_case",
+        "danger.state_danger",
         "follow-up.add_evidence",
         "follow-up.record_satisfied",
         "follow-up.record_dissatisfied",

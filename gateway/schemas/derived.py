@@ -35,7 +35,7 @@ _SCHEMA_NAMES = {
     for each in (
         *("Appointment", "Facility", "Premises", "Provider"),
         *("ReorganisationPlan", "Founding", "Moving", "Renaming", "Ending", "StaffMove", "PremisesMove"),
-        *("DangerRules", "DangerRule", "WordList", "ContextWords"),
+        *("DangerRules", "DangerRule", "WordList", "ContextWords", "DutyLevel"),
     )
 }
 _NOTHING: Mapping[str, Any] = MappingProxyType({})

@@ -22,8 +22,16 @@ from services.intake.archive import actors
 from services.intake.archive import queries as archive_queries
 from services.intake.archive.keeping import append_all_seals
 from services.intake.background import BackgroundJob
-from services.intake.case import danger_handlers, handlers, queries, reorganisation_handlers, timers
+from services.intake.case import (
+    danger_handlers,
+    danger_timers,
+    handlers,
+    queries,
+    reorganisation_handlers,
+    timers,
+)
 from services.intake.case.lists import own_reports, workload
+from services.intake.danger import duty_list
 from services.intake.danger import handlers as danger_rules
 from services.intake.export import handlers as export_handlers
 from services.intake.export import queries as export_queries
@@ -57,6 +65,7 @@ COMMANDS = CommandProcessor(
         *handlers.COMMANDS,
         *danger_handlers.COMMANDS,
         *danger_rules.COMMANDS,
+        *duty_list.COMMANDS,
         *automatic.COMMANDS,
         *export_handlers.COMMANDS,
         *nearby_handlers.COMMANDS,
@@ -81,6 +90,7 @@ QUERIES = QueryProcessor(
         *automatic.QUERIES,
         *danger_handlers.QUERIES,
         *danger_rules.QUERIES,
+        *duty_list.QUERIES,
         *desk_counts.QUERIES,
         *own_reports.QUERIES,
         *export_queries.QUERIES,
@@ -150,8 +160,14 @@ class IntakeService:
 
     @when_due
     def confirm_dangers(self) -> None:
-        """Confirm the dangers that no dispatcher has answered within five minutes."""
-        danger_handlers.confirm_all_overdue(self.database)
+        """Confirm the dangers that no dispatcher has answered in time."""
+        danger_timers.confirm_all_overdue(self.database)
+
+    @when_due
+    def escalate(self) -> None:
+        """Wake the duty list for unsigned dangers, and the dispatchers for unheard recordings."""
+        danger_timers.escalate_all(self.database)
+        danger_timers.call_all_listeners(self.database)
 
     @after_changes(seconds=3.0)
     def dispatch_clear_reports(self) -> None:

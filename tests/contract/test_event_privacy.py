@@ -50,6 +50,8 @@ CODES = {
 }
 HASHES = {"result_sha256", "root", "seal", "sha256", "statement_sha256", "version"}
 PUBLIC_NAMES = {
+    # The name of one of the district's danger rules.
+    *((f"intake.case.{each}.v1", "danger_kind") for each in ("reported", "reporter_answered", "text_added")),
     ("registry.place.defined.v1", "name_zh"),
     ("registry.place.defined.v1", "name_en"),
     ("registry.place.defined.v1", "street"),

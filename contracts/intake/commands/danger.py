@@ -1,18 +1,18 @@
 """Commands on dangers to life 生命危险 and the rules that recognise them."""
 
-from typing import ClassVar
+from typing import Annotated, ClassVar
 from uuid import UUID
 
 from contracts.intake.commands.cases import CaseCommand, IntakeCommand
-from contracts.intake.views.danger import DangerRules, DangerRulesReceipt
-from contracts.limits import Version
+from contracts.intake.views.danger import MOST_LEVELS, DangerRules, DangerRulesReceipt, DutyLevel, DutyList
+from contracts.limits import Version, limited
 
 
 class ConfirmDanger(CaseCommand):
     """确认危险: confirm that a life is in danger, even if neither the reporter nor a rule said so.
 
-    The grid worker and the department are alerted, even at night. An unclassified case goes to the department
-    of the rule that matched, or else to that of the category that the reporter named.
+    The grid worker and a rescuer are alerted, even at night. If the case's category is not a rescue, it goes
+    on as it is, and the rescue is a second case: its `rescue_id`.
     """
 
     method: ClassVar[str] = "confirm_danger"
@@ -20,10 +20,28 @@ class ConfirmDanger(CaseCommand):
 
 
 class DismissDanger(CaseCommand):
-    """排除危险: record that no life is in danger; the case continues as an ordinary one."""
+    """排除危险: record that no life is in danger; the rescuer is called off, and any repair goes on."""
 
     method: ClassVar[str] = "dismiss_danger"
     expected_version: Version | None = None
+
+
+class StateDanger(CaseCommand):
+    """答复有无危险: the reporter of a possible danger, or who took the call, says whether it is one.
+
+    Yes makes it certain. No stops only its automatic confirmation, and can be changed to yes.
+    """
+
+    method: ClassVar[str] = "state_danger"
+    in_danger: bool
+
+
+class SaveDutyList(IntakeCommand[DutyList]):
+    """Replace the duty list 值班表: who is woken, and when, while no rescuer has signed for a danger."""
+
+    method: ClassVar[str] = "save_duty_list"
+    command_id: UUID
+    levels: Annotated[tuple[DutyLevel, ...], limited(minItems=1, maxItems=MOST_LEVELS)]
 
 
 class SaveDangerRules(IntakeCommand[DangerRulesReceipt]):

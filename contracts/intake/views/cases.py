@@ -39,7 +39,8 @@ class PageOrder(StrEnum):
 class CaseReceipt(msgspec.Struct, frozen=True, kw_only=True):
     """The state of a case after a command. `version` is the ETag.
 
-    A new report has `danger` if a life may be in danger: show the reporter 119, 120 and 110.
+    A new report has `danger` if a life may be in danger: show the reporter 119, 120 and 110. Unless it is
+    `certain`, ask them whether somebody is in danger now.
     """
 
     case_id: UUID
@@ -48,6 +49,7 @@ class CaseReceipt(msgspec.Struct, frozen=True, kw_only=True):
     cycle: int
     version: int
     danger: bool | UnsetType = UNSET
+    certain: bool | UnsetType = UNSET
 
 
 class CaseBase(msgspec.Struct, frozen=True, kw_only=True):
@@ -59,9 +61,10 @@ class CaseBase(msgspec.Struct, frozen=True, kw_only=True):
 
     `card` is the last warning 黄牌/红牌 about the due time.
 
-    `danger` is true if the report states or suggests that a life is in danger. `attempts` counts the visits
-    in this cycle that reached nobody. If `confidential` is true, only the reporter, dispatchers and
-    inspectors can read the report.
+    `danger` is true if the report states or suggests that a life is in danger. Unless it is `certain`, the
+    reporter is asked, and `danger_denied` is their No. `attempts` counts the visits in this cycle that
+    reached nobody. If `confidential` is true, only the reporter, dispatchers and inspectors can read the
+    report.
     """
 
     case_id: UUID
@@ -83,6 +86,8 @@ class CaseBase(msgspec.Struct, frozen=True, kw_only=True):
     card: str | None = None
     attempts: int = 0
     danger: bool = False
+    certain: bool = False
+    danger_denied: bool = False
     confidential: bool = False
 
 
@@ -313,6 +318,8 @@ class CaseView(CaseBase, frozen=True, kw_only=True):
     supporter, and holds the dispatcher's redacted version for departments and staff. Callers who may read a
     confidential report also get the redacted version, in `redaction`.
 
+    `rescue_id` is the case in which a rescuer deals with the danger, while this one goes on as a repair.
+
     For decided work, `text` is that of the resolution, and the gateway adds the `decision`.
     """
 
@@ -355,6 +362,7 @@ class CaseView(CaseBase, frozen=True, kw_only=True):
     times_urged: int = 0
     urged_at: datetime | None = None
     released_picture: UUID | None = None
+    rescue_id: UUID | None = None
 
 
 class ReporterToCall(msgspec.Struct, frozen=True, kw_only=True):

@@ -11,6 +11,7 @@ from contracts.limits import Code, described, limited
 from contracts.vocabulary import Name
 
 MOST_RULES, MOST_LINES, MOST_LISTS, LONGEST_WORDS = 50, 100, 200, 2_000
+MOST_LEVELS = 5
 _Name = Annotated[str, limited(minLength=1, maxLength=40)]
 _Words = Annotated[str, limited(maxLength=LONGEST_WORDS)]
 
@@ -31,9 +32,11 @@ class OpenDanger(msgspec.Struct, frozen=True, kw_only=True):
     danger. `rule` is the rule that the words match; None if they only resemble the examples. `confirms_at` is
     when the danger is confirmed automatically. `lead` is the department that has the case or, until the case
     is classified, the department that would get it. If `withheld` is true, the report is confidential, and
-    the department cannot read it until it is redacted. `moves_to` is the department that a confirmation would
-    take a classified case to. One that is `beyond_limit` came from a guest after the day's limit, and is
-    never confirmed automatically. An `anonymous` one has no reporter to ring.
+    the department cannot read it until it is redacted. `moves_to` is the rescuer whom a confirmation would
+    send besides the `lead`; once sent, `lead` is the rescuer and `rescue_id` its case. One that is
+    `beyond_limit` came from a guest after the day's limit, and is never confirmed automatically. An
+    `anonymous` one has no reporter to ring. One that is not `certain` is `denied` if its reporter has said
+    that nobody is in danger.
     """
 
     case_id: UUID
@@ -54,13 +57,42 @@ class OpenDanger(msgspec.Struct, frozen=True, kw_only=True):
     moves_to: str | None = None
     beyond_limit: bool = False
     anonymous: bool = False
+    certain: bool = True
+    denied: bool = False
+    rescue_id: UUID | None = None
 
 
 class OpenDangers(msgspec.Struct, frozen=True, kw_only=True):
-    """At most 100 dangers: first those about to be confirmed automatically, then the latest, then a flood."""
+    """At most 100: the certain, the possible, then a flood; each by its automatic confirmation."""
 
     items: tuple[OpenDanger, ...]
     names: dict[str, Name] = {}
+
+
+class LiveDanger(msgspec.Struct, frozen=True, kw_only=True):
+    """A danger that no rescuer has answered. A confidential one has neither `kind` nor `community`."""
+
+    case_id: UUID
+    kind: str | None
+    community: str | None
+    since: datetime
+    certain: bool
+    rescuer: str | None
+    signed: bool
+
+
+class DutyLevel(msgspec.Struct, frozen=True, kw_only=True):
+    """Who is woken when a danger has waited this long for a rescuer; without accounts, all inspectors."""
+
+    after_min: Annotated[int, limited(minimum=5, maximum=120)]
+    accounts: Annotated[tuple[UUID, ...], limited(maxItems=20)]
+
+
+class DutyList(msgspec.Struct, frozen=True, kw_only=True):
+    """The duty list 值班表, earliest level first. `saved_at` is None while the default applies."""
+
+    levels: tuple[DutyLevel, ...]
+    saved_at: datetime | None = None
 
 
 class DangerRule(msgspec.Struct, frozen=True, kw_only=True):
@@ -110,7 +142,7 @@ class DangerRules(msgspec.Struct, frozen=True, kw_only=True):
     examples: Annotated[
         bool, described("Whether a text that meets no rule counts if it resembles the built-in examples.")
     ]
-    category: Annotated[Code, described("Where a confirmed danger goes that has no other category.")] | None
+    category: Annotated[Code, described("Where a confirmed danger goes if no rule names a category.")] | None
 
 
 class DangerRulesView(msgspec.Struct, frozen=True, kw_only=True):
@@ -131,9 +163,11 @@ class DangerRulesReceipt(msgspec.Struct, frozen=True, kw_only=True):
 class DangerTrial(msgspec.Struct, frozen=True, kw_only=True):
     """Whether a text counts as a danger, and the words that matched.
 
-    `rule` is None if the words match no rule and only resemble the examples.
+    `rule` is None if the words match no rule and only resemble the examples. The reporter of a danger that is
+    not `certain` is asked whether it is one.
     """
 
     danger: bool
     rule: str | None
     words: str | None
+    certain: bool = False

@@ -5,6 +5,8 @@ from uuid import UUID
 
 import msgspec
 
+from contracts.intake.views.danger import LiveDanger
+
 
 class FigureView(msgspec.Struct, frozen=True, kw_only=True):
     """A figure: two whole numbers and their quotient to six places, which is null if the denominator is 0."""
@@ -233,7 +235,7 @@ class Overview(msgspec.Struct, frozen=True, kw_only=True):
     communities and the on-time rates of departments cover the cases reported from `since` up to, not
     including, `until`; they are the same rates as in `GET /figures`. `days` covers the last thirty days,
     including today. `months` covers the last twelve months, including the current month. `moved` lists the
-    latest movements of cases, newest first.
+    latest movements of cases, newest first. `dangers` are at most 100: the certain and unsigned first.
     """
 
     at: datetime
@@ -248,3 +250,4 @@ class Overview(msgspec.Struct, frozen=True, kw_only=True):
     days: tuple[PeriodCount, ...]
     months: tuple[PeriodCount, ...]
     moved: tuple[Movement, ...]
+    dangers: tuple[LiveDanger, ...] = ()

@@ -73,6 +73,12 @@ class ListColleagues(RegistryQuery[Colleagues]):
     grid: str
 
 
+class ListDutyCandidates(RegistryQuery[Colleagues]):
+    """Those who can be on the duty list: dispatchers and inspectors."""
+
+    method: ClassVar[str] = "duty_candidates"
+
+
 class ListHandlers(RegistryQuery[Colleagues]):
     """Those who handle the same orders as you today, yourself included."""
 

@@ -5,9 +5,22 @@ from uuid import UUID
 
 from flask import Response
 
-from contracts.intake.commands.danger import ConfirmDanger, DismissDanger, SaveDangerRules
-from contracts.intake.queries import GetDangerRules, GetReporterInDanger, ListDangers, TryDangerRules
+from contracts.intake.commands.danger import (
+    ConfirmDanger,
+    DismissDanger,
+    SaveDangerRules,
+    SaveDutyList,
+    StateDanger,
+)
+from contracts.intake.queries import (
+    GetDangerRules,
+    GetDutyList,
+    GetReporterInDanger,
+    ListDangers,
+    TryDangerRules,
+)
 from contracts.intake.views.danger import DangerTrial
+from contracts.registry.queries.accounts import ListDutyCandidates
 from contracts.registry.queries.people import RevealPhone
 from contracts.registry.views.people import PhoneRevealed
 from contracts.vocabulary import Role
@@ -16,6 +29,7 @@ from gateway.auth.access import DISPATCHER, only
 from gateway.http.responses import answer
 from gateway.routes import lists
 from gateway.routes.common import CASE, STEP
+from gateway.routes.intake.reporter import REPORTERS
 from gateway.routing.routes import Routes
 from gateway.schemas.derived import body_of
 
@@ -45,6 +59,22 @@ _RULES = {
 routes.query("/desks/dangers", ListDangers, DISPATCHER, name="dangers", finish=lists.dangers)
 routes.command(f"{CASE}/danger/confirmation", ConfirmDanger, DISPATCHER, problems=STEP)
 routes.command(f"{CASE}/danger/dismissal", DismissDanger, DISPATCHER, problems=STEP)
+routes.command(
+    f"{CASE}/danger/statement",
+    StateDanger,
+    REPORTERS,
+    problems=("not_found", "foreign_grid", "key_reused", "no_live_danger"),
+    example={"in_danger": True},
+)
+routes.query("/duty-list", GetDutyList, _READERS)
+routes.query("/duty-list/candidates", ListDutyCandidates, _READERS)
+routes.command(
+    "/duty-list",
+    SaveDutyList,
+    only(Role.INSPECTOR, Role.OPERATOR),
+    problems=("key_reused",),
+    example={"levels": [{"after_min": 30, "accounts": []}]},
+)
 routes.query("/danger-rules", GetDangerRules, _READERS, problems=("not_found",))
 routes.command(
     "/danger-rules",

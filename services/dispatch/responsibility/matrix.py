@@ -4,6 +4,7 @@ from datetime import date
 
 import msgspec
 
+from chassis.working_time import Limit, Unit
 from contracts.registry.events import CategoryDefined
 from contracts.vocabulary import Urgency
 
@@ -11,6 +12,8 @@ from contracts.vocabulary import Urgency
 GUIDANCE_CENTRE = "DDC"
 # 演练部门: it gets test orders, and never a case.
 SANDBOX = "SBX"
+_RESCUE_H = 2
+RESCUE_LIMIT = f"{_RESCUE_H}h"
 # Where the matrix has no limit yet: the longest that the urgency has in the district's categories.
 _LONGEST_LIMITS = {
     Urgency.URGENT: "24h",
@@ -68,7 +71,17 @@ def responsible_on(matrix: Matrix | None, day: date) -> str:
     return GUIDANCE_CENTRE if held is None else held.department
 
 
-def limit_on(matrix: Matrix | None, day: date, urgency: Urgency) -> str:
-    """Return the time limit in force on `day`; if there is none, the longest limit for the urgency."""
+def limit_on(matrix: Matrix | None, day: date, urgency: Urgency, *, rescue: bool = False) -> str:
+    """Return the time limit in force on `day`; if there is none, the longest limit for the urgency.
+
+    A `rescue` never has more than the rescue limit.
+    """
     held = assigned_on(matrix, day)
-    return _LONGEST_LIMITS[urgency] if held is None else held.limit
+    limit = _LONGEST_LIMITS[urgency] if held is None else held.limit
+    return RESCUE_LIMIT if rescue and not fits_a_rescue(limit) else limit
+
+
+def fits_a_rescue(limit: str) -> bool:
+    """Return whether a limit ends within the rescue limit, by day and by night."""
+    parsed = Limit.parse(limit)
+    return parsed.amount <= {Unit.HOURS: _RESCUE_H, Unit.MINUTES: _RESCUE_H * 60}.get(parsed.unit, 0)

@@ -96,14 +96,6 @@ def case_moved(event: CasePlaceCorrected | CaseMoved, uow: UnitOfWork) -> None:
         save_order(msgspec.structs.replace(order, **place, version=order.version + 1), uow)
 
 
-def danger_answered(event: CaseDangerConfirmed | CaseDangerDismissed, uow: UnitOfWork) -> None:
-    """确认危险, 排除危险: update the danger flag, which puts an order first in its department's list."""
-    record = uow.store(Cases).get(event.case_id)
-    order = None if record is None else uow.store(Orders).get(record.order_id)
-    if order is not None and order.danger is not event.danger:
-        save_order(msgspec.structs.replace(order, danger=event.danger, version=order.version + 1), uow)
-
-
 def _start_cycle(
     event: AcceptedCaseEvent,
     uow: UnitOfWork,
@@ -156,7 +148,7 @@ def _original_limit(event: AcceptedCaseEvent, uow: UnitOfWork) -> str:
     if last is not None:
         return last.limit
     matrix = uow.store(Responsibilities).get(event.category)
-    return limit_on(matrix, local_day(event.at), event.urgency)
+    return limit_on(matrix, local_day(event.at), event.urgency, rescue=event.rescue is True)
 
 
 def _first_order_id(event: AcceptedCaseEvent) -> UUID:
@@ -178,8 +170,8 @@ EVENTS: tuple[EventRoute, ...] = (
     on(CaseMerged, case_merged, loads=((Cases, lambda event: event.case_id),)),
     on(CaseCancelled, corrections.case_withdrawn, loads=((Cases, lambda event: event.case_id),)),
     on(CaseCategoryCorrected, corrections.category_corrected, loads=_LOADS),
-    on(CaseDangerConfirmed, danger_answered, loads=((Cases, lambda event: event.case_id),)),
-    on(CaseDangerDismissed, danger_answered, loads=((Cases, lambda event: event.case_id),)),
+    on(CaseDangerConfirmed, corrections.danger_confirmed, loads=((Cases, lambda event: event.case_id),)),
+    on(CaseDangerDismissed, corrections.danger_dismissed, loads=((Cases, lambda event: event.case_id),)),
     on(CaseMoved, case_moved, loads=((Cases, lambda event: event.case_id),)),
     on(CasePlaceCorrected, case_moved, loads=((Cases, lambda event: event.case_id),)),
 )

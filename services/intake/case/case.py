@@ -13,7 +13,7 @@ from chassis.lifecycle import Trigger
 from chassis.principal import Principal
 from chassis.refusal import StaleVersion
 from contracts.envelope import Payload
-from contracts.intake.events import CancelCause, CaseEvent, Closure
+from contracts.intake.events import CancelCause, CaseCategoryCorrected, CaseClassified, CaseEvent, Closure
 from contracts.intake.views.cases import Addition, Attempt, CaseReceipt, Channel, Redaction, TimelineEntry
 from contracts.intake.views.danger import DangerStatus
 from contracts.vocabulary import (
@@ -65,6 +65,22 @@ class Urging(msgspec.Struct, frozen=True, kw_only=True):
     by: tuple[UUID, ...]
 
 
+class Alarm(msgspec.Struct, frozen=True, kw_only=True):
+    """What is known of a danger: since when, and its `kind`, the name of the rule that recognised it.
+
+    `denied` is the reporter's No to a `possible` danger. `routed_to` is a category that only the danger gave
+    the case. `escalated_at` is when it last climbed the duty list, which one `in_flood` does not.
+    """
+
+    since: datetime
+    kind: str | None = None
+    possible: bool = False
+    denied: bool = False
+    in_flood: bool = False
+    routed_to: str | None = None
+    escalated_at: datetime | None = None
+
+
 class Case(msgspec.Struct, frozen=True, kw_only=True):
     """A case 案件, from its report to its archiving.
 
@@ -78,7 +94,9 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
 
     `confidential_by` is the role that marked the case confidential, and `redaction` the dispatcher's version
     for those who may not read the original. A danger that is still unanswered at `danger_due_at` counts as
-    confirmed. `before_danger` is where the case was going before a confirmed danger sent it elsewhere.
+    confirmed. A repair names the case of its rescue in `rescue_id`, and that one the repair in `rescue_of`.
+    `before_danger` is where a repair was going before release 0.3.1 or earlier turned it into a rescue. A
+    recording that is still unheard at `listen_by` wakes the dispatchers.
 
     `signed` is true once any department has signed for the case, and `returned` while its order is back with
     the dispatcher. `review_on` is the last day of its latest suspension.
@@ -146,6 +164,35 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
     review_on: date | None = None
     urging: Urging | None = None
     released_picture: UUID | None = None
+    alarm: Alarm | None = None
+    rescue_id: UUID | None = None
+    rescue_of: UUID | None = None
+    listen_by: datetime | None = None
+
+    @property
+    def current_alarm(self) -> Alarm:
+        """The alarm; a danger without one has been certain since its report."""
+        return self.alarm or Alarm(since=self.reported_at)
+
+    @property
+    def certain(self) -> bool:
+        """Whether the case is a danger that is more than possible."""
+        return self.danger and not self.current_alarm.possible
+
+    @property
+    def danger_denied(self) -> bool:
+        """Whether the reporter of a possible danger has said that it is none."""
+        return self.danger and self.current_alarm.denied
+
+    @property
+    def holds_danger(self) -> bool:
+        """Whether the case is a danger whose rescue is not a case of its own."""
+        return self.danger and self.rescue_id is None
+
+    @property
+    def later_words(self) -> tuple[str, ...]:
+        """The answer to the last question, and the additions."""
+        return tuple(filter(None, (self.answer, *(each.text for each in self.additions))))
 
     @property
     def times_urged(self) -> int:
@@ -195,7 +242,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
     @property
     def unheard(self) -> bool:
         """Whether the report has a recording, and no staff have added words to it yet."""
-        is_spoken = any(each.kind is MediaKind.SOUND for each in self.report_files)
+        is_spoken = self.rescue_of is None and any(each.kind is MediaKind.SOUND for each in self.report_files)
         return is_spoken and all(each.role == By.REPORTER for each in self.additions)
 
     @property
@@ -255,6 +302,11 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
             cycle=self.cycle,
             version=self.version,
         )
+
+    def receipt_with_danger(self) -> CaseReceipt:
+        """Return the receipt for words that were checked for a danger."""
+        receipt = self.receipt()
+        return msgspec.structs.replace(receipt, danger=True, certain=self.certain) if self.danger else receipt
 
 
 class Entry(msgspec.Struct, frozen=True, kw_only=True):
@@ -479,6 +531,13 @@ def event_of(emits: type[Payload], case: Case, at: datetime, event_fields: Value
     make = cast("Callable[..., CaseEvent]", emits)
     if hasattr(emits, "confidential"):
         event_fields = {**event_fields, "confidential": case.confidential}
+    if hasattr(emits, "danger_kind") and case.danger and not case.confidential:
+        event_fields = {**event_fields, "danger_kind": case.current_alarm.kind or UNSET}
+    # A repair that goes out while its danger is only suspected is ordinary work for its department.
+    is_routine = case.danger_status is DangerStatus.SUSPECTED and emits in {
+        CaseClassified,
+        CaseCategoryCorrected,
+    }
     return make(
         case_id=case.case_id,
         number=case.number,
@@ -490,7 +549,7 @@ def event_of(emits: type[Payload], case: Case, at: datetime, event_fields: Value
         cycle=case.cycle,
         reporter_id=case.reporter_id,
         at=at,
-        danger=case.danger,
+        danger=case.danger and not is_routine,
         building=UNSET if case.confidential else case.building or UNSET,
         **event_fields,
     )

@@ -8,7 +8,7 @@ from contracts.intake.commands import corrections as commands
 from contracts.intake.commands.cases import WithdrawCase
 from contracts.intake.events import EndedSupport
 from contracts.intake.views.cases import CaseReceipt
-from services.intake.case import confidentiality_handlers
+from services.intake.case import confidentiality_handlers, rescues
 from services.intake.case.case import Case
 from services.intake.case.persistence import is_followed, load_for_command, save
 from services.intake.case.repository import CaseStore, MergedStore, SupporterStore
@@ -38,7 +38,7 @@ def correct_category(command: commands.CorrectCategory, uow: UnitOfWork) -> Case
     )
     if outcome.case.confidential and not case.confidential:
         confidentiality_handlers.mark_split_cases(outcome.case, uow)
-    return confidentiality_handlers.save_reassigned(outcome, uow)
+    return confidentiality_handlers.save_reassigned(rescues.with_rescuer(outcome, uow, is_chosen=True), uow)
 
 
 def unmerge(command: commands.UnmergeCase, uow: UnitOfWork) -> CaseReceipt:

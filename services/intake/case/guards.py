@@ -210,7 +210,7 @@ def question_open(facts: GuardInput) -> bool:
 
 
 def danger_preserved(facts: GuardInput) -> None:
-    """A danger is merged only into another unresolved danger. Raises: DangerWouldBeLost."""
+    """A danger is merged only into a live danger that is no less certain. Raises: DangerWouldBeLost."""
     if facts.danger and facts.master_open and not facts.master_in_danger:
         raise DangerWouldBeLost
 
@@ -221,7 +221,7 @@ def danger_unconfirmed(facts: GuardInput) -> bool:
 
 
 def danger_unanswered(facts: GuardInput) -> bool:
-    """A danger has waited five minutes for a dispatcher."""
+    """A danger has waited five minutes for a dispatcher, or 15 for a long letter."""
     return facts.danger and limit_passed(facts)
 
 

@@ -1,6 +1,7 @@
 """Command and event handlers: each loads a case, calls a pure step function, and saves the outcome."""
 
 from collections.abc import Callable
+from functools import partial
 from operator import attrgetter
 from secrets import token_bytes
 from typing import Any
@@ -19,7 +20,7 @@ from contracts.intake.commands.corrections import CorrectResult, RemoveEvidence,
 from contracts.intake.views.cases import CaseReceipt
 from contracts.limits import LONGEST_TEXT
 from contracts.registry.events import WatchEscalated
-from services.intake.case import confidentiality_handlers, correction_handlers, later_word_handlers
+from services.intake.case import confidentiality_handlers, correction_handlers, later_word_handlers, rescues
 from services.intake.case.case import Outcome
 from services.intake.case.errors import UnknownPlaceError
 from services.intake.case.lifecycle import State
@@ -70,12 +71,12 @@ def report(command: commands.ReportCase, uow: UnitOfWork) -> CaseReceipt:
     """上报: create a case from a report, checking its text for a danger to life."""
     _check_id_unused(uow, command.case_id)
     context = _report_context(uow, command.grid_code, command.category)
-    recognised = recogniser_of(uow).recognise(command.text[:LONGEST_TEXT], command.address[:LONGEST_TEXT])
-    outcome = reporting.report(
-        command, uow.principal, context._replace(recognised=bool(recognised)), now=uow.now
-    )
-    receipt = save(outcome, uow)
-    return msgspec.structs.replace(receipt, danger=True) if outcome.case.danger else receipt
+    recogniser = recogniser_of(uow)
+    found = recogniser.recognise(command.text[:LONGEST_TEXT], command.address[:LONGEST_TEXT])
+    context = context._replace(recognised=found, is_rescue=recogniser.is_rescue(command.category, found))
+    outcome = reporting.report(command, uow.principal, context, now=uow.now)
+    save(outcome, uow)
+    return outcome.case.receipt_with_danger()
 
 
 def settle_on_spot(command: commands.SettleOnSpot, uow: UnitOfWork) -> CaseReceipt:
@@ -92,18 +93,16 @@ def ask_reporter(command: commands.AskReporter, uow: UnitOfWork) -> CaseReceipt:
     return save(triage.ask_reporter(case, command, uow.principal, calendar, now=uow.now), uow)
 
 
-def answer_question(command: commands.AnswerQuestion, uow: UnitOfWork) -> CaseReceipt:
-    """上报人补充: record the reporter's answer, checking it for a danger to life."""
-    case = load_for_command(uow, command.case_id)
-    recognised = bool(recogniser_of(uow).recognise(command.text[:LONGEST_TEXT]))
-    return save(triage.answer_question(case, command, uow.principal, recognised=recognised, now=uow.now), uow)
-
-
 def correct_place(command: commands.CorrectPlace, uow: UnitOfWork) -> CaseReceipt:
     """更正地点: correct the point, address or grid of a case."""
     case = load_for_command(uow, command.case_id)
     grid = None if command.grid_code is None else grid_of(uow, command.grid_code)
-    return save(corrections.correct_place(case, command, uow.principal, grid, now=uow.now), uow)
+    correct = partial(corrections.correct_place, principal=uow.principal, grid=grid, now=uow.now)
+    receipt = save(correct(case, command), uow)
+    rescues.pass_on(
+        case, partial(correct, command=msgspec.structs.replace(command, expected_version=None)), uow
+    )
+    return receipt
 
 
 def support(command: commands.SupportCase, uow: UnitOfWork) -> CaseReceipt:
@@ -140,7 +139,7 @@ def split(command: commands.SplitCase, uow: UnitOfWork) -> CaseReceipt:
     _check_id_unused(uow, command.second_id)
     case, waits = load_for_command(uow, command.case_id), uow.store(WaitStore)
     grid = current_grid(uow, case)
-    recognised = bool(recogniser_of(uow).recognise(command.text[:LONGEST_TEXT]))
+    recognised = recogniser_of(uow).recognise(command.text[:LONGEST_TEXT])
     number = next_case_number(uow, grid.district)
     outcome = splitting.split(case, command, uow.principal, grid, number, recognised=recognised, now=uow.now)
     save(outcome.first, uow)
@@ -160,11 +159,12 @@ def classify(command: commands.ClassifyCase, uow: UnitOfWork) -> CaseReceipt:
         uow.principal,
         category_of(uow, command.category),
         unknown_departments=unknown_departments(uow, _department_codes(command)),
+        is_rescue=case.danger and recogniser_of(uow).is_rescue(command.category, None),
         now=uow.now,
     )
     if outcome.case.confidential and not case.confidential:
         confidentiality_handlers.mark_split_cases(outcome.case, uow)
-    return save(outcome, uow)
+    return save(rescues.with_rescuer(outcome, uow, is_chosen=True), uow)
 
 
 def archive(command: commands.ArchiveCase, uow: UnitOfWork) -> CaseReceipt:
@@ -215,7 +215,7 @@ def _event_handler(effect: Callable[..., Outcome]) -> Callable[[Any, UnitOfWork]
     """Return a handler that applies an event to its case."""
 
     def handle(fact: Any, uow: UnitOfWork) -> None:
-        save(effect(load_for_event(uow, fact.case_id), fact, now=uow.now), uow)
+        rescues.save_or_merge_back(effect(load_for_event(uow, fact.case_id), fact, now=uow.now), uow)
 
     return handle
 
@@ -259,7 +259,6 @@ COMMANDS = (
     command(commands.ReportCase, report, loads=_REPORT),
     command(commands.SettleOnSpot, settle_on_spot, loads=_REPORT),
     command(commands.AskReporter, ask_reporter, loads=(_OF_CASE,)),
-    command(commands.AnswerQuestion, answer_question, loads=(_OF_CASE,)),
     command(commands.SupportCase, support, loads=(_OF_CASE, (SupporterStore, attrgetter("case_id")))),
     command(commands.CorrectPlace, correct_place, loads=(_OF_CASE, _PLACE)),
     command(

@@ -1,5 +1,6 @@
-"""Command handlers for additions and objections, whose words may tell of a danger to life."""
+"""Command handlers for answers, additions and objections, whose words may tell of a danger to life."""
 
+from functools import partial
 from operator import attrgetter
 
 import msgspec
@@ -7,27 +8,40 @@ import msgspec
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.commands import command
 from contracts.envelope import uuid7
-from contracts.intake.commands.cases import RecordDissatisfied, ReopenCase
+from contracts.intake.commands.cases import AnswerQuestion, RecordDissatisfied, ReopenCase
 from contracts.intake.commands.corrections import AddText
 from contracts.intake.views.cases import CaseReceipt
 from contracts.limits import LONGEST_TEXT
 from contracts.vocabulary import Evidence
+from services.intake.case import rescues
 from services.intake.case.case import Case, Outcome
 from services.intake.case.persistence import current_grid, load_for_command, next_case_number, save
 from services.intake.case.repository import CaseStore
-from services.intake.case.steps import corrections, later_danger, return_visit
+from services.intake.case.steps import corrections, later_danger, return_visit, triage
 from services.intake.case.steps.splitting import SecondCase
+from services.intake.danger.recogniser import Recognition
 from services.intake.danger.repository import recogniser_of
 
 
 def add_text(command: AddText, uow: UnitOfWork) -> CaseReceipt:
     """补充说明: add words to a report."""
     case = load_for_command(uow, command.case_id)
-    recognised = later_danger.is_disputed(case, uow.principal) or _is_danger(command.text, uow)
-    step = corrections.add_text(case, command, uow.principal, recognised=recognised, now=uow.now)
-    if not recognised:
+    found = _danger_in(command.text, uow, is_disputed=later_danger.is_disputed(case, uow.principal))
+    step = corrections.add_text(case, command, uow.principal, recognised=found, now=uow.now)
+    _tell_rescuer(case, command, uow)
+    if found is None:
         return save(step, uow)
-    return _save_danger(step, step.case.additions[-1].text, command.evidence, uow)
+    return _save_danger(step, found, step.case.additions[-1].text, command.evidence, uow)
+
+
+def answer_question(command: AnswerQuestion, uow: UnitOfWork) -> CaseReceipt:
+    """上报人补充: record the reporter's answer."""
+    case, found = load_for_command(uow, command.case_id), _danger_in(command.text, uow)
+    step = triage.answer_question(case, command, uow.principal, recognised=found, now=uow.now)
+    _tell_rescuer(case, command, uow)
+    return (
+        save(step, uow) if found is None else _save_danger(step, found, command.text, command.evidence, uow)
+    )
 
 
 def record_dissatisfied(command: RecordDissatisfied, uow: UnitOfWork) -> CaseReceipt:
@@ -42,30 +56,47 @@ def reopen(command: ReopenCase, uow: UnitOfWork) -> CaseReceipt:
     return _save_objection(return_visit.reopen(case, command, uow.principal, now=uow.now), uow)
 
 
-def _is_danger(text: str, uow: UnitOfWork) -> bool:
-    return bool(recogniser_of(uow).recognise(text[:LONGEST_TEXT]))
+def _danger_in(text: str, uow: UnitOfWork, *, is_disputed: bool = False) -> Recognition | None:
+    """Return the danger in a text; whatever disputes the result of a rescue is a certain one."""
+    found = recogniser_of(uow).recognise(text[:LONGEST_TEXT])
+    return (found or Recognition(""))._replace(certain=True) if is_disputed else found
+
+
+def _tell_rescuer(case: Case, said: AddText | AnswerQuestion, uow: UnitOfWork) -> None:
+    addition = AddText(
+        command_id=said.command_id, case_id=said.case_id, text=said.text, evidence=said.evidence
+    )
+    rescues.pass_on(
+        case, partial(corrections.add_text, command=addition, principal=uow.principal, now=uow.now), uow
+    )
 
 
 def _save_objection(step: Outcome, uow: UnitOfWork) -> CaseReceipt:
     reason = step.entries[-1].detail["reason"]
-    is_danger = step.case.danger or _is_danger(reason, uow)
-    return _save_danger(step, reason, (), uow) if is_danger else save(step, uow)
+    found = _danger_in(reason, uow, is_disputed=step.case.holds_danger)
+    return save(step, uow) if found is None else _save_danger(step, found, reason, (), uow)
 
 
-def _save_danger(step: Outcome, text: str, evidence: tuple[Evidence, ...], uow: UnitOfWork) -> CaseReceipt:
+def _save_danger(
+    step: Outcome, found: Recognition, text: str, evidence: tuple[Evidence, ...], uow: UnitOfWork
+) -> CaseReceipt:
     """Save a step whose words tell of a danger, and report that unless somebody is dealing with it."""
+
+    def covers(case: Case) -> bool:
+        return later_danger.is_live(case) and not case.danger_denied
+
     siblings = (load_for_command(uow, each) for each in step.case.split_with)
-    if later_danger.is_live(_main_case(step.case, uow)):
+    if covers(_main_case(step.case, uow)):
         receipt = save(step, uow)
-    elif live := next(filter(later_danger.is_live, siblings), None):
+    elif live := next(filter(covers, siblings), None):
         receipt = save(later_danger.with_link(step, live), uow)
     else:
         grid = current_grid(uow, step.case)
         second = SecondCase(uuid7(), next_case_number(uow, grid.district), grid, text)
-        outcome = later_danger.report(step, second, evidence, now=uow.now)
+        outcome = later_danger.report(step, second, found, evidence, now=uow.now)
         receipt = save(outcome.first, uow)
         save(outcome.second, uow)
-    return msgspec.structs.replace(receipt, danger=True)
+    return msgspec.structs.replace(receipt, danger=True, certain=found.certain or step.case.certain)
 
 
 def _main_case(case: Case, uow: UnitOfWork) -> Case:
@@ -76,6 +107,7 @@ def _main_case(case: Case, uow: UnitOfWork) -> Case:
 
 _OF_CASE = ((CaseStore, attrgetter("case_id")),)
 COMMANDS = (
+    command(AnswerQuestion, answer_question, loads=_OF_CASE),
     command(AddText, add_text, loads=_OF_CASE),
     command(RecordDissatisfied, record_dissatisfied, loads=_OF_CASE),
     command(ReopenCase, reopen, loads=_OF_CASE),

@@ -84,6 +84,8 @@ class Step(StrEnum):
     URGE = "urge"  # 催办: by a person, while a step is overdue; the same
     RELEASE_PICTURE = "release_picture"  # 公开照片: the same
     WITHDRAW_PICTURE = "withdraw_picture"  # 撤下公开照片: the same
+    STATE_DANGER = "state_danger"  # 答复有无危险: the same
+    ESCALATE_DANGER = "escalate_danger"  # 上报值班领导: the same
     MOVE = "move"  # 随区划调整: by a reorganisation; changes no state and has no row
     REMIND = "remind"  # 催办: a limit runs out; changes no state and has no row
 

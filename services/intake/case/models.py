@@ -84,6 +84,10 @@ cases = sa.Table(
     sa.Column("review_on", sa.Date),
     sa.Column("urging", JSONB),
     sa.Column("released_picture", UUID),
+    sa.Column("alarm", JSONB),
+    sa.Column("rescue_id", UUID),
+    sa.Column("rescue_of", UUID),
+    sa.Column("listen_by", _TIME),
 )
 
 # Search keys, stored apart from the case so that steps neither copy them nor update their index.

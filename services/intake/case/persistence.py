@@ -20,6 +20,7 @@ from services.intake.case.repository import (
     Timeline,
     WaitStore,
 )
+from services.intake.case.steps.escalation import with_listening_time
 from services.intake.case.time_limits import has_time_limit, wait_of
 from services.intake.reference.repository import district_code, grid_of
 from services.intake.reference.values import Grid
@@ -64,8 +65,9 @@ def next_case_number(uow: UnitOfWork, district: str) -> str:
 
 def save(outcome: Outcome, uow: UnitOfWork) -> CaseReceipt:
     """Save an outcome: the case, its timeline entries, time limit, seal and events."""
-    case = outcome.case
-    _update_time_limit(case, uow)
+    before = uow.store(CaseStore).get(outcome.case.case_id)
+    case = with_listening_time(outcome.case, before, now=uow.now)
+    _update_time_limit(case, before, uow)
     uow.store(CaseStore).put(case.case_id, case)
     timeline = uow.store(Timeline)
     for entry in outcome.entries:
@@ -82,9 +84,8 @@ def save(outcome: Outcome, uow: UnitOfWork) -> CaseReceipt:
     return case.receipt()
 
 
-def _update_time_limit(case: Case, uow: UnitOfWork) -> None:
+def _update_time_limit(case: Case, before: Case | None, uow: UnitOfWork) -> None:
     """End the old time limit and start the new one when a case changes its state or its owner."""
-    before = uow.store(CaseStore).get(case.case_id)
     if before is not None and (before.state, before.returned) == (case.state, case.returned):
         return
     if has_time_limit(case):

@@ -74,7 +74,7 @@ def try_rules(database: Database, principal: Principal, query: TryDangerRules) -
     found = recogniser.recognise(query.text)
     if found is None:
         return DangerTrial(danger=False, rule=None, words=None)
-    return DangerTrial(danger=True, rule=found.rule, words=found.words)
+    return DangerTrial(danger=True, rule=found.rule, words=found.words, certain=found.certain)
 
 
 def _check_categories(rules: DangerRules, uow: UnitOfWork) -> None:

@@ -6,6 +6,7 @@ an address or a long story does not dilute a danger.
 
 import re
 from collections.abc import Iterator
+from itertools import chain
 from typing import NamedTuple
 
 from chassis.refusal import Refusal
@@ -21,12 +22,17 @@ from services.intake.danger.patterns import (
 )
 from services.intake.danger.resemblance import resembling_passage
 
+# They have no work left once nobody is in danger, unlike a gas leak or a broken lift.
+_ONLY_RESCUES = frozenset({"0490", "0491", "0590"})
 # Distances in Chinese characters.
-NEARBY, BEFORE, AFTER, NEXT_TO = 40, 16, 20, 1
+SENTENCE, NEARBY, BEFORE, AFTER, NEXT_TO = 80, 40, 16, 20, 1
 _LETTERS_PER_CHARACTER = 3
+# Somebody who needs help now seldom writes more than this.
+LONGEST_CALL = 120
 # Of all expressions together: about three times the built-in rules.
 _LARGEST = 250_000
 _CLAUSE_END = re.compile(f"[{CLAUSE_ENDS}]")
+_SENTENCE_END = re.compile("[。!?\n]|\\. ")
 _HAN = re.compile("[\u4e00-\u9fff]")
 # People type blanks in place of commas, and sometimes inside of words.
 _BLANKS = re.compile("(?<=[\u4e00-\u9fff])[ \t]+(?=[\u4e00-\u9fff])")
@@ -41,11 +47,16 @@ class UnreadableRule(Refusal):
 
 
 class Recognition(NamedTuple):
-    """The words that indicate a danger, and the matching rule; `rule` is None if the model found them."""
+    """The words that indicate a danger, and the matching rule; `rule` is None if the model found them.
+
+    It is `certain` if a rule matches in a short text, or if a long one also calls for help.
+    """
 
     words: str
     rule: str | None = None
     category: str | None = None
+    certain: bool = False
+    in_letter: bool = False
 
 
 class _MatchSite(NamedTuple):
@@ -75,6 +86,7 @@ class Recogniser:
 
     def __init__(self, rules: DangerRules) -> None:
         self.other_category = rules.category
+        self._rescue_categories = {each.category for each in rules.rules if each.category}
         self._with_examples = rules.examples
         self._lines = list(_parse_rules(rules))
         self._context = _Context(rules.context)
@@ -85,27 +97,57 @@ class Recogniser:
         self._harmless = any_of(words_of(rules.context.harmless))
 
     def recognise(self, *texts: str) -> Recognition | None:
-        """Return the first rule match in any text, or else a passage that resembles the examples."""
+        """Return a certain match in any text, else a possible one, else a passage like the examples."""
         plain = [normalised(each) for each in texts if each]
         readings = dict.fromkeys(_BLANKS.sub(joint, each) for each in plain for joint in (",", ""))
-        found = next(filter(None, (self._first_match(self._fix_spelling(each)) for each in readings)), None)
-        if found is None and self._with_examples:
-            passages = (resembling_passage(self._fix_spelling(each)) for each in plain)
-            return next((Recognition(each) for each in passages if each), None)
-        return found
+        possible = None
+        for found in chain.from_iterable(self._matches(self._cleaned(each)) for each in readings):
+            if found.certain:
+                return found
+            possible = possible or found
+        if possible is None and self._with_examples:
+            for text in map(self._cleaned, plain):
+                if passage := resembling_passage(text):
+                    in_letter = _is_letter(text)
+                    certain = in_letter and self._context.calls_for_help(text)
+                    return Recognition(passage, certain=certain, in_letter=in_letter)
+        return possible
 
-    def _fix_spelling(self, text: str) -> str:
-        """Correct known misspellings, and blank out phrases that are known to be harmless."""
+    def is_only_rescue(self, category: str | None) -> bool:
+        """Return whether a category has no other work than rescues."""
+        return category is not None and category in {*_ONLY_RESCUES, self.other_category}
+
+    def is_rescue(self, category: str | None, found: Recognition | None) -> bool:
+        """Return whether a category's department is a rescuer for the danger that was found, if any."""
+        fitting = {found.category} if found and found.category else self._rescue_categories
+        return category in fitting or self.is_only_rescue(category)
+
+    def _cleaned(self, text: str) -> str:
+        """Correct known misspellings, and blank out harmless phrases and the memories in a letter."""
         spelt = self._misspelt.sub(lambda found: self._spellings[found[0]], text)
-        return self._harmless.sub(lambda found: _BLANK * len(found[0]), spelt)
+        text = self._harmless.sub(lambda found: _BLANK * len(found[0]), spelt)
+        return text if self._is_call(text) else self._context.without_memories(text)
 
-    def _first_match(self, text: str) -> Recognition | None:
+    def _is_call(self, text: str) -> bool:
+        """Return whether a text is short or calls for help, as people write in an emergency."""
+        return not _is_letter(text) or self._context.calls_for_help(text)
+
+    def _matches(self, text: str) -> Iterator[Recognition]:
+        in_letter = _is_letter(text)
+        certain = self._is_call(text)
         for rule, line in self._lines:
             for match in line.event.finditer(text):
-                site = _MatchSite(match, 1 if _HAN.search(match[0]) else _LETTERS_PER_CHARACTER)
+                site = _MatchSite(match, _scale_of(match[0]))
                 if _meets_conditions(line, site) and self._context.is_present(site):
-                    return Recognition(match[0], rule.name, rule.category)
-        return None
+                    yield Recognition(match[0], rule.name, rule.category, certain, in_letter)
+
+
+def _scale_of(text: str) -> int:
+    return 1 if _HAN.search(text) else _LETTERS_PER_CHARACTER
+
+
+def _is_letter(text: str) -> bool:
+    return len(text) > LONGEST_CALL * _scale_of(text)
 
 
 def _parse_rules(rules: DangerRules) -> Iterator[tuple[DangerRule, Line]]:
@@ -144,9 +186,24 @@ class _Context:
         """Return whether the matched event is happening now; a call for help overrides any doubt."""
         if self._is_denied(site) or self._is_topic(site):
             return False
-        if self._urgency.search(site.around(NEARBY)):
+        if self.calls_for_help(site.around(NEARBY)):
             return True
         return not (self._is_possibility(site) or self._is_past(site) or self._is_over(site))
+
+    def calls_for_help(self, text: str) -> bool:
+        """Return whether a text asks somebody to come at once."""
+        return bool(self._urgency.search(text))
+
+    def without_memories(self, letter: str) -> str:
+        """Blank out what a letter recalls: from 去年 to the end of its sentence, or to a word for 'now'."""
+        kept = list(letter)
+        for marker in self._past.finditer(letter):
+            reach = marker.end() + SENTENCE * _scale_of(marker[0])
+            stops = (each.search(letter, marker.end(), reach) for each in (_SENTENCE_END, self._present))
+            # Without a stop the letter has no sentences, and nothing says where the memory ends.
+            end = min((each.start() for each in stops if each), default=marker.end())
+            kept[marker.end() : end] = _BLANK * (end - marker.end())
+        return "".join(kept)
 
     def _is_denied(self, site: _MatchSite) -> bool:
         """Return whether a negation occurs inside the match or just before it."""

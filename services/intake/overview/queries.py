@@ -81,6 +81,7 @@ def overview_in(connection: Connection, *, now: datetime) -> Overview:
         days=_period_counts(connection, "day", last_days(tomorrow, DAYS)),
         months=_period_counts(connection, "month", last_months(tomorrow, MONTHS)),
         moved=reads.latest_movements(connection, MOVES),
+        dangers=reads.live_dangers(connection),
     )
 
 

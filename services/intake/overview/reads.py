@@ -8,9 +8,10 @@ from sqlalchemy import Connection
 
 from chassis.data import direct
 from contracts.intake.queries import ListCurrentCases
+from contracts.intake.views.danger import LiveDanger
 from contracts.intake.views.figures import CurrentCase, Movement
 from contracts.limits import EXCERPT_CHARACTERS
-from services.intake.case.lifecycle import SIX_STEPS, STILL_OPEN, State, Step
+from services.intake.case.lifecycle import SIX_STEPS, STILL_OPEN, UNRESOLVED, State, Step
 from services.intake.case.lists.conditions import IS_CONFIDENTIAL
 from services.intake.figures.tally import WHOLE_DISTRICT, Scope
 
@@ -52,6 +53,19 @@ FROM (SELECT * FROM case_timeline ORDER BY txid DESC LIMIT %(read)s) AS latest J
 WHERE latest.step = ANY(%(steps)s) AND NOT latest.late
 ORDER BY latest.txid DESC, latest.position DESC
 """
+_DANGERS = f"""
+SELECT c.case_id, coalesce((c.alarm ->> 'since')::timestamptz, c.reported_at) AS since,
+    CASE WHEN NOT {IS_CONFIDENTIAL} THEN c.alarm ->> 'kind' END AS kind,
+    CASE WHEN NOT {IS_CONFIDENTIAL} THEN c.community END AS community,
+    (c.alarm -> 'possible' = 'true') IS NOT TRUE AS certain,
+    CASE WHEN sent THEN c.lead END AS rescuer, sent AND c.state = 'in_progress' AS signed
+FROM cases AS c, LATERAL (
+    SELECT c.danger_due_at IS NULL AND c.danger_status IS DISTINCT FROM 'suspected' AND NOT c.returned AS sent
+) AS rescue
+WHERE c.danger AND c.closed_at IS NULL AND c.aside_at IS NULL AND c.rescue_id IS NULL
+AND c.state = ANY(%(states)s) AND (sent OR (c.alarm -> 'denied' = 'true') IS NOT TRUE)
+ORDER BY c.beyond_limit, certain DESC, signed, since LIMIT 100
+"""  # noqa: S608 - our own words
 # Many entries of the timeline are no step forward.
 _READ_FOR_EACH = 20
 _MOVES = (
@@ -163,3 +177,10 @@ def latest_movements(connection: Connection, most: int) -> tuple[Movement, ...]:
                 community=community,
             )
     return tuple(moves.values())[:most]
+
+
+def live_dangers(connection: Connection) -> tuple[LiveDanger, ...]:
+    """Return the dangers that no rescuer has answered, except suspicions that their reporters deny."""
+    return tuple(
+        direct.values(connection, LiveDanger, _DANGERS, {"states": [each.value for each in UNRESOLVED]})
+    )

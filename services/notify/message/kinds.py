@@ -24,7 +24,10 @@ class Kind(StrEnum):
 KINDS: dict[AnyTemplate, Kind] = {
     Template.DANGER: Kind.URGENT,
     Template.DANGER_ORDER: Kind.URGENT,
+    Template.DANGER_ESCALATED: Kind.URGENT,
+    Template.RESCUE_CALLED_OFF: Kind.URGENT,
     Template.TO_HEAR_NOW: Kind.URGENT,
+    Template.STILL_UNHEARD: Kind.URGENT,
     CommunityTemplate.WATCH_MISSED: Kind.URGENT,
     CommunityTemplate.WATCH_WORKER: Kind.URGENT,
     CommunityTemplate.WARNED: Kind.URGENT,
@@ -104,7 +107,12 @@ KINDS: dict[AnyTemplate, Kind] = {
 # They say that a life may be in danger.
 DANGERS = frozenset(
     {Template.REPORTED_DANGER, *(each for each, kind in KINDS.items() if kind is Kind.URGENT)}
-    - {CommunityTemplate.DANGER_OVER, Template.TO_HEAR_NOW}
+    - {
+        CommunityTemplate.DANGER_OVER,
+        Template.RESCUE_CALLED_OFF,
+        Template.TO_HEAR_NOW,
+        Template.STILL_UNHEARD,
+    }
 )
 
 _BY_THEMSELVES = "the recipient has just done this"

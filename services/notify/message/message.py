@@ -16,7 +16,8 @@ from contracts.dispatch.events import (
     WorkOrderProgressReported,
     WorkOrderSupervisionDue,
 )
-from contracts.intake.events import CaseEvent, CaseHandedOver
+from contracts.intake.events import CaseDangerEscalated, CaseEvent, CaseHandedOver
+from contracts.vocabulary import Role
 from services.notify.message.followers import NOBODY, CaseFollowers
 from services.notify.message.rules import NotifiedEvent, Rule, To, relations, resolve_recipient, rules_of
 from services.notify.reference.relations import Relation
@@ -111,4 +112,8 @@ def _recipients(rule: Rule, event: NotifiedEvent, people: People, followers: Cas
         return set() if supervisor is None else {supervisor}
     if to is To.SUPPORTERS:
         return set(followers.supporters)
-    return {person for relation in relations(to, event) for person in people(relation)}
+    found = {person for relation in relations(to, event) for person in people(relation)}
+    if isinstance(event, CaseDangerEscalated):
+        # Those on the list may have left their posts since.
+        return found.intersection(event.to) or set(people(Relation(Role.INSPECTOR)))
+    return found

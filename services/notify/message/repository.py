@@ -60,23 +60,26 @@ subjects = sa.Table(
     metadata,
     sa.Column("case_id", sa.UUID, primary_key=True),
     sa.Column("building", JSONB),
+    sa.Column("danger_kind", sa.Text),
     sa.Column("confidential", sa.Boolean),
     sa.Column("grid", sa.Text),
     sa.Column("reported_at", _TIME),
 )
 
 _NAME = """
-INSERT INTO case_subject (case_id, building, grid, confidential, reported_at)
-SELECT case_id, building, grid, confidential, reported_at
-FROM json_to_recordset(%(rows)s::json)
-    AS given (case_id uuid, building jsonb, grid text, confidential boolean, reported_at timestamptz)
+INSERT INTO case_subject (case_id, building, grid, confidential, reported_at, danger_kind)
+SELECT case_id, building, grid, confidential, reported_at, danger_kind
+FROM json_to_recordset(%(rows)s::json) AS given (
+    case_id uuid, building jsonb, grid text, confidential boolean, reported_at timestamptz, danger_kind text
+)
 ON CONFLICT (case_id) DO UPDATE
 SET building = EXCLUDED.building, grid = EXCLUDED.grid,
     confidential = coalesce(EXCLUDED.confidential, case_subject.confidential),
-    reported_at = coalesce(EXCLUDED.reported_at, case_subject.reported_at)
+    reported_at = coalesce(EXCLUDED.reported_at, case_subject.reported_at),
+    danger_kind = coalesce(EXCLUDED.danger_kind, case_subject.danger_kind)
 """
 _SUBJECTS = """
-SELECT case_id, building, confidential, grid.name AS grid_name, reported_at
+SELECT case_id, building, confidential, grid.name AS grid_name, reported_at, danger_kind
 FROM case_subject LEFT JOIN grid ON grid.code = case_subject.grid WHERE case_id = ANY(%(ids)s)
 """
 _PAGE = (

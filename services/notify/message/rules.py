@@ -42,6 +42,7 @@ class To(StrEnum):
     WAITED_FOR = "waited_for"  # those who have to act next
     COLLEAGUE = "colleague"  # whom a case is handed over or an order is assigned to
     SUPERVISOR = "supervisor"  # who has put the case under supervision
+    ON_DUTY = "on_duty"  # a level of the duty list
     SUPPORTERS = "supporters"  # 附议人: those who joined it, or whose own reports were merged into it
 
 
@@ -60,7 +61,20 @@ def _awaits_category(event: NotifiedEvent) -> bool:
 
 
 def _is_new_danger(event: NotifiedEvent) -> bool:
-    return isinstance(event, intake.CaseReported) and event.danger and not event.in_flood
+    return _is_news(event) and _is_danger(event)
+
+
+def _is_news(event: NotifiedEvent) -> bool:
+    """Return whether a report is neither part of a flood nor the rescue of a danger that is known."""
+    return isinstance(event, intake.CaseReported) and not (event.in_flood or event.rescue)
+
+
+def _is_affirmed(event: NotifiedEvent) -> bool:
+    return isinstance(event, intake.CaseDangerStated) and event.in_danger
+
+
+def _is_called_off(event: NotifiedEvent) -> bool:
+    return isinstance(event, intake.CaseDangerDismissed) and event.called_off is True
 
 
 def _is_danger(event: NotifiedEvent) -> bool:
@@ -86,8 +100,7 @@ def _needs_redaction(event: NotifiedEvent) -> bool:
 
 
 def _is_spoken(event: NotifiedEvent) -> bool:
-    is_report = isinstance(event, intake.CaseReported) and not event.in_flood
-    return is_report and any(each.kind is MediaKind.SOUND for each in getattr(event, "evidence", ()))
+    return _is_news(event) and any(each.kind is MediaKind.SOUND for each in getattr(event, "evidence", ()))
 
 
 def _is_only_spoken(event: NotifiedEvent) -> bool:
@@ -104,7 +117,7 @@ def _is_relayed(event: NotifiedEvent) -> bool:
 
 def _danger_in_force(event: NotifiedEvent) -> bool:
     """Return whether a report's danger applies at once, without a dispatcher's confirmation."""
-    return isinstance(event, intake.CaseReported) and event.danger and not event.suspected
+    return isinstance(event, intake.CaseReported) and event.danger and not (event.suspected or event.rescue)
 
 
 def _was_alerted(event: NotifiedEvent) -> bool:
@@ -265,8 +278,15 @@ RULES: dict[type[NotifiedEvent], tuple[Rule, ...]] = {
     ),
     intake.CaseDangerDismissed: (
         Rule(To.GRID_WORKER, Template.NO_DANGER, _was_alerted),
+        Rule(To.LEAD, Template.RESCUE_CALLED_OFF, _is_called_off),
         Rule(To.LEAD, Template.NO_DANGER, _was_alerted),
     ),
+    intake.CaseDangerStated: (
+        Rule(To.DISPATCHER, Template.DANGER, _is_affirmed),
+        Rule(To.GRID_WORKER, Template.DANGER, _is_affirmed),
+    ),
+    intake.CaseDangerEscalated: (Rule(To.ON_DUTY, Template.DANGER_ESCALATED),),
+    intake.CaseRecordingUnheard: (Rule(To.DISPATCHER, Template.STILL_UNHEARD),),
     intake.CaseCancelled: (
         Rule(To.REPORTER, Template.WITHDRAWN, _is_withdrawal),
         Rule(To.REPORTER, Template.NOT_ANSWERED, _is_cancelled_for_no_answer),
@@ -420,10 +440,10 @@ def relations(to: To, event: NotifiedEvent) -> tuple[Relation, ...]:
             return (Relation(Role.GRID_WORKER, event.grid),)
         case To.CLERK:
             return (Relation(Role.CLERK, event.community),)
-        case To.DISPATCHER:
-            return (Relation(Role.DISPATCHER),)
-        case To.ARCHIVIST:
-            return (Relation(Role.ARCHIVIST),)
+        case To.DISPATCHER | To.ARCHIVIST as role:
+            return (Relation(Role(role)),)
+        case To.ON_DUTY:
+            return (Relation(Role.DISPATCHER), Relation(Role.INSPECTOR))
         case To.LEAD | To.CO_HANDLERS | To.PARTY | To.RETURNED_BY:
             codes = _recipient_departments(to, event)
             staff = (Role.CLERK, Role.COMMITTEE) if COMMUNITY_WORK in codes else ()

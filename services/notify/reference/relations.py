@@ -34,6 +34,7 @@ class Account(msgspec.Struct, frozen=True, kw_only=True):
             Role.DEPARTMENT: self.department,
             Role.DISPATCHER: "",
             Role.ARCHIVIST: "",
+            Role.INSPECTOR: "",
         }
         held = {role: places.get(role) for role in self.roles}
         further = [Relation(Role.GRID_WORKER, grid) for grid in self.further_grids]

@@ -46,6 +46,7 @@ _FOR_RESIDENTS = frozenset(
         *_FOR_SUPPORTERS,
     }
 )
+_ALARMS = frozenset({Template.DANGER, Template.DANGER_ORDER, Template.DANGER_ESCALATED})
 _LAST_DIGITS = 4
 
 
@@ -59,7 +60,9 @@ def name_of_case(
     """
     if subject is None or subject.confidential is not False or (category and category.code == WRONGDOING):
         return None
-    parts = [each for each in (_where(template, subject), _what(subject, category)) if each is not None]
+    parts = [
+        each for each in (_where(template, subject), _what(template, subject, category)) if each is not None
+    ]
     if not parts:
         return None
     zh, en = " ".join(each.zh for each in parts), ", ".join(each.en for each in parts)
@@ -75,7 +78,10 @@ def _where(template: AnyTemplate, subject: CaseSubject) -> Text | None:
     return None if name is None else Text(name.zh, name.en)
 
 
-def _what(subject: CaseSubject, category: Category | None) -> Text | None:
+def _what(template: AnyTemplate, subject: CaseSubject, category: Category | None) -> Text | None:
+    if template in _ALARMS and subject.danger_kind:
+        # A district names its rules in one language.
+        return Text(subject.danger_kind, subject.danger_kind)
     if category is not None:
         return Text(category.name_zh, category.name_en)
     if subject.reported_at is None:

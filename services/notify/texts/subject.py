@@ -18,32 +18,37 @@ class CaseSubject(msgspec.Struct, frozen=True):
     confidential: bool | None
     grid_name: Name | None = None
     reported_at: datetime | None = None
+    danger_kind: str | None = None
 
 
 class SubjectChange(msgspec.Struct, frozen=True):
-    """The place of a case after an event; `confidential` and `reported_at` are None if they stay."""
+    """The place of a case after an event; the other fields are None if they stay."""
 
     case_id: UUID
     building: Building | None
     grid: str
     confidential: bool | None
     reported_at: datetime | None = None
+    danger_kind: str | None = None
 
     def after(self, earlier: "SubjectChange") -> "SubjectChange":
         """Return both changes as one."""
         confidential = earlier.confidential if self.confidential is None else self.confidential
         reported_at = self.reported_at or earlier.reported_at
-        return SubjectChange(self.case_id, self.building, self.grid, confidential, reported_at)
+        kind = self.danger_kind or earlier.danger_kind
+        return SubjectChange(self.case_id, self.building, self.grid, confidential, reported_at, kind)
 
 
 def subject_after(event: CaseEvent) -> SubjectChange | None:
     """Return what an event says of its case's subject, or None if it changes nothing."""
     place = (event.case_id, event.building or None, event.grid)
     reported_at = event.at if isinstance(event, intake.CaseReported | intake.CaseSettled) else None
+    kind = (event.danger_kind or None) if isinstance(event, intake.WordsEvent) else None
     if getattr(event, "category", None) == WRONGDOING:
         return SubjectChange(event.case_id, None, event.grid, confidential=True, reported_at=reported_at)
     if isinstance(event, intake.CaseReported | intake.CaseConfidentialityChanged):
-        return SubjectChange(*place, event.confidential, reported_at)
+        return SubjectChange(*place, event.confidential, reported_at, kind)
     if isinstance(event, intake.CaseSettled):
         return SubjectChange(*place, confidential=False, reported_at=reported_at)
-    return SubjectChange(*place, None) if isinstance(event, intake.CasePlaceCorrected) else None
+    is_news = kind is not None or isinstance(event, intake.CasePlaceCorrected)
+    return SubjectChange(*place, None, danger_kind=kind) if is_news else None

@@ -17,6 +17,9 @@ class Template(StrEnum):
     TO_CLASSIFY = "case.to_classify"
     REPORTED_DANGER = "case.reported_danger"
     DANGER = "case.danger"
+    DANGER_ESCALATED = "case.danger_escalated"
+    STILL_UNHEARD = "case.still_unheard"
+    RESCUE_CALLED_OFF = "order.called_off"
     NO_DANGER = "case.no_danger"
     DANGER_ORDER = "order.danger"
     CLASSIFIED = "case.classified"
@@ -140,6 +143,18 @@ CATALOGUE: dict[Template, Text] = {
     Template.DANGER: Text(
         "紧急：案件{subject}可能危及生命，请立即查看。",
         "Urgent: a life may be in danger in case {subject}. Please look at it now.",
+    ),
+    Template.DANGER_ESCALATED: Text(
+        "紧急：险情{subject}至今没有救援单位签收，请立即督促。",
+        "Urgent: no rescuer has signed for the danger in case {subject}. Please step in now.",
+    ),
+    Template.STILL_UNHEARD: Text(
+        "案件{subject}的语音已等候10分钟，可能有险情，请立即收听并记下内容。",
+        "The recording of case {subject} has waited ten minutes. Please listen now and write it down.",
+    ),
+    Template.RESCUE_CALLED_OFF: Text(
+        "案件{subject}已排除生命危险，无需救援。",
+        "No life is in danger in case {subject}; the rescue is called off.",
     ),
     Template.DANGER_ORDER: Text(
         "紧急：贵单位主办的案件{subject}可能危及生命，请立即处置。",

@@ -9,7 +9,12 @@ from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden, Invalid
 from contracts.intake.views.notes import Colleague, Colleagues
-from contracts.registry.queries.accounts import ListColleagues, ListHandlers, NameColleagues
+from contracts.registry.queries.accounts import (
+    ListColleagues,
+    ListDutyCandidates,
+    ListHandlers,
+    NameColleagues,
+)
 from contracts.vocabulary import Role
 from services.registry.accounts import staff_reads
 from services.registry.accounts.account import Account
@@ -30,6 +35,14 @@ def colleagues(database: Database, principal: Principal, query: ListColleagues) 
         for each in found
         if each.account_id != principal.account and works_at(each, query.community, query.grid)
     )
+
+
+def duty_candidates(database: Database, principal: Principal, _query: ListDutyCandidates) -> Colleagues:
+    """Return the dispatchers and inspectors. Raises: Forbidden."""
+    _check_staff(principal)
+    with database.reading() as connection:
+        found = staff_reads.open_accounts(connection)
+    return _colleagues_view(each for each in found if {Role.DISPATCHER, Role.INSPECTOR} & set(each.roles))
 
 
 def handlers(database: Database, principal: Principal, _query: ListHandlers) -> Colleagues:
@@ -82,6 +95,7 @@ def _colleagues_view(accounts: Iterable[Account]) -> Colleagues:
 
 QUERIES = (
     answer(ListColleagues, colleagues),
+    answer(ListDutyCandidates, duty_candidates),
     answer(ListHandlers, handlers),
     answer(NameColleagues, name_colleagues),
 )

@@ -1,7 +1,13 @@
 """One fixed instance of each message about dangers to life."""
 
-from contracts.intake.commands.danger import ConfirmDanger, DismissDanger, SaveDangerRules
-from contracts.intake.queries import GetDangerRules, ListDangers, TryDangerRules
+from contracts.intake.commands.danger import (
+    ConfirmDanger,
+    DismissDanger,
+    SaveDangerRules,
+    SaveDutyList,
+    StateDanger,
+)
+from contracts.intake.queries import GetDangerRules, GetDutyList, ListDangers, TryDangerRules
 from contracts.intake.views import danger
 from tests.contract.samples.common import AT, CASE, COMMAND, LATER
 
@@ -23,12 +29,20 @@ RULES = danger.DangerRules(
     examples=False,
     category="0490",
 )
+_LEVELS = (danger.DutyLevel(after_min=15, accounts=(CASE,)),)
 COMMANDS = (
+    StateDanger(command_id=COMMAND, case_id=CASE, in_danger=True),
+    SaveDutyList(command_id=COMMAND, levels=_LEVELS),
     ConfirmDanger(command_id=COMMAND, case_id=CASE),
     DismissDanger(command_id=COMMAND, case_id=CASE, expected_version=2),
     SaveDangerRules(command_id=COMMAND, rules=RULES, expected_version=1),
 )
-QUERIES = (ListDangers(), GetDangerRules(number=2), TryDangerRules(text="煤气泄露", rules=RULES))
+QUERIES = (
+    ListDangers(),
+    GetDutyList(),
+    GetDangerRules(number=2),
+    TryDangerRules(text="煤气泄露", rules=RULES),
+)
 _OPEN = danger.OpenDanger(
     case_id=CASE,
     number="140303-20120618-000001",
@@ -47,6 +61,7 @@ _OPEN = danger.OpenDanger(
     lead="RQS",
 )
 ANSWERS = (
+    danger.DutyList(levels=_LEVELS, saved_at=AT),
     danger.OpenDangers(items=(_OPEN,)),
     danger.DangerRulesView(version=2, latest=2, saved_at=AT, rules=RULES),
     danger.DangerRulesReceipt(version=2),

@@ -1,7 +1,7 @@
 """One fixed instance of each message about supervision and the work inside a department."""
 
 from contracts.dispatch import steering
-from contracts.registry.queries.accounts import ListHandlers
+from contracts.registry.queries.accounts import ListDutyCandidates, ListHandlers
 from tests.contract.samples.common import AT, CASE, COMMAND, DAY, ORDER, an_id
 
 _NUMBER = "140303-20120618-000123"
@@ -31,6 +31,7 @@ QUERIES = (
     steering.ListOrderNotes(order_id=ORDER),
     steering.ListDutyPhones(),
     ListHandlers(),
+    ListDutyCandidates(),
 )
 ANSWERS = (
     steering.SupervisionReceipt(case_id=CASE),

@@ -14,6 +14,7 @@ from chassis.processing.commands import CommandProcessor, Outcome, Request
 from chassis.processing.events import EventProcessor
 from contracts import envelope
 from services.intake.case import danger_handlers, handlers
+from services.intake.danger import duty_list
 from services.intake.danger import handlers as danger_rules
 from services.intake.export import handlers as export_handlers
 from services.intake.hotline import columns, history, questions, tickets
@@ -36,6 +37,7 @@ class Intake:
                 *handlers.COMMANDS,
                 *danger_handlers.COMMANDS,
                 *danger_rules.COMMANDS,
+                *duty_list.COMMANDS,
                 *automatic.COMMANDS,
                 *export_handlers.COMMANDS,
                 *nearby_handlers.COMMANDS,

@@ -10,7 +10,8 @@ from chassis.refusal import Forbidden, NotFound
 from contracts.intake.commands.danger import ConfirmDanger, DismissDanger, SaveDangerRules
 from contracts.intake.queries import GetDangerRules, ListCases, ListDangers, TryDangerRules
 from contracts.intake.views.danger import DangerRule
-from services.intake.case.danger_handlers import confirm_all_overdue, list_dangers
+from services.intake.case.danger_handlers import list_dangers
+from services.intake.case.danger_timers import confirm_all_overdue
 from services.intake.case.queries import list_cases
 from services.intake.danger.defaults import default_rules
 from services.intake.danger.handlers import get_rules, try_rules
@@ -48,11 +49,11 @@ def saving(*lines: str, expected_version: int | None = None, **more: str) -> Sav
     return SaveDangerRules(command_id=uuid4(), rules=rules(*lines, **more), expected_version=expected_version)
 
 
-def test_every_unanswered_danger_is_listed_and_those_that_wait_come_first(intake: Intake) -> None:
+def test_every_unanswered_danger_is_listed_and_the_next_to_be_confirmed_comes_first(intake: Intake) -> None:
     assert reported(intake).danger is msgspec.UNSET
     dispatched, waiting = reported(intake, text=GAS, category="0401"), reported(intake, text=GAS)
     assert waiting.danger is True
-    first, second = listed(intake)
+    second, first = listed(intake)
     assert (first.case_id, first.status, first.state) == (waiting.case_id, "suspected", "reported")
     assert (first.rule, first.words, first.lead) == ("燃气泄漏", "煤气味", "CGJ")
     assert (second.case_id, second.status, second.state) == (dispatched.case_id, "alerted", "classified")
@@ -117,7 +118,7 @@ def test_saved_rules_apply_to_the_next_report_and_earlier_versions_are_kept(inta
     case = reported(intake, text=MINE)
     (confirmed,) = intake.ask((ConfirmDanger(command_id=uuid4(), case_id=case.case_id), DISPATCHER))
     assert receipt(confirmed).state == "classified"
-    assert intake.rows("SELECT category FROM cases WHERE case_id = :id", id=case.case_id) == [("0401",)]
+    assert intake.rows("SELECT category FROM cases WHERE rescue_of = :id", id=case.case_id) == [("0401",)]
     versions = [get_rules(intake.database, INSPECTOR, GetDangerRules(number=n)) for n in (1, 2, None)]
     assert [each.rules for each in versions] == [default_rules(), rules("冒顶"), rules("透水")]
     with pytest.raises(NotFound):

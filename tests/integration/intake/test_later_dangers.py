@@ -11,7 +11,7 @@ from contracts.intake.queries import GetTimeline
 from contracts.limits import LONGEST_TEXT
 from contracts.vocabulary import Evidence, MediaKind
 from services.intake.case import queries
-from services.intake.case.danger_handlers import confirm_all_overdue
+from services.intake.case.danger_timers import confirm_all_overdue
 from tests.integration.intake.district import (
     CLERK,
     DISPATCHER,

@@ -23,11 +23,13 @@ from services.intake.case.case import Case, CaseId, Outcome
 from services.intake.case.lifecycle import By, State
 from services.intake.case.steps import external_events, reporting
 from services.intake.case.steps.reporting import ReportContext
+from services.intake.danger.recogniser import Recognition
 from services.intake.reference.values import Category, Grid
 
 NOW = datetime(2026, 3, 2, 1, 30, tzinfo=UTC)
 NAMES = UUID("6ba7b811-9dad-11d1-80b4-00c04fd430c8")
 GRID = Grid(code="c01-g01", community="c01", district="140303")
+GAS = Recognition("煤气味", "燃气泄漏", "0402", certain=True)
 LAMP = Category(
     code="0202", kind=Kind.COMPONENT, department="CGJ", urgency=Urgency.NORMAL, valid_from=date(2012, 1, 1)
 )

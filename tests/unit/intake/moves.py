@@ -202,9 +202,7 @@ MOVES: dict[Step, Move] = {
     ),
     Step.SUPPORT: supported,
     Step.CORRECT_PLACE: corrected,
-    Step.CONFIRM_DANGER: lambda life: danger.confirm(
-        life.case, a_confirmation(), DISPATCHER, danger.DangerCategories(), now=life.clock
-    ),
+    Step.CONFIRM_DANGER: lambda life: danger.confirm(life.case, a_confirmation(), DISPATCHER, now=life.clock),
     Step.DISMISS_DANGER: lambda life: danger.dismiss(
         life.case, a_dismissal(), DISPATCHER, None, now=life.clock
     ),

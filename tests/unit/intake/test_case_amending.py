@@ -27,6 +27,7 @@ from tests.unit.intake.asked import (
 from tests.unit.intake.builders import (
     CLERK,
     DISPATCHER,
+    GAS,
     HOTLINE,
     NEIGHBOUR,
     NOW,
@@ -99,7 +100,7 @@ def test_added_words_are_masked_for_departments_withheld_from_others_and_in_no_e
 
 
 def test_a_danger_in_added_words_goes_to_the_dispatcher() -> None:
-    case = corrections.add_text(a_case(), an_addition(), RESIDENT, recognised=True, now=NOW).case
+    case = corrections.add_text(a_case(), an_addition(), RESIDENT, recognised=GAS, now=NOW).case
     assert (case.danger_status, case.danger_due_at is not None) == (DangerStatus.SUSPECTED, True)
 
 

@@ -59,7 +59,14 @@ def test_every_step_has_a_row_but_those_that_change_no_state() -> None:
     of_confidentiality = {Step.MARK_CONFIDENTIAL, Step.LIFT_CONFIDENTIALITY, Step.REDACT}
     of_neighbours = {Step.WITHDRAW_SUPPORT, Step.URGE, Step.RELEASE_PICTURE, Step.WITHDRAW_PICTURE}
     without_row = set(Step) - {row.step for row in TABLE}
-    assert without_row == {Step.REMIND, Step.MOVE, *of_confidentiality, *of_neighbours}
+    assert without_row == {
+        Step.REMIND,
+        Step.MOVE,
+        Step.STATE_DANGER,
+        Step.ESCALATE_DANGER,
+        *of_confidentiality,
+        *of_neighbours,
+    }
 
 
 def test_rows_of_one_source_and_step_never_apply_together_and_one_always_does() -> None:

@@ -11,7 +11,7 @@ from services.intake.case.disclosure import Access, Disclosure, visible_copy
 from services.intake.case.lifecycle import State
 from services.intake.case.steps import confidentiality, corrections
 from tests.unit.intake.asked import an_addition
-from tests.unit.intake.builders import DISPATCHER, LAMP, NOW, RESIDENT, TEXT, a_photo, an_id, reported
+from tests.unit.intake.builders import DISPATCHER, GAS, LAMP, NOW, RESIDENT, TEXT, a_photo, an_id, reported
 
 VOICE = a_photo("voice", MediaKind.SOUND)
 LINE = "三号楼有煤气味。"
@@ -36,7 +36,7 @@ def test_a_spoken_report_of_an_urgent_category_goes_out_at_once_and_is_still_to_
 @pytest.mark.parametrize(("typed", "text"), [("", LINE), (TEXT, TEXT)])
 def test_the_dispatchers_line_stands_for_missing_words_and_can_raise_a_danger(typed: str, text: str) -> None:
     case = reported(category=None, text=typed, evidence=(VOICE,)).case
-    heard = corrections.add_text(case, an_addition(text=LINE), DISPATCHER, recognised=True, now=NOW).case
+    heard = corrections.add_text(case, an_addition(text=LINE), DISPATCHER, recognised=GAS, now=NOW).case
     assert (heard.text, heard.unheard, heard.danger_status) == (text, False, DangerStatus.SUSPECTED)
 
 

@@ -147,9 +147,7 @@ COMMANDS: dict[Step, tuple[Principal, Move]] = {
     ),
     Step.CONFIRM_DANGER: (
         DISPATCHER,
-        lambda case, who: danger.confirm(
-            case, asked.a_confirmation(), who, danger.DangerCategories(), now=NOW
-        ),
+        lambda case, who: danger.confirm(case, asked.a_confirmation(), who, now=NOW),
     ),
     Step.DISMISS_DANGER: (
         DISPATCHER,
@@ -188,7 +186,7 @@ def a_limit_passes(case: Case, step: Step) -> None:
     if step is Step.ARCHIVE:
         archiving.archive_if_due(case, (), salt=bytes(32), now=LATER)
     elif step is Step.CONFIRM_DANGER:
-        danger.time_out(case, danger.DangerCategories(), now=LATER)
+        danger.time_out(case, now=LATER)
     else:
         wait = wait_of(case, CHINA)
         assert wait is not None

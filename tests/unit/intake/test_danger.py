@@ -12,13 +12,13 @@ from contracts.vocabulary import Kind, Urgency
 from services.intake.case.disclosure import disclosure_for
 from services.intake.case.errors import DangerWouldBeLost
 from services.intake.case.lifecycle import By, State
-from services.intake.case.steps import danger, merging, reporting, splitting, triage
-from services.intake.case.steps.danger import DangerCategories
+from services.intake.case.steps import danger, merging, reporting, rescue, splitting, triage
 from services.intake.case.steps.merging import SupportedCase
 from services.intake.case.steps.reporting import ReportContext
 from tests.unit.intake.asked import a_confirmation, a_dismissal, a_merging, a_split, an_answer
 from tests.unit.intake.builders import (
     DISPATCHER,
+    GAS,
     GRID,
     LAMP,
     NOW,
@@ -32,13 +32,18 @@ from tests.unit.intake.builders import (
 from tests.unit.intake.test_case_reporting import classify
 
 LEAK = msgspec.structs.replace(LAMP, code="0402", kind=Kind.EVENT, urgency=Urgency.URGENT, department="RQS")
-RESCUE = msgspec.structs.replace(LEAK, code="0490", department="YJJ")
 IN_TIME, TOO_LATE = NOW + timedelta(minutes=5), NOW + timedelta(minutes=5, seconds=1)
 
 
 def recognised(category=LAMP, **fields):
     report = a_report(category=category and category.code, **fields)
-    return reporting.report(report, RESIDENT, ReportContext(NUMBER, GRID, category, recognised=True), now=NOW)
+    return reporting.report(
+        report, RESIDENT, ReportContext(NUMBER, GRID, category, GAS, category is LEAK), now=NOW
+    )
+
+
+def timed_out(case):
+    return rescue.in_own_case(danger.time_out(case, now=TOO_LATE), rescue.RescuePlan(LEAK), now=TOO_LATE)
 
 
 def test_an_ordinary_report_has_no_danger_and_goes_to_its_department() -> None:
@@ -63,8 +68,8 @@ def test_a_ticked_danger_needs_no_confirmation_and_passes_the_dispatcher_too() -
     assert (event.danger, event.suspected) == (True, False)
 
 
-@pytest.mark.parametrize("decided", [recognised(LEAK), reported(danger=True, category=LEAK)])
-def test_an_urgent_category_is_dispatched_at_once_and_still_shown_to_the_dispatcher(decided) -> None:
+def test_a_rescue_category_is_dispatched_at_once_and_still_shown_to_the_dispatcher() -> None:
+    decided = recognised(LEAK)
     assert (decided.case.state, decided.case.lead) == (State.CLASSIFIED, "RQS")
     assert (decided.case.danger_status, decided.case.danger_due_at) == (DangerStatus.ALERTED, None)
     assert not decided.events[0].suspected
@@ -76,39 +81,22 @@ def test_a_danger_is_accepted_although_its_category_has_been_closed() -> None:
     assert (case.state, case.danger) == (State.REPORTED, True)
 
 
-@pytest.mark.parametrize(
-    ("to", "lead"),
-    [
-        (DangerCategories(LEAK, LAMP, RESCUE), "RQS"),
-        (DangerCategories(None, LAMP, RESCUE), LAMP.department),
-        (DangerCategories(None, None, RESCUE), "YJJ"),
-        (DangerCategories(), None),
-    ],
-)
-def test_a_confirmation_sends_a_danger_to_the_department_for_its_kind(to, lead) -> None:
-    decided = danger.confirm(recognised().case, a_confirmation(), DISPATCHER, to, now=NOW)
-    assert (decided.case.lead, decided.case.danger_status) == (lead, DangerStatus.CONFIRMED)
-    assert decided.case.danger_due_at is None
-    assert not decided.events[0].alerted
-    assert all(each.danger for each in decided.events)
-
-
 def test_a_danger_counts_as_confirmed_after_five_minutes_and_stays_before_the_dispatcher() -> None:
-    decided = danger.time_out(recognised().case, DangerCategories(LEAK), now=TOO_LATE)
+    decided = timed_out(recognised().case)
     assert [type(each) for each in decided.events] == [CaseDangerConfirmed, CaseClassified]
     assert (decided.case.lead, decided.case.danger_status) == ("RQS", DangerStatus.ALERTED)
     assert decided.entries[0].role is By.SYSTEM
 
 
 def test_a_ticked_danger_is_dispatched_after_five_minutes_without_waking_the_worker_again() -> None:
-    decided = danger.time_out(reported(danger=True).case, DangerCategories(named=LAMP), now=TOO_LATE)
+    decided = timed_out(reported(danger=True).case)
     assert decided.case.state is State.CLASSIFIED
     assert decided.events[0].alerted
 
 
 def test_the_timer_leaves_a_withdrawn_danger_alone() -> None:
     withdrawn = msgspec.structs.replace(recognised().case, state=State.CANCELLED)
-    case, events, entries = danger.time_out(withdrawn, DangerCategories(LEAK), now=TOO_LATE)[:3]
+    case, events, entries = timed_out(withdrawn)[:3]
     assert (case.state, case.danger_due_at, events, entries) == (State.CANCELLED, None, (), ())
 
 
@@ -127,19 +115,17 @@ def test_a_dismissed_confidential_report_still_waits_for_the_dispatcher() -> Non
 def test_a_wrong_dismissal_or_a_missed_danger_is_put_right_and_the_department_is_told() -> None:
     dismissed = danger.dismiss(recognised().case, a_dismissal(), DISPATCHER, LAMP, now=NOW).case
     for case in (dismissed, reported().case):
-        (event,) = danger.confirm(case, a_confirmation(), DISPATCHER, DangerCategories(), now=NOW).events
+        (event,) = danger.confirm(case, a_confirmation(), DISPATCHER, now=NOW).events
         assert (event.danger, event.lead, event.alerted) == (True, LAMP.department, False)
-        moved = danger.confirm(case, a_confirmation(), DISPATCHER, DangerCategories(LEAK), now=NOW).events
-        assert [(each.danger, each.lead) for each in moved] == [(True, None), (True, LEAK.department)]
 
 
 def test_only_a_dispatcher_answers_a_danger_and_only_once() -> None:
     case = recognised().case
     with pytest.raises(Forbidden):
         danger.dismiss(case, a_dismissal(), WORKER, None, now=NOW)
-    confirmed = danger.confirm(case, a_confirmation(), DISPATCHER, DangerCategories(), now=NOW).case
+    confirmed = danger.confirm(case, a_confirmation(), DISPATCHER, now=NOW).case
     with pytest.raises(IllegalTransition):
-        danger.confirm(confirmed, a_confirmation(), DISPATCHER, DangerCategories(), now=NOW)
+        danger.confirm(confirmed, a_confirmation(), DISPATCHER, now=NOW)
 
 
 def test_classifying_a_danger_confirms_it() -> None:
@@ -150,14 +136,14 @@ def test_classifying_a_danger_confirms_it() -> None:
 
 def test_a_danger_can_come_out_with_the_answer_to_a_question() -> None:
     waiting = a_case(state=State.AWAITING_REPORTER, question="请问具体在什么位置?")
-    case = triage.answer_question(waiting, an_answer(), RESIDENT, recognised=True, now=NOW).case
+    case = triage.answer_question(waiting, an_answer(), RESIDENT, recognised=GAS, now=NOW).case
     assert (case.danger, case.danger_status, case.danger_due_at) == (True, DangerStatus.SUSPECTED, IN_TIME)
     assert not triage.answer_question(waiting, an_answer(), RESIDENT, now=NOW).case.danger
 
 
 def test_a_danger_does_not_wait_for_an_answer_and_the_answer_can_still_come() -> None:
     waiting = msgspec.structs.replace(recognised().case, state=State.AWAITING_REPORTER, question="哪一栋?")
-    case = danger.time_out(waiting, DangerCategories(LEAK), now=TOO_LATE).case
+    case = timed_out(waiting).case
     assert (case.state, case.lead) == (State.CLASSIFIED, "RQS")
     case = triage.answer_question(case, an_answer(text="5栋"), RESIDENT, now=TOO_LATE).case
     assert (case.state, case.answer, case.danger_due_at) == (State.CLASSIFIED, "5栋", None)
@@ -179,7 +165,9 @@ def test_a_danger_is_merged_only_into_another_that_is_still_being_dealt_with() -
 @pytest.mark.parametrize("is_recognised", [True, False])
 def test_the_second_case_of_a_split_has_a_danger_only_by_its_own_words(*, is_recognised: bool) -> None:
     case = recognised(LEAK).case
-    first, second = splitting.split(case, a_split(), DISPATCHER, GRID, "2", recognised=is_recognised, now=NOW)
+    first, second = splitting.split(
+        case, a_split(), DISPATCHER, GRID, "2", recognised=GAS if is_recognised else None, now=NOW
+    )
     assert first.case.danger
     assert (second.case.danger, second.case.danger_due_at) == (
         is_recognised,
@@ -189,7 +177,7 @@ def test_the_second_case_of_a_split_has_a_danger_only_by_its_own_words(*, is_rec
 
 def test_an_informers_address_is_passed_on_only_while_a_danger_is_in_force() -> None:
     suspected = recognised(confidential=True).case
-    alerted = danger.time_out(suspected, DangerCategories(LEAK), now=TOO_LATE).case
+    alerted = timed_out(suspected).case
     dismissed = danger.dismiss(alerted, a_dismissal(), DISPATCHER, None, now=TOO_LATE).case
     assert [disclosure_for(WORKER, each).exactly for each in (suspected, alerted, dismissed)] == [
         False,

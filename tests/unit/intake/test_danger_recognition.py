@@ -10,7 +10,7 @@ from contracts.intake.views.danger import DangerRule, WordList
 from contracts.limits import LONGEST_TEXT
 from services.intake.danger import resemblance, training
 from services.intake.danger.defaults import default_rules
-from services.intake.danger.recogniser import Recogniser, UnreadableRule
+from services.intake.danger.recogniser import Recogniser, Recognition, UnreadableRule
 from services.intake.danger.repository import default_recogniser
 from services.registry.places import reference_data
 
@@ -52,11 +52,34 @@ def own(*lines: str, **more) -> Recogniser:
     return Recogniser(msgspec.structs.replace(default_rules(), rules=(rule,), examples=False, **more))
 
 
-def test_nine_in_ten_dangers_that_were_written_without_sight_of_the_rules_are_recognised() -> None:
+def test_nearly_all_dangers_that_were_written_without_sight_of_the_rules_are_recognised() -> None:
     dangers, look_alikes = labelled("unseen_dangers.txt", "+"), labelled("unseen_dangers.txt", "-")
     assert (len(dangers), len(look_alikes)) == (100, 100)
-    assert len(alarms(dangers)) >= 90
+    assert len(alarms(dangers)) >= 97
     assert len(alarms(look_alikes)) <= 5
+
+
+@pytest.mark.parametrize(
+    ("text", "certain"),
+    [
+        ("楼道里有煤气味", True),
+        (CLOSING * 6 + "楼道里有煤气味", False),
+        (CLOSING * 6 + "楼道里有煤气味，请尽快派人", False),
+        ("快来人！" + CLOSING * 6 + "楼道里有煤气味", True),
+        (CLOSING * 6 + "去年冬天电线老化，车棚起火。", None),
+        (CLOSING * 6 + "去年冬天电线老化，现在车棚起火。", False),
+    ],
+)
+def test_a_long_letter_is_certain_only_with_a_call_for_help_and_its_memories_do_not_count(text, certain):
+    found = default_recogniser().recognise(text)
+    assert (found and found.certain) is certain
+
+
+def test_a_cold_flat_is_told_from_somebody_who_is_freezing() -> None:
+    freezing = "没暖气，我奶奶浑身冰凉，说话含糊，老想睡"
+    assert alarms(["屋里越来越凉，有没有人管", "冷得人待不住", "暖气停了一宿，窗户都结冰了", freezing]) == [
+        freezing
+    ]
 
 
 def test_no_plainly_worded_danger_is_missed() -> None:
@@ -166,7 +189,7 @@ def test_a_leak_or_a_dark_lamp_is_told_from_a_danger_in_similar_words(repair: st
 
 def test_a_danger_that_is_only_described_is_recognised_by_the_examples_unless_they_are_turned_off() -> None:
     text = "我爸歪在椅子上怎么摇都不睁眼"
-    assert default_recogniser().recognise(text) == (text, None, None)
+    assert default_recogniser().recognise(text) == Recognition(text, certain=False)
     assert Recogniser(msgspec.structs.replace(default_rules(), examples=False)).recognise(text) is None
 
 
@@ -213,7 +236,7 @@ def test_a_district_adds_its_own_misspellings() -> None:
     )
 
 
-@pytest.mark.parametrize("piece", [ADDRESS, "没有着火", "有人", "a fire drill "])
+@pytest.mark.parametrize("piece", [ADDRESS, "没有着火", "有人", "a fire drill ", "去年"])
 def test_the_time_grows_no_faster_than_the_text(piece: str) -> None:
     def took_s(length: int) -> float:
         began = time.process_time()

@@ -38,10 +38,11 @@ from services.governance.meeting import handlers as governance_handlers
 from services.governance.meeting import repository as conference
 from services.governance.meeting.lifecycle import State as ItemState
 from services.governance.reference import repository as known
-from services.intake.case import danger_handlers, timers
+from services.intake.case import danger_handlers, danger_timers, timers
 from services.intake.case import handlers as intake_handlers
 from services.intake.case import repository as cases
 from services.intake.case.case import Case
+from services.intake.case.persistence import save
 from services.intake.case.time_limits import CurrentDeadline, current_deadline
 from services.intake.danger.repository import CurrentRecogniser, default_recogniser
 from services.intake.reference import repository as mirror
@@ -97,6 +98,15 @@ class Loop:
         self.case_id = UUID(int=1)
         self.master_id = UUID(int=2)
         self.services = {each.name: each for each in (_intake(), _dispatch(), _governance())}
+        for code, category in CATEGORIES.items():
+            self.define(code, *category)
+
+    def define(self, code: str, department: str, urgency: Urgency, limit: str, kind=Kind.COMPONENT) -> None:
+        """Tell intake and dispatch of a category."""
+        common = {"department": department, "urgency": urgency, "kind": kind, "valid_from": LONG_AGO}
+        self.services["intake"].tables[mirror.CategoryStore][code] = Category(code=code, **common)
+        held = Assignment(category=code, limit=limit, **common)
+        self.services["dispatch"].tables[matrix.Responsibilities][code] = Matrix(assignments=(held,))
 
     # What is asked.
 
@@ -131,7 +141,9 @@ class Loop:
         service = self.services["intake"]
         for case in self.cases():
             with service.writing(now=self.now, principal=the_system()) as uow:
-                timers.enforce_limit(case, uow)
+                if case.danger_due_at is not None and case.danger_due_at < self.now:
+                    save(danger_timers.confirm_overdue(case, uow), uow)
+                timers.enforce_limit(uow.store(cases.CaseStore).get(case.case_id), uow)
 
     # What is told.
 
@@ -237,25 +249,8 @@ def _intake() -> MemoryService:
     service.tables[mirror.PlaceStore][GRID] = Place(
         code=GRID, tier=Tier.GRID, parent=COMMUNITY, valid_from=LONG_AGO, valid_to=None, above="140303"
     )
-    service.tables[mirror.CategoryStore].update({code: _category(code) for code in CATEGORIES})
     service.tables[mirror.DepartmentStore].update({code: Department(code=code) for code in OFFICERS})
     return service
-
-
-def _category(code: str) -> Category:
-    department, urgency, _ = CATEGORIES[code]
-    fields: dict[str, Any] = {
-        "code": code,
-        "kind": Kind.COMPONENT,
-        "department": department,
-        "urgency": urgency,
-        "valid_from": LONG_AGO,
-        "small": False,
-        "photos": False,
-        "name": "路灯故障",
-        "valid_to": None,
-    }
-    return Category(**{name: fields[name] for name in Category.__struct_fields__})
 
 
 def _dispatch() -> MemoryService:
@@ -269,11 +264,6 @@ def _dispatch() -> MemoryService:
             orders.Orders: {"peek": orders.Orders.get},
         },
     )
-    for code, (department, urgency, limit) in CATEGORIES.items():
-        held = Assignment(
-            category=code, valid_from=LONG_AGO, department=department, kind="C", urgency=urgency, limit=limit
-        )
-        service.tables[matrix.Responsibilities][code] = Matrix(assignments=(held,))
     service.tables[matrix.Departments].update(
         {code: matrix.Department(code, code, code) for code in OFFICERS}
     )

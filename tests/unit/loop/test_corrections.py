@@ -7,12 +7,11 @@ import msgspec
 import pytest
 
 from contracts.intake.commands.cases import MergeCase
-from contracts.vocabulary import Urgency
 from services.intake.case.case import Case
 from services.intake.case.lifecycle import State
 from services.intake.case.repository import Timeline
 from services.intake.figures.projection import update_tallies
-from tests.unit.loop.loop import CATEGORY, DISPATCHER, GAS, NEIGHBOUR, PIPES, REPORT, SLOW, Loop, deed
+from tests.unit.loop.loop import CATEGORY, DISPATCHER, NEIGHBOUR, PIPES, REPORT, SLOW, Loop, deed
 
 
 def after(*names: str) -> Loop:
@@ -97,15 +96,6 @@ def test_the_offer_after_a_failed_check_says_that_a_life_is_in_danger() -> None:
     loop = after("smell gas", "confirm the danger", "ZJJ signs", "ZJJ completes", "fail the check")
     offer = msgspec.json.decode(loop.services["dispatch"].lines["dispatch", str(loop.case_id)][-1].data)
     assert (offer["reason"], offer["danger"]) == ("rework", True)
-
-
-def test_a_confirmed_danger_takes_the_order_to_its_department_and_a_dismissal_takes_it_back() -> None:
-    loop = after("classify", "CGJ signs", "smell gas", "confirm the danger")
-    assert orders_of(loop) == [("CGJ", "recalled", CATEGORY), ("ZJJ", "offered", GAS)]
-    assert (case_of(loop).urgency, loop.orders()[-1].danger) == (Urgency.URGENT, True)
-    loop.walk("dismiss the danger")
-    assert orders_of(loop)[1:] == [("ZJJ", "recalled", GAS), ("CGJ", "offered", CATEGORY)]
-    assert (case_of(loop).urgency, loop.orders()[-1].danger) == (Urgency.NORMAL, False)
 
 
 def test_a_dismissal_leaves_a_category_that_the_dispatcher_has_chosen_since() -> None:

@@ -64,6 +64,9 @@ _MORE: dict[type[Any], dict[str, Any]] = {
     intake.CaseConfidentialityChanged: {"confidential": True},
     intake.CaseHandedOver: {"to": COLLEAGUE},
     intake.CaseDangerConfirmed: {"lead": "CGJ", "alerted": False},
+    intake.CaseDangerStated: {"in_danger": True},
+    intake.CaseDangerEscalated: {"to": (DISPATCHER,)},
+    intake.CaseRecordingUnheard: {},
     intake.CaseDangerDismissed: {"lead": "CGJ", "alerted": True},
     intake.CaseSplit: {"other_id": MASTER},
     intake.CaseSettled: {

@@ -164,6 +164,7 @@ def test_only_messages_that_warn_of_a_danger_are_marked() -> None:
         "case.danger",
         "case.reported_danger",
         "order.danger",
+        "case.danger_escalated",
         "announcement.danger",
         "watch.missed",
         "watch.worker_called",
@@ -197,7 +198,7 @@ def test_only_a_person_has_messages() -> None:
     ("roles", "relations"),
     [
         ((Role.RESIDENT,), set()),
-        ((Role.OPERATOR, Role.INSPECTOR, Role.HOTLINE), set()),
+        ((Role.OPERATOR, Role.INSPECTOR, Role.HOTLINE), {Relation(Role.INSPECTOR)}),
         ((Role.COMMITTEE,), {Relation(Role.COMMITTEE, "c01")}),
         ((Role.GRID_WORKER,), {Relation(Role.GRID_WORKER, "c01-g01")}),
         ((Role.CLERK,), {Relation(Role.CLERK, "c01")}),

@@ -5,9 +5,16 @@ import msgspec
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.lifecycle import Trigger
 from chassis.local_time import local_day
-from contracts.intake.events import CaseCancelled, CaseCategoryCorrected, CaseClassified
+from contracts.intake.events import (
+    CaseCancelled,
+    CaseCategoryCorrected,
+    CaseClassified,
+    CaseDangerConfirmed,
+    CaseDangerDismissed,
+    CaseEvent,
+)
 from services.dispatch.deadline.clock import clock_of
-from services.dispatch.responsibility.matrix import limit_on
+from services.dispatch.responsibility.matrix import fits_a_rescue, limit_on
 from services.dispatch.responsibility.repository import Responsibilities
 from services.dispatch.work_order import offering, requests
 from services.dispatch.work_order.callers import CENTRE, INTAKE
@@ -22,6 +29,7 @@ REASSIGNED = (
     "区指导中心已更正类别或承办部门。 The guidance centre has corrected the category or the departments."
 )
 WITHDRAWN = "上报人已撤回。 The reporter has withdrawn the report."
+CALLED_OFF = "险情已排除，无需救援。 No life is in danger; the rescue is called off."
 
 Assignment = CaseClassified | CaseCategoryCorrected
 
@@ -55,6 +63,25 @@ def case_withdrawn(event: CaseCancelled, uow: UnitOfWork) -> None:
     save_order(offering.mark_followed(_recall_if_open(order, WITHDRAWN, uow)), uow)
 
 
+def danger_confirmed(event: CaseDangerConfirmed, uow: UnitOfWork) -> None:
+    """确认危险: flag the order; if it is the rescue, see that it runs and has a rescue's time limit."""
+    order = _flag_danger(event, uow)
+    if order is None or not event.rescue or event.lead is None:
+        return
+    was_called_off = order.state is State.RECALLED and order.ending and order.ending.text == CALLED_OFF
+    is_slow = order.state is State.SUSPENDED or (order.is_running and not fits_a_rescue(order.limit))
+    if was_called_off or is_slow:
+        same = msgspec.to_builtins(event) | {"lead": order.lead, "co_handlers": order.co_handlers}
+        category_corrected(msgspec.convert(same, CaseCategoryCorrected), uow)
+
+
+def danger_dismissed(event: CaseDangerDismissed, uow: UnitOfWork) -> None:
+    """排除危险: clear the order's flag, and recall the order if it was only a rescue."""
+    order = _flag_danger(event, uow)
+    if order is not None and event.called_off:
+        _recall_if_open(order, CALLED_OFF, uow)
+
+
 def classified_again(event: CaseClassified, record: CaseRecord, uow: UnitOfWork) -> None:
     """派遣: offer a new order for a case that was merged or withdrawn, and has been restored."""
     order = uow.store(Orders).get(record.order_id)
@@ -62,10 +89,26 @@ def classified_again(event: CaseClassified, record: CaseRecord, uow: UnitOfWork)
     _offer_anew(order, _save_category(msgspec.structs.replace(record, merged=False), event, uow), event, uow)
 
 
+def _flag_danger(event: CaseEvent, uow: UnitOfWork) -> WorkOrder | None:
+    """Return the case's order with the event's danger flag, which puts it first in its department's list."""
+    record = uow.store(Cases).get(event.case_id)
+    order = None if record is None else uow.store(Orders).get(record.order_id)
+    if order is not None and order.danger is not event.danger:
+        order = msgspec.structs.replace(order, danger=event.danger, version=order.version + 1)
+        save_order(order, uow)
+    return order
+
+
 def _save_category(record: CaseRecord, event: Assignment, uow: UnitOfWork) -> CaseRecord:
     """Save a record with the event's category and, if that is another, the limit that it has today."""
-    if record.category != event.category:
-        limit = limit_on(uow.store(Responsibilities).get(event.category), local_day(event.at), event.urgency)
+    is_rescue = event.rescue is True
+    if record.category != event.category or (is_rescue and not fits_a_rescue(record.limit)):
+        limit = limit_on(
+            uow.store(Responsibilities).get(event.category),
+            local_day(event.at),
+            event.urgency,
+            rescue=is_rescue,
+        )
         record = msgspec.structs.replace(record, category=event.category, limit=limit)
     uow.store(Cases).put(record.case_id, record)
     return record

@@ -48,10 +48,11 @@ _OF_STREET = "c.community = ANY(ARRAY(SELECT code FROM places WHERE street = %(s
 IS_CONFIDENTIAL = f"(c.confidential_by IS NOT NULL OR c.category IS NOT DISTINCT FROM '{WRONGDOING}')"
 _TO_REDACT = f"{IS_CONFIDENTIAL} AND c.redaction IS NULL AND c.lead IS NOT NULL AND {_UNFINISHED}"
 # As `Case.unheard` says it.
-_UNHEARD = f"""{_UNFINISHED} AND c.documents @> '[{{"kind": "sound", "stage": "report"}}]'
+_UNHEARD = f"""{_UNFINISHED} AND c.rescue_of IS NULL
+    AND c.documents @> '[{{"kind": "sound", "stage": "report"}}]'
     AND NOT jsonb_path_exists(c.additions, '$[*] ? (@.role != "{By.REPORTER}")')"""
 _LIVE_DANGER = f"""{_UNFINISHED} AND c.danger AND c.danger_status IS DISTINCT FROM 'suspected'
-    AND c.state IN ({", ".join(f"'{each}'" for each in UNRESOLVED)})"""
+    AND c.rescue_id IS NULL AND c.state IN ({", ".join(f"'{each}'" for each in UNRESOLVED)})"""
 # What the caller may read of a text or an address, as in `disclosure.py`: a match would give the rest away.
 _READABLE = """CASE
     WHEN w.keys && %(own_tags)s THEN w.{column}

@@ -38,6 +38,7 @@ _SUMMARY = (
     "updated_at",
     "version",
     "danger",
+    "alarm",
 )
 _DUE = ("due_at", "due_provisional")
 _WAIT = Wait.__struct_fields__
@@ -201,6 +202,9 @@ class _PageReader:
         limits = dict(zip(_WAIT, rest, strict=False))
         wait = None if limits["case_id"] is None else msgspec.convert(limits, Wait)
         due = current_deadline(state, wait, due_at=due_at, provisional=provisional)
+        alarm = params.pop("alarm") or {}
+        if params["danger"]:
+            params |= {"certain": not alarm.get("possible"), "danger_denied": alarm.get("denied", False)}
         summary = CaseSummary(**params, step=SIX_STEPS[state], attempts=attempts, **due._asdict())
         return ListRow(summary, tuple(rest[len(_WAIT) :]))
 

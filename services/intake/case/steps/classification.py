@@ -96,7 +96,7 @@ def correct_category(
 
 
 def correct_by_rule(case: Case, category: Category, *, lead: str | None = None, now: datetime) -> Outcome:
-    """更正类别 by rule, because a danger was confirmed or dismissed."""
+    """更正类别 by rule, because a danger was dismissed."""
     facts = GuardInput(by=By.RULE, now=now, category=category)
     return _apply_correction(case, facts, Actor(By.RULE, now), lead=lead, co_handlers=None)
 

@@ -26,6 +26,7 @@ from services.intake.case.guards import VISIBLE_KINDS, GuardInput
 from services.intake.case.lifecycle import By, Step, transition
 from services.intake.case.steps import danger
 from services.intake.case.steps.placing import placed, with_stated_place
+from services.intake.danger.recogniser import Recognition
 from services.intake.reference.values import Grid
 from services.refusals import EvidenceMissing
 
@@ -103,9 +104,14 @@ def remove_evidence(case: Case, command: RemoveEvidence, principal: Principal, *
 
 
 def add_text(
-    case: Case, command: AddText, principal: Principal, *, recognised: bool = False, now: datetime
+    case: Case,
+    command: AddText,
+    principal: Principal,
+    *,
+    recognised: Recognition | None = None,
+    now: datetime,
 ) -> Outcome:
-    """补充说明: add words to the report; `recognised` is true if the danger rules match them.
+    """补充说明: add words to the report; `recognised` is the danger in them.
 
     What staff write down of a report that was only spoken becomes its text too, for lists and departments.
     """
@@ -126,13 +132,13 @@ def add_text(
             "address": with_stated_place(case.address, text) if may_state_place else case.address,
             "additions": (*case.additions, Addition(at=actor.now, role=actor.by, text=text)),
             "documents": documents,
-            **danger.changes_for_addition(case, recognised=recognised, now=now),
+            **danger.changes_for_words(case, recognised, now=now),
         },
         detail={"text": text},
         event_fields={
             "state": case.state,
             "lead": case.lead,
-            "suspected": recognised,
+            "suspected": recognised is not None,
             "confidential": case.confidential,
         },
     )

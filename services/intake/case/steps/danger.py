@@ -1,89 +1,122 @@
-"""Danger to life 生命危险: raising, confirming and dismissing it, and routing the case. Pure."""
+"""Danger to life 生命危险: raising, confirming and dismissing it. `rescue.py` sends the rescuer. Pure."""
 
 from datetime import datetime, timedelta
 from functools import partial
-from typing import NamedTuple
 
-import msgspec
+from msgspec import UNSET
+from msgspec.structs import replace
 
 from chassis.lifecycle import Trigger
 from chassis.principal import Principal
-from contracts.intake.commands.danger import ConfirmDanger, DismissDanger
+from chassis.refusal import Forbidden
+from contracts.intake.commands.danger import ConfirmDanger, DismissDanger, StateDanger
+from contracts.intake.events import CaseDangerStated
 from contracts.intake.views.danger import DangerStatus
 from contracts.vocabulary import Urgency
-from services.intake.case.case import Actor, Case, Outcome, Routing, actor_for, advance, followed_by
+from services.intake.case.authority import authorize
+from services.intake.case.case import (
+    Actor,
+    Alarm,
+    Case,
+    Outcome,
+    actor_for,
+    advance,
+    followed_by,
+    record_event,
+)
+from services.intake.case.errors import NoLiveDanger
 from services.intake.case.guards import GuardInput
 from services.intake.case.lifecycle import CASE, UNRESOLVED, By, Row, State, Step, transition
 from services.intake.case.steps.classification import classify_by_rule, correct_by_rule, waits_for_dispatcher
+from services.intake.danger.recogniser import Recognition
 from services.intake.reference.values import Category
 
-ANSWER_WITHIN = timedelta(minutes=5)
+ANSWER_WITHIN, ANSWER_LETTER_WITHIN = timedelta(minutes=5), timedelta(minutes=15)
 # With these the grid worker has been woken, and the department if there is one.
 _IN_FORCE = frozenset({DangerStatus.ALERTED, DangerStatus.CONFIRMED})
 
 
-class DangerCategories(NamedTuple):
-    """The candidate categories for a confirmed danger; a category that is not in force is None."""
+def flag_report(
+    case: Case, found: Recognition | None, *, ticked: bool = False, is_rescue: bool = False, now: datetime
+) -> Case:
+    """Flag a new case as a danger if the reporter ticked the box or its words were recognised.
 
-    of_rule: Category | None = None
-    named: Category | None = None
-    other: Category | None = None
-
-    @property
-    def first(self) -> Category | None:
-        """The first available of: the matching rule's category, the reporter's choice, the fallback."""
-        return self.of_rule or self.named or self.other
-
-
-def flag_report(case: Case, *, ticked: bool, recognised: bool, now: datetime) -> Case:
-    """Flag a new case as a danger if the reporter ticked the box or the danger rules matched.
-
-    If the category is urgent, the alert is raised at once.
+    One whose urgent category `is_rescue` has its rescuer at once, and so needs no timer.
     """
-    if not (ticked or recognised):
+    if ticked:
+        found = (found or Recognition(""))._replace(certain=True)
+    if found is None:
         return case
     is_urgent = case.urgency is Urgency.URGENT
-    return msgspec.structs.replace(
+    is_alerted = ticked or (is_urgent and (found.certain or is_rescue))
+    return replace(
         case,
         danger=True,
-        danger_status=DangerStatus.ALERTED if ticked or is_urgent else DangerStatus.SUSPECTED,
-        danger_due_at=None if is_urgent else now + ANSWER_WITHIN,
+        danger_status=DangerStatus.ALERTED if is_alerted else DangerStatus.SUSPECTED,
+        danger_due_at=None if is_urgent and is_rescue else now + _time_to_answer(found),
+        alarm=_new_alarm(found, now),
     )
 
 
-def changes_for_answer(case: Case, *, recognised: bool, now: datetime) -> dict[str, object]:
-    """Return the field changes that send a danger in the reporter's answer to the dispatcher."""
-    if not (case.danger or recognised):
+def changes_for_words(case: Case, found: Recognition | None, *, now: datetime) -> dict[str, object]:
+    """Return the field changes for a danger in an answer or an addition, which outweighs an earlier No."""
+    if found is None or case.state not in UNRESOLVED:
         return {}
-    if case.danger and case.lead is not None:
-        return {}
-    status = case.danger_status if case.danger else DangerStatus.SUSPECTED
-    return {"danger": True, "danger_status": status, "danger_due_at": now + ANSWER_WITHIN}
+    due_at, alarm = now + _time_to_answer(found), case.current_alarm
+    if not case.danger:
+        alarm = replace(_new_alarm(found, now), routed_to=alarm.routed_to)
+        return {
+            "danger": True,
+            "danger_status": DangerStatus.SUSPECTED,
+            "danger_due_at": due_at,
+            "alarm": alarm,
+        }
+    possible = alarm.possible and not found.certain
+    alarm = replace(alarm, kind=found.rule or alarm.kind, possible=possible, denied=False)
+    return {"danger_due_at": _timer(case, latest=due_at), "alarm": alarm}
 
 
-def changes_for_addition(case: Case, *, recognised: bool, now: datetime) -> dict[str, object]:
-    """Return the field changes that send a new danger in added words to the dispatcher."""
-    is_new = recognised and not case.danger and case.state in UNRESOLVED
-    return changes_for_answer(case, recognised=True, now=now) if is_new else {}
+def state(case: Case, command: StateDanger, principal: Principal, *, now: datetime) -> Outcome:
+    """答复有无危险: record whether the reporter sees a danger. Raises: Forbidden, ForeignGrid, NoLiveDanger.
+
+    Yes counts like the ticked box, even after a dismissal. No changes nothing about a certain danger.
+    """
+    actor = Actor(_speaker(case, principal), now, principal.account)
+    if case.state not in UNRESOLVED:
+        raise NoLiveDanger
+    if case.certain or not (command.in_danger or (case.danger and not case.danger_denied)):
+        return Outcome(case, (), ())
+    if command.in_danger:
+        changes = changes_for_words(case, Recognition("", certain=True), now=now)
+        changes |= {} if case.beyond_limit else {"danger_status": DangerStatus.ALERTED}
+    else:
+        changes = {"danger_due_at": None, "alarm": replace(case.current_alarm, denied=True)}
+    return record_event(
+        replace(case, **changes),
+        actor,
+        step=Step.STATE_DANGER,
+        emits=CaseDangerStated,
+        detail={"in_danger": str(command.in_danger).lower()},
+        event_fields={"in_danger": command.in_danger},
+        kind=Trigger.COMMAND,
+    )
 
 
-def confirm(
-    case: Case, command: ConfirmDanger, principal: Principal, categories: DangerCategories, *, now: datetime
-) -> Outcome:
-    """确认危险: a dispatcher confirms the danger, and the case goes to the department for it."""
+def confirm(case: Case, command: ConfirmDanger, principal: Principal, *, now: datetime) -> Outcome:
+    """确认危险: a dispatcher confirms the danger."""
     actor = actor_for(case, Step.CONFIRM_DANGER, principal, command.expected_version, now=now)
     row = transition(case.state, Step.CONFIRM_DANGER, _guard_input(case, actor))
-    return _route_danger(_apply_confirmation(case, row, actor, DangerStatus.CONFIRMED), categories, now=now)
+    return _apply_confirmation(case, row, actor, DangerStatus.CONFIRMED)
 
 
-def time_out(case: Case, categories: DangerCategories, *, now: datetime) -> Outcome:
+def time_out(case: Case, *, now: datetime) -> Outcome:
     """Treat an unanswered danger as confirmed after its timeout; it stays on the dispatcher's desk."""
     actor = Actor(By.SYSTEM, now)
     row = transition(case.state, Step.CONFIRM_DANGER, _guard_input(case, actor), kind=Trigger.TIMER)
     if row is None:
-        return Outcome(msgspec.structs.replace(case, danger_due_at=None), (), ())
+        return Outcome(replace(case, danger_due_at=None), (), ())
     status = DangerStatus.CONFIRMED if case.danger_status is DangerStatus.CONFIRMED else DangerStatus.ALERTED
-    return _route_danger(_apply_confirmation(case, row, actor, status), categories, now=now)
+    return _apply_confirmation(case, row, actor, status)
 
 
 def confirm_implicitly(case: Case, actor: Actor) -> Outcome | None:
@@ -97,33 +130,39 @@ def confirm_implicitly(case: Case, actor: Actor) -> Outcome | None:
 
 
 def dismiss(
-    case: Case, command: DismissDanger, principal: Principal, named: Category | None, *, now: datetime
+    case: Case,
+    command: DismissDanger,
+    principal: Principal,
+    named: Category | None,
+    *,
+    is_only_rescue: bool = False,
+    now: datetime,
 ) -> Outcome:
-    """排除危险: dismiss the danger, so that the case continues as an ordinary report.
-
-    `named` is its category as an ordinary report. If the danger had sent it elsewhere, it goes back there.
-    """
+    """排除危险: dismiss the danger. A repair goes on as `named`, and a rescue is called off."""
     actor = actor_for(case, Step.DISMISS_DANGER, principal, command.expected_version, now=now)
     row = transition(case.state, Step.DISMISS_DANGER, _guard_input(case, actor))
+    was_routed = case.category is not None and case.category == case.current_alarm.routed_to
+    is_called_off = is_only_rescue or was_routed or case.rescue_of is not None
     changes = {
         "danger": False,
         "danger_status": DangerStatus.DISMISSED,
         "danger_due_at": None,
         "before_danger": None,
+        "rescue_id": None,
     }
-    fields = {"lead": case.lead, "alerted": case.danger_status in _IN_FORCE}
+    fields = _answer_fields(case) | {"called_off": is_called_off or UNSET}
     outcome = advance(case, row, actor, changes=changes, detail={}, event_fields=fields)
     before = case.before_danger
     if before is not None and named is not None and named.code != case.category:
         return followed_by(outcome, partial(correct_by_rule, category=named, lead=before.lead, now=now))
-    return outcome if waits_for_dispatcher(outcome.case) else _dispatch_if_possible(outcome, named, now=now)
+    if is_called_off or waits_for_dispatcher(outcome.case):
+        return outcome
+    return dispatch_if_possible(outcome, named, now=now)
 
 
-def reroute_to(case: Case, categories: DangerCategories) -> Category | None:
-    """Return the category for a danger in a case that a department is handling as routine work."""
-    to = categories.of_rule
-    is_routine = case.lead is not None and case.urgency is not Urgency.URGENT
-    return to if is_routine and to is not None and to.code != case.category else None
+def is_confirmed(case: Case) -> bool:
+    """Return whether a danger is confirmed: by a dispatcher, by the timer, or by a rescue category."""
+    return case.danger and case.danger_status in _IN_FORCE and case.danger_due_at is None
 
 
 def can_be_dispatched(case: Case) -> bool:
@@ -131,31 +170,50 @@ def can_be_dispatched(case: Case) -> bool:
     return case.state is State.REPORTED or (case.danger and case.state is State.AWAITING_REPORTER)
 
 
-def _apply_confirmation(case: Case, row: Row, actor: Actor, status: DangerStatus) -> Outcome:
-    changes = {"danger": True, "danger_status": status, "danger_due_at": None}
-    fields = {"lead": case.lead, "alerted": case.danger_status in _IN_FORCE}
-    return advance(case, row, actor, changes=changes, detail={}, event_fields=fields)
-
-
-def _route_danger(confirmed: Outcome, categories: DangerCategories, *, now: datetime) -> Outcome:
-    """Send a confirmed danger to its department, and remember where the case was going before."""
-    case, to = confirmed.case, reroute_to(confirmed.case, categories)
-    if to is None:
-        outcome = _dispatch_if_possible(confirmed, categories.first, now=now)
-    else:
-        # The department that is about to lose the order is not woken.
-        told = tuple(msgspec.structs.replace(each, lead=None) for each in confirmed.events)
-        outcome = followed_by(confirmed._replace(events=told), partial(correct_by_rule, category=to, now=now))
-    if case.category is None or case.category == outcome.case.category:
-        return outcome
-    before = Routing(category=case.category, lead=case.lead)
-    return outcome._replace(case=msgspec.structs.replace(outcome.case, before_danger=before))
-
-
-def _dispatch_if_possible(outcome: Outcome, category: Category | None, *, now: datetime) -> Outcome:
+def dispatch_if_possible(outcome: Outcome, category: Category | None, *, now: datetime) -> Outcome:
+    """Follow a step with the classification by rule, if the case waits for one."""
     if category is None or not can_be_dispatched(outcome.case):
         return outcome
     return followed_by(outcome, lambda case: classify_by_rule(case, category, now=now))
+
+
+def as_rescue(outcome: Outcome) -> Outcome:
+    """Mark the events of a step, so that dispatch gives the order a rescue's time limit."""
+    return outcome._replace(events=tuple(replace(each, rescue=True) for each in outcome.events))
+
+
+def _new_alarm(found: Recognition, now: datetime) -> Alarm:
+    return Alarm(since=now, kind=found.rule, possible=not found.certain)
+
+
+def _time_to_answer(found: Recognition) -> timedelta:
+    return ANSWER_LETTER_WITHIN if found.in_letter and not found.certain else ANSWER_WITHIN
+
+
+def _timer(case: Case, *, latest: datetime) -> datetime | None:
+    """Return when a known danger counts as confirmed; None if it does already, or never will by itself."""
+    return None if is_confirmed(case) or case.beyond_limit else min(latest, case.danger_due_at or latest)
+
+
+def _speaker(case: Case, principal: Principal) -> By:
+    """Return the role of the reporter, or of the staff who took the call, even a confidential one."""
+    if case.is_reported_by(principal.account):
+        return By.REPORTER
+    if not case.is_relayed:
+        raise Forbidden
+    return authorize(principal, frozenset({case.reported_by}), case.access_scope)
+
+
+def _apply_confirmation(case: Case, row: Row, actor: Actor, status: DangerStatus) -> Outcome:
+    alarm = case.current_alarm if case.danger else replace(case.current_alarm, since=actor.now)
+    if status is DangerStatus.CONFIRMED:
+        alarm = replace(alarm, possible=False, denied=False, in_flood=False)
+    changes = {"danger": True, "danger_status": status, "danger_due_at": None, "alarm": alarm}
+    return advance(case, row, actor, changes=changes, detail={}, event_fields=_answer_fields(case))
+
+
+def _answer_fields(case: Case) -> dict[str, object]:
+    return {"lead": case.lead, "alerted": case.danger_status in _IN_FORCE}
 
 
 def _guard_input(case: Case, actor: Actor) -> GuardInput:

@@ -4,25 +4,27 @@ from datetime import datetime
 
 from msgspec.structs import replace
 
+from contracts.intake.commands.cases import Allowance
 from contracts.intake.views.danger import DangerStatus
 from services.intake.case.case import Case
 from services.intake.case.errors import GuestLimit
 from services.intake.case.steps.danger import ANSWER_WITHIN
 
 
-def held_for_dispatcher(case: Case, *, is_beyond_limit: bool, now: datetime) -> Case:
+def held_for_dispatcher(case: Case, exceeded: Allowance | None, *, now: datetime) -> Case:
     """Return a guest's new case, in which even an urgent danger goes to a dispatcher first.
 
     Beyond the limit only a danger is taken. It loses its category and its timer, so that a flood reaches no
     department by itself. Raises: GuestLimit.
     """
-    if not is_beyond_limit:
-        return replace(case, danger_due_at=now + ANSWER_WITHIN) if case.danger else case
+    if exceeded is None:
+        return replace(case, danger_due_at=case.danger_due_at or now + ANSWER_WITHIN) if case.danger else case
     if not case.danger:
         raise GuestLimit
     return replace(
         case,
         beyond_limit=True,
+        alarm=replace(case.current_alarm, in_flood=exceeded is Allowance.FLOODED),
         danger_status=DangerStatus.SUSPECTED,
         danger_due_at=None,
         category=None,

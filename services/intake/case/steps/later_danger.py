@@ -5,6 +5,7 @@ from datetime import datetime
 from msgspec.structs import replace
 
 from chassis.principal import Principal
+from contracts.intake.commands.cases import Allowance
 from contracts.intake.events import CaseTextAdded
 from contracts.limits import LONGEST_TEXT
 from contracts.vocabulary import Evidence
@@ -12,11 +13,12 @@ from services.intake.case.case import Case, Outcome
 from services.intake.case.lifecycle import UNRESOLVED, By, State, Step
 from services.intake.case.steps import danger, guests, splitting
 from services.intake.case.steps.splitting import SecondCase, SplitOutcome
+from services.intake.danger.recogniser import Recognition
 
 
 def is_live(case: Case) -> bool:
     """Return whether a case is a danger that the dispatcher or a department still has."""
-    return case.danger and case.state in UNRESOLVED
+    return case.holds_danger and case.state in UNRESOLVED
 
 
 def is_disputed(case: Case, principal: Principal) -> bool:
@@ -24,20 +26,20 @@ def is_disputed(case: Case, principal: Principal) -> bool:
 
     "Still not fixed" names no danger, so no rule would recognise it. Raises: ForeignGrid, Forbidden.
     """
-    is_answered = case.danger and case.state is State.ANSWERED
+    is_answered = case.holds_danger and case.state is State.ANSWERED
     return is_answered and case.role_of(principal, Step.ADD_TEXT) is not By.DISPATCHER
 
 
 def report(
-    step: Outcome, second: SecondCase, evidence: tuple[Evidence, ...], *, now: datetime
+    step: Outcome, second: SecondCase, found: Recognition, evidence: tuple[Evidence, ...], *, now: datetime
 ) -> SplitOutcome:
     """Report the words of a step as a new danger, and link both cases."""
     case = step.case
     second = second._replace(text=_with_first_report(second.text, case))
     new = splitting.second_case(replace(case, reported_at=now, occurred_at=now), second)
-    new = danger.flag_report(new, ticked=False, recognised=True, now=now)
+    new = danger.flag_report(new, found, now=now)
     if case.beyond_limit:
-        new = guests.held_for_dispatcher(new, is_beyond_limit=True, now=now)
+        new = guests.held_for_dispatcher(new, Allowance.FLOODED, now=now)
     first = with_link(step, new)._replace(
         case=replace(case, split_with=(*case.split_with, new.case_id)),
         # The new report wakes the dispatchers.
@@ -57,7 +59,7 @@ def with_link(step: Outcome, to: Case) -> Outcome:
 
 def _with_first_report(text: str, case: Case) -> str:
     """Return new words followed by the earlier ones, which may say what the danger is and where."""
-    said = (case.text, case.answer, *(each.text for each in case.additions))
+    said = (case.text, *case.later_words)
     earlier = "\n".join(each for each in said if each and each != text)
     label = "First report: " if text.isascii() else "原上报："
     return f"{text}\n{label}{earlier}"[:LONGEST_TEXT] if earlier else text

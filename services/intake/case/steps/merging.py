@@ -67,8 +67,8 @@ def merge(
         now=now,
         same_case=command.master_id == case.case_id,
         master_open=master is not None and master.case.state in STILL_OPEN,
-        danger=case.danger,
-        master_in_danger=master is not None and master.case.danger and master.case.state in UNRESOLVED,
+        danger=case.holds_danger,
+        master_in_danger=master is not None and _covers_danger(master.case, case),
     )
     row = transition(case.state, Step.MERGE, facts)
     assert master is not None, "a case is merged into an open main case only"
@@ -81,6 +81,12 @@ def merge(
         event_fields={"master_id": command.master_id},
     )
     return MergeOutcome(outcome, _combined_supporters(master, _new_supporters(merged, now), now=now))
+
+
+def _covers_danger(master: Case, case: Case) -> bool:
+    """Return whether a main case brings a rescuer as surely as the merged one would."""
+    is_as_sure = master.certain >= case.certain and master.danger_denied <= case.danger_denied
+    return master.holds_danger and master.state in UNRESOLVED and is_as_sure
 
 
 def _new_supporters(merged: SupportedCase, now: datetime) -> Supporters:

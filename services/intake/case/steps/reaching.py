@@ -108,4 +108,4 @@ def complains_about(words: str, department_name: str) -> bool:
 
 
 def _words_of(case: Case) -> str:
-    return "\n".join((case.text, case.answer or "", *(each.text for each in case.additions)))
+    return "\n".join((case.text, *case.later_words))

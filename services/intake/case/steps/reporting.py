@@ -32,6 +32,7 @@ from services.intake.case.lifecycle import By, Row, State, Step, roles_of, trans
 from services.intake.case.steps import danger, guests
 from services.intake.case.steps.classification import classify_by_rule, waits_for_dispatcher
 from services.intake.case.steps.placing import placed
+from services.intake.danger.recogniser import Recognition
 from services.intake.reference.values import Category, Grid
 
 _TEXT = "text"
@@ -49,13 +50,14 @@ _NO_SIGN = (
 class ReportContext(NamedTuple):
     """The data looked up for a new case: its number, grid and category.
 
-    `recognised` is true if the danger rules match the report's text.
+    `recognised` is the danger in its words. `is_rescue` says whether the category's department can rescue.
     """
 
     number: str = ""
     grid: Grid | None = None
     category: Category | None = None
-    recognised: bool = False
+    recognised: Recognition | None = None
+    is_rescue: bool = False
 
 
 def report(command: ReportCase, principal: Principal, context: ReportContext, *, now: datetime) -> Outcome:
@@ -77,7 +79,7 @@ def report(command: ReportCase, principal: Principal, context: ReportContext, *,
         place_named=bool(command.grid_code or command.building or command.household),
         occurred_at=validation.checked_instant(command.occurred_at, "occurred_at", now=now),
         text=validation.cleaned(command.text, _TEXT),
-        danger=command.danger is True or context.recognised,
+        danger=command.danger is True or context.recognised is not None,
         evidence=evidence,
         kind=None if category is None else category.kind,
         urgency=None if category is None else category.urgency,
@@ -87,14 +89,16 @@ def report(command: ReportCase, principal: Principal, context: ReportContext, *,
     case = _new_case(command, context, channel=command.channel, by=by, reporter_id=reporter_id, now=now)
     if is_confidential:
         case = msgspec.structs.replace(case, confidential_by=By.REPORTER)
-    case = danger.flag_report(case, ticked=command.danger is True, recognised=context.recognised, now=now)
+    case = danger.flag_report(
+        case, context.recognised, ticked=command.danger is True, is_rescue=context.is_rescue, now=now
+    )
     named_by_reporter = {} if category is None else {"category": category.code}
     detail = {"channel": case.channel, **named_by_reporter}
     if command.place_in_doubt:
         detail["place_in_doubt"] = "true"
     account = None if command.anonymous else own_account(principal)
     if principal.is_guest:
-        case = guests.held_for_dispatcher(case, is_beyond_limit=bool(command.allowance), now=now)
+        case = guests.held_for_dispatcher(case, command.allowance or None, now=now)
         detail |= {"guest": principal.scope[GUEST]}
         held = record_report(case, row, account=account, evidence=evidence, detail=detail, now=now)
         told = {"by_guest": True, "in_flood": command.allowance is Allowance.FLOODED}
@@ -102,7 +106,10 @@ def report(command: ReportCase, principal: Principal, context: ReportContext, *,
     outcome = record_report(case, row, account=account, evidence=evidence, detail=detail, now=now)
     if command.category is None or waits_for_dispatcher(outcome.case) or (case.danger and category is None):
         return outcome
-    return followed_by(outcome, lambda reported: classify_by_rule(reported, category, now=now))
+    classified = classify_by_rule(outcome.case, category, now=now)
+    return followed_by(
+        outcome, lambda _: danger.as_rescue(classified) if danger.is_confirmed(case) else classified
+    )
 
 
 def _reporter_id(command: ReportCase, principal: Principal, by: By) -> UUID:

@@ -13,6 +13,7 @@ from services.intake.case.guards import GuardInput
 from services.intake.case.lifecycle import By, State, Step, transition
 from services.intake.case.steps import danger
 from services.intake.case.steps.reporting import record_report
+from services.intake.danger.recogniser import Recognition
 from services.intake.reference.values import Grid
 
 # What both cases have from the one report.
@@ -54,13 +55,13 @@ def split(
     grid: Grid,
     number: str,
     *,
-    recognised: bool = False,
+    recognised: Recognition | None = None,
     now: datetime,
 ) -> SplitOutcome:
     """分件: split off a second case, which awaits classification like a separate report.
 
-    A danger flag stays with the original case. The second case is flagged only if `recognised` is true, which
-    means that the danger rules match its own text.
+    A danger flag stays with the original case. The second case is flagged only if a danger is `recognised` in
+    its own text.
     """
     actor = actor_for(case, Step.SPLIT, principal, command.expected_version, now=now)
     text = validation.cleaned(command.text, "text")
@@ -74,11 +75,15 @@ def split(
         event_fields={"other_id": command.second_id},
     )
     new = second_case(case, SecondCase(command.second_id, number, grid, text))
-    new = danger.flag_report(new, ticked=False, recognised=recognised, now=now)
-    evidence = tuple(
+    new = danger.flag_report(new, recognised, now=now)
+    return SplitOutcome(first, record_second(new, case, grid, report_evidence(case), now=now))
+
+
+def report_evidence(case: Case) -> tuple[Evidence, ...]:
+    """Return the files of a report, for a second case."""
+    return tuple(
         Evidence(media_id=each.media_id, sha256=each.sha256, kind=each.kind) for each in case.report_files
     )
-    return SplitOutcome(first, record_second(new, case, grid, evidence, now=now))
 
 
 def second_case(case: Case, second: SecondCase) -> Case:

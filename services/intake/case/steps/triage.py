@@ -33,6 +33,7 @@ from services.intake.case.lifecycle import By, Step, transition
 from services.intake.case.steps import danger
 from services.intake.case.steps.classification import apply_classification
 from services.intake.case.time_limits import Wait, answer_due
+from services.intake.danger.recogniser import Recognition
 from services.intake.reference.values import Category
 
 
@@ -74,11 +75,16 @@ def ask_reporter(
 
 
 def answer_question(
-    case: Case, command: AnswerQuestion, principal: Principal, *, recognised: bool = False, now: datetime
+    case: Case,
+    command: AnswerQuestion,
+    principal: Principal,
+    *,
+    recognised: Recognition | None = None,
+    now: datetime,
 ) -> Outcome:
     """上报人补充: record the reporter's answer, so that triage resumes.
 
-    `recognised` is true if the danger rules match the answer.
+    `recognised` is the danger in the answer.
     """
     actor = actor_for(case, Step.ANSWER_QUESTION, principal, command.expected_version, now=now)
     answer = validation.cleaned(command.text, "text")
@@ -92,7 +98,7 @@ def answer_question(
         changes={
             "answer": answer,
             "documents": with_documents(case, evidence, Stage.REPORT),
-            **danger.changes_for_answer(case, recognised=recognised, now=now),
+            **danger.changes_for_words(case, recognised, now=now),
         },
         detail={"answer": answer},
         event_fields={"evidence": evidence, "lead": case.lead, "co_handlers": case.co_handlers},
@@ -160,9 +166,13 @@ def classify(
     category: Category | None,
     *,
     unknown_departments: tuple[str, ...] = (),
+    is_rescue: bool = False,
     now: datetime,
 ) -> Outcome:
-    """分类: a dispatcher sets the category, and optionally lead and co-handlers. Confirms any danger."""
+    """分类: a dispatcher sets the category, and optionally lead and co-handlers.
+
+    That confirms a certain danger, and a possible one if the category `is_rescue`.
+    """
     actor = actor_for(case, Step.CLASSIFY, principal, command.expected_version, now=now)
     facts = GuardInput(
         by=actor.by, now=now, category=category, danger=case.danger, unknown_departments=unknown_departments
@@ -170,5 +180,7 @@ def classify(
     classify_it = partial(
         apply_classification, facts=facts, actor=actor, lead=command.lead, co_handlers=command.co_handlers
     )
-    confirmed = danger.confirm_implicitly(case, actor) if case.danger else None
+    confirmed = (
+        danger.confirm_implicitly(case, actor) if case.certain or (case.danger and is_rescue) else None
+    )
     return classify_it(case) if confirmed is None else followed_by(confirmed, classify_it)

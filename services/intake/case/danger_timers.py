@@ -1,0 +1,71 @@
+"""Timer jobs for dangers and recordings that nobody attends to. They may run in several processes at once."""
+
+from collections.abc import Callable
+
+from chassis.context import Context
+from chassis.data.clock import cell_now
+from chassis.data.engine import Database
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.principal import the_system
+from contracts.envelope import uuid7
+from services.intake.case.case import Case, Outcome
+from services.intake.case.persistence import save
+from services.intake.case.repository import CaseStore
+from services.intake.case.rescues import with_rescuer
+from services.intake.case.steps import danger, escalation
+from services.intake.danger.duty_list import current_list
+
+_BATCH = 100
+_OVERDUE = "WHERE {0} < %(now)s ORDER BY {0} LIMIT %(limit)s FOR UPDATE SKIP LOCKED"
+# The first line is the condition of the index `cases_danger_open`.
+_UNSIGNED = """
+WHERE danger AND closed_at IS NULL AND aside_at IS NULL
+AND rescue_id IS NULL AND state = ANY(%(states)s) AND (alarm -> 'in_flood' = 'true') IS NOT TRUE
+"""
+
+
+def confirm_all_overdue(database: Database) -> None:
+    """Confirm the dangers that no dispatcher has answered in time, and send their rescuers."""
+    _for_overdue(database, "danger_due_at", confirm_overdue)
+
+
+def confirm_overdue(case: Case, uow: UnitOfWork) -> Outcome:
+    """Return the step that confirms one such danger."""
+    return with_rescuer(danger.time_out(case, now=uow.now), uow)
+
+
+def call_all_listeners(database: Database) -> None:
+    """Wake the dispatchers for the recordings that have waited too long."""
+    _for_overdue(database, "listen_by", lambda case, uow: escalation.call_listener(case, now=uow.now))
+
+
+def escalate_all(database: Database) -> None:
+    """Take the dangers for which no rescuer has signed up the duty list."""
+    with database.reading() as connection:
+        waiting = CaseStore.read(
+            connection, _UNSIGNED, {"states": [each.value for each in escalation.UNSIGNED]}
+        )
+        if not waiting:
+            return
+        levels, now = current_list(connection).levels, cell_now(connection)
+    if due := [case.case_id for case in waiting if escalation.climb(case, levels, now=now)]:
+        with database.writing(_system_context()) as uow:
+            for case in uow.store(CaseStore).lock_unlocked(due):
+                if outcome := escalation.climb(case, levels, now=uow.now):
+                    save(outcome, uow)
+
+
+def _for_overdue(database: Database, column: str, step: Callable[[Case, UnitOfWork], Outcome]) -> None:
+    while True:
+        with database.writing(_system_context()) as uow:
+            cases = uow.store(CaseStore).lock_where(
+                _OVERDUE.format(column), {"now": uow.now, "limit": _BATCH}
+            )
+            for case in cases:
+                save(step(case, uow), uow)
+        if len(cases) < _BATCH:
+            return
+
+
+def _system_context() -> Context:
+    return Context(principal=the_system(), correlation_id=str(uuid7()))

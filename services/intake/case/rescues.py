@@ -1,0 +1,72 @@
+"""Saves the steps that send a rescuer or call one off, and keeps a rescue in step with its repair."""
+
+from collections.abc import Callable
+from contextlib import suppress
+from functools import partial
+
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.refusal import Invalid, Refusal
+from contracts.envelope import uuid7
+from contracts.intake.views.cases import CaseReceipt
+from contracts.limits import LONGEST_TEXT
+from services.intake.case.case import Case, Outcome
+from services.intake.case.persistence import current_grid, load_for_command, next_case_number, save
+from services.intake.case.repository import MergedStore
+from services.intake.case.steps import danger, rescue
+from services.intake.case.steps.later_danger import is_live
+from services.intake.case.steps.splitting import SecondCase
+from services.intake.danger.recogniser import Recogniser, Recognition
+from services.intake.danger.repository import recogniser_of
+from services.intake.reference.repository import category_of
+
+
+def danger_in(case: Case, recogniser: Recogniser) -> Recognition | None:
+    """Return the danger in all that a case's reporter has said."""
+    return recogniser.recognise(case.text, case.address, *case.later_words)
+
+
+def with_rescuer(step: Outcome, uow: UnitOfWork, *, is_chosen: bool = False) -> Outcome:
+    """Return a step after which a confirmed danger has a rescuer; a second case is saved here.
+
+    If the category `is_chosen` by a dispatcher, any rescuer will do, whatever the words. Raises: Invalid.
+    """
+    case = step.case
+    if not (is_live(case) and danger.is_confirmed(case)):
+        return step
+    recogniser = recogniser_of(uow)
+    is_rescue = recogniser.is_rescue(case.category, None)
+    if is_chosen and not is_rescue and case.rescue_of is not None:
+        raise Invalid(
+            "a rescue needs a rescue category; to call it off, dismiss the danger", field="category"
+        )
+    found = None if is_chosen and is_rescue else danger_in(case, recogniser)
+    plan = rescue.plan_for(case, found, recogniser, partial(category_of, uow))
+    if not plan.needs_second_case(case):
+        return rescue.in_own_case(step, plan, now=uow.now)
+    grid = current_grid(uow, case)
+    # The latest words come first: they are likelier to tell of the danger.
+    text = "\n".join((*reversed(case.later_words), case.text)).strip()[:LONGEST_TEXT]
+    second = SecondCase(uuid7(), next_case_number(uow, grid.district), grid, text)
+    outcome = rescue.beside_repair(step, plan, second, now=uow.now)
+    save(outcome.second, uow)
+    return outcome.first
+
+
+def save_or_merge_back(step: Outcome, uow: UnitOfWork) -> CaseReceipt:
+    """Save a step; if it ends a rescue that was called off, merge that into its repair."""
+    case, receipt = step.case, save(step, uow)
+    if case.rescue_of is None or not rescue.is_called_off(case):
+        return receipt
+    repair, merged = load_for_command(uow, case.rescue_of), uow.store(MergedStore)
+    if not repair.aside_at:
+        merged.put(repair.case_id, (*(merged.get(repair.case_id) or ()), case.case_id))
+        receipt = save(rescue.merge_back(case, repair, now=uow.now), uow)
+    return receipt
+
+
+def pass_on(repair: Case, step: Callable[[Case], Outcome], uow: UnitOfWork) -> None:
+    """Repeat new words or a corrected place on the repair's rescue, where the rescuer reads them."""
+    if repair.rescue_id is not None and is_live(case := load_for_command(uow, repair.rescue_id)):
+        # The rescue may have been corrected already, which is no reason to refuse the repair's step.
+        with suppress(Refusal):
+            save(step(case), uow)

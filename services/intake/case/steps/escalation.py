@@ -1,0 +1,58 @@
+"""Waking people when a danger has no rescuer, or a recording has no listener. Pure."""
+
+from collections.abc import Iterable
+from datetime import datetime, timedelta
+from functools import partial
+
+from msgspec.structs import replace
+
+from contracts.intake.events import CaseDangerEscalated, CaseRecordingUnheard
+from contracts.intake.views.danger import DutyLevel
+from services.intake.case.case import Actor, Case, Outcome, event_of, followed_by, record_event
+from services.intake.case.lifecycle import STILL_OPEN, By, State, Step
+
+LISTEN_WITHIN = timedelta(minutes=10)
+UNSIGNED = (State.REPORTED, State.AWAITING_REPORTER, State.CLASSIFIED)
+
+
+def climb(case: Case, levels: Iterable[DutyLevel], *, now: datetime) -> Outcome | None:
+    """上报值班领导: alert the levels of the duty list whose time has come; None if there is none.
+
+    A danger that comes back after a rescuer had signed starts again at the bottom.
+    """
+    alarm = case.current_alarm
+    if not case.holds_danger or case.state not in UNSIGNED or alarm.in_flood:
+        return None
+    since = max(alarm.since, case.state_since) if case.signed else alarm.since
+    outcome = Outcome(replace(case, alarm=replace(alarm, escalated_at=now)), (), ())
+    for level in levels:
+        if (alarm.escalated_at or since) < since + timedelta(minutes=level.after_min) <= now:
+            outcome = followed_by(outcome, partial(_alert, level=level, now=now))
+    return outcome if outcome.events else None
+
+
+def with_listening_time(case: Case, before: Case | None, *, now: datetime) -> Case:
+    """Start the clock of a recording that has just arrived, with the report or after it."""
+    is_new = case.unheard and not (before is not None and before.unheard) and not case.beyond_limit
+    return replace(case, listen_by=now + LISTEN_WITHIN) if is_new else case
+
+
+def call_listener(case: Case, *, now: datetime) -> Outcome:
+    """End the clock of a recording, and wake the dispatchers if it is still unheard."""
+    case = replace(case, listen_by=None)
+    if not case.unheard or case.state not in STILL_OPEN:
+        return Outcome(case, (), ())
+    return Outcome(
+        replace(case, emitted=case.emitted + 1), (event_of(CaseRecordingUnheard, case, now, {}),), ()
+    )
+
+
+def _alert(case: Case, level: DutyLevel, now: datetime) -> Outcome:
+    return record_event(
+        case,
+        Actor(By.SYSTEM, now),
+        step=Step.ESCALATE_DANGER,
+        emits=CaseDangerEscalated,
+        detail={"after_min": str(level.after_min)},
+        event_fields={"to": level.accounts},
+    )

@@ -1,0 +1,89 @@
+"""救援: a confirmed danger gets a rescuer, in its own case or in a second one beside a repair. Pure."""
+
+from collections.abc import Callable
+from datetime import datetime
+from typing import NamedTuple
+
+from msgspec.structs import replace
+
+from contracts.intake.views.danger import DangerStatus
+from services.intake.case.case import Actor, Case, Outcome, advance
+from services.intake.case.guards import GuardInput
+from services.intake.case.lifecycle import By, State, Step, transition
+from services.intake.case.steps import danger, later_danger, splitting
+from services.intake.case.steps.classification import waits_for_dispatcher
+from services.intake.case.steps.splitting import SecondCase, SplitOutcome
+from services.intake.danger.recogniser import Recogniser, Recognition
+from services.intake.reference.values import Category
+
+
+class RescuePlan(NamedTuple):
+    """The case's own category, and the rescuer's if that is another; each is None unless it is in force."""
+
+    named: Category | None = None
+    rescuer: Category | None = None
+
+    def needs_second_case(self, case: Case) -> bool:
+        """Return whether the case is a repair that goes on beside the rescue."""
+        return self.rescuer is not None and (self.named is not None or case.lead is not None)
+
+
+def plan_for(
+    case: Case,
+    found: Recognition | None,
+    recogniser: Recogniser,
+    category: Callable[[str], Category | None],
+) -> RescuePlan:
+    """Return who would rescue: the case's own department, that of the rule, or the district's fallback."""
+    codes = (case.category, found and found.category, recogniser.other_category)
+    named, of_rule, other = (category(code) if code else None for code in codes)
+    # The community answers a neighbour watch, whose address registry shows beside this case alone.
+    is_made_for_it = case.reported_by is By.SYSTEM or case.rescue_of is not None
+    has_rescuer = is_made_for_it or recogniser.is_rescue(case.category, found)
+    return RescuePlan(named, None if has_rescuer and (named or case.lead) else of_rule or other)
+
+
+def in_own_case(step: Outcome, plan: RescuePlan, *, now: datetime) -> Outcome:
+    """Make the case itself the rescue."""
+    if plan.rescuer is not None:
+        alarm = replace(step.case.current_alarm, routed_to=plan.rescuer.code)
+        step = step._replace(case=replace(step.case, alarm=alarm))
+    return danger.as_rescue(danger.dispatch_if_possible(step, plan.rescuer or plan.named, now=now))
+
+
+def beside_repair(step: Outcome, plan: RescuePlan, second: SecondCase, *, now: datetime) -> SplitOutcome:
+    """Dispatch the rescue as a second case, and the repair as if it had no danger."""
+    case, rescuer = step.case, plan.rescuer
+    assert rescuer is not None, "the plan needs a second case"
+    new = replace(
+        splitting.second_case(replace(case, reported_at=now, occurred_at=now), second),
+        category=rescuer.code,
+        danger=True,
+        danger_status=DangerStatus.CONFIRMED,
+        alarm=replace(case.current_alarm, possible=False, denied=False),
+        rescue_of=case.case_id,
+    )
+    reported = splitting.record_second(new, case, second.grid, splitting.report_evidence(case), now=now)
+    repair = later_danger.with_link(step, new)._replace(
+        case=replace(case, rescue_id=new.case_id, split_with=(*case.split_with, new.case_id))
+    )
+    if case.state is State.REPORTED and not waits_for_dispatcher(replace(case, danger=False)):
+        repair = danger.dispatch_if_possible(repair, plan.named, now=now)
+    return SplitOutcome(repair, danger.as_rescue(danger.dispatch_if_possible(reported, rescuer, now=now)))
+
+
+def is_called_off(case: Case) -> bool:
+    """Return whether the second case of a dismissed danger has nothing left to do: its order has ended."""
+    return case.rescue_of is not None and not case.danger and case.returned and case.state is State.CLASSIFIED
+
+
+def merge_back(case: Case, repair: Case, *, now: datetime) -> Outcome:
+    """并案: merge a rescue that was called off into the report from which it came."""
+    return advance(
+        case,
+        transition(case.state, Step.MERGE, GuardInput(by=By.DISPATCHER, now=now, master_open=True)),
+        Actor(By.SYSTEM, now),
+        changes={"master_id": repair.case_id, "aside_at": now, "rescue_of": None},
+        detail={"master_id": str(repair.case_id), "master": repair.number},
+        event_fields={"master_id": repair.case_id},
+    )
