@@ -70,6 +70,7 @@
 /desk/automatic: dispatcher#automatic-dispatch
 /desk/approvals: dispatcher#returns-extensions-and-suspensions
 /desk/announcements: dispatcher#announcements
+/desk/duty-list: dispatcher#duty-list
 /desk/danger-rules: dispatcher#danger-rules
 /orders: department#find-an-order
 /desk/orders: department#find-an-order

@@ -47,6 +47,42 @@ def test_who_reports_a_danger_is_told_whom_to_call_and_is_read_first(
     dismiss_all(district)
 
 
+def test_a_possible_danger_is_asked_about_and_its_rescue_leads_the_cockpit(district, phone, triage):
+    dismiss_all(district)
+    dispatcher = district.person("dispatcher")
+    assert dispatcher.post("/duty-phones", {"unit": "YJJ", "phone": "010-12345678"}).ok
+    report = a_report(text="我爸歪在椅子上怎么摇都不睁眼", category="0303")
+    case_id = district.person("resident").post("/cases", report).json()["case_id"]
+    banner = triage.locator(f"[data-danger='{case_id}']")
+    page = phone.sign_in("resident", f"/cases/{case_id}")
+    page.get_by_role("button", name="没有", exact=True).click()
+    expect(banner).to_contain_text("上报人答复：没有", timeout=WAIT_MS)
+    page.get_by_role("button", name="改为有危险").click()
+    expect(banner).to_contain_text("自动视为确认", timeout=WAIT_MS)
+    expect(banner).to_contain_text("应急管理局值班电话 010-12345678")
+    banner.get_by_role("button", name="确认危险").click()
+    expect(page.get_by_role("link", name="已另派救援")).to_be_visible(timeout=WAIT_MS)
+    rescue_id = dispatcher.get(f"/cases/{case_id}").json()["rescue_id"]
+    triage.goto(f"{district.base}/cockpit")
+    expect(triage.locator(f".dangers a[href$='{rescue_id}']")).to_contain_text(
+        "应急管理局未签收", timeout=WAIT_MS
+    )
+    dispatcher.post(f"/cases/{case_id}/danger/dismissal")
+    dispatcher.case_when(rescue_id, "merged")
+
+
+def test_an_inspector_sets_the_duty_list(district, phone):
+    page = phone.sign_in("inspector", "/desk/duty-list")
+    page.get_by_role("button", name="增加一级").click()
+    level = page.get_by_role("group", name="第2级")
+    level.get_by_role("spinbutton").fill("10")
+    level.get_by_role("checkbox").first.check()
+    page.get_by_role("button", name="保存并生效").click()
+    expect(page.get_by_text("已保存。")).to_be_visible(timeout=WAIT_MS)
+    levels = district.person("dispatcher").get("/duty-list").json()["levels"]
+    assert [(each["after_min"], len(each["accounts"])) for each in levels] == [(10, 1), (30, 0)]
+
+
 def dismiss_all(district: District) -> None:
     dispatcher = district.person("dispatcher")
     for each in dispatcher.get("/desks/dangers").json()["items"]:
@@ -57,7 +93,7 @@ def dismiss_all(district: District) -> None:
 def test_the_dispatcher_confirms_or_dismisses_a_danger_with_one_key(district: District, triage: Page) -> None:
     dismiss_all(district)
     resident, dispatcher = district.person("resident"), district.person("dispatcher")
-    for key, expected in (("y", (True, "RQS")), ("f", (False, "ZJJ"))):
+    for key, expected in (("y", (True, "ZJJ")), ("f", (False, "ZJJ"))):
         case_id = resident.post("/cases", a_report(text=GAS, category="0305")).json()["case_id"]
         expect(triage.locator(f"[data-danger='{case_id}'] mark")).to_have_text("煤气味", timeout=WAIT_MS)
         choose(triage, case_id)
@@ -66,6 +102,7 @@ def test_the_dispatcher_confirms_or_dismisses_a_danger_with_one_key(district: Di
         triage.keyboard.press(key)
         case = dispatcher.case_when(case_id, "classified")
         assert (case["danger"], case["lead"]) == expected
+        assert (case["rescue_id"] is not None) == case["danger"]
     triage.get_by_role("button", name="按错了").click()
     eventually(lambda: dispatcher.get(f"/cases/{case_id}").json()["danger"], bool)
 

@@ -7,7 +7,7 @@ import type { CaseView, DepartmentOrder } from '../api/types'
 import { IS_DISPUTED } from '../desk/forms/disputed'
 import { Letterhead } from '../district/lazyLetterhead'
 import { Origin } from '../phone/care/origin'
-import { isLiveDanger, lacksPlace, needsAdvice } from '../phone/danger'
+import { isLiveDanger, isPossibleDanger, lacksPlace, needsAdvice } from '../phone/danger'
 import { hasDesk } from '../shell/router'
 import { account, categories, may } from '../shell/session'
 import DangerNotice from '../ui/DangerNotice.vue'
@@ -42,6 +42,8 @@ const step = defineModel<string>('step', { default: '' })
 defineSlots<{ now?(): unknown; default?(story: { lines: Line[] }): unknown }>()
 
 const Dangers = defineAsyncComponent(() => import('../desk/danger/Dangers.vue'))
+const DangerQuestion = defineAsyncComponent(() => import('./danger/DangerQuestion.vue'))
+const RescuerPhone = defineAsyncComponent(() => import('./danger/RescuerPhone.vue'))
 const CallInDanger = defineAsyncComponent(() => import('./centre/CallInDanger.vue'))
 const CallReporter = defineAsyncComponent(() => import('./handling/CallReporter.vue'))
 const Decided = defineAsyncComponent(() => import('./handling/Decided.vue'))
@@ -109,11 +111,22 @@ const category = computed(() => categories.value.find(({ code }) => code === abo
 const isDanger = computed(() =>
   props.order ? !!props.order.danger && ['offered', 'signed'].includes(props.order.state) : isLiveDanger(props.view!),
 )
+const isPossible = computed(() => !!props.view && isPossibleDanger(props.view))
+/** Whoever may add to a report in its reporter's name also answers for them. */
+const isAskedOfDanger = computed(
+  () => isPossible.value && (props.view!.mine || (allows(props.view!, 'add_text') && !may('dispatcher'))),
+)
 const DAY_MS = 86_400_000
+const SENDS_RESCUER = ['confirm_danger', 'classify', 'correct_category']
 /** The danger that later words have told of. It leads the reporter's page for a day. */
 const laterDanger = computed(() =>
   props.view?.mine
-    ? entries.value.filter(({ at, detail }) => detail.danger_id && now() - Date.parse(at) < DAY_MS).pop()?.detail
+    ? entries.value
+        .filter(
+          ({ at, detail, step }) =>
+            detail.danger_id && !SENDS_RESCUER.includes(step) && now() - Date.parse(at) < DAY_MS,
+        )
+        .pop()?.detail
     : undefined,
 )
 /** On a phone, the story tells of the orders; only one that can be acted on has a place of its own. */
@@ -223,11 +236,14 @@ provide(
     </template>
 
     <div class="whole">
+      <p v-if="view?.rescue_id && !order"><a :href="`/cases/${view.rescue_id}`"><strong>{{ t.rescue }}</strong></a></p>
       <p v-if="laterDanger" role="status"><a :href="`/cases/${laterDanger.danger_id}`"><strong>{{ t.laterDanger }}</strong></a></p>
-      <Emergency v-if="view && (needsAdvice(view) || laterDanger)" :reason="isDanger || laterDanger ? words.dangerHeard : words.dangerOpen" />
-      <AskPlace v-if="isPhone && view?.mine && isDanger && !allows(view, 'answer_question')" :of="caseId" :is-missing="lacksPlace(view)" />
+      <DangerQuestion v-if="isAskedOfDanger" :of="caseId" :denied="!!view?.danger_denied" :for-caller="!may('resident') && !isPhone" />
+      <Emergency v-else-if="view && (needsAdvice(view) || laterDanger)" :reason="isDanger || laterDanger ? words.dangerHeard : words.dangerOpen" />
+      <AskPlace v-if="isPhone && view?.mine && isDanger && !view.danger_denied && !allows(view, 'answer_question')" :of="caseId" :is-missing="lacksPlace(view)" />
       <Dangers v-if="may('dispatcher')" :only="caseId" @asks="isAskedAbove = $event" />
-      <DangerNotice v-if="isDanger && !isAskedAbove && !view?.mine && !may('resident')" />
+      <DangerNotice v-if="isDanger && !isAskedOfDanger && !isAskedAbove && !view?.mine && !may('resident')" />
+      <p v-if="isDanger && steers && view?.lead && !view.rescue_id && !isAskedAbove" class="unprinted"><RescuerPhone :department="view.lead" :community="view.community" :name="names.department(view.lead, view.updated_at)" /></p>
       <CallInDanger v-if="isDanger && view && !view.mine && !order" :of="caseId" :confidential="!!view.confidential" :anonymous="view.anonymous" />
       <Emergency v-if="isCalledOut" calm :reason="t.dangerOnTheSpot" />
       <Course v-if="layout === 'desk' && view && !order?.sandbox" :view="view" :entries="entries" :late="!!span && span.due < now()" :who="entry => whoOf(entry, names)" />

@@ -31,7 +31,8 @@ export function courseOf(entries: TimelineEntry[], step: number): (TimelineEntry
 }
 
 /** Return whether a danger waits for the dispatcher, who has minutes and not the usual time for classifying. */
-export const isAlarm = ({ danger, state }: CaseView | OrderView): boolean => !!danger && state === 'reported'
+export const isAlarm = (about: CaseView | OrderView): boolean =>
+  !!about.danger && about.state === 'reported' && !('danger_denied' in about && about.danger_denied)
 
 export interface Span {
   since: number

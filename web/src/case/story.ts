@@ -52,6 +52,8 @@ const FACTS: Record<string, (value: string, source: Source, names: Names) => str
     code === 'no_answer'
       ? t.facts.notReached((names.moment ?? moment)(detail.contact_at!))
       : t.facts.contacted(choice('contact', code), (names.moment ?? moment)(detail.contact_at!)),
+  in_danger: value => (value === 'true' ? t.facts.inDanger : t.facts.notInDanger),
+  after_min: minutes => t.facts.unsignedFor(minutes),
   removed: () => t.facts.fileRemoved,
   days: days => t.facts.days(days),
   due_at: (at, _, names) => words.dueBy((names.moment ?? moment)(at)),

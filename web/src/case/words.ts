@@ -56,6 +56,8 @@ const zh = {
     answer_question: '上报人答复',
     confirm_danger: '确认危险',
     dismiss_danger: '排除危险',
+    state_danger: '答复有无危险',
+    escalate_danger: '上报值班领导',
     add_evidence: '补充佐证',
     support: '有人也遇到了',
     correct_place: '更正地点',
@@ -129,6 +131,9 @@ const zh = {
   unused: '到达时已不影响办理',
   facts: {
     guest: '未登记用户',
+    inDanger: '有人有生命危险',
+    notInDanger: '没有人有生命危险',
+    unsignedFor: (minutes: string): string => `${minutes}分钟没有救援单位签收`,
     fileRemoved: '已撤下传错的文件',
     automatic: '参照以往案件自动派单',
     guestWithoutPhone: '未登记用户，没有留手机号',
@@ -149,6 +154,7 @@ const zh = {
   >,
   master: (number: string): string => `主案 ${number}`,
   whomToRing: '想打电话问问',
+  rescue: '已另派救援，查看救援进展',
   laterDanger: '已按险情上报，查看进展',
   splitWith: (number: string): string => `同一上报分出的案件 ${number}`,
 
@@ -381,6 +387,8 @@ const en: typeof zh = {
     answer_question: 'Reporter answered',
     confirm_danger: 'Danger confirmed',
     dismiss_danger: 'Danger dismissed',
+    state_danger: 'Asked whether a life is in danger',
+    escalate_danger: 'Duty officer alerted',
     add_evidence: 'Evidence added',
     support: 'Supported',
     correct_place: 'Place corrected',
@@ -454,6 +462,9 @@ const en: typeof zh = {
   unused: 'Arrived too late to count',
   facts: {
     guest: 'not on the register',
+    inDanger: 'Somebody is in danger',
+    notInDanger: 'Nobody is in danger',
+    unsignedFor: minutes => `No rescuer has signed in ${minutes} minutes`,
     fileRemoved: 'a wrong file was removed',
     automatic: 'dispatched automatically, based on earlier cases',
     guestWithoutPhone: 'not on the register, no phone number left',
@@ -475,6 +486,7 @@ const en: typeof zh = {
   },
   master: number => `Main case ${number}`,
   whomToRing: 'Ring somebody',
+  rescue: 'A rescuer was sent too. See the rescue',
   laterDanger: 'Reported as a danger. See its progress',
   splitWith: number => `Case ${number}, from the same report`,
 

@@ -4,8 +4,10 @@ import Frame from '../desk/Frame.vue'
 import { readNames } from '../desk/queue/names'
 import { plus } from '../desk/report/period'
 import { wide } from '../shell/router'
+import { may } from '../shell/session'
 import Listing from '../ui/Listing.vue'
 import { dark } from '../ui/theme'
+import Dangers from './Dangers.vue'
 import Days from './Days.vue'
 import District from './District.vue'
 import Grids from './Grids.vue'
@@ -24,6 +26,7 @@ const ROWS = 5
 const HOLDERS = 5
 const { reading, overview, steps, late, today } = readOverview()
 const { outlines, isInvented, hasNone } = readMap()
+const hasDutyList = may('inspector') || may('operator') || may('dispatcher')
 void readNames()
 
 const busiest = computed(() => most(overview.value?.communities ?? [], 'open', ROWS).map(({ group }) => group))
@@ -37,11 +40,13 @@ const busiest = computed(() => most(overview.value?.communities ?? [], 'open', R
         <p v-if="overview" class="soft" role="status">{{ t.asOf(clock(overview.at)) }}</p>
         <div class="ways">
           <button type="button" class="button plain" :aria-pressed="dark" @click="dark = !dark">{{ t.night }}</button>
+          <a v-if="hasDutyList" href="/desk/duty-list" class="button plain">{{ t.dutyList }}</a>
           <a href="/cockpit/wall" class="button">{{ t.wall }}</a>
         </div>
       </header>
       <Listing :reading="reading" :empty="false" nothing="">
         <template v-if="overview">
+          <Dangers v-if="overview.dangers?.length" :dangers="overview.dangers" class="whole" />
           <Steps :steps="steps" class="card whole" />
           <div class="side">
             <Needs :overview="overview" :late="late" :today="today" :most="HOLDERS" class="card" />
@@ -97,6 +102,7 @@ header {
 }
 .ways {
   display: flex;
+  flex-wrap: wrap;
   margin-left: auto;
 }
 [aria-pressed='true'] {

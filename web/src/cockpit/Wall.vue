@@ -5,6 +5,7 @@ import Ended from '../shell/Ended.vue'
 import { words } from '../words/words'
 import { WITHOUT_CONTROLS } from './details'
 import Busiest from './Busiest.vue'
+import Dangers from './Dangers.vue'
 import District from './District.vue'
 import Grids from './Grids.vue'
 import Months from './Months.vue'
@@ -33,8 +34,9 @@ onUnmounted(() => delete document.documentElement.dataset.room)
   <Ended />
   <main v-if="overview" class="wall">
     <header>
-      <h1>{{ t.wallTitle }}</h1>
-      <p>{{ dayAndWeekday(overview.at) }}</p>
+      <h1 :class="{ unseen: overview.dangers?.length }">{{ t.wallTitle }}</h1>
+      <Dangers v-if="overview.dangers?.length" :dangers="overview.dangers" />
+      <p v-else>{{ dayAndWeekday(overview.at) }}</p>
       <p class="as-of" :class="{ stale: problem }" role="status">{{ problem ? t.stale(clock(overview.at)) : t.asOf(clock(overview.at)) }}</p>
     </header>
     <Steps :steps="steps" class="steps" />

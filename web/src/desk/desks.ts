@@ -100,6 +100,7 @@ const DESKS: readonly Desk[] = [
   { name: 'cockpit', to: '/cockpit', roles: DISTRICT, page: () => import('../cockpit/Page.vue') },
   { name: 'cockpit', to: '/cockpit/review', roles: [], page: () => import('./report/Report.vue') },
   { name: 'cockpit', to: '/cockpit/recurring', roles: [], page: () => import('../cockpit/recurring/Problems.vue') },
+  { name: 'cockpit', to: '/desk/duty-list', roles: [], page: () => import('./danger/DutyList.vue') },
   { name: 'cockpit', to: '/desk/report', roles: [], page: () => import('./report/Moved.vue') },
   { name: 'urging', to: '/desk/urging', roles: ['dispatcher', 'inspector'], page: () => import('./urging/Urging.vue') },
   // Reached from the triage desk and from the reference data.

@@ -5,7 +5,7 @@ import { stateInList } from '../case/state'
 import { since } from '../words/time'
 import { caseTitle } from '../words/title'
 import { named, words } from '../words/words'
-import { isLiveDanger } from './danger'
+import { isLiveDanger, isPossibleDanger } from './danger'
 import { t } from './home/words'
 import Row from './Row.vue'
 
@@ -30,7 +30,7 @@ const noteOf = ({ grid, category, excerpt, reported_at: reportedAt }: CasePage['
       :preview="each.preview"
       :title="caseTitle(each.excerpt, each.category)"
       :note="noteOf(each)"
-      :state="[isLiveDanger(each) && words.danger, stateInList(each), isPast(each.due_at) && words.late].filter(Boolean).join(' · ')"
+      :state="[isLiveDanger(each) && !isPossibleDanger(each) && words.danger, stateInList(each), isPast(each.due_at) && words.late].filter(Boolean).join(' · ')"
       :tone="isLiveDanger(each) || isPast(each.due_at) ? 'late' : 'done'"
     >
       <p v-if="!own && isLiveDanger(each) && each.address">{{ each.address }}</p>

@@ -8,11 +8,12 @@ import Emergency from '../ui/Emergency.vue'
 import Listing from '../ui/Listing.vue'
 import { words } from '../words/words'
 import CaseRows from './CaseRows.vue'
-import { isLiveDanger, lacksPlace, needsAdvice } from './danger'
+import { isLiveDanger, isPossibleDanger, lacksPlace, needsAdvice } from './danger'
 import Frame from './Frame.vue'
 import Kept from './Kept.vue'
 
 const AskPlace = defineAsyncComponent(() => import('../case/steps/AskPlace.vue'))
+const DangerQuestion = defineAsyncComponent(() => import('../case/danger/DangerQuestion.vue'))
 const GuestStanding = defineAsyncComponent(() => import('../shell/guest/Standing.vue'))
 const Offices = defineAsyncComponent(() => import('./home/Offices.vue'))
 const Warning = defineAsyncComponent(() => import('./warning/Warning.vue'))
@@ -61,10 +62,11 @@ const unsentWords = computed(() =>
 <template>
   <Frame>
     <h1>{{ words.records }}</h1>
-    <Emergency v-if="hasDanger || isUnsent" :calm="!hasDanger && !hasEarlierDanger && !isTicked" :reason="isUnsent ? words.dangerUnsent : words.dangerHeard" />
+    <DangerQuestion v-if="latest?.mine && isPossibleDanger(latest) && !isUnsent" :key="`question ${latest.case_id}`" :of="latest.case_id" :denied="!!latest.danger_denied" />
+    <Emergency v-else-if="hasDanger || isUnsent" :calm="!hasDanger && !hasEarlierDanger && !isTicked" :reason="isUnsent ? words.dangerUnsent : words.dangerHeard" />
     <Emergency v-else-if="hasEarlierDanger" :reason="words.dangerOpen" />
     <Warning v-else-if="unsentWords" :text="unsentWords" />
-    <AskPlace v-if="latest?.mine && isLiveDanger(latest)" v-show="!isUnsent" :key="latest.case_id" :of="latest.case_id" :is-missing="lacksPlace(latest)" />
+    <AskPlace v-if="latest?.mine && isLiveDanger(latest) && !latest.danger_denied" v-show="!isUnsent" :key="latest.case_id" :of="latest.case_id" :is-missing="lacksPlace(latest)" />
     <Kept :entries="kept" />
     <Offices v-if="overLimit" :place="String(overLimit.body.grid ?? '')" />
     <Listing :reading="cases" :empty="!cases.answer.value?.items.length && !kept.length" :nothing="words.nothingYet">

@@ -2,6 +2,7 @@
 export const SENTENCES = [
   '区指导中心已更正类别或承办部门。 The guidance centre has corrected the category or the departments.',
   '上报人已撤回。 The reporter has withdrawn the report.',
+  '险情已排除，无需救援。 No life is in danger; the rescue is called off.',
   '主案已撤销，本件单独办理。 The main case was cancelled; this report goes on by itself.',
   '保密件：内容由区指导中心转写后显示。 Confidential: the guidance centre will say here what it is about.',
   '会议决议交办：具体内容见决议。 Work assigned by a meeting; see its resolution for the details.',

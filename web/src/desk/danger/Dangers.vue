@@ -6,6 +6,7 @@ import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import { ticking } from '../../api/ticking'
 import type { OpenDanger } from '../../api/types'
+import RescuerPhone from '../../case/danger/RescuerPhone.vue'
 import { isFinal } from '../../outbox/delivery'
 import { uuid } from '../../outbox/ids'
 import { wide } from '../../shell/router'
@@ -67,7 +68,12 @@ watch(reading.answer, answer => {
 const arrivalOf = (danger: OpenDanger): number => arrivals.value.get(danger.case_id) ?? 0
 const newestFirst = (one: OpenDanger, other: OpenDanger): number =>
   arrivalOf(other) - arrivalOf(one) || Date.parse(other.reported_at) - Date.parse(one.reported_at)
-const others = computed(() => open.value.filter(each => each !== first.value).sort(newestFirst))
+const certainFirst = (one: OpenDanger, other: OpenDanger): number =>
+  Number(!!other.certain) - Number(!!one.certain) || newestFirst(one, other)
+const others = computed(() => open.value.filter(each => each !== first.value).sort(certainFirst))
+const rescuerOf = ({ moves_to: movesTo, lead }: OpenDanger): string => movesTo ?? lead ?? ''
+const titleOf = ({ certain, status }: OpenDanger): string =>
+  certain === false ? t.possible : status === 'suspected' ? t.suspected : t.title
 const alike = computed(() =>
   open.value.filter(
     each => each.words && each.words === first.value?.words && each.community === first.value.community,
@@ -110,8 +116,8 @@ watch(
 const clock = ticking()
 
 const standing = computed(() => {
-  const { status, state, lead, moves_to: movesTo, confirms_at: at } = first.value!
-  if (lead && !movesTo && !UNCLASSIFIED.includes(state)) return t.isWith(nameOf(lead))
+  const { status, state, lead, moves_to: movesTo, confirms_at: at, rescue_id: rescue } = first.value!
+  if (lead && !movesTo && (rescue || !UNCLASSIFIED.includes(state))) return t.isWith(nameOf(lead))
   const leftS = at ? Math.max(0, Math.round((Date.parse(at) - clock.value) / 1000)) : null
   const next = movesTo ? t.movesTo(nameOf(movesTo)) : lead ? t.goesTo(nameOf(lead)) : t.needsCategory
   return [
@@ -185,12 +191,12 @@ if (!props.only) {
   <div class="dangers">
     <section v-if="first" ref="box" :aria-label="t.title" :data-danger="first.case_id">
       <div class="about">
-        <div role="status"><h2>{{ first.status === 'suspected' ? t.suspected : t.title }}<template v-if="first.rule"> · {{ first.rule }}</template><small v-if="open.length > 1">{{ t.more(open.length - 1) }}</small></h2></div>
+        <div role="status"><h2>{{ titleOf(first) }}<template v-if="first.rule"> · {{ first.rule }}</template><small v-if="open.length > 1">{{ t.more(open.length - 1) }}</small></h2></div>
         <template v-if="!only">
           <p class="text" tabindex="0">{{ pieces[0] }}<mark v-if="pieces[1]">{{ pieces[1] }}</mark>{{ pieces[2] }}<template v-if="!first.text">{{ t.noWords }}</template></p>
           <p>{{ [first.number, nameOf(first.community), nameOf(first.grid), first.address, since(Date.parse(first.reported_at))].filter(Boolean).join(' · ') }} · <a :href="`/cases/${first.case_id}`">{{ t.openCase }}</a></p>
         </template>
-        <p>{{ standing }} <b v-if="first.withheld">{{ t.withheld }}</b></p>
+        <p><b v-if="first.denied">{{ t.denied }}</b> {{ standing }} <RescuerPhone v-if="rescuerOf(first)" :department="rescuerOf(first)" :community="first.community" :name="nameOf(rescuerOf(first))" /> <b v-if="first.withheld">{{ t.withheld }}</b></p>
         <CallInDanger v-if="!only" :key="first.case_id" :of="first.case_id" :anonymous="!!first.anonymous" />
       </div>
       <div class="answers">
@@ -209,7 +215,7 @@ if (!props.only) {
     <!-- The key scrolls the list back to its top when a new one arrives. -->
     <div v-if="first && others.length" :key="others[0]!.case_id" class="other-dangers" role="group" :aria-label="t.more(others.length)">
       <p v-for="each in others" :key="each.case_id">
-        <span :id="`danger-${each.case_id}`"><mark v-if="newestFirst(each, first) < 0">{{ t.newer }}</mark> {{ [quote(each), each.rule, nameOf(each.grid), since(Date.parse(each.reported_at))].filter(Boolean).join(' · ') }}</span>
+        <span :id="`danger-${each.case_id}`"><mark v-if="certainFirst(each, first) < 0">{{ t.newer }}</mark> {{ [quote(each), each.certain === false && t.possible, each.rule, nameOf(each.grid), since(Date.parse(each.reported_at))].filter(Boolean).join(' · ') }}</span>
         <button type="button" class="button plain" :aria-describedby="`danger-${each.case_id}`" @click="leafedTo = each.case_id">{{ t.showThis }}</button>
       </p>
     </div>
@@ -221,6 +227,7 @@ if (!props.only) {
     <p v-if="lastDecision" class="line" role="status">
       {{ (lastDecision.isConfirmed ? t.confirmed : t.dismissed)(lastDecision.danger.number) }}
       <a v-if="!only" :href="`/cases/${lastDecision.danger.case_id}`">{{ t.quoted(quote(lastDecision.danger)) }}</a>
+      <RescuerPhone v-if="!only && lastDecision.isConfirmed && rescuerOf(lastDecision.danger)" :department="rescuerOf(lastDecision.danger)" :community="lastDecision.danger.community" :name="nameOf(rescuerOf(lastDecision.danger))" />
       <a v-if="lastDecision.isChange || (!lastDecision.isConfirmed && !UNCLASSIFIED.includes(lastDecision.danger.state))" :href="`/cases/${lastDecision.danger.case_id}`">{{ t.checkDepartment }}</a>
       <button v-if="!lastDecision.isChange" type="button" class="button plain" :disabled="isPaused" @click="answer(lastDecision.danger, !lastDecision.isConfirmed, true)">{{ lastDecision.isConfirmed ? t.dismissInstead : t.confirmInstead }}</button>
     </p>

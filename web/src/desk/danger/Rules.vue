@@ -135,7 +135,7 @@ const load = () =>
         <input id="sentence" v-model="sentence" class="input" :readonly="saving.busy" required autocomplete="off" :placeholder="t.trialHow">
         <button class="button" :disabled="trying.busy">{{ t.tryIt }}</button>
         <p v-if="trying.fault" class="fault" role="alert">{{ trying.fault }}</p>
-        <p v-else role="status"><template v-if="trial">{{ !trial.danger ? t.noDanger : trial.rule ? t.byRule(trial.rule, trial.words!) : t.byExamples(trial.words!) }}</template></p>
+        <p v-else role="status"><template v-if="trial">{{ !trial.danger ? t.noDanger : trial.rule ? t.byRule(trial.rule, trial.words!) : t.byExamples(trial.words!) }} {{ trial.danger && !trial.certain ? t.asksReporter : '' }}</template></p>
       </form>
 
       <form @submit.prevent="save">

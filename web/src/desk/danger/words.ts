@@ -3,6 +3,8 @@ import { bilingual } from '../../words/words'
 const zh = {
   title: '有人有生命危险',
   suspected: '疑似有生命危险',
+  possible: '待核实的险情',
+  denied: '上报人答复：没有人有生命危险。',
   more: (n: number): string => `另有${n}件待确认`,
   next: '先看下一件',
   newer: '新险情',
@@ -11,7 +13,7 @@ const zh = {
   openCase: '打开案件',
   workerKnows: '已通知网格员。',
   goesTo: (department: string): string => `确认后立即交${department}；要交其他部门，请直接分类。`,
-  movesTo: (department: string): string => `确认后工单改派给${department}。`,
+  movesTo: (department: string): string => `确认后另派${department}救援，原工单照常办理。`,
   needsCategory: '请立即分类，以便交给部门。',
   confirmsIn: (minutes: number, seconds: number): string => `${minutes}分${seconds}秒后自动视为确认。`,
   isWith: (department: string): string => `已交${department}。`,
@@ -42,6 +44,15 @@ const zh = {
   reports: (n: number): string => `${n}件`,
   dismissAll: '都不是危险',
   dismissedSome: (n: number): string => `已排除${n}件，它们仍在待分类列表中。`,
+
+  dutyList: '险情值班表',
+  dutyHow: '险情上报后一直没有救援单位签收的，按下表逐级通知，夜里也通知。被通知的人须在“我的”里绑定接收方式。',
+  dutyEditors: '值班表由督查员或运维人员修改。',
+  level: (n: number): string => `第${n}级`,
+  afterMinutes: '上报后多少分钟通知（5至120）',
+  everyInspector: '没有勾选任何人，将通知全体督查员。',
+  addLevel: '增加一级',
+  removeLevel: '删除这一级',
 
   rules: '危险识别规则',
   rulesHow: '上报的文字符合任何一条规则，就立即提醒调度员。排在前面的规则优先，新增的规则排在最前。',
@@ -85,7 +96,7 @@ const zh = {
   },
   examples: '不符合规则、但很像险情例句的，也提醒调度员',
   examplesHow: '很多人只描述看到的情形，不说险情的名称。关闭后误报会减少，漏报会明显增多。',
-  otherCategory: '规则和上报人都没有给出类别时，确认后归入',
+  otherCategory: '规则没有给出类别时，确认后归入',
   earlier: '恢复到以前的版本（载入后还要保存）',
   version: (n: number): string => (n === 1 ? '系统自带的版本' : `第${n}版`),
   load: '载入',
@@ -96,6 +107,7 @@ const zh = {
   byRule: (rule: string, words: string): string => `会识别为危险：“${words}”符合规则“${rule}”。`,
   byExamples: (words: string): string =>
     `会识别为危险：“${words}”很像险情例句。如属误报，可把其中的说法加到“无害的说法”。`,
+  asksReporter: '只算待核实，会先询问上报人。',
   save: '保存并生效',
   discard: '放弃修改',
   notSaved: '修改还没有保存。',
@@ -106,6 +118,8 @@ const zh = {
 const en: typeof zh = {
   title: 'A life is in danger',
   suspected: 'A life may be in danger',
+  possible: 'Possible danger',
+  denied: 'The reporter says that nobody is in danger.',
   more: n => `${n} more to answer`,
   next: 'Show the next one',
   newer: 'New danger',
@@ -114,7 +128,7 @@ const en: typeof zh = {
   openCase: 'Open the case',
   workerKnows: 'The grid worker has been told.',
   goesTo: department => `Confirming sends it to ${department}; to choose another department, sort it.`,
-  movesTo: department => `A confirmation moves the order to ${department}.`,
+  movesTo: department => `Confirming sends ${department} to the rescue; the repair goes on.`,
   needsCategory: 'Sort it now, so that a department gets it.',
   confirmsIn: (minutes, seconds) => `It counts as confirmed in ${minutes} min ${seconds} s.`,
   isWith: department => `It is with ${department}.`,
@@ -146,6 +160,16 @@ const en: typeof zh = {
   reports: n => (n === 1 ? 'one report' : `${n} reports`),
   dismissAll: 'None is a danger',
   dismissedSome: n => `${n} dismissed. They still wait to be classified.`,
+
+  dutyList: 'Duty list',
+  dutyHow:
+    'While no rescuer has signed for a danger, these people are alerted in turn, at night too. Each needs a channel under Me.',
+  dutyEditors: 'Inspectors and operators can change this list.',
+  level: n => `Level ${n}`,
+  afterMinutes: 'Minutes after the report (5 to 120)',
+  everyInspector: 'Nobody is ticked, so every inspector is alerted.',
+  addLevel: 'Add a level',
+  removeLevel: 'Remove this level',
 
   rules: 'Danger rules',
   rulesHow:
@@ -191,7 +215,7 @@ const en: typeof zh = {
   examples: 'Also alert the dispatcher if a report meets no rule but resembles the examples of emergencies',
   examplesHow:
     'Many people describe what they see without naming it. Turning this off gives fewer false alarms and misses many more dangers.',
-  otherCategory: 'Category once confirmed, if neither a rule nor the reporter names one',
+  otherCategory: 'Category once confirmed, if no rule names one',
   earlier: 'Go back to an earlier version (load it, then save)',
   version: n => (n === 1 ? 'the built-in version' : `version ${n}`),
   load: 'Load',
@@ -202,6 +226,7 @@ const en: typeof zh = {
   byRule: (rule, words) => `Recognised: “${words}” meets the rule “${rule}”.`,
   byExamples: words =>
     `Recognised: “${words}” resembles the examples. If that is wrong, add its wording to the harmless phrases.`,
+  asksReporter: 'It is only possible, so the reporter is asked.',
   save: 'Save and apply',
   discard: 'Discard changes',
   notSaved: 'Your changes are not saved yet.',

@@ -33,6 +33,7 @@ import {
   lastTaken as taken,
   takeMatter,
 } from './matter'
+import DangerQuestion from '../../case/danger/DangerQuestion.vue'
 import { t } from './words'
 
 /** 一口受理: one form for whatever somebody comes or calls with. Their phone is never kept on this device. */
@@ -178,7 +179,8 @@ const submit = () =>
           <p role="status"><strong v-if="fields.text || fields.household || caller.phone">{{ t.previous }}</strong>{{ taken.case ? ofCalls.done(taken.case.number) : t.taken }} <a v-if="taken.case" :href="`/cases/${taken.case.case_id}`">{{ ofCalls.see }}</a></p>
           <Receipt :taken="taken" />
         </div>
-        <p v-if="taken?.case?.danger" class="fault" role="alert">{{ ofCalls.dangerHeard }}</p>
+        <DangerQuestion v-if="taken?.case?.certain === false" :key="taken.case.case_id" :of="taken.case.case_id" for-caller />
+        <p v-else-if="taken?.case?.danger" class="fault" role="alert">{{ ofCalls.dangerHeard }}</p>
         <template v-if="isClerk">
           <fieldset>
             <legend class="label">{{ ofCalls.channel }}</legend>

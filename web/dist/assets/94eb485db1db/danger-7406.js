@@ -1,1 +1,0 @@
-import"./title-54d3.js";var e=3,t=5,n=({danger:t,step:n})=>!!t&&n>0&&n<=e,r=({danger:e,step:n,mine:r})=>!!r&&!!e&&n>0&&n<t,i=e=>!!e.mine&&n(e)&&(!e.address||e.address===`未选地点，网格为暂填`);export{i as n,r,n as t};

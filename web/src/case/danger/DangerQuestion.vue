@@ -1,0 +1,54 @@
+<script setup lang="ts">
+import { ref, watch } from 'vue'
+import { refreshAll } from '../../api/answers'
+import { attempt } from '../../api/attempt'
+import { api } from '../../api/client'
+import { url } from '../../api/routes'
+import { uuid } from '../../outbox/ids'
+import Emergency from '../../ui/Emergency.vue'
+import { t } from './words'
+
+/** Asks the reporter of a possible danger, or the clerk who speaks `forCaller`, whether it is one. */
+const props = defineProps<{ of: string; denied?: boolean; forCaller?: boolean }>()
+
+const inDanger = ref<boolean>()
+watch(
+  () => props.denied,
+  denied => (inDanger.value = denied ? false : undefined),
+  { immediate: true },
+)
+const sending = attempt()
+const answer = (value: boolean) =>
+  sending.run(async () => {
+    const path = url('/cases/{case_id}/danger/statement', { case_id: props.of })
+    inDanger.value = !!(await api.post(path, { key: uuid(), body: { in_danger: value } })).certain
+    refreshAll()
+  })
+</script>
+
+<template>
+  <Emergency v-if="inDanger" :reason="t.affirmed" />
+  <section v-else class="card unprinted" :aria-label="t.question">
+    <template v-if="inDanger === false">
+      <p role="status">{{ t.denied }}</p>
+      <div><button type="button" class="button" :disabled="sending.busy" @click="answer(true)">{{ t.yesAfterAll }}</button></div>
+    </template>
+    <template v-else>
+      <div role="alert"><h2>{{ forCaller ? t.askCaller : t.question }}</h2></div>
+      <div class="answers">
+        <button type="button" class="button main" :disabled="sending.busy" @click="answer(true)">{{ t.yes }}</button>
+        <button type="button" class="button" :disabled="sending.busy" @click="answer(false)">{{ t.no }}</button>
+      </div>
+    </template>
+    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <Emergency calm :reason="t.callIfSo" />
+  </section>
+</template>
+
+<style scoped>
+.answers {
+  display: grid;
+  gap: var(--gap-2);
+  grid-template-columns: repeat(auto-fit, minmax(8rem, 1fr));
+}
+</style>
