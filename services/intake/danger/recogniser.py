@@ -126,15 +126,11 @@ class Recogniser:
         """Correct known misspellings, and blank out harmless phrases and the memories in a letter."""
         spelt = self._misspelt.sub(lambda found: self._spellings[found[0]], text)
         text = self._harmless.sub(lambda found: _BLANK * len(found[0]), spelt)
-        return text if self._is_call(text) else self._context.without_memories(text)
-
-    def _is_call(self, text: str) -> bool:
-        """Return whether a text is short or calls for help, as people write in an emergency."""
-        return not _is_letter(text) or self._context.calls_for_help(text)
+        return self._context.without_memories(text) if _is_letter(text) else text
 
     def _matches(self, text: str) -> Iterator[Recognition]:
         in_letter = _is_letter(text)
-        certain = self._is_call(text)
+        certain = not in_letter or self._context.calls_for_help(text)
         for rule, line in self._lines:
             for match in line.event.finditer(text):
                 site = _MatchSite(match, _scale_of(match[0]))
@@ -202,7 +198,8 @@ class _Context:
             stops = (each.search(letter, marker.end(), reach) for each in (_SENTENCE_END, self._present))
             # Without a stop the letter has no sentences, and nothing says where the memory ends.
             end = min((each.start() for each in stops if each), default=marker.end())
-            kept[marker.end() : end] = _BLANK * (end - marker.end())
+            if not self.calls_for_help(letter[marker.end() : end + NEARBY]):
+                kept[marker.end() : end] = _BLANK * (end - marker.end())
         return "".join(kept)
 
     def _is_denied(self, site: _MatchSite) -> bool:

@@ -75,6 +75,12 @@ def test_a_long_letter_is_certain_only_with_a_call_for_help_and_its_memories_do_
     assert (found and found.certain) is certain
 
 
+def test_long_letters_raise_few_alarms_and_lose_no_danger() -> None:
+    dangers, harmless = (labelled("unseen_letters.txt", sign) for sign in "+-")
+    assert (len(alarms(dangers)), len(dangers), len(harmless)) == (30, 30, 100)
+    assert len(alarms(harmless)) <= 25
+
+
 def test_a_cold_flat_is_told_from_somebody_who_is_freezing() -> None:
     freezing = "没暖气，我奶奶浑身冰凉，说话含糊，老想睡"
     assert alarms(["屋里越来越凉，有没有人管", "冷得人待不住", "暖气停了一宿，窗户都结冰了", freezing]) == [
@@ -253,7 +259,11 @@ def test_every_built_in_rule_leads_to_an_urgent_category() -> None:
 
 def test_no_text_of_the_tests_is_among_the_examples() -> None:
     examples = {line[2:] for line in training.EXAMPLES.read_text(encoding="utf-8").splitlines()}
-    tested = [labelled(name, sign) for name in ("danger.txt", "unseen_dangers.txt") for sign in "+-"]
+    tested = [
+        labelled(name, sign)
+        for name in ("danger.txt", "unseen_dangers.txt", "unseen_letters.txt")
+        for sign in "+-"
+    ]
     assert not examples & set(ANSWERS).union(*tested)
 
 
