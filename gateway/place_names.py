@@ -24,6 +24,7 @@ class PlaceNames:
 
     def __init__(self, places: Iterable[PlaceView]) -> None:
         self._places = {each.code: each for each in places}
+        self.grids = frozenset(code for code, each in self._places.items() if each.tier == Tier.GRID)
         self._by_number: dict[str, set[str]] = defaultdict(set)
         self._by_estate: dict[str, set[str]] = defaultdict(set)
         self._estates_of_grid: dict[str, set[str]] = defaultdict(set)
@@ -59,6 +60,10 @@ class PlaceNames:
         """Return the grid in which all places lie that may be meant, or None."""
         grids = {grid_of(each) for each in self.find(texts)}
         return grids.pop() if len(grids) == 1 else None
+
+    def provisional_grid(self, texts: Sequence[str]) -> str:
+        """Return a grid for a danger that cannot be placed: one that may be meant, or else the first."""
+        return next(map(grid_of, self.find(texts)), min(self.grids, default=""))
 
     def contradict(self, texts: Sequence[str], *, grid: str, building: str | None = None) -> bool:
         """Return whether one of the texts names places, but not the one at which a report is filed."""

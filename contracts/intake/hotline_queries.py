@@ -66,6 +66,20 @@ class FindTickets(IntakeQuery[TicketCases]):
     tickets: tuple[str, ...]
 
 
+class RecogniseDangers(IntakeQuery[tuple[int, ...]]):
+    """The positions of the texts that tell of a danger to life."""
+
+    method: ClassVar[str] = "recognise_dangers"
+    texts: tuple[str, ...]
+
+
+class FindRaisedDangers(IntakeQuery[tuple[str, ...]]):
+    """Those of these digests whose passages an import has already brought to the dispatchers."""
+
+    method: ClassVar[str] = "find_raised_dangers"
+    digests: tuple[str, ...]
+
+
 class GetColumns(IntakeQuery[ColumnMapping]):
     """The column mapping with which a kind of spreadsheet was last imported."""
 

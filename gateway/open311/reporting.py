@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Mapping
+from contextlib import suppress
 from datetime import datetime, timedelta
 from hashlib import sha256
 from uuid import UUID, uuid5
@@ -9,10 +10,12 @@ from uuid import UUID, uuid5
 import msgspec
 
 from chassis.refusal import Forbidden, Invalid
+from chassis.rpc_client import RemoteRefusal
 from contracts.intake.commands.cases import ReportCase
+from contracts.intake.guessed_place import with_doubt
 from contracts.intake.queries import ListPublishedCases
 from contracts.intake.views.cases import Channel
-from contracts.limits import LONGEST_TEXT
+from contracts.limits import LONGEST_PLACE, LONGEST_TEXT
 from contracts.registry.commands.people import NoteCaller
 from contracts.registry.events import Tier
 from contracts.registry.queries.reference import FindGrid, ListPlaces
@@ -20,6 +23,7 @@ from contracts.registry.views.reference import CategoryView
 from contracts.vocabulary import Point
 from gateway.app_services import app_services, principal, send_command, send_query, system_time
 from gateway.auth.sessions import PROGRAM, Caller
+from gateway.emergencies import current_places, dangers_among, passages_of
 from gateway.http.headers import derived_id
 from gateway.http.parsing import is_code
 from gateway.place_names import PlaceNames
@@ -58,13 +62,9 @@ def report(sent: Form, category: CategoryView) -> str:
 
     Raises: Invalid for a place or text that cannot be used.
     """
-    form = {name: sent.get(name, "").strip() for name in _FIELDS}
-    hour = system_time().replace(minute=0, second=0, microsecond=0)
-    earlier = send_query(
-        ListPublishedCases(case_ids=(derived_id(_derive_command_id(form, hour - _SAME_WITHIN), "case"),))
-    ).items
-    if earlier:
-        return earlier[0].number
+    form, hour = _fields_of(sent), _this_hour()
+    if earlier := _earlier_number(form, hour):
+        return earlier
     command_id, text, point = (
         _derive_command_id(form, hour),
         _report_text(form, category),
@@ -85,6 +85,54 @@ def report(sent: Form, category: CategoryView) -> str:
     if not form["phone"]:
         return send_command(msgspec.structs.replace(command, anonymous=True)).number
     return send_command(msgspec.structs.replace(command, caller=_register_caller(form, command_id))).number
+
+
+def report_danger(sent: Form) -> str | None:
+    """Report what can be used of a faulty report and return its number; None if it tells of no danger."""
+    form, hour = _fields_of(sent), _this_hour()
+    description, address = (form[name].replace("\0", "") for name in ("description", "address_string"))
+    passages = [*passages_of(description), *passages_of(address)]
+    if not (found := dangers_among(passages)):
+        return None
+    if earlier := _earlier_number(form, hour):
+        return earlier
+    command_id, point, caller = _derive_command_id(form, hour), None, None
+    with suppress(Invalid):
+        point = _parse_position(form)
+    with suppress(RemoteRefusal):
+        caller = _register_caller(form, command_id) if form["phone"] else None
+    try:
+        grid = _find_grid(form, point)
+    except Invalid:
+        grid, address = current_places().provisional_grid((address, description)), with_doubt(address)
+    command = ReportCase(
+        # Intake may have stored its refusal of the whole report.
+        command_id=derived_id(command_id, "danger"),
+        case_id=derived_id(command_id, "case"),
+        found_grid=grid,
+        text=next(each for each in passages if each in found),
+        occurred_at=hour,
+        channel=Channel.HOTLINE,
+        point=point,
+        address=address[:LONGEST_PLACE],
+        caller=caller,
+        anonymous=caller is None,
+    )
+    return send_command(command).number
+
+
+def _fields_of(sent: Form) -> Form:
+    return {name: sent.get(name, "").strip() for name in _FIELDS}
+
+
+def _this_hour() -> datetime:
+    return system_time().replace(minute=0, second=0, microsecond=0)
+
+
+def _earlier_number(form: Form, hour: datetime) -> str | None:
+    """Return the number that the same report got in the hour before."""
+    case_id = derived_id(_derive_command_id(form, hour - _SAME_WITHIN), "case")
+    return next((each.number for each in send_query(ListPublishedCases(case_ids=(case_id,))).items), None)
 
 
 def _derive_command_id(form: Form, hour: datetime) -> UUID:

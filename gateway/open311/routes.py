@@ -6,7 +6,9 @@ import msgspec
 from flask import Blueprint, Response, g, request
 
 from chassis.refusal import Invalid, NotFound
+from chassis.rpc_client import RemoteRefusal
 from contracts.intake.queries import ListPublishedCases
+from contracts.vocabulary import Name
 from gateway.auth import limits
 from gateway.http import errors
 from gateway.http.errors import ProblemDocument
@@ -19,6 +21,11 @@ from gateway.open311.services import current_services
 PREFIX = "/open311"
 _VERSION = f"{PREFIX}/v2"
 _FORM = ".<any(xml, json):form>"
+_TAKEN_AS_DANGER = Name(
+    zh="可能有生命危险，已提醒调度员。地点、电话或其他内容有误，未能全部记下，请立即拨打119、120或110。",
+    en="A life may be in danger, and the dispatcher has been alerted. The place, the phone or another field "
+    "could not be used: ring 119, 120 or 110 now.",
+)
 _REQUESTS = "service_requests"
 # Any other refusal is 400, except that programs wait and try again after 429 and 503.
 _KEPT = frozenset({403, 404, 413, 429})
@@ -88,8 +95,20 @@ def token(token: str, form: str) -> Response:
 @_route("POST", f"{_VERSION}/requests{_FORM}")
 @limits.reporting
 def report(form: str) -> Response:
-    """Report a case."""
+    """Report a case. A danger to life is taken whatever is wrong with its other fields."""
     g.caller = reporting.program_of(request.form.get("api_key", ""))
+    try:
+        number, notice = _report_as_sent()
+    except (Invalid, NotFound, RemoteRefusal):
+        if (taken := reporting.report_danger(request.form)) is None:
+            raise
+        number, notice = taken, _TAKEN_AS_DANGER.zh if errors.wants_chinese() else _TAKEN_AS_DANGER.en
+    made = {"service_request_id": number, "service_notice": notice, "account_id": None}
+    return answer(_REQUESTS, [made], form)
+
+
+def _report_as_sent() -> tuple[str, str]:
+    """Return the number and the notice of the request's new case. Raises: Invalid, NotFound."""
     code = request.form.get("service_code", "").strip()
     if not code:
         raise Invalid("send the service_code of one of the services")
@@ -97,9 +116,7 @@ def report(form: str) -> Response:
         raise Invalid("files cannot be sent here; name their address in media_url")
     found = current_services()
     category = found.find(code)
-    number = reporting.report(request.form, category)
-    made = {"service_request_id": number, "service_notice": found.notice(category), "account_id": None}
-    return answer(_REQUESTS, [made], form)
+    return reporting.report(request.form, category), found.notice(category)
 
 
 @_route("GET", f"{PREFIX}/<path:other>")

@@ -4,11 +4,13 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 from chassis.rpc_client import NoAnswer, ServiceUnavailable
+from contracts.intake.guessed_place import with_doubt
 from contracts.limits import LONGEST_PLACE, LONGEST_TEXT
 from contracts.registry.queries.reference import FindGrid
 from contracts.registry.views.reference import GridFound, PlaceView
 from contracts.vocabulary import Evidence, Point, Role
 from gateway.app_services import app_services, principal, send_query
+from gateway.emergencies import current_places, dangers_among
 from gateway.place_names import grid_of
 
 
@@ -30,6 +32,10 @@ def checked_place_of_report(report: Mapping[str, Any]) -> dict[str, Any]:
     """Return the looked-up fields, with `place_in_doubt` if that should prevent automatic dispatch."""
     fields = place_of_report(report)
     grid, chosen = report.get("grid") or fields.get("found_grid"), fields.get("found_place")
+    # A phone guesses for itself; a program that passes on the city's tickets has nobody to ask.
+    if not grid and principal().has(Role.HOTLINE) and (report.get("danger") or dangers_among(_words(report))):
+        guess = current_places().provisional_grid(_words(report))
+        return {"found_grid": guess, "address": with_doubt(report.get("address", ""))}
     if not grid or report.get("category") or report.get("danger"):
         return fields
     building = chosen.building.code if chosen else report.get("building") or None
@@ -46,6 +52,12 @@ def place_of_correction(correction: Mapping[str, Any]) -> dict[str, Any]:
     """Return the building that a correction names as a field for its command."""
     code = correction.get("building")
     return {"found_place": send_query(FindGrid(building=code)).place} if code else {}
+
+
+def place_of_question(question: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the grids that a question names as a field for its command, in case it tells of a danger."""
+    named = places_named(question, near=question.get("grid") or None)
+    return {"named_grids": tuple(dict.fromkeys(map(grid_of, named)))} if named else {}
 
 
 def places_named(report: Mapping[str, Any], near: str | None) -> list[PlaceView]:

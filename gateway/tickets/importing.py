@@ -16,13 +16,15 @@ from contracts.intake.commands.hotline import (
     AddHistory,
     ChangeTicketDeadline,
     ImportTicket,
+    RaiseTicketDanger,
     RememberColumns,
-    Renumbering,
+    UpdateTicket,
 )
-from contracts.intake.hotline_queries import FindTickets
+from contracts.intake.hotline_queries import FindRaisedDangers, FindTickets
 from contracts.intake.queries import GetCase, GetTimeline, ListCases
 from contracts.intake.views.cases import TimelineEntry
 from contracts.intake.views.hotline import (
+    REMARKS,
     HistoricalCase,
     SheetKind,
     TicketCase,
@@ -36,11 +38,12 @@ from contracts.registry.events import Tier
 from contracts.registry.queries.reference import ListCategories, ListDepartments, ListPlaces
 from contracts.vocabulary import Name, Role
 from gateway.app_services import app_services, send_command, send_query
+from gateway.emergencies import current_places
 from gateway.gazetteer import Gazetteer
 from gateway.http.headers import derived_id
-from gateway.place_names import PlaceNames
-from gateway.tickets import results, rows
-from gateway.tickets.numbers import clashes, renumberings
+from gateway.tickets import dangers, results, rows
+from gateway.tickets.numbers import clashes
+from gateway.tickets.plan import Entry, Placing, Plan, plan_of, unplaced
 from gateway.tickets.rows import SheetCause, SheetFault, TicketRow
 from gateway.tickets.sheet import Sheet, columns_to_remember
 
@@ -50,7 +53,6 @@ _WITHIN_S = 20.0
 _PART, _PART_TIMEOUT_S = 200, 30.0
 _MOST_FAULTS, _SAMPLES = 2_000, 3
 _PAGE = 100
-_WITH_RESULT = frozenset({"answered", "checked", "closed", "archived"})
 
 
 class RowSample(msgspec.Struct, frozen=True, kw_only=True):
@@ -70,6 +72,15 @@ class TicketDanger(msgspec.Struct, frozen=True, kw_only=True):
     case_id: UUID
 
 
+class WaitingDanger(msgspec.Struct, frozen=True, kw_only=True):
+    """A row whose danger no dispatcher has had yet. `known` is true if its ticket was imported before."""
+
+    row: int
+    ticket: str
+    excerpt: str
+    known: bool
+
+
 class RewordedTicket(msgspec.Struct, frozen=True, kw_only=True):
     """A known ticket whose row now has this `text`, which is not imported, and its case."""
 
@@ -84,9 +95,13 @@ class SheetReport(msgspec.Struct, frozen=True, kw_only=True):
     `columns` has the heading of each field, one of `headings` or empty. Nothing is imported while a field is
     `missing`. Of the `rows`, some are `new`, some were `known`, and some are `faulty`; a check does not know
     which historical cases are known. `left` were not reached in time: send the file again, for history with
-    this answer's `next_start` as `start`. `dangers` are new cases in which a life may be in danger.
+    this answer's `next_start` as `start`.
     `rescheduled` counts the known tickets whose deadline the city has changed. In a check, `renumbered` has
-    the wrong and the right number of each earlier ticket that the import will correct.
+    the wrong and the right number of each earlier ticket that the import will correct. `updated` counts
+    the known tickets with another urgency.
+
+    A row in which a life may be in danger goes in first, with `warnings` in place of `faults`.
+    It is among the `dangers` if this request has raised it, and among the `waiting_dangers` until then.
     """
 
     headings: tuple[str, ...]
@@ -104,65 +119,122 @@ class SheetReport(msgspec.Struct, frozen=True, kw_only=True):
     faults: tuple[SheetFault, ...] = ()
     samples: tuple[RowSample, ...] = ()
     dangers: tuple[TicketDanger, ...] = ()
+    waiting_dangers: tuple[WaitingDanger, ...] = ()
+    warnings: tuple[SheetFault, ...] = ()
+    updated: int = 0
 
 
 def import_tickets(sheet: Sheet, grids: Mapping[str, str], *, key: UUID, dry_run: bool) -> SheetReport:
-    """Make a case of each new ticket, and take over the changed deadlines of known ones.
+    """Raise the dangers, make a case of each new ticket, and take over the changes of known ones.
 
     `grids` has the grids that were chosen by hand, by row number.
     """
-    tickets, faults = rows.parse(sheet.lines, rows.ticket_of)
-    known = _cases_of([each.number for each in tickets])
-    displaced = renumberings(tickets, known)
-    for number in displaced:
-        del known[ticket_key(number)]
-    clashing = clashes(tickets, known)
-    faults += clashing.values()
-    tickets = [each for each in tickets if each.row not in clashing]
-    with_case = {*known, *(ticket_key(each.ticket) for each in displaced.values())}
-    new = [each for each in tickets if ticket_key(each.number) not in with_case]
-    placed = _placed(new, grids, faults)
-    changes = _deadline_changes(tickets, known, key)
+    known = _cases_of([number for line in sheet.lines if (number := rows.number_in(line))])
+    found = dangers.find(sheet, known)
+    plan = plan_of(sheet, known, found, Placing(current_places(), grids))
+    plan = plan._replace(entries=_without_raised(plan.entries))
+    if dry_run or sheet.missing:
+        report = _check(sheet, plan, key)
+    else:
+        _remember(sheet, SheetKind.TICKETS, key)
+        report = _carry_out(sheet, plan, key)
+    total = len({*found, *(each.number for each in sheet.lines)})
     samples = (
         RowSample(
             number=each.number, excerpt=each.text[:EXCERPT_CHARACTERS], address=each.address, at=each.due_at
         )
-        for each in tickets[:_SAMPLES]
+        for each in plan.tickets[:_SAMPLES]
     )
-    counts = {
-        "known": len(tickets) - len(new),
-        "samples": tuple(samples),
-        "reworded": _reworded(tickets, known),
-    }
-    if dry_run or sheet.missing:
-        faults += (SheetFault(row=each.row, cause=SheetCause.PHONE) for each in new if _has_bad_phone(each))
-        counts["renumbered"] = {wrong: each.ticket for wrong, each in displaced.items()}
-        return _report(sheet, faults, **counts, new=len(placed), rescheduled=len(changes))
-    _remember(sheet, SheetKind.TICKETS, key)
-    receipts: list[TicketReceipt] = []
-    dangers: list[TicketDanger] = []
-    until = time.monotonic() + _WITHIN_S
-    while placed and (not receipts or time.monotonic() < until):
-        ticket, grid = placed.pop(0)
-        if receipt := _import_ticket(ticket, grid, key, faults, displaced.get(ticket.number)):
-            receipts.append(receipt)
-            if receipt.danger:
-                dangers.append(TicketDanger(row=ticket.row, ticket=ticket.number, case_id=receipt.case_id))
-    rescheduled = 0
-    while changes and (not rescheduled or time.monotonic() < until):
+    return msgspec.structs.replace(
+        report,
+        rows=total,
+        known=total - report.new - report.faulty - report.left,
+        samples=tuple(samples),
+        reworded=_reworded(
+            [
+                each
+                for each in plan.tickets
+                if each.row not in found or _has_other_words(found[each.row], plan.known)
+            ],
+            plan.known,
+        ),
+        warnings=tuple(sorted(plan.warnings, key=lambda each: each.row)[:_MOST_FAULTS]),
+    )
+
+
+def _without_raised(entries: list[Entry]) -> list[Entry]:
+    """Return the entries that have a new ticket or a new danger."""
+    digests = tuple(digest for each in entries for digest in each.passages)
+    raised = send_query(FindRaisedDangers(digests=digests)) if digests else ()
+    fresh = set(digests).difference(raised)
+    return [each for each in entries if (each.is_new and each.owns_number) or each.passages.keys() & fresh]
+
+
+def _check(sheet: Sheet, plan: Plan, key: UUID) -> SheetReport:
+    new = (each for each in plan.tickets if ticket_key(each.number) not in plan.known)
+    phones = (SheetFault(row=each.row, cause=SheetCause.PHONE) for each in new if _has_bad_phone(each))
+    return _report(
+        sheet,
+        [*plan.faults, *phones],
+        new=sum(each.is_new for each in plan.entries),
+        rescheduled=len(_deadline_changes(plan.tickets, plan.known, key)),
+        updated=len(_updates(plan.tickets, plan.known, key)),
+        renumbered={wrong: each.ticket for wrong, each in plan.displaced.items()},
+        waiting_dangers=_waiting(plan.entries),
+    )
+
+
+def _carry_out(sheet: Sheet, plan: Plan, key: UUID) -> SheetReport:
+    entries, faults, until = list(plan.entries), list(plan.faults), time.monotonic() + _WITHIN_S
+    done: list[tuple[TicketRow, TicketReceipt]] = []
+    while entries and (not done or time.monotonic() < until):
+        entry = entries.pop(0)
+        if receipt := _import_entry(entry, key, faults):
+            done.append((entry.ticket, receipt))
+    changes: list[UpdateTicket | ChangeTicketDeadline] = [
+        *_deadline_changes(plan.tickets, plan.known, key),
+        *_updates(plan.tickets, plan.known, key),
+    ]
+    sent: list[type] = []
+    while changes and (not sent or time.monotonic() < until):
+        sent.append(type(changes[-1]))
         send_command(changes.pop())
-        rescheduled += 1
-    made = sum(each.new for each in receipts)
-    counts["known"] = len(tickets) - len(new) + len(receipts) - made - len(changes)
+    unchanged = {each.ticket for each in changes} - {each.ticket.number for each in entries}
     return _report(
         sheet,
         faults,
-        **counts,
-        new=made,
-        rescheduled=rescheduled,
-        left=len(placed) + len(changes),
-        dangers=tuple(dangers),
+        new=sum(receipt.new for _, receipt in done),
+        rescheduled=sent.count(ChangeTicketDeadline),
+        updated=sent.count(UpdateTicket),
+        left=len(entries) + len(unchanged),
+        dangers=tuple(
+            TicketDanger(row=ticket.row, ticket=ticket.number, case_id=receipt.case_id)
+            for ticket, receipt in done
+            if receipt.danger
+        ),
+        waiting_dangers=_waiting(entries),
     )
+
+
+def _waiting(entries: Sequence[Entry]) -> tuple[WaitingDanger, ...]:
+    return tuple(
+        WaitingDanger(
+            row=each.ticket.row,
+            ticket=each.danger.ticket.number,
+            excerpt=" / ".join(each.danger.passages)[: 2 * EXCERPT_CHARACTERS],
+            known=not each.is_new,
+        )
+        for each in entries
+        if each.danger
+    )
+
+
+def _has_other_words(danger: dangers.DangerRow, known: Mapping[str, TicketCase]) -> bool:
+    """Return whether a row may have changed in words that are not passed on with its danger."""
+    case = known.get(ticket_key(danger.ticket.number))
+    parts = rows.readable_part_of(danger.line)[0].text.split(REMARKS)
+    others = REMARKS.join(each for each in parts if each not in danger.passages)
+    return case is not None and bool(others) and text_digest(others) != case.text_digest
 
 
 def _reworded(tickets: Sequence[TicketRow], known: Mapping[str, TicketCase]) -> tuple[RewordedTicket, ...]:
@@ -187,36 +259,20 @@ def _deadline_changes(
     ]
 
 
-def _placed(
-    tickets: Sequence[TicketRow], chosen: Mapping[str, str], faults: list[SheetFault]
-) -> list[tuple[TicketRow, str]]:
-    """Return the tickets whose grid is known, each with it, and add a fault for every other."""
-    grids, buildings = (send_query(ListPlaces(tier=tier)) for tier in (Tier.GRID, Tier.BUILDING))
-    codes = {each.code for each in grids}
-    names = PlaceNames((*grids, *buildings))
-    placed = []
-    for each in tickets:
-        grid = chosen.get(str(each.row)) or names.grid((each.place, each.address, each.text))
-        if grid is not None and grid in codes:
-            placed.append((each, grid))
-        else:
-            address = each.address and f"{each.place} {each.address}".strip()
-            said = f"{each.place} {each.address} {each.text}".strip()
-            faults.append(
-                SheetFault(
-                    row=each.row,
-                    cause=SheetCause.PLACE,
-                    value=said[: 2 * EXCERPT_CHARACTERS],
-                    address=address,
-                )
-            )
-    return placed
+def _updates(tickets: Sequence[TicketRow], known: Mapping[str, TicketCase], key: UUID) -> list[UpdateTicket]:
+    """Return a command for each known ticket with another urgency. An empty cell removes none."""
+    return [
+        UpdateTicket(
+            command_id=derived_id(key, f"update {each.number}"), ticket=each.number, urgency=each.urgency
+        )
+        for each in tickets
+        if (case := known.get(ticket_key(each.number))) and each.urgency not in {"", case.urgency}
+    ]
 
 
-def _import_ticket(
-    ticket: TicketRow, grid: str, key: UUID, faults: list[SheetFault], displaces: Renumbering | None
-) -> TicketReceipt | None:
-    command_id = derived_id(key, f"ticket {ticket.number}")
+def _import_entry(entry: Entry, key: UUID, faults: list[SheetFault]) -> TicketReceipt | None:
+    ticket, grid = entry.ticket, entry.grid
+    command_id = derived_id(key, f"danger {ticket.row}" if entry.danger else f"ticket {ticket.number}")
     names = app_services().place_names.get()
     command = ImportTicket(
         command_id=command_id,
@@ -227,13 +283,23 @@ def _import_ticket(
         grid=grid,
         text=ticket.text,
         address=ticket.address,
-        caller=_note_caller(ticket, derived_id(command_id, "caller"), faults),
+        caller=_note_caller(ticket, derived_id(command_id, "caller"), faults) if entry.is_new else None,
         confidential=ticket.confidential,
         place_in_doubt=names is None or names.contradict((ticket.address, ticket.text), grid=grid),
-        displaces=displaces or msgspec.UNSET,
+        displaces=entry.displaces or msgspec.UNSET,
+        urgency=ticket.urgency or msgspec.UNSET,
     )
     try:
-        return send_command(command)
+        if entry.danger is None:
+            return send_command(command)
+        raising = RaiseTicketDanger(
+            command_id=command_id,
+            row=command,
+            passages=entry.passages,
+            owns_number=entry.owns_number,
+            fingerprint=entry.danger.fingerprint,
+        )
+        return send_command(raising)
     except RemoteRefusal as refusal:
         if refusal.code not in {"invalid", "unknown_grid", "text_too_short", "text_too_long"}:
             raise
@@ -304,7 +370,12 @@ def results_of(sheet: Sheet) -> bytes:
     numbers = {line.number: rows.number_in(line) or "" for line in sheet.lines}
     known, names = _cases_of(list(numbers.values())), app_services().names.get() or {}
     tickets, faults = rows.parse(sheet.lines, rows.ticket_of)
-    _placed([each for each in tickets if ticket_key(each.number) not in known], {}, faults)
+    placing = Placing(current_places(), {})
+    faults += (
+        unplaced(each)
+        for each in tickets
+        if ticket_key(each.number) not in known and not placing.grid_of(each)
+    )
     clashing = clashes(tickets, known)
     causes = {each.row: each.cause for each in (*faults, *clashing.values())}
     # Of rows with one number, the case belongs to the one that an import takes, or else to the first.
@@ -364,7 +435,7 @@ def _last_words(ticket: TicketCase) -> TimelineEntry | None:
 
 def _result_of(ticket: TicketCase) -> str:
     """Return the department's latest result with its corrections, unless it was sent back for rework."""
-    if ticket.state not in _WITH_RESULT:
+    if ticket.state not in results.WITH_RESULT:
         return ""
     orders = send_query(ListOrdersOfCase(case_id=ticket.handled_as)).items
     result = next((each.result_text for each in orders if each.result_text), "")

@@ -5,9 +5,9 @@ from collections.abc import Mapping, Sequence
 from chassis.masking import MASK
 from chassis.tables.cells import compact, half_width
 from contracts.intake.commands.hotline import Renumbering
-from contracts.intake.views.hotline import TicketCase, ticket_key
+from contracts.intake.views.hotline import REMARKS, TicketCase, ticket_key
 from contracts.limits import EXCERPT_CHARACTERS
-from gateway.tickets.rows import REMARKS, SheetCause, SheetFault, TicketRow
+from gateway.tickets.rows import SheetCause, SheetFault, TicketRow
 
 
 def clashes(tickets: Sequence[TicketRow], known: Mapping[str, TicketCase]) -> dict[int, SheetFault]:
@@ -38,7 +38,7 @@ def _without_remarks(excerpt: str) -> str:
     """Return an excerpt up to its remarks, which change from file to file. It may end within their label."""
     for length in range(1, len(REMARKS)):
         excerpt = excerpt.removesuffix(REMARKS[:length])
-    return excerpt.partition(REMARKS)[0]
+    return f"\n{excerpt}".partition(REMARKS)[0][1:]
 
 
 def _contains(text: str, excerpt: str) -> bool:

@@ -20,6 +20,7 @@ from gateway.tickets.sheet import Sheet
 # The file goes to the city, so it is in Chinese whatever the reader's language.
 RESULT = "办理结果"
 HEADINGS = ("区案件编号", "区办理状态", "区承办部门", RESULT, "区结案时间", "区回访评分")
+WITH_RESULT = frozenset({"answered", "checked", "closed", "archived"})
 _CAUSES = {
     SheetCause.NO_NUMBER: "没有编号",
     SheetCause.NUMBER: "编号太长或不完整",

@@ -17,13 +17,12 @@ from chassis.tables.cells import compact, half_width
 from chassis.tables.errors import Unreadable
 from chassis.tables.reader import Line
 from chassis.tables.values import day_of, name_of
-from contracts.intake.views.hotline import HistoricalCase, ticket_key
+from contracts.intake.views.hotline import REMARKS, HistoricalCase, ticket_key
 from contracts.limits import LONGEST_PLACE, LONGEST_TEXT
 
 T = TypeVar("T")
-# What stands between a ticket's words and its remarks.
-REMARKS = "\n【备注】"
 _LONGEST_NUMBER = _LONGEST_NAME = 64
+_LONGEST_URGENCY = 20
 # A spreadsheet keeps 15 digits of a number.
 _EXACT_DIGITS = 15
 _ROUNDED = re.compile(r"\d([.,]\d+)?e\+\d+|\d+[.,]\d+e\d+|#.*", re.IGNORECASE)
@@ -86,6 +85,7 @@ class TicketRow(NamedTuple):
     reported_at: datetime | None
     due_at: datetime | None
     confidential: bool
+    urgency: str
 
 
 class _FaultyRowError(Exception):
@@ -108,19 +108,41 @@ def parse(lines: Iterable[Line], one: Callable[[Line], T]) -> tuple[list[T], lis
 
 
 def ticket_of(line: Line) -> TicketRow:
-    """Return the ticket in a line. A deadline without an hour ends with its day."""
-    return TicketRow(
+    """Return the ticket in a line that has no faulty cell."""
+    ticket, faults = readable_part_of(line)
+    if faults:
+        raise _FaultyRowError(faults[0].cause, faults[0].value)
+    return ticket
+
+
+def readable_part_of(line: Line) -> tuple[TicketRow, list[SheetFault]]:
+    """Return what can be read of a ticket, and its faults. A deadline without an hour ends with its day."""
+    faults = []
+
+    def read(cell: Callable[[], T]) -> T | None:
+        try:
+            return cell()
+        except _FaultyRowError as fault:
+            faults.append(SheetFault(row=line.number, cause=fault.cause, value=fault.value))
+            return None
+
+    def cut(column: str, longest: int) -> str:
+        return without_caller(line.text(column) or "", line)[:longest]
+
+    ticket = TicketRow(
         row=line.number,
-        number=_number(line),
-        text=_text(line),
-        address=_words(line, "address", LONGEST_PLACE),
+        number=read(lambda: _number(line)) or "",
+        text=read(lambda: _text(line)) or cut("text", LONGEST_TEXT),
+        address=read(lambda: _words(line, "address", LONGEST_PLACE)) or cut("address", LONGEST_PLACE),
         place=line.text("place") or "",
         name=(line.text("name") or "")[:_LONGEST_NAME] or None,
         phone=line.text("phone"),
-        reported_at=_moment(line, "reported", SheetCause.REPORTED),
-        due_at=_moment(line, "due", SheetCause.DUE, otherwise=_END_OF_DAY),
+        reported_at=read(lambda: _moment(line, "reported", SheetCause.REPORTED)),
+        due_at=read(lambda: _moment(line, "due", SheetCause.DUE, otherwise=_END_OF_DAY)),
         confidential=_is_confidential(line),
+        urgency=_urgency(line),
     )
+    return ticket, faults
 
 
 def historical_case_of(line: Line, community_of: Callable[[Sequence[str]], str | None]) -> HistoricalCase:
@@ -178,12 +200,22 @@ def _text(line: Line) -> str:
     return text
 
 
-def _words(line: Line, column: str, longest: int) -> str:
-    text, name = _CONTROL.sub("", line.text(column) or ""), name_of(line.text("name") or "")
+def _urgency(line: Line) -> str:
+    said = without_caller(line.text("urgency") or "", line)[:_LONGEST_URGENCY]
+    return {"是": "紧急", "否": "一般"}.get(said, said)
+
+
+def without_caller(text: str, line: Line) -> str:
+    """Return a text of a line without its caller's name, and without phone and identity numbers."""
+    text, name = _CONTROL.sub("", text), name_of(line.text("name") or "")
     # "市民" and "匿名" stand in this column for no name.
     if len(name) > 1 and name not in {"市民", "匿名", "居民", "群众", "保密", "先生", "女士"}:
         text = text.replace(name, MASK)
-    text = masked(text).strip()
+    return masked(text).strip()
+
+
+def _words(line: Line, column: str, longest: int) -> str:
+    text = without_caller(line.text(column) or "", line)
     if len(text) > longest:
         raise _FaultyRowError(SheetCause.TOO_LONG)
     return text

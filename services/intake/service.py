@@ -39,7 +39,7 @@ from services.intake.figures import queries as figure_queries
 from services.intake.figures import review, rows
 from services.intake.figures.held import OldestTransaction
 from services.intake.figures.projection import project_all
-from services.intake.hotline import columns, history, progress, questions, tickets
+from services.intake.hotline import columns, dangers, history, progress, questions, tickets
 from services.intake.nearby import handlers as nearby_handlers
 from services.intake.nearby import queries as nearby_queries
 from services.intake.note import handlers as note_handlers
@@ -74,6 +74,7 @@ COMMANDS = CommandProcessor(
         *replies.COMMANDS,
         *questions.COMMANDS,
         *tickets.COMMANDS,
+        *dangers.COMMANDS,
         *columns.COMMANDS,
         *history.COMMANDS,
         *parked.COMMANDS,
@@ -108,6 +109,7 @@ QUERIES = QueryProcessor(
         *replies.QUERIES,
         *questions.QUERIES,
         *tickets.QUERIES,
+        *dangers.QUERIES,
         *progress.QUERIES,
         *columns.QUERIES,
         *history.QUERIES,

@@ -128,6 +128,28 @@ def test_sixty_tickets_go_in_twice_make_sixty_cases_and_come_back_with_results(
     assert district.person("dispatcher").post("/cases/bulk", {"step": "refuse", "items": refusals}).ok
 
 
+def test_the_page_shows_dangers_first_and_the_dispatcher_sees_the_urgency(
+    district: District, browser: Browser
+) -> None:
+    prefix = f"DH{uuid4().hex[:8].upper()}"
+    rows = [
+        ["工单编号", "诉求内容", "事发地址", "办理期限", "紧急程度"],
+        [f"{prefix}1", "下水道堵塞", "桥头一区2栋", "", "紧急"],
+        [f"{prefix}2", "楼道里煤气味很大，有人晕倒了", "粮站后面", "2小时", "特急"],
+    ]
+    with open_desk(browser, district.base, "hotline", "/desk/tickets") as desk:
+        hand_in(desk, workbook(rows))
+        expect(desk.get_by_role("alert").first).to_contain_text("1行可能有生命危险")
+        check(desk)
+        desk.get_by_role("button", name="立即导入").click()
+        desk.get_by_text("已提醒调度员").wait_for()
+        desk.get_by_text("期限“2小时”无法识别").wait_for()
+    with open_desk(browser, district.base, "dispatcher", "/desk/triage") as desk:
+        desk.get_by_text("12345：特急").wait_for()
+    for each in open_tickets(district, prefix).values():
+        Trail(district).take("hotline", each["case_id"], "withdrawal")
+
+
 def test_a_corrected_file_renumbers_the_ticket_that_took_anothers_number(district: District) -> None:
     prefix, hotline = f"DH{uuid4().hex[:8].upper()}", district.person("hotline")
     for first, new in (("2", 1), ("1", 1), ("1", 0)):

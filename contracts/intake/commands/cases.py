@@ -60,6 +60,7 @@ class ReportCase(CaseCommand):
     `building` (`GET /reference/places`), the `point`, the position in a photo, your home. A household or
     building is stored and named in the address, and replaces a `point` that is more than 300 m away.
     A place that `address` or `text` names counts before your home, and before a position in its grid.
+    A danger to life that the hotline reports without any of these gets a provisional grid.
     """
 
     method: ClassVar[str] = "report_case"

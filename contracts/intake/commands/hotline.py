@@ -15,21 +15,30 @@ from contracts.intake.views.hotline import (
     SheetKind,
     TicketReceipt,
 )
-from contracts.limits import LONGEST_TEXT, described, limited
+from contracts.limits import LONGEST_PLACE, LONGEST_TEXT, Code, described, limited
 
 _Text = Annotated[str, limited(minLength=1, maxLength=LONGEST_TEXT)]
 
 
 class RecordQuestion(IntakeCommand[QuestionReceipt]):
-    """当场答复: record a question and the answer that was given on the spot. It makes no case."""
+    """当场答复: record a question and the answer that was given on the spot.
+
+    It makes a case only if the question tells of a danger to life.
+    """
 
     method: ClassVar[str] = "record_question"
+    worked_out: ClassVar[tuple[str, ...]] = ("named_grids",)
     command_id: UUID
     question_id: UUID
     text: _Text
     answer: _Text
     caller: Annotated[UUID, described("Who asked, as the `caller` of a report.")] | None = None
     shared: Annotated[bool, described("Offer both texts to the hotline and to every window.")] = False
+    grid: Annotated[Code, described("The likeliest grid, used only for a danger.")] | UnsetType = UNSET
+    address: (
+        Annotated[str, limited(maxLength=LONGEST_PLACE), described("Kept only for a danger.")] | UnsetType
+    ) = UNSET
+    named_grids: tuple[str, ...] | UnsetType = UNSET
 
 
 class WithdrawQuestion(IntakeCommand[QuestionReceipt]):
@@ -67,6 +76,32 @@ class ImportTicket(IntakeCommand[TicketReceipt]):
     confidential: bool
     place_in_doubt: bool | UnsetType = UNSET
     displaces: Renumbering | UnsetType = UNSET
+    urgency: str | UnsetType = UNSET
+
+
+class RaiseTicketDanger(IntakeCommand[TicketReceipt]):
+    """Bring the danger in a row of the city's file to the dispatchers, whether its ticket is new or known.
+
+    `passages` are the words that tell of it, each under a digest that is raised only once. Without
+    `owns_number`, the row's number is missing, unreadable or another row's; its `fingerprint` finds the case
+    again when that is corrected.
+    """
+
+    method: ClassVar[str] = "raise_ticket_danger"
+    command_id: UUID
+    row: ImportTicket
+    passages: dict[str, str]
+    owns_number: bool
+    fingerprint: str
+
+
+class UpdateTicket(IntakeCommand[TicketReceipt]):
+    """Take over the city's new urgency of a ticket."""
+
+    method: ClassVar[str] = "update_ticket"
+    command_id: UUID
+    ticket: str
+    urgency: str
 
 
 class ChangeTicketDeadline(IntakeCommand[TicketReceipt]):

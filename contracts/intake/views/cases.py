@@ -195,6 +195,7 @@ class TriageItem(CaseSummary, frozen=True, kw_only=True):
     `suggestions` are at most three categories, and `similar` at most three open cases, the likeliest first.
     `departments` are at most three that have completed reports like it, once enough cases are learned.
     `held_by` is the name of a colleague who is at work on it now, which the gateway adds.
+    `city_urgency` is what the city's 12345 platform says of its ticket, in its own words.
     """
 
     text: str = ""
@@ -202,6 +203,7 @@ class TriageItem(CaseSummary, frozen=True, kw_only=True):
     departments: tuple[str, ...] = ()
     similar: tuple[SimilarCase, ...] = ()
     held_by: str | None = None
+    city_urgency: str | UnsetType = UNSET
 
 
 class TriagePage(msgspec.Struct, frozen=True, kw_only=True):
@@ -287,12 +289,13 @@ class CityDeadlineChange(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class CityTicket(msgspec.Struct, frozen=True, kw_only=True):
-    """The number and the deadline that the city's 12345 platform has given a case."""
+    """The number, deadline and urgency that the city's 12345 platform has given a case."""
 
     number: str
     due_at: datetime | None
     changes: tuple[CityDeadlineChange, ...] = ()
     former_numbers: tuple[str, ...] = ()
+    urgency: str = ""
 
 
 class CaseView(CaseBase, frozen=True, kw_only=True):

@@ -8,7 +8,11 @@ from uuid import UUID
 
 import msgspec
 
+from contracts.intake.views.cases import CaseReceipt
 from contracts.vocabulary import Name
+
+# What stands between a ticket's words and its remarks.
+REMARKS = "\n【备注】"
 
 
 class SheetKind(StrEnum):
@@ -29,9 +33,10 @@ def text_digest(text: str) -> str:
 
 
 class QuestionReceipt(msgspec.Struct, frozen=True, kw_only=True):
-    """The id of an answered question."""
+    """The id of an answered question, and the `case` that it has become if a life may be in danger."""
 
     question_id: UUID
+    case: CaseReceipt | msgspec.UnsetType = msgspec.UNSET
 
 
 class AnsweredQuestion(msgspec.Struct, frozen=True, kw_only=True):
@@ -80,7 +85,7 @@ class TicketCase(msgspec.Struct, frozen=True, kw_only=True):
     `corrections` are what the departments have said is wrong in the latest result.
     `danger` is true if a life may be in danger and no department has answered.
     `withheld` is true if the caller may not read the report, so that `excerpt` is not of the ticket's text.
-    Otherwise `text_digest` is equal for equal words.
+    Otherwise `text_digest` is equal for equal words. `urgency` is in the city's own words.
     """
 
     ticket: str
@@ -98,6 +103,7 @@ class TicketCase(msgspec.Struct, frozen=True, kw_only=True):
     danger: bool = False
     withheld: bool = False
     text_digest: str | None = None
+    urgency: str | msgspec.UnsetType = msgspec.UNSET
 
 
 class TicketCases(msgspec.Struct, frozen=True, kw_only=True):

@@ -27,6 +27,7 @@ from gateway.auth.access import only
 from gateway.http.responses import answer
 from gateway.routes import lists
 from gateway.routes.common import CASE
+from gateway.routes.locating import place_of_question
 from gateway.routing.routes import Routes
 from gateway.schemas.bodies import CallSearch
 from gateway.schemas.derived import body_of
@@ -117,6 +118,7 @@ routes.command(
     RecordQuestion,
     _TAKE_CALLS,
     makes="question",
+    work_out=place_of_question,
     status=201,
     problems=("key_reused", "conflict"),
     example={"text": "高龄津贴在哪里申请?", "answer": "带身份证到社区服务中心申请。"},

@@ -80,7 +80,8 @@ def open_city_tickets() -> Response:
 def import_city_tickets(form: dict[str, Any]) -> Response:
     """Make a case of each new ticket in a spreadsheet of up to 2,000 rows, sent as the part `file`.
 
-    A ticket that has a case is left as it is, and so are rows with faults. The columns are remembered.
+    A danger to life in any cell goes to the dispatchers first, also from a faulty row or a known ticket.
+    Other rows with faults are left out. The columns are remembered.
     """
     key, grids = command_id(principal().subject), _pairs(form, "grids")
     found = _read_sheet(form, SheetKind.TICKETS)

@@ -20,7 +20,7 @@ from services.intake.case.views import CaseExtras
 _VERSION = sa.text("SELECT version FROM cases WHERE case_id = :case_id")
 _MASTER = sa.text("SELECT master_id FROM cases WHERE case_id = :case_id")
 _CITY_TICKET = sa.text(
-    "SELECT number, due_at, changes, former_numbers FROM city_ticket WHERE case_id = :case_id"
+    "SELECT number, due_at, changes, former_numbers, urgency FROM city_ticket WHERE case_id = :case_id"
 )
 _SEAL = sa.text(
     "SELECT case_id, number, sealed_at, commitments, seal FROM case_seal WHERE case_id = :case_id"

@@ -15,8 +15,12 @@ from chassis.principal import Principal, own_account
 from chassis.processing.commands import command
 from chassis.processing.queries import answer
 from chassis.refusal import Conflict, Forbidden, Invalid, NotFound
+from contracts.envelope import uuid7
+from contracts.intake.commands.cases import ReportCase
 from contracts.intake.commands.hotline import RecordQuestion, WithdrawQuestion
+from contracts.intake.guessed_place import with_doubt
 from contracts.intake.hotline_queries import FindAnswers, FindQuestions, GetAsker, ListOwnQuestions
+from contracts.intake.views.cases import CaseReceipt, Channel
 from contracts.intake.views.hotline import (
     AnsweredQuestion,
     AnsweredQuestions,
@@ -25,10 +29,13 @@ from contracts.intake.views.hotline import (
     QuestionReceipt,
 )
 from contracts.vocabulary import Role
+from services.intake.case import handlers
 from services.intake.case.authority import COMMUNITY
 from services.intake.case.errors import PhoneWithheld, ReporterUnknown
 from services.intake.case.search.terms import normalise, pairs_of, parse_search
 from services.intake.case.validation import cleaned
+from services.intake.danger.repository import recogniser_of
+from services.intake.reference.repository import all_grids
 from services.intake.reply.repository import replies_for
 
 MOST, MOST_ANSWERS = 50, 5
@@ -78,7 +85,10 @@ class Questions(TableStore[UUID, Question], table=questions, lock="UPDATE"):
 
 
 def record(command: RecordQuestion, uow: UnitOfWork) -> QuestionReceipt:
-    """当场答复: record a question with its answer. Raises: Forbidden, Conflict, Invalid."""
+    """当场答复: record a question with its answer, and report a danger in it.
+
+    The answer is not checked, since safety advice names dangers. Raises: Forbidden, Conflict, Invalid.
+    """
     principal, store = uow.principal, uow.store(Questions)
     _check_takes_calls(principal)
     if store.get(command.question_id) is not None:
@@ -99,7 +109,29 @@ def record(command: RecordQuestion, uow: UnitOfWork) -> QuestionReceipt:
         withdrawn_at=None,
     )
     store.put(question.question_id, question)
-    return QuestionReceipt(question_id=question.question_id)
+    if not recogniser_of(uow).recognise(text):
+        return QuestionReceipt(question_id=question.question_id)
+    return QuestionReceipt(question_id=question.question_id, case=_report_danger(question, command, uow))
+
+
+def _report_danger(question: Question, command: RecordQuestion, uow: UnitOfWork) -> CaseReceipt:
+    """Report a question in the likeliest grid in which its desk may report."""
+    allowed = [each.code for each in all_grids(uow) if question.community in {None, each.community}]
+    named = command.named_grids or ()
+    likely = (*sorted(named, key=lambda each: each != command.grid), command.grid or None, *allowed)
+    grid, address = next((each for each in likely if each in allowed), None), command.address or ""
+    report = ReportCase(
+        command_id=command.command_id,
+        case_id=uuid7(),
+        grid=grid,
+        text=question.text,
+        address=address if named == (grid,) else with_doubt(address),
+        occurred_at=uow.now,
+        channel=Channel.HOTLINE if question.community is None else Channel.COUNTER,
+        caller=question.caller,
+        anonymous=question.caller is None,
+    )
+    return handlers.report(report, uow)
 
 
 def withdraw(command: WithdrawQuestion, uow: UnitOfWork) -> QuestionReceipt:

@@ -19,7 +19,7 @@ from chassis.processing.commands import command
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden, NotFound
 from contracts.intake.commands.cases import ReportCase
-from contracts.intake.commands.hotline import ChangeTicketDeadline, ImportTicket
+from contracts.intake.commands.hotline import ChangeTicketDeadline, ImportTicket, UpdateTicket
 from contracts.intake.hotline_queries import FindTickets, GetTicketCaller, ListTickets
 from contracts.intake.views.cases import Channel, CityDeadlineChange, ReporterToCall
 from contracts.intake.views.hotline import TicketCase, TicketCases, TicketReceipt, text_digest, ticket_key
@@ -43,6 +43,7 @@ tickets = sa.Table(
     sa.Column("due_at", TIMESTAMP(timezone=True)),
     sa.Column("changes", JSONB, nullable=False, server_default="[]"),
     sa.Column("former_numbers", JSONB, nullable=False, server_default="[]"),
+    sa.Column("urgency", sa.Text, nullable=False, server_default=""),
 )
 
 _OF_CASE = "WHERE case_id = %(case_id)s"
@@ -66,7 +67,7 @@ class DeadlineChange(CityDeadlineChange, frozen=True, kw_only=True):
 
 
 class Ticket(msgspec.Struct, frozen=True, kw_only=True):
-    """The city's number and deadline of a case."""
+    """The city's number, deadline and urgency of a case."""
 
     key: str
     number: str
@@ -74,6 +75,7 @@ class Ticket(msgspec.Struct, frozen=True, kw_only=True):
     due_at: datetime | None
     changes: tuple[DeadlineChange, ...] = ()
     former_numbers: tuple[str, ...] = ()
+    urgency: str = ""
 
 
 class Tickets(TableStore[str, Ticket], table=tickets, lock="UPDATE"):
@@ -89,26 +91,38 @@ def import_ticket(command: ImportTicket, uow: UnitOfWork) -> TicketReceipt:
     """Report the case of a ticket that has none. Raises: Forbidden, and what a report raises."""
     if not uow.principal.has(Role.HOTLINE):
         raise Forbidden
-    number, store = cleaned(command.ticket, "ticket"), uow.store(Tickets)
-    key = ticket_key(number)
+    key, store = ticket_key(cleaned(command.ticket, "ticket")), uow.store(Tickets)
     if (known := store.get(key)) is not None and not _renumber(known, command, store):
         return TicketReceipt(case_id=known.case_id, new=False)
-    report = ReportCase(
+    receipt = handlers.report(report_of(command, now=uow.now), uow)
+    attach(command, command.case_id, uow)
+    return TicketReceipt(case_id=command.case_id, new=True, danger=receipt.danger is True)
+
+
+def attach(command: ImportTicket, case_id: UUID, uow: UnitOfWork) -> None:
+    """Give a case the number, deadline and urgency of a ticket."""
+    number, urgency = cleaned(command.ticket, "ticket"), cleaned(command.urgency or "", "urgency")
+    ticket = Ticket(
+        key=ticket_key(number), number=number, case_id=case_id, due_at=command.due_at, urgency=urgency
+    )
+    uow.store(Tickets).put(ticket.key, ticket)
+
+
+def report_of(command: ImportTicket, *, now: datetime) -> ReportCase:
+    """Return a ticket as the hotline's report."""
+    return ReportCase(
         command_id=command.command_id,
         case_id=command.case_id,
         grid=command.grid,
         text=command.text,
         address=command.address,
-        occurred_at=min(command.occurred_at or uow.now, uow.now),
+        occurred_at=min(command.occurred_at or now, now),
         channel=Channel.HOTLINE,
         caller=command.caller,
         anonymous=command.caller is None,
         confidential=command.confidential,
         place_in_doubt=command.place_in_doubt,
     )
-    receipt = handlers.report(report, uow)
-    store.put(key, Ticket(key=key, number=number, case_id=command.case_id, due_at=command.due_at))
-    return TicketReceipt(case_id=command.case_id, new=True, danger=receipt.danger is True)
 
 
 def _renumber(known: Ticket, command: ImportTicket, store: Tickets) -> bool:
@@ -125,16 +139,29 @@ def _renumber(known: Ticket, command: ImportTicket, store: Tickets) -> bool:
 
 def change_deadline(command: ChangeTicketDeadline, uow: UnitOfWork) -> TicketReceipt:
     """Take over the city's deadline if it differs. Raises: Forbidden, NotFound."""
-    if not uow.principal.has(Role.HOTLINE):
-        raise Forbidden
-    ticket = uow.store(Tickets).get(ticket_key(command.ticket))
-    if ticket is None:
-        raise NotFound
+    ticket = _load_ticket(command.ticket, uow)
     if ticket.due_at != command.due_at:
         change = DeadlineChange(at=uow.now, was_due_at=ticket.due_at, by=uow.principal.account)
         changed = msgspec.structs.replace(ticket, due_at=command.due_at, changes=(*ticket.changes, change))
         uow.store(Tickets).put(ticket.key, changed)
     return TicketReceipt(case_id=ticket.case_id, new=False)
+
+
+def update_ticket(command: UpdateTicket, uow: UnitOfWork) -> TicketReceipt:
+    """Take over the city's urgency. Raises: Forbidden, NotFound."""
+    ticket = _load_ticket(command.ticket, uow)
+    if urgency := cleaned(command.urgency, "urgency"):
+        uow.store(Tickets).put(ticket.key, msgspec.structs.replace(ticket, urgency=urgency))
+    return TicketReceipt(case_id=ticket.case_id, new=False)
+
+
+def _load_ticket(number: str, uow: UnitOfWork) -> Ticket:
+    if not uow.principal.has(Role.HOTLINE):
+        raise Forbidden
+    ticket = uow.store(Tickets).get(ticket_key(number))
+    if ticket is None:
+        raise NotFound
+    return ticket
 
 
 def open_tickets(database: Database, principal: Principal, _query: ListTickets) -> TicketCases:
@@ -209,10 +236,15 @@ def _view(ticket: Ticket, case: Case, main: Case, principal: Principal, correcti
         danger=is_live(main),
         withheld=withheld,
         text_digest=None if withheld else text_digest(seen.text),
+        urgency=ticket.urgency or msgspec.UNSET,
     )
 
 
-COMMANDS = (command(ImportTicket, import_ticket), command(ChangeTicketDeadline, change_deadline))
+COMMANDS = (
+    command(ImportTicket, import_ticket),
+    command(ChangeTicketDeadline, change_deadline),
+    command(UpdateTicket, update_ticket),
+)
 QUERIES = (
     answer(ListTickets, open_tickets),
     answer(FindTickets, find_tickets),

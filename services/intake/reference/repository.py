@@ -73,6 +73,7 @@ _DISTRICT = sa.text(
     "SELECT code FROM places WHERE tier = 'district' AND valid_to IS NULL "
     "ORDER BY valid_from DESC, code LIMIT 1"
 )
+_GRID_CODES = sa.text("SELECT code FROM places WHERE tier = 'grid'")
 _NAMED_BY_CASES = ("category", "grid", "lead")
 _OPEN_CASES = sa.text("""
 SELECT category, grid, lead, count(*) FROM cases WHERE closed_at IS NULL AND aside_at IS NULL
@@ -136,6 +137,12 @@ def grid_of(uow: UnitOfWork, code: str) -> Grid | None:
     """Return a grid that exists today."""
     place = uow.store(PlaceStore).get(code) if is_code(code) else None
     return None if place is None else place.as_grid(local_day(uow.now))
+
+
+def all_grids(uow: UnitOfWork) -> list[Grid]:
+    """Return the grids that exist today, in the order of their codes."""
+    found = uow.store(PlaceStore).load_many(list(uow.connection.scalars(_GRID_CODES)))
+    return [grid for code in sorted(found) if (grid := found[code].as_grid(local_day(uow.now)))]
 
 
 def category_of(uow: UnitOfWork, code: str | None) -> Category | None:

@@ -4,6 +4,8 @@ from datetime import datetime
 from typing import Any, NamedTuple
 from uuid import UUID
 
+import msgspec
+import sqlalchemy as sa
 from sqlalchemy import Connection
 
 from chassis.cursors import Cursors
@@ -54,6 +56,7 @@ class TriageCursor(NamedTuple):
     due_at: datetime | None = None
 
 
+_CITY_URGENCIES = sa.text("SELECT case_id, urgency FROM city_ticket WHERE case_id = ANY(:ids)")
 CURSORS = Cursors(TriageCursor)
 
 
@@ -79,12 +82,14 @@ def list_triage(database: Database, principal: Principal, query: ListTriage) -> 
             cases, query.limit, lambda last: _cursor_of(last, waits.get(last.case_id), order)
         )
         similar = find_duplicates(connection, page, now=now)
+        urgencies = {row.case_id: row.urgency for row in connection.execute(_CITY_URGENCIES, {"ids": ids})}
     items = (
         _item_fields(case, principal, waits.get(case.case_id))
         | {
             "suggestions": suggester.suggestions(case.text, named=case.category),
             "departments": suggester.departments(case.text),
             "similar": similar[case.case_id],
+            "city_urgency": urgencies.get(case.case_id) or msgspec.UNSET,
         }
         for case in page
     )

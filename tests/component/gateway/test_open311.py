@@ -117,6 +117,11 @@ def district(cell: Cell) -> Cell:
     known = lambda asked: PublishedCases(items=() if asked.query.case_ids else (CASE,))  # noqa: E731
     cell.rpc.tell("intake", "published_cases", known)
     cell.rpc.tell("intake", "report_case", a_receipt())
+    cell.rpc.tell(
+        "intake",
+        "recognise_dangers",
+        lambda asked: tuple(at for at, text in enumerate(asked.query.texts) if "着火" in text),
+    )
     return cell
 
 
@@ -341,6 +346,27 @@ def test_what_a_service_refuses_is_told_in_the_standards_form(district: Cell) ->
         400,
         "有些内容填写有误，请检查：手机号：应为手机号，或带区号的固定电话",
     )
+
+
+@pytest.mark.parametrize(
+    "fault",
+    [
+        {"lat": None, "long": None},
+        {"lat": "north"},
+        {"service_code": None},
+        {"service_code": "9999"},
+        {"phone": "1"},
+        {"description": "长" * 6_000 + "家里着火了"},
+    ],
+)
+def test_a_danger_is_taken_whatever_else_is_wrong(district: Cell, fault: dict[str, Any]) -> None:
+    district.rpc.tell("registry", "note_caller", RemoteRefusal("invalid", "", {"field": "phone"}))
+    sent = {"description": "家里着火了", "address_string": "粮站后面", "phone": None} | fault
+    (made,) = send(district, **sent).get_json()
+    assert "119" in made["service_notice"]
+    command = last(district, "report_case")
+    assert (command.found_grid, command.text[-5:], bool(command.danger)) == ("c01-g01", "家里着火了", False)
+    assert command.address == ("粮站后面 未选地点，网格为暂填" if "lat" in fault else "粮站后面")
 
 
 def test_an_address_leads_to_the_building_that_it_names(district: Cell) -> None:

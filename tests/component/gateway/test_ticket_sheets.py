@@ -19,6 +19,7 @@ from contracts.intake.hotline_queries import FindTickets
 from contracts.intake.queries import GetCase, GetTimeline, ListCases
 from contracts.intake.views.hotline import SheetKind
 from contracts.vocabulary import RefusalReason
+from gateway import emergencies
 from gateway.gazetteer import Gazetteer
 from gateway.tickets import importing, results, rows, sheet
 from gateway.tickets.rows import SheetCause, SheetFault, TicketRow
@@ -27,6 +28,11 @@ Rows = Sequence[Sequence[object]]
 DAY = date(2026, 3, 2)
 ROWS = tickets(60, ["桥头一区2号楼"], prefix="DH20260302", day=DAY)
 TITLED = [["12345热线转办工单"], [], ["导出日期：2026-03-02"], *ROWS, ["合计", 60]]
+
+
+@pytest.fixture(autouse=True)
+def without_dangers_and_places(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(emergencies, "send_query", lambda _query: ())
 
 
 def text_file(given: Rows, encoding: str = "utf-8", delimiter: str = ",") -> bytes:
@@ -233,7 +239,7 @@ def test_the_remarks_count_as_part_of_the_text(remarks, text, confidential):
 
 
 def a_case(**changes):
-    empty = dict.fromkeys(("lead", "refusal", "closed_at", "score", "due_at", "text_digest"))
+    empty = dict.fromkeys(("lead", "refusal", "closed_at", "score", "due_at", "text_digest", "urgency"))
     usual = {"ticket": "A1", "number": "N1", "state": "reported", "excerpt": "路灯不亮", "withheld": False}
     return SimpleNamespace(**empty | usual | changes)
 

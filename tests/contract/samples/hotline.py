@@ -18,6 +18,19 @@ _PAST = views.HistoricalCase(
     reported_on=AT.date(),
     closed_on=LATER.date(),
 )
+_DIGEST = "5a" * 8
+_ROW = commands.ImportTicket(
+    command_id=COMMAND,
+    case_id=CASE,
+    ticket=_TICKET,
+    due_at=LATER,
+    occurred_at=AT,
+    grid="c01-g03",
+    text="路灯不亮",
+    address="桥头一区2号楼",
+    caller=WORKER,
+    confidential=False,
+)
 
 COMMANDS = (
     commands.RecordQuestion(
@@ -25,18 +38,15 @@ COMMANDS = (
     ),
     commands.WithdrawQuestion(command_id=COMMAND, question_id=MASTER),
     commands.ChangeTicketDeadline(command_id=COMMAND, ticket=_TICKET, due_at=LATER),
-    commands.ImportTicket(
+    _ROW,
+    commands.RaiseTicketDanger(
         command_id=COMMAND,
-        case_id=CASE,
-        ticket=_TICKET,
-        due_at=LATER,
-        occurred_at=AT,
-        grid="c01-g03",
-        text="路灯不亮",
-        address="桥头一区2号楼",
-        caller=WORKER,
-        confidential=False,
+        row=_ROW,
+        passages={_DIGEST: "电表箱着火了"},
+        owns_number=True,
+        fingerprint="0f" * 8,
     ),
+    commands.UpdateTicket(command_id=COMMAND, ticket=_TICKET, urgency="特急"),
     commands.RememberColumns(command_id=COMMAND, kind=views.SheetKind.TICKETS, columns=_COLUMNS),
     commands.AddHistory(command_id=COMMAND, import_id=MASTER, cases=(_PAST,)),
     commands.RemoveHistory(command_id=COMMAND, import_id=MASTER),
@@ -50,6 +60,8 @@ QUERIES = (
     queries.ListTickets(),
     queries.FindProgress(number="140303-20260302-000001"),
     queries.FindTickets(tickets=(_TICKET,)),
+    queries.RecogniseDangers(texts=("电表箱着火了",)),
+    queries.FindRaisedDangers(digests=(_DIGEST,)),
     queries.GetColumns(kind=views.SheetKind.HISTORY),
     queries.FindHistory(q="路灯"),
     queries.ListHistoryImports(),

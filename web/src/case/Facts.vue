@@ -43,6 +43,7 @@ const facts = computed(() => {
         [
           ticket.number,
           ...(ticket.former_numbers ?? []).map(t.formerTicket),
+          ticket.urgency && t.cityUrgency(ticket.urgency),
           ticket.due_at && words.dueBy(moment(ticket.due_at)),
           ...changes,
         ]

@@ -2,15 +2,15 @@
 
 import re
 
+from contracts.intake.guessed_place import GUESSED
 from contracts.limits import LONGEST_PLACE
 from contracts.vocabulary import ChosenPlace, Point
 from services.distance import distance_m
 
 # A position further from the chosen building is where the phone was, not where the matter is.
 FARTHEST_M = 300.0
-# The web client writes both: the answer to where a danger is, and the address of one whose grid is a guess.
+# The web client writes this before the answer to where a danger is.
 _STATED = re.compile(r"(?:具体位置：|Exact place: )(.+)", re.DOTALL)
-_GUESSED = "未选地点，网格为暂填"
 
 
 def placed(chosen: ChosenPlace | None, address: str, point: Point | None) -> dict[str, object]:
@@ -31,7 +31,7 @@ def placed(chosen: ChosenPlace | None, address: str, point: Point | None) -> dic
 
 def with_stated_place(address: str, text: str) -> str:
     """Return an address that names no place, completed by added words that state one; any other as it is."""
-    stated = _STATED.match(text) if address in {"", _GUESSED} else None
+    stated = _STATED.match(text) if address in {"", GUESSED} else None
     return _address_with(" ".join(stated[1].split()), address) if stated else address
 
 

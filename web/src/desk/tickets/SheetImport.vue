@@ -9,6 +9,7 @@ import PickField from '../forms/PickField.vue'
 import { dateAndClock } from '../times'
 import { placedOtherwise, placedWith } from './placing'
 import { downloadResults, useSheet, type Kind } from './sheet'
+import SheetDangers from './SheetDangers.vue'
 import { t } from './words'
 
 /** A spreadsheet of another system: choose it, see how it is read, import it. For tickets, the same file gets the results. */
@@ -27,9 +28,12 @@ const faults = computed(() => report.value?.faults?.filter(({ cause }) => !['pla
 const badPhones = computed(() => report.value?.faults?.filter(({ cause }) => cause === 'phone').map(({ row }) => row))
 const withoutGrid = computed(() => unplaced.value.filter(({ row }) => !chosen.grids[row]))
 const placed = computed(() => unplaced.value.length - withoutGrid.value.length)
-const ready = computed(
-  () => (isImported.value ? 0 : (report.value?.new ?? 0) + (report.value?.rescheduled ?? 0)) + placed.value,
-)
+const ready = computed(() => {
+  const { new: fresh = 0, known = 0, rescheduled = 0, updated = 0, waiting_dangers: dangers = [] } = report.value!
+  // One known row may have changed in several ways.
+  const changed = Math.min(known, rescheduled + updated + dangers.filter(each => each.known).length)
+  return (isImported.value ? 0 : fresh + changed) + placed.value
+})
 const lacksPhones = computed(
   () => report.value?.columns.phone === '' && (unplaced.value.length > 0 || (!isImported.value && !!report.value.new)),
 )
@@ -82,6 +86,7 @@ const results = () => working.run(() => downloadResults(file.value!, report.valu
     </div>
     <template v-if="report">
       <h3>{{ file?.name }}</h3>
+      <SheetDangers :report="report" :busy="working.busy" @take="take" />
       <p v-if="report.missing.length" class="fault" role="alert">{{ t.missing(report.missing.map(each => t.fields[each]!)) }}</p>
       <details :open="lacksPhones || (!isImported && !report.known)">
         <summary>{{ t.columns }}</summary>
@@ -102,7 +107,7 @@ const results = () => working.run(() => downloadResults(file.value!, report.valu
         <p class="counts" role="status">{{ counts }} {{ report.left ? (working.busy ? t.left : t.stopped)(report.left) : '' }}</p>
         <p v-if="report.rescheduled" class="counts" role="status">{{ (isImported || report.left ? t.rescheduled : t.toReschedule)(report.rescheduled) }}</p>
         <p v-for="(right, wrong) in report.renumbered" :key="wrong" class="counts" role="status">{{ t.toRenumber(String(wrong), right) }}</p>
-        <p v-for="each in report.dangers" :key="each.case_id" class="fault" role="alert">{{ t.row(each.row) }} {{ t.danger(each.ticket) }} <a :href="`/cases/${each.case_id}`">{{ t.open }}</a></p>
+        <p v-if="report.updated" class="counts" role="status">{{ (isImported || report.left ? t.updated : t.toUpdate)(report.updated) }}</p>
         <section v-if="unplaced.length">
           <h3>{{ t.unplaced }}</h3>
           <p class="soft">{{ t.unplacedHow }}</p>

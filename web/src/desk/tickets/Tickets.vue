@@ -50,7 +50,7 @@ const downloading = attempt()
             <li v-for="each in listed" :key="each.case_id">
               <a :href="`/cases/${each.case_id}`">{{ inOneLanguage(each.excerpt ?? '') || each.number }}</a>
               <span :class="{ late: isPast(each.due_at) }">{{ each.due_at ? (isPast(each.due_at) ? t.wasDue : t.dueBy)(moment(each.due_at)) : '' }}</span>
-              <span class="soft">{{ each.ticket }}</span>
+              <span class="soft">{{ [each.ticket, each.urgency].filter(Boolean).join(' · ') }}</span>
               <span :class="each.danger ? 'late' : 'soft'">{{ stateOf(each) }}</span>
             </li>
           </ul>

@@ -97,6 +97,8 @@ export function useSheet(kind: Kind) {
         ...part,
         new: made,
         rescheduled: (part.rescheduled ?? 0) + (before?.rescheduled ?? 0),
+        updated: (part.updated ?? 0) + (before?.updated ?? 0),
+        warnings: before?.warnings ?? part.warnings ?? [],
         known: part.rows - made - part.faulty! - part.left!,
         faults: [...uncalled, ...part.faults!],
         dangers: [...(before?.dangers ?? []), ...part.dangers!],

@@ -43,7 +43,7 @@ watch(
       <input type="checkbox" tabindex="-1" :checked="selected.has(each.case_id)" :aria-label="`${t.select} ${each.number}`" @click="emit('select', each.case_id, $event.shiftKey)">
       <button type="button" tabindex="-1" :aria-current="each.case_id === current" @click="emit('choose', each.case_id)">
         <span class="text">{{ caseTitle(each.excerpt, each.category) }}</span>
-        <span class="soft place">{{ placeOf(each) }}</span>
+        <span class="soft place"><strong v-if="each.city_urgency">{{ t.cityUrgency(each.city_urgency) }} · </strong>{{ placeOf(each) }}</span>
         <span v-if="each.danger" class="mark danger">{{ t.danger }}<template v-if="refusals.has(each.case_id)"> · {{ t.returned }}</template></span>
         <span v-else-if="refusals.has(each.case_id)" class="mark late">{{ t.returned }}</span>
         <span v-else-if="each.confidential && !each.held_by && !isPast(each.due_at)" class="mark held">{{ ofConfidential.confidential }}</span>

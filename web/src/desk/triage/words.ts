@@ -8,6 +8,7 @@ const zh = {
   allDoneHow: '新的上报会自动出现在这里。',
 
   // The list
+  cityUrgency: (said: string): string => `12345：${said}`,
   danger: '危及人身',
   dangerRules: '危险识别规则',
   heldBy: (name: string): string => `${name}正在办理`,
@@ -149,6 +150,7 @@ const en: typeof zh = {
   allDone: 'Everything is sorted',
   allDoneHow: 'New reports appear here by themselves.',
 
+  cityUrgency: said => `12345: ${said}`,
   danger: 'Danger to life',
   dangerRules: 'Danger rules',
   heldBy: name => `${name} is working on it`,

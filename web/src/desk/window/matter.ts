@@ -33,7 +33,7 @@ export interface Somebody {
 
 /** A matter that was taken, as its receipt tells of it. */
 export interface Taken {
-  case?: CaseReceipt
+  case?: CaseReceipt | undefined
   at: string
   kind: string
   text: string
@@ -77,8 +77,9 @@ export async function takeMatter(matter: Matter, who: Somebody, grid: string | n
     await api.post('/volunteers/tasks', { key, body: { place: household, about: text, on: localDay(3) } })
   if (settled && household) await api.post('/diary', { key, body: { household, person_id: person, heard: text } })
   if (answer) {
-    const body = { text, answer, shared: matter.shared, caller: await who.idOf(note) }
-    await api.post('/questions', { key: question, body })
+    const place = { ...(grid && { grid }), ...(matter.place.address && { address: matter.place.address }) }
+    const body = { text, answer, shared: matter.shared, caller: await who.idOf(note), ...place }
+    taken.case = (await api.post('/questions', { key: question, body })).case
   }
   if (matter.channel === 'counter') await api.post('/window/contacts', { key: count, body: { settled } })
   pending = null

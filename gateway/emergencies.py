@@ -1,0 +1,45 @@
+"""Finds dangers to life in what other systems send, so that no faulty field holds one up."""
+
+from collections.abc import Iterable, Iterator
+
+from contracts.intake.hotline_queries import RecogniseDangers
+from contracts.limits import LONGEST_TEXT
+from contracts.registry.events import Tier
+from contracts.registry.queries.reference import ListPlaces
+from gateway.app_services import send_query
+from gateway.place_names import PlaceNames
+
+# Intake reads this much in about a tenth of a second, during which its other requests wait.
+_CHARACTERS_PER_QUERY = 5_000
+_OVERLAP = 200
+
+
+def passages_of(text: str) -> list[str]:
+    """Return a text in overlapping pieces, each of which fits into a report."""
+    starts = range(0, max(1, len(text) - _OVERLAP), LONGEST_TEXT - _OVERLAP)
+    return [text[start : start + LONGEST_TEXT].strip() for start in starts]
+
+
+def dangers_among(passages: Iterable[str]) -> set[str]:
+    """Return the passages that tell of a danger by the district's rules."""
+    worded = (each for each in dict.fromkeys(passages) if any(map(str.isalpha, each)))
+    return {part[at] for part in _parts(worded) for at in send_query(RecogniseDangers(texts=part))}
+
+
+def current_places() -> PlaceNames:
+    """Return today's grids and buildings."""
+    return PlaceNames(
+        each for tier in (Tier.GRID, Tier.BUILDING) for each in send_query(ListPlaces(tier=tier))
+    )
+
+
+def _parts(passages: Iterable[str]) -> Iterator[tuple[str, ...]]:
+    part, size = [], 0
+    for each in passages:
+        part.append(each)
+        size += len(each)
+        if size >= _CHARACTERS_PER_QUERY:
+            yield tuple(part)
+            part, size = [], 0
+    if part:
+        yield tuple(part)

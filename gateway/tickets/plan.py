@@ -1,0 +1,132 @@
+"""Works out what an import does with each row of the city's file. Pure."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import NamedTuple
+
+from contracts.intake.commands.hotline import Renumbering
+from contracts.intake.guessed_place import with_doubt
+from contracts.intake.views.hotline import TicketCase, ticket_key
+from contracts.limits import EXCERPT_CHARACTERS
+from gateway.place_names import PlaceNames
+from gateway.tickets import rows
+from gateway.tickets.dangers import DangerRow
+from gateway.tickets.numbers import clashes, renumberings
+from gateway.tickets.rows import SheetCause, SheetFault, TicketRow
+from gateway.tickets.sheet import Sheet
+
+
+class Placing(NamedTuple):
+    """The district's places, and the grids that were `chosen` by hand, by row number."""
+
+    names: PlaceNames
+    chosen: Mapping[str, str]
+
+    def grid_of(self, ticket: TicketRow) -> str | None:
+        """Return the grid of a ticket, if it is known."""
+        grid = self.chosen.get(str(ticket.row)) or self.names.grid(_place_words(ticket))
+        return grid if grid in self.names.grids else None
+
+
+class Entry(NamedTuple):
+    """A row that goes to intake, as a ticket or a `danger`; `is_new` is false if its ticket has a case."""
+
+    ticket: TicketRow
+    grid: str
+    displaces: Renumbering | None = None
+    danger: DangerRow | None = None
+    owns_number: bool = True
+    is_new: bool = True
+
+    @property
+    def passages(self) -> dict[str, str]:
+        """The words that tell of a danger, by digest."""
+        return self.danger.by_digest(owns_number=self.owns_number) if self.danger else {}
+
+
+class Plan(NamedTuple):
+    """The `entries` with dangers first. `faults` keep a row out; `warnings` would, but for its danger."""
+
+    tickets: list[TicketRow]
+    known: dict[str, TicketCase]
+    displaced: dict[str, Renumbering]
+    entries: list[Entry]
+    faults: list[SheetFault]
+    warnings: list[SheetFault]
+
+
+def plan_of(
+    sheet: Sheet, known: Mapping[str, TicketCase], dangers: Mapping[int, DangerRow], placing: Placing
+) -> Plan:
+    """Return the plan for a sheet, of whose numbers some are `known`."""
+    tickets, faults = rows.parse(
+        (dangers[each.number].line if each.number in dangers else each for each in sheet.lines),
+        lambda line: dangers[line.number].ticket if line.number in dangers else rows.ticket_of(line),
+    )
+    displaced = renumberings(tickets, known)
+    freed = set(map(ticket_key, displaced))
+    kept = {key: case for key, case in known.items() if key not in freed}
+    clashing = clashes(tickets, kept)
+    tickets = [each for each in tickets if each.row not in clashing]
+    with_case = {*kept, *(ticket_key(each.ticket) for each in displaced.values())}
+    new = [each for each in tickets if ticket_key(each.number) not in with_case]
+    grids = {each.row: placing.grid_of(each) for each in new}
+    faults += (*clashing.values(), *(unplaced(each) for each in new if grids[each.row] is None))
+    faults += (fault for each in dangers.values() for fault in each.faults)
+    urgent = _danger_entries(dangers, tickets, with_case, displaced, placing)
+    ordinary = (
+        Entry(each, grid, displaced.get(each.number))
+        for each in new
+        if each.row not in dangers and (grid := grids[each.row])
+    )
+    return Plan(
+        tickets,
+        kept,
+        displaced,
+        entries=[*sorted(urgent, key=lambda each: each.displaces is not None), *ordinary],
+        faults=[each for each in faults if each.row not in dangers],
+        warnings=[each for each in dict.fromkeys(faults) if each.row in dangers],
+    )
+
+
+def _danger_entries(
+    dangers: Mapping[int, DangerRow],
+    tickets: Sequence[TicketRow],
+    with_case: set[str],
+    displaced: Mapping[str, Renumbering],
+    placing: Placing,
+) -> Iterator[Entry]:
+    owners = {ticket_key(each.number): each for each in tickets}
+    # Until it is displaced, a case is found under its wrong number.
+    former = {each.ticket: wrong for wrong, each in displaced.items()}
+    for danger in dangers.values():
+        ticket, key = danger.ticket, ticket_key(danger.ticket.number)
+        owner = owners.get(key)
+        if owner and not ticket.address and placing.grid_of(ticket) is None:
+            ticket = ticket._replace(address=owner.address, place=owner.place)
+        if (grid := placing.grid_of(ticket)) is None:
+            grid = placing.names.provisional_grid(_place_words(ticket))
+            address = rows.without_caller(f"{ticket.place} {ticket.address}", danger.line)
+            ticket = ticket._replace(address=with_doubt(address))
+        owns_number = owner is danger.ticket
+        yield Entry(
+            ticket._replace(number=former.get(ticket.number, ticket.number)),
+            grid,
+            displaced.get(ticket.number),
+            danger,
+            owns_number=owns_number,
+            is_new=not (owns_number and key in with_case),
+        )
+
+
+def _place_words(ticket: TicketRow) -> tuple[str, ...]:
+    return ticket.place, ticket.address, ticket.text
+
+
+def unplaced(ticket: TicketRow) -> SheetFault:
+    """Return the fault of a ticket whose grid is not known."""
+    return SheetFault(
+        row=ticket.row,
+        cause=SheetCause.PLACE,
+        value=" ".join(_place_words(ticket)).strip()[: 2 * EXCERPT_CHARACTERS],
+        address=ticket.address and f"{ticket.place} {ticket.address}".strip(),
+    )
