@@ -10,6 +10,7 @@ from contracts.limits import LONGEST_TEXT
 from gateway.emergencies import dangers_among, passages_of
 from gateway.tickets import results, rows
 from gateway.tickets.rows import SheetCause, SheetFault, TicketRow
+from gateway.tickets.secrecy import with_secrecy
 from gateway.tickets.sheet import Sheet
 
 _TITLE = re.compile("标题|主题|摘要|title|subject", re.IGNORECASE)
@@ -42,7 +43,7 @@ def find(sheet: Sheet, known: Mapping[str, TicketCase]) -> dict[int, DangerRow]:
         return {}
     read = {each.number: each for each in sheet.lines}
     lines = [
-        read.get(each.number) or Line(each.number, {}, row=each.cells)
+        read.get(each.number) or with_secrecy(Line(each.number, {}, row=each.cells), sheet.heading)
         for each in sheet.rows[sheet.heading.below :]
     ]
     passages = {line.number: dict(_passages(line, sheet, known)) for line in lines}

@@ -98,7 +98,7 @@ class SheetReport(msgspec.Struct, frozen=True, kw_only=True):
     this answer's `next_start` as `start`.
     `rescheduled` counts the known tickets whose deadline the city has changed. In a check, `renumbered` has
     the wrong and the right number of each earlier ticket that the import will correct. `updated` counts
-    the known tickets with another urgency.
+    the known tickets with another urgency or a new request for secrecy.
 
     A row in which a life may be in danger goes in first, with `warnings` in place of `faults`.
     It is among the `dangers` if this request has raised it, and among the `waiting_dangers` until then.
@@ -260,13 +260,17 @@ def _deadline_changes(
 
 
 def _updates(tickets: Sequence[TicketRow], known: Mapping[str, TicketCase], key: UUID) -> list[UpdateTicket]:
-    """Return a command for each known ticket with another urgency. An empty cell removes none."""
+    """Return a command for each known ticket with a new urgency or secrecy. An empty cell removes neither."""
     return [
         UpdateTicket(
-            command_id=derived_id(key, f"update {each.number}"), ticket=each.number, urgency=each.urgency
+            command_id=derived_id(key, f"update {each.number}"),
+            ticket=each.number,
+            urgency=each.urgency,
+            confidential=each.confidential,
         )
         for each in tickets
-        if (case := known.get(ticket_key(each.number))) and each.urgency not in {"", case.urgency}
+        if (case := known.get(ticket_key(each.number)))
+        and (each.urgency not in {"", case.urgency} or (each.confidential and not case.confidential))
     ]
 
 

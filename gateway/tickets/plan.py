@@ -101,6 +101,8 @@ def _danger_entries(
     for danger in dangers.values():
         ticket, key = danger.ticket, ticket_key(danger.ticket.number)
         owner = owners.get(key)
+        if owner and owner.confidential:
+            ticket = ticket._replace(confidential=True)
         if owner and not ticket.address and placing.grid_of(ticket) is None:
             ticket = ticket._replace(address=owner.address, place=owner.place)
         if (grid := placing.grid_of(ticket)) is None:

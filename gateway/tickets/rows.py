@@ -35,13 +35,6 @@ _CLOCK = re.compile(
 )
 _SERIAL = re.compile(r"\d{5}([.,]\d+)")
 _END_OF_DAY, _NOON = timedelta(days=1, seconds=-1), 12
-_NO = frozenset({"否", "不保密", "不需要", "公开", "no", "n", "false", "0", "×"})
-_SECRECY = re.compile(
-    r"保密|匿名|(不愿|不想|不要|不便|勿|别).?(透露|泄露|公开).{0,4}(姓名|身份|电话|个人信息)"
-)
-_NO_SECRECY = re.compile(
-    r"(不|不[需用必]要?|[不未]要求|无[需须]|非)(保密|匿名)|(保密|匿名)(?=:[否不无]|局|协议)"
-)
 _CONTROL = re.compile(r"[\x00-\x08\x0b-\x1f]|_x000D_")
 
 
@@ -139,7 +132,7 @@ def readable_part_of(line: Line) -> tuple[TicketRow, list[SheetFault]]:
         phone=line.text("phone"),
         reported_at=read(lambda: _moment(line, "reported", SheetCause.REPORTED)),
         due_at=read(lambda: _moment(line, "due", SheetCause.DUE, otherwise=_END_OF_DAY)),
-        confidential=_is_confidential(line),
+        confidential="confidential" in line.cells,
         urgency=_urgency(line),
     )
     return ticket, faults
@@ -159,7 +152,7 @@ def historical_case_of(line: Line, community_of: Callable[[Sequence[str]], str |
         result=_words(line, "result", LONGEST_TEXT),
         reported_on=_day(line, "reported", SheetCause.REPORTED),
         closed_on=_day(line, "closed", SheetCause.CLOSED),
-        confidential=_is_confidential(line) or "检举" in category or "纪检" in category,
+        confidential="confidential" in line.cells or "检举" in category or "纪检" in category,
     )
 
 
@@ -219,15 +212,6 @@ def _words(line: Line, column: str, longest: int) -> str:
     if len(text) > longest:
         raise _FaultyRowError(SheetCause.TOO_LONG)
     return text
-
-
-def _is_confidential(line: Line) -> bool:
-    """Return whether secrecy is asked for: in words, or by anything but a clear no in its column."""
-    for column in ("text", "remarks"):
-        if _SECRECY.search(_NO_SECRECY.sub("", half_width(compact(line.text(column) or "")))):
-            return True
-    said = line.text("confidential")
-    return said is not None and compact(said).lower() not in _NO
 
 
 def _day(line: Line, column: str, cause: SheetCause) -> date | None:

@@ -9,7 +9,9 @@ from chassis.tables.cells import Row
 from chassis.tables.errors import UnfitFile
 from chassis.tables.heading import Heading, Layout
 from chassis.tables.reader import Line
+from chassis.yielding import iter_yielding
 from contracts.intake.views.hotline import SheetKind
+from gateway.tickets.secrecy import with_secrecy
 
 NEEDED = ("number", "text")
 MOST_ROWS = {SheetKind.TICKETS: 2_000, SheetKind.HISTORY: 100_000}
@@ -20,7 +22,7 @@ _BOTH = {
     "place": "所属网格 网格 所属社区 社区 grid community",
     "reported": "来电时间 受理时间 上报时间 登记时间 创建时间 来电日期 受理日期 上报日期 received",
     "name": "来电人 来电人姓名 诉求人 诉求人姓名 反映人 市民姓名 联系人 姓名 caller",
-    "confidential": "是否保密 保密 信息保密",
+    "confidential": "是否保密 保密 信息保密 是否要求保密 是否需要保密 保密要求 保密标识 是否匿名",
     "result": "办理结果 处理结果 答复内容 回复内容 办理情况 处理情况",
 }
 # The usual headings of each field, the preferred one first.
@@ -96,9 +98,8 @@ def read(
         each if each.heading in columns.values() else each._replace(name=None) for each in heading.columns
     )
     heading = heading._replace(columns=tuple(named))
-    return Sheet(
-        rows, heading, columns, reader.table_of(rows, heading, layout, most_rows=MOST_ROWS[kind]).lines
-    )
+    lines = reader.table_of(rows, heading, layout, most_rows=MOST_ROWS[kind]).lines
+    return Sheet(rows, heading, columns, [with_secrecy(each, heading) for each in iter_yielding(lines)])
 
 
 def columns_to_remember(sheet: Sheet, kind: SheetKind) -> dict[str, str]:

@@ -137,6 +137,13 @@ def test_a_row_that_gets_its_number_later_and_stands_twice_keeps_its_one_case(de
     assert (desks.dangers(), desks.tickets()[0]["case_id"]) == (raised, raised[0]["case_id"])
 
 
+@pytest.mark.parametrize("remarks", ["", FIRE])
+def test_a_later_file_makes_a_ticket_confidential_for_good(desks: Desks, remarks: str) -> None:
+    desks.hand_in({})
+    assert [desks.hand_in({"是否匿名": each, "备注": remarks})["updated"] for each in "是是否"] == [1, 0, 0]
+    assert desks.tickets()[0]["withheld"]
+
+
 def test_the_dispatcher_sees_the_citys_latest_urgency(desks: Desks) -> None:
     assert [desks.hand_in({"紧急程度": each})["updated"] for each in ("一般", "一般", "特急", "")] == [
         0,

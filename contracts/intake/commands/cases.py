@@ -111,7 +111,8 @@ class ReportCase(CaseCommand):
             described(
                 "保密: only the reporter, dispatchers and inspectors read the report; others get what a "
                 "dispatcher writes in its place. Unless it is urgent or a danger, it waits for a dispatcher "
-                "even with a category. `anonymous` alone does not make it so; the category 检举控告 does."
+                "even with a category. `anonymous` alone does not make it so; the category 检举控告 does, "
+                "and so do words that ask for secrecy in a report of the hotline or a clerk."
             ),
         ]
         | UnsetType

@@ -33,7 +33,9 @@ class RecordQuestion(IntakeCommand[QuestionReceipt]):
     text: _Text
     answer: _Text
     caller: Annotated[UUID, described("Who asked, as the `caller` of a report.")] | None = None
-    shared: Annotated[bool, described("Offer both texts to the hotline and to every window.")] = False
+    shared: Annotated[
+        bool, described("Offer both texts to every desk, unless the question asks for secrecy.")
+    ] = False
     grid: Annotated[Code, described("The likeliest grid, used only for a danger.")] | UnsetType = UNSET
     address: (
         Annotated[str, limited(maxLength=LONGEST_PLACE), described("Kept only for a danger.")] | UnsetType
@@ -96,12 +98,13 @@ class RaiseTicketDanger(IntakeCommand[TicketReceipt]):
 
 
 class UpdateTicket(IntakeCommand[TicketReceipt]):
-    """Take over the city's new urgency of a ticket."""
+    """Take over the city's new urgency of a ticket, or its request for secrecy. No file lifts that."""
 
     method: ClassVar[str] = "update_ticket"
     command_id: UUID
     ticket: str
     urgency: str
+    confidential: bool
 
 
 class ChangeTicketDeadline(IntakeCommand[TicketReceipt]):

@@ -48,6 +48,7 @@ class CaseReceipt(msgspec.Struct, frozen=True, kw_only=True):
     state: str
     cycle: int
     version: int
+    confidential: bool | UnsetType = UNSET
     danger: bool | UnsetType = UNSET
     certain: bool | UnsetType = UNSET
 

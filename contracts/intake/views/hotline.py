@@ -103,6 +103,7 @@ class TicketCase(msgspec.Struct, frozen=True, kw_only=True):
     danger: bool = False
     withheld: bool = False
     text_digest: str | None = None
+    confidential: bool | msgspec.UnsetType = msgspec.UNSET
     urgency: str | msgspec.UnsetType = msgspec.UNSET
 
 

@@ -297,6 +297,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
         """Return the receipt that answers a command on this case."""
         return CaseReceipt(
             case_id=self.case_id,
+            confidential=self.confidential or msgspec.UNSET,
             number=self.number,
             state=self.state,
             cycle=self.cycle,

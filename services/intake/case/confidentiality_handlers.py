@@ -1,19 +1,28 @@
 """Command handlers for the confidentiality of a case."""
 
+from collections.abc import Callable
 from operator import attrgetter
+from typing import Any
+from uuid import UUID
 
 import msgspec
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.commands import command
+from chassis.secrecy import asks_for_secrecy
 from contracts.intake.commands.cases import LiftConfidentiality, MarkConfidential, RedactCase
 from contracts.intake.views.cases import CaseReceipt
+from contracts.vocabulary import Role
 from services.intake.case.case import Actor, Case, Outcome
 from services.intake.case.lifecycle import By
 from services.intake.case.persistence import load_for_command, save
 from services.intake.case.repository import CaseStore, WaitStore
 from services.intake.case.steps import confidentiality
 from services.intake.case.time_limits import responsible_role
+
+_Handler = Callable[[Any, UnitOfWork], CaseReceipt]
+# The web client writes these before the hotline's own words when it ends a ticket.
+_ENDINGS = ("退回市平台：", "热线答复：", "撤回：")
 
 
 def mark(command: MarkConfidential, uow: UnitOfWork) -> CaseReceipt:
@@ -22,6 +31,28 @@ def mark(command: MarkConfidential, uow: UnitOfWork) -> CaseReceipt:
     outcome = confidentiality.mark(case, command, uow.principal, now=uow.now)
     mark_split_cases(outcome.case, uow)
     return save_reassigned(outcome, uow)
+
+
+def mark_for_caller(case_id: UUID, uow: UnitOfWork) -> CaseReceipt:
+    """Mark a case and those split from it, because its caller has asked for secrecy."""
+    actor = Actor(By.REPORTER, uow.now, uow.principal.account)
+    receipt = save_reassigned(confidentiality.apply_mark(load_for_command(uow, case_id), actor), uow)
+    mark_split_cases(load_for_command(uow, case_id), uow)
+    return receipt
+
+
+def honouring_secrecy(handler: _Handler) -> _Handler:
+    """Return a handler that also marks the case if words that staff take down for a caller ask for that."""
+
+    def handle(said: Any, uow: UnitOfWork) -> CaseReceipt:
+        receipt = handler(said, uow)
+        is_relayed = uow.principal.has(Role.HOTLINE, Role.CLERK) and not said.text.startswith(_ENDINGS)
+        if not (is_relayed and asks_for_secrecy(said.text)):
+            return receipt
+        marked = mark_for_caller(said.case_id, uow)
+        return msgspec.structs.replace(receipt, version=marked.version, confidential=True)
+
+    return handle
 
 
 def lift(command: LiftConfidentiality, uow: UnitOfWork) -> CaseReceipt:

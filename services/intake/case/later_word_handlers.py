@@ -15,6 +15,7 @@ from contracts.limits import LONGEST_TEXT
 from contracts.vocabulary import Evidence
 from services.intake.case import rescues
 from services.intake.case.case import Case, Outcome
+from services.intake.case.confidentiality_handlers import honouring_secrecy
 from services.intake.case.persistence import current_grid, load_for_command, next_case_number, save
 from services.intake.case.repository import CaseStore
 from services.intake.case.steps import corrections, later_danger, return_visit, triage
@@ -107,8 +108,8 @@ def _main_case(case: Case, uow: UnitOfWork) -> Case:
 
 _OF_CASE = ((CaseStore, attrgetter("case_id")),)
 COMMANDS = (
-    command(AnswerQuestion, answer_question, loads=_OF_CASE),
-    command(AddText, add_text, loads=_OF_CASE),
+    command(AnswerQuestion, honouring_secrecy(answer_question), loads=_OF_CASE),
+    command(AddText, honouring_secrecy(add_text), loads=_OF_CASE),
     command(RecordDissatisfied, record_dissatisfied, loads=_OF_CASE),
     command(ReopenCase, reopen, loads=_OF_CASE),
 )

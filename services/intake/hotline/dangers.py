@@ -25,6 +25,7 @@ from contracts.limits import LONGEST_TEXT
 from contracts.vocabulary import Role
 from services.intake.case import handlers, later_word_handlers, reads
 from services.intake.case.case import Case
+from services.intake.case.confidentiality_handlers import mark_for_caller
 from services.intake.case.guards import ADDITIONS_MAX
 from services.intake.case.lifecycle import By, State, Step
 from services.intake.case.persistence import load_for_command
@@ -69,6 +70,8 @@ def raise_danger(command: RaiseTicketDanger, uow: UnitOfWork) -> TicketReceipt:
     if not receipt.danger:
         for text in _joined([each for each in fresh.values() if not _was_raised(each, case)], uow):
             receipt = replace(receipt, case_id=_pass_on(text, case.case_id, command.row, uow), danger=True)
+    if command.row.confidential and not case.confidential:
+        mark_for_caller(case.case_id, uow)
     for digest in fresh:
         store.put(digest, RaisedDanger(digest=digest, case_id=receipt.case_id))
     return receipt

@@ -15,6 +15,7 @@ from chassis.principal import Principal, own_account
 from chassis.processing.commands import command
 from chassis.processing.queries import answer
 from chassis.refusal import Conflict, Forbidden, Invalid, NotFound
+from chassis.secrecy import asks_for_secrecy
 from contracts.envelope import uuid7
 from contracts.intake.commands.cases import ReportCase
 from contracts.intake.commands.hotline import RecordQuestion, WithdrawQuestion
@@ -105,7 +106,7 @@ def record(command: RecordQuestion, uow: UnitOfWork) -> QuestionReceipt:
         text=text,
         answer=given,
         words=normalise(f"{text} {given}"),
-        shared=command.shared,
+        shared=command.shared and not asks_for_secrecy(text),
         withdrawn_at=None,
     )
     store.put(question.question_id, question)

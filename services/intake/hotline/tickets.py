@@ -27,6 +27,7 @@ from contracts.limits import EXCERPT_CHARACTERS
 from contracts.vocabulary import Role
 from services.intake.case import handlers, reads
 from services.intake.case.case import Case
+from services.intake.case.confidentiality_handlers import mark_for_caller
 from services.intake.case.disclosure import OF_OTHER_RESIDENTS, Access, disclosure_for, visible_copy
 from services.intake.case.errors import PhoneWithheld, ReporterUnknown
 from services.intake.case.steps.later_danger import is_live
@@ -148,8 +149,10 @@ def change_deadline(command: ChangeTicketDeadline, uow: UnitOfWork) -> TicketRec
 
 
 def update_ticket(command: UpdateTicket, uow: UnitOfWork) -> TicketReceipt:
-    """Take over the city's urgency. Raises: Forbidden, NotFound."""
+    """Take over the city's urgency and secrecy. Raises: Forbidden, NotFound."""
     ticket = _load_ticket(command.ticket, uow)
+    if command.confidential:
+        mark_for_caller(ticket.case_id, uow)
     if urgency := cleaned(command.urgency, "urgency"):
         uow.store(Tickets).put(ticket.key, msgspec.structs.replace(ticket, urgency=urgency))
     return TicketReceipt(case_id=ticket.case_id, new=False)
@@ -236,6 +239,7 @@ def _view(ticket: Ticket, case: Case, main: Case, principal: Principal, correcti
         danger=is_live(main),
         withheld=withheld,
         text_digest=None if withheld else text_digest(seen.text),
+        confidential=case.confidential or msgspec.UNSET,
         urgency=ticket.urgency or msgspec.UNSET,
     )
 

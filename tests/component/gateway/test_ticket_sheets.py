@@ -139,6 +139,19 @@ def test_a_deadline_without_an_hour_ends_with_its_day_and_secrecy_needs_no_exact
         ("请勿泄露其个人信息", True),
         ("是否保密：是", True),
         ("地址无需保密，电话要保密", True),
+        ("请不要透露", True),
+        ("不要向物业透露来电人信息", True),
+        ("别把我的电话给他们", True),
+        ("个人信息不公开", True),
+        ("千万别说是我反映的", True),
+        ("不想让邻居知道是她举报的", True),
+        ("怕被打击报复", True),
+        ("能不能保密", True),
+        ("要求保密：不要回电", True),
+        ("Please do not name me", True),
+        ("【是否保密】否", False),
+        ("要求公开物业电话", False),
+        ("不要再让污水泄漏", False),
         ("是否保密：否", False),
         ("是否保密：不保密", False),
         ("市民不要求保密", False),
@@ -150,6 +163,23 @@ def test_a_deadline_without_an_hour_ends_with_its_day_and_secrecy_needs_no_exact
 @pytest.mark.parametrize("columns", [{}, {"是否保密": "否"}])
 def test_a_ticket_whose_text_asks_for_secrecy_is_confidential(words, expected, columns):
     assert one(诉求内容=f"楼顶有人加盖房屋。{words}", **columns).confidential is expected
+
+
+@pytest.mark.parametrize(
+    ("heading", "secret", "plain"),
+    [
+        ("来电人信息是否保密", "√", "无需保密"),
+        ("是否匿名", "Y", "实名"),
+        ("保密标志", "1", "/"),
+        ("是否公开", "否", "是"),
+        ("是否同意公开个人信息", "不同意", ""),
+        ("是否实名", "非实名", "实名"),
+        ("来电人", "匿名", "市民"),
+        ("标题", "【保密】违建", "违建"),
+    ],
+)
+def test_secrecy_is_found_under_any_heading(heading, secret, plain):
+    assert [one(**{heading: each}).confidential for each in (secret, plain)] == [True, False]
 
 
 def test_the_callers_name_and_any_phone_are_taken_out_of_the_texts() -> None:

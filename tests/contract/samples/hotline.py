@@ -46,7 +46,7 @@ COMMANDS = (
         owns_number=True,
         fingerprint="0f" * 8,
     ),
-    commands.UpdateTicket(command_id=COMMAND, ticket=_TICKET, urgency="特急"),
+    commands.UpdateTicket(command_id=COMMAND, ticket=_TICKET, urgency="特急", confidential=True),
     commands.RememberColumns(command_id=COMMAND, kind=views.SheetKind.TICKETS, columns=_COLUMNS),
     commands.AddHistory(command_id=COMMAND, import_id=MASTER, cases=(_PAST,)),
     commands.RemoveHistory(command_id=COMMAND, import_id=MASTER),

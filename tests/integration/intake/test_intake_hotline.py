@@ -11,6 +11,7 @@ import sqlalchemy as sa
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, NotFound
 from contracts.intake import hotline_queries as asks
+from contracts.intake.commands.corrections import AddText
 from contracts.intake.commands.hotline import (
     AddHistory,
     ChangeTicketDeadline,
@@ -116,6 +117,30 @@ def test_a_shared_answer_and_a_ready_made_text_are_offered_until_the_answer_is_m
     assert offered(intake, NEXT_DOOR) == [ready]
     (kept,) = questions.find_questions(intake.database, CLERK, asks.FindQuestions(q="津贴")).items
     assert kept.withdrawn_at is not None
+
+
+@pytest.mark.parametrize("desk", [HOTLINE, CLERK])
+def test_a_callers_words_make_a_report_confidential_without_a_tick(intake: Intake, desk: Principal) -> None:
+    case = reported(intake, desk, text="楼顶有人加盖，来电人要求保密", category="0202")
+    assert (case.confidential, case.state) == (True, "reported")
+
+
+@pytest.mark.parametrize(
+    ("text", "is_secret"), [("别说是我", True), ("还没修", False), ("热线答复：可以匿名举报", False)]
+)
+def test_a_second_call_can_ask_for_secrecy(intake: Intake, text: str, *, is_secret: bool) -> None:
+    (ticket,) = imported(intake, a_ticket("1"))
+    added = receipt(intake.ask((AddText(command_id=uuid4(), case_id=ticket.case_id, text=text), HOTLINE))[0])
+    case = get_case(intake.database, DISPATCHER, GetCase(case_id=ticket.case_id))
+    assert (case.confidential, case.version) == (is_secret, added.version)
+
+
+def test_a_question_that_asks_for_secrecy_is_not_shared(intake: Intake) -> None:
+    asked = RecordQuestion(
+        command_id=uuid4(), question_id=uuid4(), text=f"{ASKED}请保密", answer=ANSWER, shared=True
+    )
+    assert isinstance(intake.ask((asked, HOTLINE))[0], bytes)
+    assert offered(intake, NEXT_DOOR) == []
 
 
 def test_who_takes_calls_is_shown_unclassified_reports_that_they_may_read(intake: Intake) -> None:

@@ -9,6 +9,7 @@ import msgspec
 from chassis.lifecycle import Trigger
 from chassis.principal import GUEST, Principal, own_account
 from chassis.refusal import Invalid
+from chassis.secrecy import asks_for_secrecy
 from contracts.governance.events import ResolutionCertified
 from contracts.intake.commands.cases import Allowance, ReportCase, SettleOnSpot
 from contracts.intake.events import Closure
@@ -68,6 +69,8 @@ def report(command: ReportCase, principal: Principal, context: ReportContext, *,
     """
     is_confidential = command.confidential is True or command.category == WRONGDOING
     by = authorize(principal, roles_of(Step.REPORT, None), _access_scope(context.grid))
+    # A caller cannot see whether the box was ticked.
+    is_confidential |= by in _FOR_OTHERS and asks_for_secrecy(command.text, command.address)
     if command.channel is Channel.MEETING:
         raise Invalid(field="channel")
     evidence = validation.checked_evidence(command.evidence)

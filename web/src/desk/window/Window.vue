@@ -176,7 +176,7 @@ const submit = () =>
       </header>
       <form @submit.prevent="submit">
         <div v-if="taken" class="done wrap">
-          <p role="status"><strong v-if="fields.text || fields.household || caller.phone">{{ t.previous }}</strong>{{ taken.case ? ofCalls.done(taken.case.number) : t.taken }} <a v-if="taken.case" :href="`/cases/${taken.case.case_id}`">{{ ofCalls.see }}</a></p>
+          <p role="status"><strong v-if="fields.text || fields.household || caller.phone">{{ t.previous }}</strong>{{ taken.case ? ofCalls.done(taken.case.number) : t.taken }}{{ taken.isSecret ? t.keptSecret : '' }} <a v-if="taken.case" :href="`/cases/${taken.case.case_id}`">{{ ofCalls.see }}</a></p>
           <Receipt :taken="taken" />
         </div>
         <DangerQuestion v-if="taken?.case?.certain === false" :key="taken.case.case_id" :of="taken.case.case_id" for-caller />

@@ -81,6 +81,8 @@ export async function takeMatter(matter: Matter, who: Somebody, grid: string | n
     const body = { text, answer, shared: matter.shared, caller: await who.idOf(note), ...place }
     taken.case = (await api.post('/questions', { key: question, body })).case
   }
+  // The caller's words may have asked for it.
+  taken.isSecret ||= !!taken.case?.confidential
   if (matter.channel === 'counter') await api.post('/window/contacts', { key: count, body: { settled } })
   pending = null
   if (kind === 'errand' && !settled) goWith('/errands/new', { household, person, about: text })
