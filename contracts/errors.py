@@ -294,6 +294,11 @@ CODES: dict[str, Problem] = {
     "reporter_unknown": Problem(
         409, "This report is anonymous, so nobody can be asked", "这是匿名上报，无法联系上报人"
     ),
+    "no_watch_alarm": Problem(
+        409,
+        "This watch has no alarm now, so its numbers are not shown; ask the service centre if you need one",
+        "这户守望现在没有警报，不显示电话；如需联系，请找社区服务中心",
+    ),
     "not_in_hand": Problem(
         409,
         "The reporter's number is shown from signing the order until your part is done",

@@ -176,6 +176,7 @@ class Scene:
             f"{API}/decision-rules/<code>/outcome": {"counts": {}},
             f"{API}/department/orders/<uuid:order_id>/contact": {},
             f"{API}/reference/places/search": {"text": ADDRESS},
+            f"{API}/watches/<uuid:commitment_id>/contacts": {},
             f"{API}/homes/search": {"address": ADDRESS},
             f"{API}/rolls/<uuid:roll_id>/names": {},
             f"{API}/people/names": {"person_ids": [self.id_of("reporter")]},

@@ -5,7 +5,7 @@ from typing import Annotated, ClassVar
 from uuid import UUID
 
 from contracts.limits import Code, Cursor, PageSize, described
-from contracts.registry.queries.base import RegistryQuery
+from contracts.registry.queries.base import RegistryQuery, RegistryWritingQuery
 from contracts.registry.views.community import CommunityLife, Directory, Offices
 from contracts.registry.views.rounds import (
     DiaryPage,
@@ -19,7 +19,7 @@ from contracts.registry.views.rounds import (
     ServiceCards,
 )
 from contracts.registry.views.volunteers import Certificate, Volunteering
-from contracts.registry.views.watches import Watches
+from contracts.registry.views.watches import WatchContacts, Watches
 
 
 class GetRound(RegistryQuery[Round]):
@@ -98,6 +98,18 @@ class ListWatches(RegistryQuery[Watches]):
     method: ClassVar[str] = "watches"
     household: Code | None = None
     case_id: UUID | None = None
+    # The gateway has found that the caller's department has an open order for the case.
+    has_order: bool = False
+
+
+class RevealWatchContacts(RegistryWritingQuery[WatchContacts]):
+    """The names and phone numbers of those who take part in a watch, while its alarm lasts. It is logged."""
+
+    method: ClassVar[str] = "reveal_watch_contacts"
+    commitment_id: UUID
+    case_id: Annotated[UUID, described("For a department: the case for which it has an order.")] | None = None
+    # As in `ListWatches`.
+    has_order: bool = False
 
 
 class GetVolunteering(RegistryQuery[Volunteering]):

@@ -67,3 +67,17 @@ class Watches(msgspec.Struct, frozen=True, kw_only=True):
 
     items: tuple[WatchView, ...]
     ended: tuple[EndedWatch, ...] = ()
+
+
+class WatchContact(msgspec.Struct, frozen=True, kw_only=True):
+    """Somebody who takes part in a watch; `phone` is None if the register has no number."""
+
+    role: WatchRole
+    name: str
+    phone: str | None
+
+
+class WatchContacts(msgspec.Struct, frozen=True, kw_only=True):
+    """Whom to ring about an alarm: the watched person, then the neighbours, then relatives."""
+
+    items: tuple[WatchContact, ...]

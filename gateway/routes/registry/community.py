@@ -1,6 +1,13 @@
 """Community life: neighbour watches, volunteers, nearby facilities and the one-window service."""
 
-from contracts.registry.commands import community, volunteers, watches
+from typing import Any
+from uuid import UUID
+
+from flask import Response
+
+from contracts.dispatch.queries import ListOrdersOfCase
+from contracts.registry.commands import community, volunteers
+from contracts.registry.commands.watches import AgreeWatch, LeaveWatch, ReportAway, SeeWell
 from contracts.registry.queries.rounds import (
     GetCertificate,
     GetCommunityLife,
@@ -8,11 +15,17 @@ from contracts.registry.queries.rounds import (
     GetOffices,
     GetVolunteering,
     ListWatches,
+    RevealWatchContacts,
 )
+from contracts.registry.views.watches import WatchContacts, Watches
 from contracts.vocabulary import Role
+from gateway.app_services import principal, send_query
 from gateway.auth.access import CLERK, PUBLIC, RESIDENT, SIGNED_IN, only
+from gateway.http.responses import answer
 from gateway.routes.common import WORDS
+from gateway.routing.forwarding import query_view
 from gateway.routing.routes import Routes
+from gateway.schemas.derived import body_of, query_of
 
 routes = Routes("community", "Neighbour watches, volunteers, what is near, and the one window.")
 
@@ -23,10 +36,52 @@ _STEP = ("not_found", "illegal_transition")
 _WATCH, _TASK = "/watches/<uuid:commitment_id>", "/volunteers/tasks/<uuid:commitment_id>"
 _ONE, *_PAIR = (f"01893f5a-0000-7000-8000-00000000000{each}" for each in (1, 2, 3))
 
-routes.query("/watches", ListWatches, SIGNED_IN)
+
+@routes.view("GET", "/watches", SIGNED_IN, answer=Watches, query=query_of(ListWatches, without={"has_order"}))
+def watches(query: dict[str, Any]) -> Response:
+    """Your own watches, and those in your grids that need attention or whose person is away.
+
+    Staff can ask for one household's watches, or for the watch behind a case; a department while it has the
+    order. There is no list of all watches.
+    """
+    return query_view(ListWatches)(query | {"has_order": _has_order(query.get("case_id"))})
+
+
+@routes.view(
+    "POST",
+    f"{_WATCH}/contacts",
+    only(Role.GRID_WORKER, Role.CLERK, Role.COMMITTEE, Role.DISPATCHER, Role.DEPARTMENT),
+    body=body_of(RevealWatchContacts, without={"commitment_id", "has_order"}),
+    answer=WatchContacts,
+    keyed=False,
+    problems=("not_found", "no_watch_alarm"),
+    example={"case_id": _ONE},
+)
+def watch_contacts(body: dict[str, Any], commitment_id: UUID) -> Response:
+    """Return the names and numbers of a watched person, the neighbours and relatives. The access is logged.
+
+    Only while the alarm lasts: for the grid's worker and the community's clerks, and once it is a case, also
+    for the committee, dispatchers and the departments that have its order.
+    """
+    has_order = _has_order(body.get("case_id"))
+    return answer(send_query(RevealWatchContacts(commitment_id=commitment_id, has_order=has_order, **body)))
+
+
+def _has_order(case_id: UUID | None) -> bool:
+    """Return whether the caller's department has work left in a case. A rescuer need not sign first."""
+    if case_id is None or not principal().has(Role.DEPARTMENT):
+        return False
+    return any(
+        part.department == principal().department and part.state == "open"
+        for order in send_query(ListOrdersOfCase(case_id=case_id)).items
+        if order.state in ("offered", "signed", "suspended")
+        for part in order.parts
+    )
+
+
 routes.command(
     "/watches",
-    watches.AgreeWatch,
+    AgreeWatch,
     _CARERS,
     makes="commitment",
     status=201,
@@ -41,16 +96,16 @@ routes.command(
     },
 )
 routes.command(
-    f"{_WATCH}/signs", watches.SeeWell, _ALL, problems=_STEP, example={"done_at": "2026-03-02T08:30:00+08:00"}
+    f"{_WATCH}/signs", SeeWell, _ALL, problems=_STEP, example={"done_at": "2026-03-02T08:30:00+08:00"}
 )
 routes.command(
     f"{_WATCH}/absence",
-    watches.ReportAway,
+    ReportAway,
     _ALL,
     problems=(*_STEP, "proof_needed"),
     example={"until": "2026-03-08"},
 )
-routes.command(f"{_WATCH}/leave", watches.LeaveWatch, RESIDENT, problems=(*_STEP, "proof_needed"))
+routes.command(f"{_WATCH}/leave", LeaveWatch, RESIDENT, problems=(*_STEP, "proof_needed"))
 
 routes.query("/volunteers", GetVolunteering, _ALL)
 routes.query(

@@ -1,9 +1,14 @@
 from uuid import uuid4
 
+import pytest
+from msgspec.structs import replace
+
 from chassis.rpc_client import RemoteRefusal
+from contracts.dispatch.views import OrderPage, PartView
 from contracts.intake.views.cases import ReporterToCall
 from contracts.registry.views.people import PersonRevealed
-from tests.component.gateway.cell import CASE_ID, Cell, code_of
+from contracts.registry.views.watches import WatchContacts, Watches
+from tests.component.gateway.cell import CASE_ID, Cell, an_order, code_of
 
 CONTACT = f"/cases/{CASE_ID}/contact"
 
@@ -25,3 +30,27 @@ def test_nobody_is_revealed_where_no_return_visit_is_due(cell: Cell) -> None:
     refused = cell.post(CONTACT, token=cell.token("clerk", community="c01"), key=None)
     assert code_of(refused) == "illegal_transition"
     assert [each.service for each in cell.rpc.asked] == ["intake"]
+
+
+@pytest.mark.parametrize(
+    ("state", "part", "department", "has_order"),
+    [
+        ("offered", "open", "GA", True),
+        ("signed", "done", "GA", False),
+        ("recalled", "open", "GA", False),
+        ("signed", "open", "CGJ", False),
+    ],
+)
+def test_a_department_reaches_a_watch_while_it_has_work_in_its_case(cell, state, part, department, has_order):
+    parts = (PartView(department=department, part="lead", state=part, due_at=None),)
+    order, token = replace(an_order(), state=state, parts=parts), cell.token("department", department="GA")
+    cell.rpc.tell("dispatch", "orders_of_case", OrderPage(items=(order,), next_cursor=None))
+    cell.rpc.tell("registry", "watches", Watches(items=()))
+    cell.rpc.tell("registry", "reveal_watch_contacts", WatchContacts(items=()))
+    assert cell.get(f"/watches?case_id={CASE_ID}", token=token).status_code == 200
+    assert cell.rpc.last().said.get("has_order", False) is has_order
+    path, body = f"/watches/{uuid4()}/contacts", {"case_id": str(CASE_ID)}
+    told = cell.post(path, body, token=token, key=None)
+    assert (told.status_code, told.headers["Cache-Control"]) == (200, "no-store")
+    assert cell.rpc.last().said.get("has_order", False) is has_order
+    assert code_of(cell.post(path, body | {"has_order": True}, token=token, key=None)) == "invalid"

@@ -89,6 +89,7 @@ QUERIES = (
     asked.ListServiceCards(),
     asked.GetServiceCard(code="5f2c"),
     asked.ListWatches(household=_HOME, case_id=CASE),
+    asked.RevealWatchContacts(commitment_id=ORDER, case_id=CASE, has_order=True),
     asked.GetVolunteering(),
     asked.GetCertificate(person_id=PERSON),
     asked.GetDirectory(),
@@ -124,6 +125,9 @@ ANSWERS = (
     rounds.GridLedger(households={_HOME: (_DWELLER,)}),
     _CARD,
     rounds.ServiceCards(items=(_CARD,)),
+    watches.WatchContacts(
+        items=(watches.WatchContact(role=watches.WatchRole.PERSON, name="张三", phone="12000000000"),)
+    ),
     watches.Watches(items=(_WATCHED,), ended=(_ENDED,)),
     TeamReceipt(team_id=MASTER),
     Volunteering(

@@ -4,15 +4,17 @@ from uuid import UUID, uuid4
 import pytest
 import sqlalchemy as sa
 
+from chassis.context import Context
 from chassis.principal import SHARED_PHONE, Principal
+from chassis.refusal import Refusal
 from contracts.registry.commands.rounds import EndCommitment, FinishErrand, HandInErrand, TakeErrand
 from contracts.registry.commands.watches import AgreeWatch, LeaveWatch, ReportAway, SeeWell
 from contracts.registry.queries.privacy import GetOwnRecord
-from contracts.registry.queries.rounds import GetHomeLedger, ListEntries, ListWatches
+from contracts.registry.queries.rounds import GetHomeLedger, ListEntries, ListWatches, RevealWatchContacts
 from ops.runtime.delivery import problems
 from services.registry.care.rounds.handlers import forget_left_homes
 from services.registry.care.rounds.queries import ledger, list_entries
-from services.registry.care.watches import handlers, queries
+from services.registry.care.watches import contacts, handlers, queries
 from services.registry.privacy.deletion import delete_person
 from services.registry.privacy.own_data import own_record
 from services.retention import delete_old
@@ -401,3 +403,53 @@ def test_doctor_says_when_no_alarm_would_reach_a_phone(town):
     assert list(problems({}, url)) == []
     agree(town)
     assert "watch.missed" in next(problems({}, url))
+
+
+POLICE = Principal(subject=str(uuid4()), roles=frozenset({"department"}), scope={"department": "GA"})
+COMMITTEE = Principal(subject=str(uuid4()), roles=frozenset({"committee"}), scope=CLERK.scope)
+EVERYBODY = ["person", "neighbour", "neighbour", "relative"]
+
+
+def to_ring(town, principal, field="role", **asked):
+    context = Context(principal=principal, correlation_id=str(uuid4()))
+    try:
+        found = contacts.reveal_contacts(town, context, RevealWatchContacts(commitment_id=ID, **asked))
+    except Refusal as refusal:
+        return refusal.code
+    return [getattr(each, field) for each in found.items]
+
+
+def test_whoever_answers_an_alarm_has_people_to_ring_while_it_lasts(town):
+    agree(town)
+    staff = (WORKER, CLERK, COMMITTEE, DISPATCHER)
+    assert to_ring(town, WORKER) == "no_watch_alarm"
+    at(town, "02T09:00")
+    assert [to_ring(town, each) for each in staff] == [EVERYBODY, EVERYBODY, "not_found", "not_found"]
+    for moment in ("02T11:00", "03T09:00"):
+        at(town, moment)
+        assert [to_ring(town, each) for each in staff] == [EVERYBODY] * 4
+    assert {to_ring(town, each) for each in (FOREIGNER, NEIGHBOUR, POLICE, resident(LEFT))} == {"not_found"}
+    step(town, SeeWell, WORKER)
+    assert {to_ring(town, each) for each in staff} == {"no_watch_alarm"}
+
+
+def test_a_department_gets_address_and_numbers_only_by_the_order_of_this_alarm(town):
+    agree(town)
+    at(town, "02T11:00")
+    case_id = seen_by(town, WORKER)[0].case_id
+    assert [len(seen_by(town, POLICE, case_id=case_id, has_order=each)) for each in (True, False)] == [1, 0]
+    assert to_ring(town, POLICE, case_id=case_id, has_order=True) == EVERYBODY
+    assert to_ring(town, POLICE, case_id=uuid4(), has_order=True) == "not_found"
+    step(town, LeaveWatch, resident(ELDER))
+    assert to_ring(town, POLICE, case_id=case_id, has_order=True) == "no_watch_alarm"
+
+
+def test_each_look_up_is_on_the_record_of_everybody_who_still_takes_part(town):
+    agree(town)
+    at(town, "02T09:00")
+    dies(town, RIGHT)
+    assert [to_ring(town, WORKER, "phone")[-1] for _ in range(2)] == [PHONE] * 2
+    logged = rows(
+        town, "SELECT person_id, count(*) FROM reveal WHERE reason ^@ '邻里守望' GROUP BY 1 ORDER BY 1"
+    )
+    assert logged == [(ELDER, 2), (LEFT, 2), (DAUGHTER, 2)]

@@ -244,10 +244,10 @@ provide(
       <Dangers v-if="may('dispatcher')" :only="caseId" @asks="isAskedAbove = $event" />
       <DangerNotice v-if="isDanger && !isAskedOfDanger && !isAskedAbove && !view?.mine && !may('resident')" />
       <p v-if="isDanger && steers && view?.lead && !view.rescue_id && !isAskedAbove" class="unprinted"><RescuerPhone :department="view.lead" :community="view.community" :name="names.department(view.lead, view.updated_at)" /></p>
-      <CallInDanger v-if="isDanger && view && !view.mine && !order" :of="caseId" :confidential="!!view.confidential" :anonymous="view.anonymous" />
+      <CallInDanger v-if="isDanger && view && !view.mine && !order" :of="caseId" :confidential="!!view.confidential" :anonymous="view.anonymous" beside-watch />
       <Emergency v-if="isCalledOut" calm :reason="t.dangerOnTheSpot" />
       <Course v-if="layout === 'desk' && view && !order?.sandbox" :view="view" :entries="entries" :late="!!span && span.due < now()" :who="entry => whoOf(entry, names)" />
-      <Origin v-if="!order || order.urgency === 'U'" :case-id="caseId" :urgent="!!order || !!view?.danger" />
+      <Origin v-if="!order || order.danger || order.urgency === 'U'" :case-id="caseId" :urgent="!!order || !!view?.danger" />
       <p v-if="laterOrder"><a class="button" :href="`/orders/${laterOrder.order_id}`">{{ t.laterOrder(laterOrder.cycle) }}</a></p>
       <Redirected v-if="order?.history?.length" :order="order" :orders="orders" :names="names" />
       <p v-if="view?.urged_at && view.due_at" class="urged">{{ t.urged(view.times_urged ?? 1, moment(view.urged_at)) }}</p>

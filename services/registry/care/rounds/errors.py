@@ -27,3 +27,9 @@ class EntryWithdrawn(Refusal):
     """A withdrawn entry cannot be changed."""
 
     code = "entry_withdrawn"
+
+
+class NoWatchAlarm(Refusal):
+    """No sign of life is overdue, or the watch has ended."""
+
+    code = "no_watch_alarm"

@@ -1,4 +1,4 @@
-"""The query that lists the caller's neighbour watches."""
+"""Queries about the caller's neighbour watches."""
 
 from collections.abc import Collection
 from datetime import datetime
@@ -10,8 +10,8 @@ from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.local_time import local_day
 from chassis.principal import COMMUNITY_WORK, Principal
-from chassis.processing.queries import answer
-from contracts.registry.queries.rounds import ListWatches
+from chassis.processing.queries import answer, answer_in_context
+from contracts.registry.queries.rounds import ListWatches, RevealWatchContacts
 from contracts.registry.views.rounds import CommitmentState as State
 from contracts.registry.views.watches import EndedWatch, WatchEnding, Watches, WatchView
 from contracts.vocabulary import Name, Role
@@ -21,6 +21,7 @@ from services.registry.care.rounds.queries import grids_in_care
 from services.registry.care.rounds.repository import Commitments
 from services.registry.care.rounds.watch import role_in, short_absence_until, terms
 from services.registry.care.rounds.watch_participants import neighbours_of, takes_part
+from services.registry.care.watches.contacts import reveal_contacts
 
 _PAIR = 2
 _CONCERNING = f"""
@@ -46,6 +47,7 @@ def watches(database: Database, principal: Principal, query: ListWatches) -> Wat
     Staff who handle the case of an escalated watch see that watch until the person is found.
     """
     handles = principal.has(Role.DISPATCHER) or principal.department_at(None) == COMMUNITY_WORK
+    handles |= query.has_order and principal.has(Role.DEPARTMENT)
     with database.reading() as connection:
         grids, any_case = list(grids_in_care(connection, principal)), handles and query.case_id is not None
         if query.case_id is not None and principal.working_community is not None:
@@ -140,4 +142,4 @@ def _ended_watch_view(ended: Commitment, address: Name, *, is_carer: bool) -> En
     )
 
 
-QUERIES = (answer(ListWatches, watches),)
+QUERIES = (answer(ListWatches, watches), answer_in_context(RevealWatchContacts, reveal_contacts))

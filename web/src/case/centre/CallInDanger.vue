@@ -1,16 +1,17 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { ref, watchEffect } from 'vue'
 import { attempt } from '../../api/attempt'
 import { Problem } from '../../api/call'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
-import type { PhoneRevealed } from '../../api/types'
+import type { PhoneRevealed, WatchView } from '../../api/types'
+import { WatchContacts } from '../../phone/care/origin'
 import { may } from '../../shell/session'
 import { t as ofCalls } from '../handling/words'
 import { t } from './words'
 
 /** The reporter's number, for those who send or bring help to a danger. It is fetched on request, and never stored. */
-const props = defineProps<{ of: string; confidential?: boolean; anonymous?: boolean }>()
+const props = defineProps<{ of: string; confidential?: boolean; anonymous?: boolean; besideWatch?: boolean }>()
 
 const UNKNOWN = ['reporter_unknown', 'no_phone']
 const found = ref<PhoneRevealed>()
@@ -20,10 +21,21 @@ const show = () =>
     async () => (found.value = await api.post(url('/cases/{case_id}/danger/contact', { case_id: props.of }))),
     error => error instanceof Problem && UNKNOWN.includes(error.code) && (asking.fault = t.noNumber),
   )
+
+// The case of a watch has no reporter, but other people to ring.
+const watched = ref<WatchView>()
+watchEffect(async () => {
+  const { of, anonymous } = props
+  watched.value = undefined
+  if (!anonymous || !(may('dispatcher') || may('grid_worker'))) return
+  const watches = await api.get(url('/watches', { case_id: of })).catch(() => null)
+  if (of === props.of) watched.value = watches?.items[0]
+})
 </script>
 
 <template>
-  <p v-if="anonymous && (may('dispatcher') || may('grid_worker'))" class="soft unprinted">{{ t.noNumber }}</p>
+  <template v-if="watched"><WatchContacts v-if="!besideWatch" :of="watched" /></template>
+  <p v-else-if="anonymous && (may('dispatcher') || may('grid_worker'))" class="soft unprinted">{{ t.noNumber }}</p>
   <div v-else-if="may('dispatcher') || (may('grid_worker') && !confidential)" class="call unprinted">
     <p v-if="found?.name">{{ ofCalls.name(found.name) }}</p>
     <a v-if="found" class="button" :href="`tel:${found.phone}`">{{ ofCalls.call(found.phone) }}</a>

@@ -8,13 +8,15 @@ import { account, may, renewing } from '../../shell/session'
 import { dayOf, moment, since } from '../../words/time'
 import { inWords } from '../../words/words'
 import End from '../round/End.vue'
+import WatchContacts from './WatchContacts.vue'
 import { t } from './words'
 
 /** One watch: a tap says that all is well, also without a network. */
-const { shown } = defineProps<{ shown: WatchView }>()
+const { shown } = defineProps<{ shown: WatchView; caseId?: string | null | undefined }>()
 const emit = defineEmits<{ changed: [] }>()
 const path = `/watches/${shown.commitment_id}`
 const isCarer = may('grid_worker') || may('clerk')
+const handlesCases = may('dispatcher') || may('committee') || may('department')
 const until = ref(localDay(7))
 const isMissed = computed(() => shown.state !== 'open')
 const isAway = computed(() => (shown.away_until ?? '') >= localDay())
@@ -60,6 +62,7 @@ const leave = () =>
       <p v-if="received" role="status">{{ received }}</p>
       <p v-for="each in unsent" :key="each.key" :class="{ fault: each.problem }" role="status">{{ each.problem ? [each.problem.title, each.problem.detail].join(' ') : t.noted }}</p>
     </div>
+    <WatchContacts v-if="isMissed && (isCarer || (handlesCases && caseId))" :of="shown" :case-id="caseId" />
     <div v-if="!isWaiting && (isCarer || may('resident'))">
       <div class="choice">
         <button type="button" class="button" :class="{ main: isMissed || Date.parse(shown.expected_at) < Date.parse(`${localDay(1)}T00:00+08:00`) }" @click="tell(url('/watches/{commitment_id}/signs', shown), {})">{{ isAway ? t.back : t.well }}</button>

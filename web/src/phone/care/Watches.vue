@@ -22,7 +22,7 @@ watch(problem, async why => {
 
 <template>
   <ul v-if="answer?.items.length || answer?.ended?.length" class="stack">
-    <Watch v-for="each in answer.items" :key="each.commitment_id" :shown="each" @changed="refresh" />
+    <Watch v-for="each in answer.items" :key="each.commitment_id" :shown="each" :case-id="of?.case_id" @changed="refresh" />
     <EndedWatch v-for="each in answer.ended" :key="each.commitment_id" :shown="each" />
   </ul>
   <slot v-else-if="answer" />

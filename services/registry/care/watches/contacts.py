@@ -1,0 +1,74 @@
+"""Tells those who answer the alarm of a watch whom they can ring."""
+
+from sqlalchemy import Connection
+
+from chassis.context import Context
+from chassis.data.engine import Database
+from chassis.principal import Principal
+from contracts.registry.queries.rounds import RevealWatchContacts
+from contracts.registry.views.people import Revealable
+from contracts.registry.views.rounds import CommitmentKind as Kind
+from contracts.registry.views.rounds import CommitmentState as State
+from contracts.registry.views.watches import WatchContact, WatchContacts
+from contracts.vocabulary import Role
+from services.registry import metrics
+from services.registry.care.rounds.authority import carer
+from services.registry.care.rounds.commitment import Commitment
+from services.registry.care.rounds.errors import NoWatchAlarm, UnknownCommitment
+from services.registry.care.rounds.repository import Commitments
+from services.registry.care.rounds.watch import role_in, terms
+from services.registry.care.rounds.watch_participants import takes_part
+from services.registry.residents.people.person import Person
+from services.registry.residents.people.repository import PersonStore, log_reveal
+
+_REASON = "邻里守望警报 alarm of a neighbour watch"
+
+
+def reveal_contacts(database: Database, context: Context, query: RevealWatchContacts) -> WatchContacts:
+    """Return the participants' names and numbers, and log the disclosure for each of them.
+
+    Raises: UnknownCommitment, NoWatchAlarm.
+    """
+    principal = context.required()
+    with database.writing(context) as uow:
+        watch = uow.store(Commitments).get(query.commitment_id)
+        if watch is None or watch.kind is not Kind.WATCH:
+            raise UnknownCommitment
+        _require_responder(principal, watch, query)
+        persons = _participants(uow.connection, watch)
+        for each in persons:
+            log_reveal(
+                uow.connection,
+                person_id=each.person_id,
+                revealed_to=principal.subject,
+                fields=[Revealable.NAME, Revealable.PHONE] if each.phone else [Revealable.NAME],
+                reason=_REASON,
+            )
+    metrics.REVEALS.inc(len(persons))
+    return WatchContacts(
+        items=tuple(
+            WatchContact(role=role_in(watch, each.person_id), name=each.name, phone=each.phone)
+            for each in persons
+        )
+    )
+
+
+def _require_responder(principal: Principal, watch: Commitment, query: RevealWatchContacts) -> None:
+    """Admit those who look after the household from the missed sign on, and others once there is a case."""
+    is_carer = carer(principal, community=watch.community, grid=watch.grid) is not None
+    handles_cases = principal.has(Role.DISPATCHER) or principal.working_community == watch.community
+    has_order = query.has_order and principal.has(Role.DEPARTMENT)
+    if not (is_carer or handles_cases or has_order):
+        raise UnknownCommitment
+    if watch.state is State.OPEN or watch.ended_at is not None:
+        raise NoWatchAlarm
+    cases = terms(watch).cases
+    if not (is_carer or (handles_cases and cases) or (has_order and query.case_id in cases)):
+        raise UnknownCommitment
+
+
+def _participants(connection: Connection, watch: Commitment) -> list[Person]:
+    everybody = dict.fromkeys((watch.person_id, *terms(watch).neighbours, *watch.helpers))
+    ids = [each for each in everybody if each is not None and takes_part(connection, watch, each)]
+    found = PersonStore.find(connection, ids)
+    return [found[each] for each in ids if each in found and found[each].died_on is None]
