@@ -16,8 +16,8 @@ class Notice(msgspec.Struct, frozen=True, kw_only=True):
 
     `template` names the text, for channels that send only approved texts. `path` is the message's page in the
     client. If `mandatory` is true, the next channel is tried after a failure. If `urgent` is true, the
-    message is also sent at night. For an announcement, registry supplies the text. `subject_zh` is
-    the place and category of a case; it is empty if only the number may be given.
+    message is sent on all channels at once, also at night. For an announcement, registry supplies the text.
+    `subject_zh` is the place and category of a case; it is empty if only the number may be given.
     """
 
     notice_id: UUID

@@ -167,7 +167,7 @@ groups:
         labels: { severity: page }
         annotations:
           summary: "{{ $labels.channel }} has not accepted {{ $value }} urgent messages / 紧急消息未发出"
-          description: "The next channel is tried if the recipient has one. Phone the dispatcher, then ./qiaotou doctor"
+          description: "The recipient may have no other channel. Phone the dispatcher, then ./qiaotou doctor"
           runbook_url: docs/runbook/deliveries-fail.md
 
       - alert: DeliveriesFail

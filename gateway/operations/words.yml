@@ -208,8 +208,8 @@ UrgentDeliveryFails:
     zh: "有紧急消息没发出去"
     en: "An urgent message was not sent"
   advice:
-    zh: "系统会改用收件人的下一个渠道，但收件人可能没有别的渠道。请先给调度员打电话，再按本页列出的未送达原因处理。"
-    en: "The recipient’s next channel is tried, but they may have none. Phone the dispatcher first, then see the reason among the undelivered messages on this page."
+    zh: "紧急消息会同时发往收件人的所有渠道，但收件人可能没有别的渠道。请先给调度员打电话，再按本页列出的未送达原因处理。"
+    en: "It goes to all of the recipient’s channels, but they may have no other. Phone the dispatcher first, then see the reason among the undelivered messages on this page."
 
 DeliveriesFail:
   subject:

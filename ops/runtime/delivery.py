@@ -9,6 +9,7 @@ from chassis.mail import SENDER, SMTP_URL, InvalidMailSettingsError
 from gateway.operations.mailing import ALERTS_TO, alert_mail_settings
 from ops.errors import OperatorError
 from services.registry.messaging.delivery.message import (
+    WARNED,
     Channel,
     Email,
     StaffMessage,
@@ -75,6 +76,9 @@ def problems(environ: Mapping[str, str], url: str) -> Iterator[str]:
     for content, client in clients_of(settings).items():
         if reason := client.problem():
             yield f"{names[content]} answers {reason}"
+    for channel, approved in settings.approved.items():
+        if channel in settings.channels and WARNED not in approved:
+            yield f"no {channel} template for {WARNED}: this channel warns nobody of a danger"
     with psycopg.connect(url) as connection:
         reaching = settings.approved[Channel.SMS] | settings.approved[Channel.WECHAT]
         if _MISSED not in reaching and settings.webhook is None and connection.execute(_WATCHED).fetchone():

@@ -49,7 +49,7 @@ from services.registry.care.volunteers import handlers as volunteers
 from services.registry.care.volunteers import queries as volunteer_queries
 from services.registry.care.watches import handlers as watches
 from services.registry.care.watches import queries as watch_queries
-from services.registry.messaging import contact_queries, trial
+from services.registry.messaging import contact_queries, preview, trial
 from services.registry.messaging import sender as delivery
 from services.registry.messaging.announcements import handlers as announcements
 from services.registry.messaging.announcements import queries as announcement_queries
@@ -164,6 +164,7 @@ QUERIES = QueryProcessor(
         *cards.QUERIES,
         *announcement_queries.QUERIES,
         *watch_queries.QUERIES,
+        *preview.QUERIES,
         *volunteer_queries.QUERIES,
         *community_queries.QUERIES,
         *reorganisation_queries.QUERIES,
@@ -318,9 +319,9 @@ class RegistryService:
         delivery.send_due(self.database, Channel.WEBHOOK, every_s=2.0)
 
     @every(seconds=2.0, first_only=True, only_if=any_configured)
-    def fall_back_deliveries(self) -> None:
-        """Try the next channel for urgent messages that were not accepted in time."""
-        delivery.fall_back(self.database)
+    def mark_overdue_deliveries(self) -> None:
+        """Count urgent messages that were not accepted in time as failing."""
+        delivery.mark_overdue(self.database)
 
     @every(seconds=10.0, eager=True, first_only=True)
     def measure_delivery_failures(self) -> None:

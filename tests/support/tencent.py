@@ -19,6 +19,8 @@ TEMPLATES = {
     "处理结果:{{phrase4.DATA}}\n处理单位:{{thing5.DATA}}",
     "WITH_CHOICE": "事项:{{thing1.DATA}}\n状态:{{const2.DATA}}\n预计完成时间:{{time3.DATA}}",
     "MATTER": "事项:{{thing1.DATA}}",
+    "WARNING": "告警内容:{{thing1.DATA}}\n处理建议:{{thing2.DATA}}\n时间:{{time3.DATA}}",
+    "WORDLESS": "状态:{{thing1.DATA}}\n时间:{{time2.DATA}}",
     "DAILY": "内容:{{thing1.DATA}}",
 }
 # developers.weixin.qq.com, 模板消息: 参数值内容限制说明. A `const` takes what was approved for it.

@@ -10,6 +10,7 @@ from hashlib import sha256
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 KEY_ID, SECRET, APP_ID, SIGN_NAME, TEMPLATE = "AKIDtest", "a secret", "1400000000", "桥头社区", "1234"
+CONTENTS = {TEMPLATE: "验证码{1}", "20": "小区有险情。", "21": "险情：{1}。", "23": "险情：{1}，{2}，{3}。"}
 _AUTHORIZATION = re.compile(r"TC3-HMAC-SHA256 Credential=(\w+)/(\S+), SignedHeaders=(\S+), Signature=(\w+)")
 _FIELDS = {"PhoneNumberSet", "SmsSdkAppId", "SignName", "TemplateId", "TemplateParamSet", "SessionContext"}
 
@@ -20,6 +21,7 @@ class TencentCloudSms(ThreadingHTTPServer):
     def __init__(self):
         super().__init__(("127.0.0.1", 0), _Handler)
         self.sent, self.status = [], "Ok"
+        self.variable_length = 6
         self.variables = {
             "QIAOTOU_SMS_PROVIDER": "tencent",
             "QIAOTOU_SMS_APP_ID": APP_ID,
@@ -33,18 +35,30 @@ class TencentCloudSms(ThreadingHTTPServer):
     def answer(self, action, given):
         """Carry out an action."""
         if action == "DescribeSmsTemplateList":
-            found = [each for each in given["TemplateIdSet"] if each == int(TEMPLATE)]
-            return {"DescribeTemplateStatusSet": [{"TemplateId": each, "StatusCode": 0} for each in found]}
+            found = [
+                {"TemplateId": each, "StatusCode": 0, "TemplateContent": CONTENTS[str(each)]}
+                for each in given["TemplateIdSet"]
+                if str(each) in CONTENTS
+            ]
+            return {"DescribeTemplateStatusSet": found}
         if action != "SendSms" or set(given) - _FIELDS:
             return {"Error": {"Code": "UnknownParameter"}}
-        if (given["SmsSdkAppId"], given["SignName"], given["TemplateId"]) != (APP_ID, SIGN_NAME, TEMPLATE):
+        if (given["SmsSdkAppId"], given["SignName"]) != (APP_ID, SIGN_NAME) or given[
+            "TemplateId"
+        ] not in CONTENTS:
             return {"Error": {"Code": "FailedOperation.TemplateIncorrectOrUnapproved"}}
-        (phone,), (code,) = given["PhoneNumberSet"], given["TemplateParamSet"]
-        if not re.fullmatch(r"\+861\d{10}", phone) or not re.fullmatch(r"\d{1,6}", code):
+        (phone,), values = given["PhoneNumberSet"], given["TemplateParamSet"]
+        is_bad_code = given["TemplateId"] == TEMPLATE and not re.fullmatch(r"\d{1,6}", values[0])
+        if not re.fullmatch(r"\+861\d{10}", phone) or is_bad_code:
             return {"Error": {"Code": "InvalidParameterValue"}}
-        if self.status == "Ok":
+        status = self.status
+        if len(values) != CONTENTS[given["TemplateId"]].count("{"):
+            status = "FailedOperation.TemplateParamSetNotMatchApprovedTemplate"
+        elif any(len(each) > self.variable_length for each in values):
+            status = "InvalidParameterValue.TemplateParameterLengthLimit"
+        if status == "Ok":
             self.sent.append(given)
-        return {"SendStatusSet": [{"Code": self.status, "SerialNo": "5000:1", "PhoneNumber": phone}]}
+        return {"SendStatusSet": [{"Code": status, "SerialNo": "5000:1", "PhoneNumber": phone}]}
 
 
 class _Handler(BaseHTTPRequestHandler):

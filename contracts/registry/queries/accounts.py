@@ -231,11 +231,15 @@ class AcceptLink(RegistryWritingQuery[OwnContacts]):
 
 
 class SendTestMessage(RegistryWritingQuery[VendorAnswer]):
-    """Send a test message `to` a phone or an e-mail address; on WeChat and WeCom, to your own account."""
+    """Send a test message `to` a phone or an e-mail address; on WeChat and WeCom, to your own account.
+
+    With `warning`, it is sent like an announcement of danger, by that template.
+    """
 
     method: ClassVar[str] = "send_test_message"
     channel: DeliveryChannel
     to: Given | None = None
+    warning: bool = False
 
 
 class RemoveLink(RegistryWritingQuery[OwnContacts]):

@@ -58,6 +58,8 @@ class AnnouncementPreview(msgspec.Struct, frozen=True, kw_only=True):
     """An announcement's audience, and its text as shortened for each configured channel.
 
     The `unreached` households have no usable channel. At night, sending is delayed until `not_before`.
+    `sms` and `wechat` have a line for each field of the template, and are empty if it has none for the text.
+    `wechat_shortened` is true if WeChat leaves something out.
     """
 
     households: int
@@ -67,6 +69,7 @@ class AnnouncementPreview(msgspec.Struct, frozen=True, kw_only=True):
     wechat: str | None
     not_before: datetime | None
     sms_changes: tuple[SmsChange, ...] = ()
+    wechat_shortened: bool = False
 
 
 class PublicAnnouncement(msgspec.Struct, frozen=True, kw_only=True):

@@ -80,11 +80,11 @@ def follow_up(database: Database) -> int:
     return expired + sum(turn(each, unsent=False) for each, waiting in channels.items() if waiting < AT_ONCE)
 
 
-def fall_back(database: Database) -> None:
-    """Queue urgent messages on their next channel if the first channel has not accepted them in time.
+def mark_overdue(database: Database) -> None:
+    """Count urgent messages as failing if their channel has not accepted them in time; it keeps trying.
 
-    This function calls no vendor, so a slow vendor cannot delay it. The first channel keeps trying, since the
-    next channel may fail too.
+    This function calls no vendor, so a slow vendor cannot delay it. A message that an earlier version has
+    queued on one channel only goes to its other channels now.
     """
     while True:
         with database.writing(_system_context()) as uow:
@@ -189,7 +189,7 @@ def _record_outcomes(
         # A statement by itself takes one round trip, a unit of work four.
         with database.autocommitting() as connection:
             repository.record(connection, results)
-    _supersede(database, channel, results)
+    _limit_other_channels(database, channel, results)
     for taken, outcome, _ in results:
         _log_and_count_outcome(channel, taken, outcome)
 
@@ -211,8 +211,8 @@ def _has_receipts(channel: Channel) -> bool:
     return channel is Channel.SMS and not isinstance(clients().get(TextMessage), tencent_cloud.TencentCloud)
 
 
-def _supersede(database: Database, channel: Channel, results: Iterable[Result]) -> None:
-    """Cancel a delivered alarm on the other channels, where it would later look like a new alarm."""
+def _limit_other_channels(database: Database, channel: Channel, results: Iterable[Result]) -> None:
+    """Limit how long the other channels keep trying an alarm that has arrived by this one."""
     arrived = State.DELIVERED if _has_receipts(channel) else State.ACCEPTED
     others = [
         each
@@ -222,7 +222,7 @@ def _supersede(database: Database, channel: Channel, results: Iterable[Result]) 
     ]
     if others:
         with database.autocommitting() as connection:
-            repository.supersede(connection, others)
+            repository.expire_soon(connection, others)
 
 
 def _log_and_count_outcome(channel: Channel, delivery: ClaimedDelivery, outcome: Outcome) -> None:

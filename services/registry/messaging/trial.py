@@ -14,15 +14,18 @@ from contracts.notify.events import Notice
 from contracts.registry.queries.accounts import SendTestMessage
 from contracts.registry.views.accounts import VendorAnswer
 from contracts.vocabulary import Role
-from services.registry.messaging.delivery.message import Channel, Content, Template, TextMessage
+from services.registry.messaging.delivery.message import NO_TEMPLATE, Channel, Content, Template, TextMessage
 from services.registry.messaging.delivery.settings import configured
-from services.registry.messaging.notices.composing import ChannelConfig, compose
+from services.registry.messaging.notices.composing import ChannelConfig, compose, sample_announcement
 from services.registry.messaging.notices.contacts import contacts_of
 from services.registry.messaging.notices.handlers import channel_config
 from services.registry.messaging.sender import clients
 from services.registry.residents.people.caller import parse_phone
 
 log = structlog.get_logger()
+
+# As long as a real warning. Each clause says that it is a test, since a short template keeps only one.
+_WARNING = "测试消息，这是险情通知模板的发送测试，本次测试没有险情，测试无需处理"
 
 
 def send_test_message(database: Database, context: Context, query: SendTestMessage) -> VendorAnswer:
@@ -36,7 +39,12 @@ def send_test_message(database: Database, context: Context, query: SendTestMessa
     with database.writing(context) as uow:
         own = contacts_of(uow.connection, [operator]).get(operator, {})
         config = channel_config(uow)
-    content = _trial(channel, _address(channel, query.to or "", own.get(channel)), operator, config)
+    address = _address(channel, query.to or "", own.get(channel))
+    content = (
+        _warning(channel, address, config) if query.warning else _trial(channel, address, operator, config)
+    )
+    if content is None:
+        return VendorAnswer(state=NO_TEMPLATE.state.value, reason=NO_TEMPLATE.reason, receipt="")
     outcome = clients()[type(content)].send(uuid4(), content)
     log.info("delivery.trial", channel=channel.value, state=outcome.state.value, reason=outcome.reason)
     return VendorAnswer(state=outcome.state.value, reason=outcome.reason, receipt=outcome.receipt)
@@ -53,6 +61,10 @@ def _address(channel: Channel, typed: str, own: str | None) -> str:
         return typed.strip()
     phone = parse_phone(typed, demo=True)
     return phone if channel is Channel.SMS else f"tel:{phone}"
+
+
+def _warning(channel: Channel, address: str, config: ChannelConfig) -> Content | None:
+    return sample_announcement(_WARNING, channel, address, config, danger=True)
 
 
 def _trial(channel: Channel, address: str, operator: UUID, config: ChannelConfig) -> Content:

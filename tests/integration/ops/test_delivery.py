@@ -10,6 +10,7 @@ from ops.errors import OperatorError
 from ops.runtime.delivery import delivery_variables, problems
 from tests.support.mailbox import mailbox
 from tests.support.sms_provider import sms_provider
+from tests.support.tencent import tencent_server
 from tests.support.tls import certificate
 
 pytestmark = pytest.mark.filterwarnings("ignore:Requiring AUTH while not requiring TLS")
@@ -20,7 +21,7 @@ def test_wrong_settings_are_named_although_nobody_has_been_sent_anything(
 ) -> None:
     file, url = certificate(tmp_path, "127.0.0.1"), database("registry")
     with sms_provider() as provider, mailbox(file) as box:
-        right = provider.variables | box.variables() | {"SSL_CERT_FILE": str(file)}
+        right = provider.with_notices | box.variables() | {"SSL_CERT_FILE": str(file)}
         assert list(problems(right, url)) == []
         wrong = right | {"QIAOTOU_SMS_CODE_TEMPLATE": "SMS_0"} | box.variables(password="x")
         assert list(problems(wrong, url)) == [
@@ -63,3 +64,16 @@ def test_a_cell_does_not_start_with_half_of_the_settings() -> None:
     with pytest.raises(OperatorError, match="QIAOTOU_SMS_ACCESS_KEY_SECRET"):
         delivery_variables(given)
     assert delivery_variables({"PATH": "/bin", "QIAOTOU_SMTP_URL": ""}) == {}
+
+
+@pytest.mark.parametrize(
+    ("templates", "said"),
+    [
+        ("case.answered=ANSWERED", "no wechat template for announcement.danger"),
+        ("announcement.danger=WORDLESS", "has no field for the warning"),
+    ],
+)
+def test_a_channel_that_cannot_warn_is_named(database, templates, said):
+    with tencent_server() as server:
+        (found,) = problems(server.variables | {"QIAOTOU_WECHAT_TEMPLATES": templates}, database("registry"))
+    assert said in found

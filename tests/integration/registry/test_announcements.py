@@ -17,13 +17,18 @@ from contracts.registry.queries.announcements import (
 from contracts.vocabulary import CourtyardNews
 from services.registry.messaging import sender as delivery
 from services.registry.messaging.announcements import handlers, queries
+from services.registry.messaging.preview import preview
 from services.registry.service import EVENTS
+from tests.integration.registry.delivering import configure
 from tests.integration.registry.test_deliveries import let_time_pass, set_the_clock
 from tests.integration.registry.test_notices import SMS, a_notice, hear, provider, told
 from tests.integration.registry.test_people import CLERK, DISPATCHER, HOME, NEXT_DOOR, PHONE, do
 from tests.support.messages import an_event, data_of, rows, sent, sent_of
 from tests.support.sms_provider import ILLEGAL
+from tests.support.tencent import tencent_server
+from tests.support.tencent_cloud import tencent_cloud_sms
 from tests.unit.registry.neighbours import moving, registering
+from tests.unit.registry.test_warning_layout import GAS
 
 __all__ = ["provider"]
 
@@ -102,7 +107,7 @@ def test_a_resident_reads_what_they_were_told_and_nothing_else(town):
 
 def test_a_shared_phone_gets_once_what_the_preview_has_shown(town, provider):
     told(town)
-    shown = queries.preview(town, DISPATCHER, PreviewAnnouncement(places=(DOORWAY,), text=TEXT))
+    shown = preview(town, DISPATCHER, PreviewAnnouncement(places=(DOORWAY,), text=TEXT))
     assert (shown.households, shown.persons, shown.unreached, len(shown.sms)) == (2, 3, 1, 35)
     announce(town, DOORWAY)
     hear(
@@ -186,3 +191,24 @@ def test_a_public_announcement_is_shown_above_and_below_its_place_until_it_ends(
 def test_an_announcement_is_not_public_unless_its_writer_says_so(town):
     announce(town, "c02")
     assert in_public(town) == in_public(town, "c02") == []
+
+
+@pytest.mark.usefixtures("provider")
+@pytest.mark.parametrize(
+    ("template", "lines", "is_shortened"),
+    [
+        ("WARNING", "四矿小区3号楼2单元发生燃气泄漏\n请不要开灯，立即撤到东门广场", False),
+        ("MATTER", "燃气泄漏，请不要开灯，立即撤到东门广场", True),
+    ],
+)
+def test_the_preview_of_a_warning_follows_the_vendors_templates(
+    town, monkeypatch, template, lines, is_shortened
+):
+    with tencent_server() as wechat, tencent_cloud_sms() as sms:
+        templates = {
+            "QIAOTOU_WECHAT_TEMPLATES": f"announcement.danger={template}",
+            "QIAOTOU_SMS_TEMPLATES": "announcement.danger=20",
+        }
+        configure(monkeypatch, wechat.variables | sms.variables | templates)
+        shown = preview(town, DISPATCHER, PreviewAnnouncement(places=(DOORWAY,), text=GAS, danger=True))
+    assert (shown.wechat, shown.wechat_shortened, shown.sms) == (lines, is_shortened, "")

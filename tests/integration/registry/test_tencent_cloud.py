@@ -1,6 +1,7 @@
-"""Codes that are sent through Tencent Cloud SMS."""
+"""Codes and warnings that are sent through Tencent Cloud SMS."""
 
 from datetime import UTC, datetime
+from uuid import uuid4
 
 import pytest
 
@@ -10,10 +11,12 @@ from services.registry.messaging import sender
 from services.registry.messaging.delivery.message import Channel, TextMessage
 from services.registry.messaging.delivery.settings import SmsSettings, WrongDeliverySettingsError, read
 from services.registry.messaging.delivery.tencent_cloud import authorization
+from services.registry.messaging.notices.composing import ChannelConfig, sample_announcement
 from tests.integration.registry.delivering import configure, forget_settings
 from tests.integration.registry.test_codes import HEAD, PHONE, ask, sign_in
 from tests.integration.registry.test_deliveries import district, state_of
 from tests.support.tencent_cloud import tencent_cloud_sms
+from tests.unit.registry.test_warning_layout import GAS
 
 __all__ = ["district"]
 
@@ -64,7 +67,15 @@ def test_the_settings_are_checked_without_sending(provider, changed, problem):
     assert sender.clients_of(read(provider.variables | changed))[TextMessage].problem() == problem
 
 
-@pytest.mark.parametrize("name", ["QIAOTOU_SMS_PROVIDER", "QIAOTOU_SMS_APP_ID", "QIAOTOU_SMS_CODE_TEMPLATE"])
+@pytest.mark.parametrize(
+    "name",
+    [
+        "QIAOTOU_SMS_PROVIDER",
+        "QIAOTOU_SMS_APP_ID",
+        "QIAOTOU_SMS_CODE_TEMPLATE",
+        "QIAOTOU_SMS_VARIABLE_LENGTH",
+    ],
+)
 def test_a_wrong_setting_is_named(provider, name):
     with pytest.raises(WrongDeliverySettingsError, match=name):
         read(provider.variables | {name: "SMS_1"})
@@ -75,3 +86,38 @@ def test_the_signature_is_that_of_the_example_in_the_providers_documents():
     body = rb'{"Limit": 1, "Filters": [{"Values": ["\u672a\u547d\u540d"], "Name": "instance-name"}]}'
     signed = authorization(settings, body, now=datetime.fromtimestamp(1551113065, UTC), service="cvm")
     assert signed.endswith("=72e494ea809ad7a8c8f7a4507b9bddcbaa8e581f516e8da2f66e2c5a96525168")
+
+
+@pytest.mark.parametrize(
+    ("template", "length", "values", "problem"),
+    [
+        ("20", "", [], ""),
+        ("21", "", ["撤到东门广场"], "set QIAOTOU_SMS_VARIABLE_LENGTH"),
+        ("21", "6", ["撤到东门广场"], "holds only 6 characters"),
+        ("21", "40", [GAS], ""),
+        ("23", "6", ["燃气泄漏", "立即撤到东门", "广场"], ""),
+        ("23", "40", [GAS, "见详情", "见详情"], ""),
+    ],
+)
+def test_a_warning_fits_the_template_and_doctor_says_if_little_of_it_does(
+    provider, template, length, values, problem
+):
+    provider.variable_length = int(length or 6)
+    given = {
+        "QIAOTOU_SMS_TEMPLATES": f"announcement.danger={template}",
+        "QIAOTOU_SMS_VARIABLE_LENGTH": length,
+    }
+    client = sender.clients_of(read(provider.variables | given))[TextMessage]
+    client.send(uuid4(), sample_announcement(GAS, Channel.SMS, PHONE, ChannelConfig((), {}, {}), danger=True))
+    assert [each["TemplateParamSet"] for each in provider.sent] == [values]
+    assert problem in client.problem() if problem else not client.problem()
+
+
+def test_a_short_variable_holds_the_end_of_a_case_number(provider):
+    client = sender.clients_of(read(provider.variables | {"QIAOTOU_SMS_TEMPLATES": "case.closed=21"}))[
+        TextMessage
+    ]
+    client.send(
+        uuid4(), TextMessage(phone=PHONE, template="case.closed", values={"number": "20120618-000123"})
+    )
+    assert provider.sent[0]["TemplateParamSet"] == ["000123"]

@@ -37,7 +37,7 @@ def tell(database: Database, *channels: Channel, urgent: bool = True) -> None:
 
 def work(database: Database, *channels: Channel, after_s: int = 0) -> None:
     let_time_pass(database, seconds=after_s)
-    delivery.fall_back(database)
+    delivery.mark_overdue(database)
     for channel in channels:
         delivery.send_due(database, channel)
 
@@ -54,7 +54,7 @@ def failing(database: Database, channel: Channel) -> tuple[float | None, ...]:
 
 
 @pytest.mark.parametrize("fault", ["no token", "-1", "hang up", "hangs", "queue", "unknown"])
-def test_an_urgent_message_goes_to_the_next_channel_after_a_minute_whatever_holds_it_up(
+def test_an_urgent_message_that_is_held_up_arrives_by_another_channel_and_counts_after_a_minute(
     database, vendors, fault
 ):
     tell(database, WECHAT, WECOM)
@@ -63,37 +63,40 @@ def test_an_urgent_message_goes_to_the_next_channel_after_a_minute_whatever_hold
             repository.claim(connection, WECHAT, unsent=True)
     elif fault == "unknown":
         with database.autocommitting() as connection:
-            connection.exec_driver_sql("UPDATE delivery SET state = 'unknown', next_at = NULL")
+            connection.exec_driver_sql(
+                "UPDATE delivery SET state = 'unknown', next_at = NULL WHERE channel = 'wechat'"
+            )
     elif fault != "queue":
         vendors[WECHAT].token_error = ADDRESS_NOT_ALLOWED if fault == "no token" else 0
         vendors[WECHAT].behaviour = fault
         work(database, WECHAT)
     work(database, WECOM, after_s=45)
-    assert (vendors[WECOM].sent, failing(database, WECHAT)[2]) == ([], 0)
+    assert (len(vendors[WECOM].sent), failing(database, WECHAT)[2]) == (1, 0)
     work(database, WECOM, after_s=15)
     assert (len(vendors[WECOM].sent), failing(database, WECHAT)[2]) == (1, 1)
 
 
-@pytest.mark.parametrize(("urgent", "behaviour"), [(True, "accept"), (False, "-1")])
-def test_neither_an_accepted_nor_an_ordinary_message_goes_to_the_next_channel(
-    database, vendors, urgent, behaviour
-):
+@pytest.mark.parametrize(("urgent", "behaviour", "sent"), [(True, "accept", 1), (False, "-1", 0)])
+def test_only_an_urgent_message_goes_to_all_channels(database, vendors, urgent, behaviour, sent):
     vendors[WECHAT].behaviour = behaviour
     tell(database, WECHAT, WECOM, urgent=urgent)
     work(database, WECHAT)
     work(database, WECOM, after_s=600)
-    assert vendors[WECOM].sent == []
+    assert len(vendors[WECOM].sent) == sent
 
 
-def test_the_first_channel_keeps_trying_each_minute_until_one_has_accepted(database, vendors):
-    for each in vendors.values():
-        each.behaviour = "-1"
+@pytest.mark.parametrize(("minutes", "sent"), [(1, 1), (16, 0)])
+def test_channels_try_each_minute_until_a_quarter_of_an_hour_after_one_has_accepted(
+    database, vendors, minutes, sent
+):
+    vendors[WECHAT].behaviour, vendors[WECOM].behaviour = "43117", "-1"
     tell(database, WECHAT, WECOM)
     for _ in range(8):
-        work(database, WECHAT, WECOM, after_s=60)
+        work(database, WECHAT, WECOM, after_s=180)
     vendors[WECHAT].behaviour = vendors[WECOM].behaviour = "accept"
-    work(database, WECHAT, WECOM, after_s=60)
-    assert outcomes(database) == [("wecom", "expired", "errcode_-1"), ("wechat", "accepted", "")]
+    work(database, WECHAT, after_s=60)
+    work(database, WECOM, after_s=60 * minutes)
+    assert (len(vendors[WECHAT].sent), len(vendors[WECOM].sent)) == (1, sent)
 
 
 @pytest.mark.parametrize("behaviour", ["lose the answer", "hang up"])

@@ -105,3 +105,13 @@ def test_an_operator_tries_each_channel_and_reads_the_vendors_answer(cell, monke
     assert (tried("wechat"), tried("wecom")) == ("accepted", "accepted")
     server.is_followed = False
     assert tried("wechat") == "errcode_43004"
+
+
+def test_the_template_for_warnings_can_be_tried(cell, monkeypatch):
+    database, server = cell
+    link(database, OPERATOR)
+    query = SendTestMessage(channel=WECHAT, warning=True)
+    assert trial.send_test_message(database, by(OPERATOR), query).reason == "no_template"
+    configure(monkeypatch, server.variables | {"QIAOTOU_WECHAT_TEMPLATES": "announcement.danger=WARNING"})
+    assert trial.send_test_message(database, by(OPERATOR), query).state == "accepted"
+    assert all("测试" in server.sent[0]["data"][each]["value"] for each in ("thing1", "thing2"))

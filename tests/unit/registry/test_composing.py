@@ -80,7 +80,7 @@ def test_the_fields_of_a_wechat_template_are_filled_by_type_and_label(subject, n
     ],
 )
 def test_an_announcement_is_made_fit_for_a_variable_and_the_preview_says_how(text, value, changes):
-    assert (as_variable(text), changes_to(text)) == (value or text, changes)
+    assert (as_variable(text), changes_to(text, [as_variable(text)])) == (value or text, changes)
 
 
 def test_a_text_in_wecom_names_the_district():

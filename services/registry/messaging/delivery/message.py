@@ -11,11 +11,13 @@ from contracts.notify.events import Notice
 from contracts.vocabulary import DeliveryChannel
 
 Channel = DeliveryChannel
-# How long a channel has to accept an urgent message before the next one is tried.
-FALLBACK_AFTER = timedelta(seconds=60)
-ANNOUNCED, WARNED = "announcement.made", "announcement.danger"
+# How long a channel has to accept an urgent message before it counts as failing.
+OVERDUE_AFTER = timedelta(seconds=60)
+# How long the other channels keep trying once one has taken an alarm. Later it would look like a new alarm.
+STALE_AFTER = timedelta(minutes=15)
+ANNOUNCED, WARNED, ALL_CLEAR = "announcement.made", "announcement.danger", "announcement.danger_over"
 # Characters in a variable of an approved template, and in the subject of an e-mail.
-_LONGEST = {Channel.SMS: 35, Channel.WECHAT: 20, Channel.EMAIL: 60}
+LONGEST = {Channel.SMS: 35, Channel.WECHAT: 20, Channel.EMAIL: 60}
 
 
 class Template(StrEnum):
@@ -27,13 +29,15 @@ class Template(StrEnum):
 class TextMessage(msgspec.Struct, frozen=True, kw_only=True, tag="sms"):
     """A text message: an approved template and the values of its variables.
 
-    Messages of one `mailing` differ in nothing but the phone, and can share a request.
+    Messages of one `mailing` differ in nothing but the phone, and can share a request. `warning` is the whole
+    text of a warning, for a provider whose variables differ in number or length.
     """
 
     phone: str
     template: str
     values: dict[str, str]
     mailing: UUID | None = None
+    warning: str = ""
 
 
 class Email(msgspec.Struct, frozen=True, kw_only=True, tag="email"):
@@ -48,6 +52,7 @@ class TemplateMessage(msgspec.Struct, frozen=True, kw_only=True, tag="wechat"):
     """A template message 模板消息 of WeChat to `open_id`, with what its fields are filled from.
 
     `subject` is the place and category of a case, `sender` the district, and `at` the local time in words.
+    `warning` is the whole text of a warning or an alarm, which is spread over the fields.
     """
 
     open_id: str
@@ -58,6 +63,7 @@ class TemplateMessage(msgspec.Struct, frozen=True, kw_only=True, tag="wechat"):
     text: str = ""
     sender: str = ""
     at: str = ""
+    warning: str = ""
 
 
 class StaffMessage(msgspec.Struct, frozen=True, kw_only=True, tag="wecom"):
@@ -175,5 +181,10 @@ def retry_delay(
 
 def fit_to_channel(text: str, channel: Channel) -> str:
     """Return a text as one line, truncated to the channel's length limit."""
-    line, longest = " ".join(text.split()), _LONGEST[channel]
+    return truncate(text, LONGEST[channel])
+
+
+def truncate(text: str, longest: int) -> str:
+    """Return a text as one line of at most `longest` characters."""
+    line = " ".join(text.split())
     return line if len(line) <= longest else f"{line[: longest - 1]}…"

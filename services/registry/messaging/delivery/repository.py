@@ -16,7 +16,8 @@ from chassis.data.store import Journal
 from contracts.notify.events import Notice, NoticesChosen
 from contracts.registry.views.accounts import Undelivered
 from services.registry.messaging.delivery.message import (
-    FALLBACK_AFTER,
+    OVERDUE_AFTER,
+    STALE_AFTER,
     Channel,
     Content,
     Delivery,
@@ -29,8 +30,8 @@ metadata = sa.MetaData()
 _TIME = TIMESTAMP(timezone=True)
 
 # `next_at` is when to continue: to send, to ask for a receipt, or to find out what a killed process has left.
-# Recipient and text are deleted once nothing remains to be done. At `fallback_at` an urgent message goes to
-# the next channel, unless this one has accepted it.
+# Recipient and text are deleted once nothing remains to be done. At `fallback_at` an urgent message counts
+# as failing, unless the channel has accepted it.
 deliveries = sa.Table(
     "delivery",
     metadata,
@@ -102,9 +103,12 @@ UPDATE delivery d SET fallback_at = NULL, changed_at = clock_timestamp(),
 FROM due WHERE d.delivery_id = due.delivery_id
 RETURNING is_overdue, d.notice
 """
-_SUPERSEDE = """
-UPDATE delivery SET state = 'expired', sealed = NULL, next_at = NULL
-WHERE state = 'waiting' AND delivery_id = ANY(%(ids)s::uuid[])
+_EXPIRE_SOON = """
+UPDATE delivery SET expires_at = least(expires_at, clock_timestamp() + %(after_s)s * interval '1 s')
+WHERE delivery_id IN (
+    SELECT delivery_id FROM delivery
+    WHERE state IN ('waiting', 'sending') AND delivery_id = ANY(%(ids)s::uuid[]) FOR UPDATE SKIP LOCKED
+)
 """
 _DECLINE = """
 UPDATE delivery SET state = 'expired', reason = '', sealed = NULL, next_at = NULL
@@ -207,7 +211,7 @@ class Deliveries(Journal[Delivery]):
                 "can_wait": each.can_wait,
                 "lifetime_s": each.lifetime.total_seconds(),
                 "notice": each.notice,
-                "fallback_s": FALLBACK_AFTER.total_seconds() if each.is_urgent else None,
+                "fallback_s": OVERDUE_AFTER.total_seconds() if each.is_urgent else None,
             }
             for each in rows
         ]
@@ -288,9 +292,10 @@ def claim_overdue(connection: Connection, *, limit: int) -> list[Notice | None]:
     return [msgspec.convert(notice, Notice) if is_overdue else None for is_overdue, notice in rows]
 
 
-def supersede(connection: Connection, delivery_ids: Collection[UUID]) -> None:
-    """Expire these deliveries if they are still queued."""
-    direct.execute(connection, _SUPERSEDE, {"ids": [str(each) for each in delivery_ids]})
+def expire_soon(connection: Connection, delivery_ids: Collection[UUID]) -> None:
+    """Give those of these deliveries that are not sent yet `STALE_AFTER` more at most."""
+    given = {"ids": [str(each) for each in delivery_ids], "after_s": STALE_AFTER.total_seconds()}
+    direct.execute(connection, _EXPIRE_SOON, given)
 
 
 def failures(connection: Connection, *, of_one_recipient: Collection[str]) -> dict[Channel, Failures]:

@@ -21,6 +21,9 @@ from services.registry.messaging.delivery.tencent_settings import (
 _SMS = ("ACCESS_KEY_ID", "ACCESS_KEY_SECRET", "SIGN_NAME", "CODE_TEMPLATE")
 _ENDPOINT = "QIAOTOU_SMS_ENDPOINT"
 _PROVIDER, _APP_ID, _REGION = "QIAOTOU_SMS_PROVIDER", "QIAOTOU_SMS_APP_ID", "QIAOTOU_SMS_REGION"
+VARIABLE_LENGTH = "QIAOTOU_SMS_VARIABLE_LENGTH"
+# What Tencent Cloud allows every account that has variables at all (document 382/13301).
+SHORTEST_VARIABLE = 6
 # Registry gets these variables: they contain secrets.
 _SUBJECT = ":subject"
 _TEMPLATES = "QIAOTOU_SMS_TEMPLATES"
@@ -48,6 +51,7 @@ VARIABLES = (
     _PROVIDER,
     _APP_ID,
     _REGION,
+    VARIABLE_LENGTH,
     _TEMPLATES,
     SMTP_URL,
     SENDER,
@@ -65,6 +69,8 @@ class TencentApp(NamedTuple):
 
     app_id: str
     region: str
+    # The characters that the account may put in a variable, if the operator has said so.
+    variable_length: int | None = None
 
 
 class SmsSettings(NamedTuple):
@@ -200,7 +206,13 @@ def _read_tencent_app(environ: Mapping[str, str], settings: SmsSettings) -> Tenc
         raise WrongDeliverySettingsError(f"{_APP_ID} must be the SDK AppID, such as 1400000000")
     if not all(each.isdecimal() for each in settings.templates.values()):
         raise WrongDeliverySettingsError(f"QIAOTOU_SMS_CODE_TEMPLATE and {_TEMPLATES} need Tencent's numbers")
-    return TencentApp(app_id, environ.get(_REGION, "").strip() or "ap-guangzhou")
+    length = environ.get(VARIABLE_LENGTH, "").strip()
+    if length and not (length.isdecimal() and int(length) >= SHORTEST_VARIABLE):
+        raise WrongDeliverySettingsError(
+            f"{VARIABLE_LENGTH} must be a whole number, {SHORTEST_VARIABLE} or more"
+        )
+    region = environ.get(_REGION, "").strip() or "ap-guangzhou"
+    return TencentApp(app_id, region, int(length) if length else None)
 
 
 def _read_webhook_settings(environ: Mapping[str, str]) -> WebhookSettings | None:

@@ -5,9 +5,17 @@ help.aliyun.com, 通知短信模板规范, and document 101346 (isv.PARAM_LENGTH
 """
 
 import re
+from collections.abc import Sequence
 
 from contracts.registry.views.announcements import SmsChange
-from services.registry.messaging.delivery.message import Channel, fit_to_channel
+from services.registry.messaging.delivery.message import (
+    LONGEST,
+    Channel,
+    TextMessage,
+    fit_to_channel,
+    truncate,
+)
+from services.registry.messaging.delivery.warning_layout import is_whole, lay_out
 
 _RULES = {
     SmsChange.LINK: (
@@ -25,18 +33,37 @@ _RULES = {
 }
 
 
-def as_variable(text: str) -> str:
+def as_variable(text: str, *, is_warning: bool = False) -> str:
     """Return a text as a variable may hold it."""
-    return fit_to_channel(_cleaned(text), Channel.SMS)
+    line, longest = " ".join(cleaned(text).split()), LONGEST[Channel.SMS]
+    if is_warning and len(line) > longest:
+        return "".join(lay_out(line, fields=1, longest=longest))
+    return fit_to_channel(line, Channel.SMS)
 
 
-def changes_to(text: str) -> tuple[SmsChange, ...]:
-    """Return the rules for which `as_variable` changes a text."""
+def numbered_values(message: TextMessage, *, variables: int, longest: int) -> list[str]:
+    """Return exactly one value for each variable of a template that numbers them."""
+    if message.warning:
+        values = list(lay_out(message.warning, fields=variables, longest=longest))
+    else:
+        # Case numbers differ at their end.
+        values = [
+            each[-longest:] if re.fullmatch("[0-9-]+", each) else truncate(each, longest)
+            for each in message.values.values()
+        ]
+    return (values + ["见详情"] * variables)[:variables]
+
+
+def changes_to(text: str, shown: Sequence[str]) -> tuple[SmsChange, ...]:
+    """Return the rules for which the variables that are `shown` differ from a text."""
+    if not shown:
+        return ()
     broken = tuple(change for change, (pattern, _) in _RULES.items() if pattern.search(text))
-    return broken if as_variable(text) == " ".join(_cleaned(text).split()) else (*broken, SmsChange.LENGTH)
+    return broken if is_whole(cleaned(text), shown) else (*broken, SmsChange.LENGTH)
 
 
-def _cleaned(text: str) -> str:
+def cleaned(text: str) -> str:
+    """Return a text without what providers refuse."""
     for pattern, instead in _RULES.values():
         text = pattern.sub(instead, text)
     return text

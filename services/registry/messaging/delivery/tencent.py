@@ -22,7 +22,8 @@ _OK = 0
 # 40001, 40014: invalid, which also means that there is a newer one; 42001: expired.
 _TOKEN_ENDED = (40001, 40014, 42001)
 # The request was not carried out and may be repeated. -1: busy; 45009, 45011, 45033: too many requests.
-_AGAIN = (-1, 45009, 45011, 45033)
+# WeChat's 43117 is temporary too.
+_AGAIN = (-1, 43117, 45009, 45011, 45033)
 
 
 class Account(NamedTuple):

@@ -6,6 +6,7 @@ Receipts are not fetched: a message stays `accepted`. Sources: cloud.tencent.com
 
 import hmac
 import json
+import re
 from datetime import UTC, datetime
 from hashlib import sha256
 from http import HTTPStatus
@@ -14,11 +15,30 @@ from urllib.parse import urlsplit
 from uuid import UUID
 
 from services.registry.messaging.delivery import https
-from services.registry.messaging.delivery.message import NO_TEMPLATE, Outcome, State, TextMessage
-from services.registry.messaging.delivery.settings import SmsSettings, TencentApp
+from services.registry.messaging.delivery.message import (
+    LONGEST,
+    NO_TEMPLATE,
+    WARNED,
+    Channel,
+    Outcome,
+    State,
+    Template,
+    TextMessage,
+)
+from services.registry.messaging.delivery.settings import (
+    SHORTEST_VARIABLE,
+    VARIABLE_LENGTH,
+    SmsSettings,
+    TencentApp,
+)
+from services.registry.messaging.delivery.sms_variables import numbered_values
+from services.registry.messaging.delivery.template_cache import TemplateCache
 
 VERSION, ALGORITHM = "2021-01-11", "TC3-HMAC-SHA256"
 _JSON = "application/json; charset=utf-8"
+_TOO_LONG = "InvalidParameterValue.TemplateParameterLengthLimit"
+# Fewer characters cannot say both what has happened and what to do.
+_SHORTEST_WARNING = 18
 _TOO_OFTEN = ("LimitExceeded.PhoneNumberThirtySecondLimit", "LimitExceeded.PhoneNumberOneHourLimit")
 # The request was not carried out and may be repeated.
 _AGAIN = (*_TOO_OFTEN, "RequestLimitExceeded", "LimitExceeded.DeliveryFrequencyLimit")
@@ -35,17 +55,35 @@ class TencentCloud:
 
     def __init__(self, settings: SmsSettings, app: TencentApp) -> None:
         self._settings, self._app = settings, app
+        self._longest = app.variable_length or LONGEST[Channel.SMS]
+        self._templates = TemplateCache(self._approved_templates)
 
     def send(self, delivery_id: UUID, message: TextMessage) -> Outcome:
-        """Send a message; its one value, if any, fills the template's `{1}`."""
+        """Send a message with a value for each variable, and again with short ones if they are too long."""
         if message.template not in self._settings.templates:
             return NO_TEMPLATE
+        if message.template == Template.CODE:
+            return self._send(delivery_id, message, list(message.values.values()))
+        content = self._templates.content(self._settings.templates[message.template])
+        if isinstance(content, Outcome):
+            return content
+        outcome = self._send(delivery_id, message, _values(message, content, self._longest))
+        if outcome.reason == _TOO_LONG and self._longest > SHORTEST_VARIABLE:
+            return self._send(delivery_id, message, _values(message, content, SHORTEST_VARIABLE))
+        return outcome
+
+    def preview(self, message: TextMessage) -> list[str]:
+        """Return the values that a message would be sent with."""
+        content = self._templates.content_for_preview(self._settings.templates[message.template])
+        return _values(message, content, self._longest)
+
+    def _send(self, delivery_id: UUID, message: TextMessage, values: list[str]) -> Outcome:
         request = {
             "PhoneNumberSet": [f"+86{message.phone.removeprefix('0')}"],
             "SmsSdkAppId": self._app.app_id,
             "SignName": self._settings.sign_name,
             "TemplateId": self._settings.templates[message.template],
-            "TemplateParamSet": list(message.values.values()),
+            "TemplateParamSet": values,
             "SessionContext": str(delivery_id),
         }
         answer = self._call("SendSms", request)
@@ -57,14 +95,42 @@ class TencentCloud:
         return _refusal(str(status.get("Code", "")))
 
     def problem(self) -> str:
-        """Check that the templates are approved, without sending anything; return what is wrong, if any."""
+        """Check that the templates are approved and can be filled, without sending; return what is wrong."""
+        approved = self._approved_templates()
+        if isinstance(approved, Outcome):
+            return approved.reason
+        found = (
+            self._problem_with(text, _count_variables(approved[template]))
+            if template in approved
+            else f"that template {template} is not approved"
+            for text, template in self._settings.templates.items()
+        )
+        return "; ".join(filter(None, found))
+
+    def _problem_with(self, text: str, variables: int) -> str:
+        about = f"that the template for {text}"
+        if text != WARNED:
+            fits = variables == 1 or (variables == 0 and text != Template.CODE)
+            return "" if fits else f"{about} has {variables} variables (choose one with a single variable)"
+        if variables and self._app.variable_length is None:
+            return (
+                f"{about} has a variable, which may hold as few as {SHORTEST_VARIABLE} characters "
+                f"(set {VARIABLE_LENGTH} to what the console allows)"
+            )
+        if 0 < (room := variables * self._longest) < _SHORTEST_WARNING:
+            return f"{about} holds only {room} characters (choose one with more variables, or with none)"
+        return ""
+
+    def _approved_templates(self) -> dict[str, str] | Outcome:
         wanted = sorted({int(each) for each in self._settings.templates.values()})
         answer = self._call("DescribeSmsTemplateList", {"International": 0, "TemplateIdSet": wanted})
         if isinstance(answer, Outcome):
-            return answer.reason
-        found = answer.get("DescribeTemplateStatusSet") or ()
-        approved = {each.get("TemplateId") for each in found if each.get("StatusCode") == 0}
-        return next((f"that template {each} is not approved" for each in wanted if each not in approved), "")
+            return answer
+        return {
+            str(each.get("TemplateId")): each.get("TemplateContent") or ""
+            for each in answer.get("DescribeTemplateStatusSet") or ()
+            if each.get("StatusCode") == 0
+        }
 
     def _call(self, action: str, request: dict[str, Any]) -> dict[str, Any] | Outcome:
         """Return the provider's response, or a failure outcome if it has refused or not answered."""
@@ -84,6 +150,15 @@ class TencentCloud:
             return answer
         response: dict[str, Any] = answer.get("Response") or {"Error": {}}
         return _refusal(str(response["Error"].get("Code", ""))) if "Error" in response else response
+
+
+def _count_variables(content: str) -> int:
+    return len(set(re.findall(r"\{\d+\}", content)))
+
+
+def _values(message: TextMessage, content: str, longest: int) -> list[str]:
+    variables = _count_variables(content) if content else len(message.values)
+    return numbered_values(message, variables=variables, longest=longest)
 
 
 def _refusal(code: str) -> Outcome:

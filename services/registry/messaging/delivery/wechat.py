@@ -4,18 +4,23 @@ For ten minutes WeChat sends one message for each pair of recipient and `client_
 developers.weixin.qq.com/doc/service/api/notify/template/api_sendtemplatemessage and api_getalltemplates.
 """
 
-import threading
-import time
 from uuid import UUID
 
-from services.registry.messaging.delivery.message import NO_TEMPLATE, Channel, Outcome, State, TemplateMessage
+from services.registry.messaging.delivery.message import (
+    NO_TEMPLATE,
+    WARNED,
+    Channel,
+    Outcome,
+    State,
+    TemplateMessage,
+)
+from services.registry.messaging.delivery.template_cache import TemplateCache
 from services.registry.messaging.delivery.tencent import Account, Tencent
 from services.registry.messaging.delivery.tencent_settings import WechatSettings, WechatTemplate
-from services.registry.messaging.delivery.wechat_fields import Field, fields_of, filled
+from services.registry.messaging.delivery.wechat_fields import Field, fields_of, filled, free_texts
 
 _SEND, _TEMPLATES = "/cgi-bin/message/template/send", "/cgi-bin/template/get_all_private_template"
-_KEPT_S = 3600.0
-_SAMPLE = TemplateMessage(open_id="", template="", number="1", link="", text="-", at="00:00")
+_SAMPLE = TemplateMessage(open_id="", template="", number="1", link="", text="-", sender="-", at="00:00")
 
 
 class Wechat:
@@ -28,9 +33,7 @@ class Wechat:
         self.app_id = settings.app_id
         body = {"grant_type": "client_credential", "appid": settings.app_id, "secret": settings.secret}
         self._tencent = Tencent(Account(settings.endpoint, "/cgi-bin/stable_token", {}, body))
-        self._listed: dict[str, tuple[Field, ...]] = {}
-        self._listed_until = 0.0
-        self._listing = threading.Lock()
+        self._templates = TemplateCache(self._list_templates)
 
     def send(self, delivery_id: UUID, message: TemplateMessage) -> Outcome:
         """Send a message."""
@@ -53,6 +56,12 @@ class Wechat:
             return answer
         return Outcome(State.ACCEPTED, receipt=str(answer.get("msgid", "")))
 
+    def preview(self, message: TemplateMessage) -> list[str]:
+        """Return what the fields for free text would show; one field is assumed if WeChat does not answer."""
+        template = self._settings.templates[message.template]
+        content = self._templates.content_for_preview(template.template_id) or "{{thing1.DATA}}"
+        return list(dict.fromkeys(free_texts(fields_of(content), message, template.fixed).values()))
+
     def identify(self, code: str) -> str | Outcome:
         """Exchange a web authorization 网页授权 code for the user's id; empty if there is none."""
         query = {
@@ -74,7 +83,7 @@ class Wechat:
 
     def problem(self) -> str:
         """Return why the account or its templates cannot be used, or an empty string."""
-        self._listed_until = 0.0
+        self._templates.expire()
         if reason := self._tencent.problem():
             return reason
         found = []
@@ -90,18 +99,16 @@ class Wechat:
                     f"that the template for {text} has fields that Qiaotou cannot fill: {', '.join(empty)} "
                     f"(choose another, or give a value, as in {text}={template.template_id}:{empty[0]}=…)"
                 )
+            elif text == WARNED and not free_texts(fields, _SAMPLE, template.fixed):
+                found.append(f"that the template for {text} has no field for the warning (choose another)")
         return "; ".join(found)
 
     def _fields(self, template: WechatTemplate) -> tuple[Field, ...] | Outcome:
-        """Return the fields that WeChat lists for a template; an earlier list will do if it is away."""
-        with self._listing:
-            if time.monotonic() >= self._listed_until:
-                answer = self._tencent.call(_TEMPLATES)
-                if not isinstance(answer, Outcome):
-                    listed = answer.get("template_list", ())
-                    self._listed = {each["template_id"]: fields_of(each["content"]) for each in listed}
-                elif not self._listed and answer.state is not State.FAILED:
-                    # Nothing has been sent yet, whatever has become of this request.
-                    return Outcome(State.WAITING, reason=answer.reason)
-                self._listed_until = time.monotonic() + _KEPT_S
-            return self._listed.get(template.template_id, ())
+        content = self._templates.content(template.template_id)
+        return content if isinstance(content, Outcome) else fields_of(content)
+
+    def _list_templates(self) -> dict[str, str] | Outcome:
+        answer = self._tencent.call(_TEMPLATES)
+        if isinstance(answer, Outcome):
+            return answer
+        return {each["template_id"]: each["content"] for each in answer.get("template_list", ())}

@@ -8,12 +8,14 @@ import re
 from collections.abc import Mapping
 from typing import NamedTuple
 
-from services.registry.messaging.delivery.message import Channel, TemplateMessage, fit_to_channel
+from services.registry.messaging.delivery.message import LONGEST, Channel, TemplateMessage, fit_to_channel
+from services.registry.messaging.delivery.warning_layout import lay_out
 
 _FIELD = re.compile(r"(?P<label>[^\n{}]*)\{\{\s*(?P<name>(?P<kind>[a-z_]+?)[0-9]*)\.DATA\s*\}\}")
 _CODE = re.compile(r"[!-~]{1,32}")
 # Templates from before the types, which test accounts still have, take any text.
-_TEXTS = ("thing", "keyword", "first", "remark")
+_FRAME = ("first", "remark")
+_TEXTS = ("thing", "keyword", *_FRAME)
 # We know when something has happened, not when it is due or planned.
 _LATER = re.compile("截止|期限|时限|预计|预约|计划|到期|开始|结束")
 _ASKS_FOR_STATE, _ASKS_FOR_SENDER = (
@@ -52,17 +54,35 @@ def fields_of(content: str) -> tuple[Field, ...]:
 
 def filled(fields: tuple[Field, ...], message: TemplateMessage, fixed: Mapping[str, str]) -> dict[str, str]:
     """Return a value for each field that we can fill; `fixed` are those that the operator has chosen."""
-    # The first field for free text names the matter, and the others say what has happened.
-    words = iter(filter(None, (message.subject,)))
-    values = {}
+    values = free_texts(fields, message, fixed)
     for field in fields:
         value = fixed.get(field.name) or _by_type(field, message)
         if value is None and field.kind in _TEXTS:
-            text = _by_label(field.label, message) or next(words, _news_of(message))
-            value = fit_to_channel(text, Channel.WECHAT)
+            value = fit_to_channel(_by_label(field.label, message), Channel.WECHAT)
         if value:
             values[field.name] = value
     return values
+
+
+def free_texts(
+    fields: tuple[Field, ...], message: TemplateMessage, fixed: Mapping[str, str]
+) -> dict[str, str]:
+    """Return the values of the fields for free text: the first names the matter, the others give the news."""
+    free = [
+        each
+        for each in fields
+        if each.kind in _TEXTS and not fixed.get(each.name) and not _by_label(each.label, message)
+    ]
+    texts, rest = [message.subject] if message.subject else [], _news_of(message)
+    if message.warning:
+        # WeChat may hide the opening and closing lines of an old template, so they are filled last.
+        free.sort(key=lambda each: each.kind in _FRAME)
+        room = sum(each.kind not in _FRAME for each in free) or len(free)
+        warning = message.warning.replace(message.subject, "")
+        texts += lay_out(warning, fields=max(room - len(texts), 0), longest=LONGEST[Channel.WECHAT])
+        rest = "详情请点开查看"
+    words = iter(texts)
+    return {each.name: text for each in free if (text := fit_to_channel(next(words, rest), Channel.WECHAT))}
 
 
 def _by_type(field: Field, message: TemplateMessage) -> str | None:

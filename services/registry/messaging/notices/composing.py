@@ -2,12 +2,15 @@
 
 from collections.abc import Collection, Mapping
 from typing import NamedTuple
-from uuid import uuid5
+from uuid import UUID, uuid5
 
 from msgspec.structs import replace
 
 from contracts.notify.events import Notice
 from services.registry.messaging.delivery.message import (
+    ALL_CLEAR,
+    ANNOUNCED,
+    WARNED,
     Channel,
     Content,
     Email,
@@ -17,7 +20,7 @@ from services.registry.messaging.delivery.message import (
     WebhookMessage,
     fit_to_channel,
 )
-from services.registry.messaging.delivery.sms_variables import as_variable
+from services.registry.messaging.delivery.sms_variables import as_variable, cleaned
 
 Contacts = Mapping[Channel, str]
 
@@ -61,6 +64,15 @@ def compose(notice: Notice, contacts: Contacts, config: ChannelConfig) -> Compos
     return None
 
 
+def compose_all(notice: Notice, contacts: Contacts, config: ChannelConfig) -> list[ComposedMessage]:
+    """Return the messages to send now: one on every channel if the notice is urgent, else at most one.
+
+    That a vendor accepts a message does not mean that it wakes anybody.
+    """
+    notices = [replace(notice, channels=(each,)) for each in notice.channels] if notice.urgent else [notice]
+    return [found for each in notices if (found := compose(each, contacts, config))]
+
+
 def _format_for_channel(
     notice: Notice, channel: Channel, contact: str, config: ChannelConfig
 ) -> Content | None:
@@ -72,7 +84,10 @@ def _format_for_channel(
         case Channel.SMS:
             mailing = notice.announcement_id and uuid5(notice.announcement_id, notice.template)
             values = _template_values(notice, by_subject=by_subject)
-            return TextMessage(phone=contact, template=notice.template, values=values, mailing=mailing)
+            warning = cleaned(notice.text_zh) if notice.template == WARNED else ""
+            return TextMessage(
+                phone=contact, template=notice.template, values=values, mailing=mailing, warning=warning
+            )
         case Channel.WECHAT:
             return TemplateMessage(
                 open_id=contact,
@@ -83,6 +98,7 @@ def _format_for_channel(
                 text=fit_to_channel(notice.text_zh, channel),
                 sender=config.district,
                 at=config.time,
+                warning=notice.text_zh if notice.urgent and notice.template != ALL_CLEAR else "",
             )
         case Channel.WECOM:
             sender = f"【{config.district}】" if config.district else ""
@@ -108,8 +124,28 @@ def _format_for_channel(
 def _template_values(notice: Notice, *, by_subject: bool) -> dict[str, str]:
     """Return the variables of an SMS template; case numbers drop the district prefix to fit."""
     if notice.announcement_id is not None:
-        return {"text": as_variable(notice.text_zh)}
+        return {"text": as_variable(notice.text_zh, is_warning=notice.template == WARNED)}
     district, _, rest = notice.number.partition("-")
     if by_subject:
         return {"subject": as_variable(notice.subject_zh) or rest or district}
     return {"number": rest or district} if notice.number else {}
+
+
+def sample_announcement(
+    text: str, channel: Channel, contact: str, config: ChannelConfig, *, danger: bool
+) -> Content | None:
+    """Return what an announcement would be on a channel, or None if that has no template for it."""
+    unused = UUID(int=0)
+    notice = Notice(
+        notice_id=unused,
+        person_id=unused,
+        announcement_id=unused,
+        template=WARNED if danger else ANNOUNCED,
+        channels=(channel,),
+        number="",
+        text_zh=text,
+        text_en="",
+        path="/",
+        urgent=danger,
+    )
+    return _format_for_channel(notice, channel, contact, config)

@@ -21,7 +21,7 @@ from services.registry.messaging.announcements.repository import AnnouncementSto
 from services.registry.messaging.delivery.message import ANNOUNCED, WARNED, Channel, Delivery
 from services.registry.messaging.delivery.repository import ChannelChoices, Deliveries
 from services.registry.messaging.delivery.settings import delivery_settings
-from services.registry.messaging.notices.composing import ChannelConfig, compose
+from services.registry.messaging.notices.composing import ChannelConfig, compose_all
 from services.registry.messaging.notices.contacts import contacts_of, record_reach_changes
 from services.registry.places.district.district import signature_of
 from services.registry.places.district.repository import district_of
@@ -36,7 +36,7 @@ _NAMING_THE_DISTRICT = frozenset({Channel.EMAIL, Channel.WECHAT, Channel.WECOM, 
 
 
 def send(event: NoticesDue, uow: UnitOfWork) -> None:
-    """Send each message by the first channel that reaches its recipient."""
+    """Send each message by the first channel that reaches its recipient, an urgent one by all of them."""
     _queue_deliveries(event.notices, uow)
 
 
@@ -51,17 +51,17 @@ def _queue_deliveries(notices: Sequence[Notice], uow: UnitOfWork) -> None:
     contacts = contacts_of(uow.connection, {each.person_id for each in notices})
     can, deliveries = channel_config(uow), uow.store(Deliveries)
     for notice in _with_announcement_texts(notices, uow):
-        found = compose(notice, contacts.get(notice.person_id, {}), can)
-        if found is None:
+        messages = compose_all(notice, contacts.get(notice.person_id, {}), can)
+        if not messages:
             uow.after_commit(metrics.DELIVERIES.labels("none", "unreachable").inc)
-            continue
-        delivery = Delivery(
-            delivery_id=_delivery_id(notice, found.channel, contacts[notice.person_id][found.channel]),
-            content=found.content,
-            lifetime=LIFETIME,
-            notice=found.notice,
-        )
-        deliveries.append(delivery)
+        for each in messages:
+            delivery = Delivery(
+                delivery_id=_delivery_id(notice, each.channel, contacts[notice.person_id][each.channel]),
+                content=each.content,
+                lifetime=LIFETIME,
+                notice=each.notice,
+            )
+            deliveries.append(delivery)
 
 
 def delivery_ids(notice: Notice) -> list[UUID]:

@@ -24,6 +24,7 @@ const form = draft('announcement', { places: [] as string[], text: '', danger: f
 const fields = form.fields
 const earlier = read(() => '/announcements')
 const preview = ref<AnnouncementPreview | null>(null)
+const previewed = ref('')
 const recipients = ref(0)
 const sending = attempt()
 void readNames()
@@ -35,6 +36,11 @@ const choices = computed(() =>
     hint: each.tier === 'building' ? nameOfCode(each.parent) : '',
   })),
 )
+
+const isWarningShortened = computed(
+  () => fields.value.danger && (preview.value?.wechat_shortened || preview.value?.sms_changes?.includes('length')),
+)
+const smsChanges = computed(() => preview.value?.sms_changes?.filter(each => each !== 'length' || !fields.value.danger))
 
 watch(
   () => fields.value.places,
@@ -48,7 +54,7 @@ watch(
     let isCurrent = true
     const timer = setTimeout(() => {
       api.post('/announcements/preview', { body }).then(
-        found => isCurrent && (preview.value = found),
+        found => isCurrent && ([preview.value, previewed.value] = [found, text.trim()]),
         error => (sending.fault = explain(error)),
       )
     }, TYPING_MS)
@@ -103,9 +109,11 @@ usePageClass('has-sticky-buttons')
           <p v-if="preview?.unreached" class="soft">{{ t.unreached(preview.unreached) }}</p>
         </div>
         <template v-for="channel in (['sms', 'wechat'] as const)" :key="channel">
-          <div v-if="preview?.[channel]"><p class="soft">{{ t[channel] }}</p><p class="shown">{{ preview[channel] }}</p></div>
+          <div v-if="fields.text && preview?.[channel]"><p class="soft">{{ t[channel] }}</p><p class="shown">{{ preview[channel] }}</p></div>
+          <p v-else-if="fields.text && preview?.[channel] === '' && previewed">{{ t.fixedWords[channel] }}</p>
         </template>
-        <p v-for="each in preview?.sms_changes" :key="each" class="soft">{{ t.smsChanges[each] }}</p>
+        <p v-if="isWarningShortened" role="status"><strong>{{ t.warningShortened }}</strong></p>
+        <p v-for="each in smsChanges" :key="each" class="soft">{{ t.smsChanges[each] }}</p>
         <p v-if="preview?.not_before">{{ t.notBefore(moment(preview.not_before)) }}</p>
       </section>
       <section class="history">
@@ -138,6 +146,7 @@ usePageClass('has-sticky-buttons')
   border-radius: var(--rounder);
   background: var(--river-pale);
   overflow-wrap: anywhere;
+  white-space: pre-line;
 }
 ul {
   display: grid;

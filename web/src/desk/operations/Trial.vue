@@ -12,16 +12,19 @@ const channels = computed(() => contacts.answer.value?.connected ?? [])
 const id = useId()
 const channel = ref<SendTestMessage['channel']>()
 const to = ref('')
+const asWarning = ref(false)
 const outcome = ref<VendorAnswer>()
 const sending = attempt()
 const isToSelf = computed(() => channel.value === 'wechat' || channel.value === 'wecom')
+const hasTemplates = computed(() => channel.value === 'sms' || channel.value === 'wechat')
+const warning = computed(() => hasTemplates.value && asWarning.value)
 watch(channels, all => (channel.value ??= all[0]), { immediate: true })
-watch(channel, () => ([outcome.value, sending.fault] = [undefined, '']))
+watch([channel, warning], () => ([outcome.value, sending.fault] = [undefined, '']))
 
 const send = () =>
   sending.run(async () => {
     outcome.value = undefined
-    const body = { channel: channel.value!, to: isToSelf.value ? null : to.value }
+    const body = { channel: channel.value!, to: isToSelf.value ? null : to.value, warning: warning.value }
     outcome.value = await api.post('/operations/test-messages', { body })
   })
 </script>
@@ -40,7 +43,8 @@ const send = () =>
       </div>
       <button class="button" :disabled="sending.busy">{{ t.trialSend }}</button>
     </div>
-    <p v-if="isToSelf || channel === 'sms'" class="soft">{{ isToSelf ? t.trialToSelf : t.trialCode }}</p>
+    <label v-if="hasTemplates" class="tick"><input v-model="asWarning" type="checkbox"><span>{{ t.trialWarning }}<small class="soft">{{ t.trialWarningHow }}</small></span></label>
+    <p v-if="isToSelf || (channel === 'sms' && !warning)" class="soft">{{ isToSelf ? t.trialToSelf : t.trialCode }}</p>
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
     <p v-else-if="outcome" role="status">{{ t.trialOutcomes[outcome.state] }} {{ t.vendors[outcome.reason] }} <code>{{ outcome.reason || outcome.receipt }}</code></p>
   </form>

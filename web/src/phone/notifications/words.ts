@@ -4,7 +4,7 @@ const zh = {
   how: '打开桥头就能看到全部消息。',
   howElse: '没打开时，重要的会另外提醒您。',
   channels: '怎么提醒',
-  order: '先用排在前面的，发不到再用下一个。',
+  order: '先用排在前面的，发不到再用下一个。有危险时，所有方式同时提醒。',
   names: { wecom: '企业微信', wechat: '微信', sms: '短信', email: '电子邮件', webhook: '区里的其他渠道' } as Record<
     string,
     string
@@ -47,7 +47,7 @@ const en: typeof zh = {
   how: 'All your messages are here.',
   howElse: ' If you miss an important one, we also send it another way.',
   channels: 'How we contact you',
-  order: 'The first one is used. If it fails, the next.',
+  order: 'The first one is used. If it fails, the next. A danger is sent by all at once.',
   names: {
     wecom: 'WeCom',
     wechat: 'WeChat',

@@ -1,0 +1,71 @@
+"""The preview of an announcement: whom it reaches, and what each channel shows of it."""
+
+from chassis.data.clock import cell_now
+from chassis.data.engine import Database
+from chassis.local_time import local_day
+from chassis.principal import Principal
+from chassis.processing.queries import answer
+from contracts.registry.queries.announcements import (
+    PreviewAnnouncement,
+)
+from contracts.registry.views.announcements import (
+    AnnouncementPreview,
+)
+from services.quiet_hours import by_day, is_day
+from services.registry.messaging.announcements import repository
+from services.registry.messaging.announcements.handlers import require_dispatcher
+from services.registry.messaging.delivery.message import (
+    ANNOUNCED,
+    WARNED,
+    Channel,
+    TemplateMessage,
+    TextMessage,
+)
+from services.registry.messaging.delivery.settings import delivery_settings
+from services.registry.messaging.delivery.sms_variables import changes_to
+from services.registry.messaging.delivery.tencent_cloud import TencentCloud
+from services.registry.messaging.delivery.warning_layout import is_whole
+from services.registry.messaging.delivery.wechat import Wechat
+from services.registry.messaging.notices.composing import ChannelConfig, sample_announcement
+from services.registry.messaging.sender import clients
+
+
+def preview(database: Database, principal: Principal, query: PreviewAnnouncement) -> AnnouncementPreview:
+    """Return how many people an announcement would reach, with which text, and when.
+
+    Raises: Forbidden, UnknownPlace.
+    """
+    require_dispatcher(principal)
+    settings, template = delivery_settings(), WARNED if query.danger else ANNOUNCED
+    channels = [each for each in settings.channels if template in settings.approved.get(each, (template,))]
+    with database.reading() as connection:
+        now = cell_now(connection)
+        repository.place_names(connection, query.places, on=local_day(now))
+        audience = repository.audience(connection, query.places, on=local_day(now), channels=channels)
+    sms, wechat = _shown(query, Channel.SMS), _shown(query, Channel.WECHAT)
+    return AnnouncementPreview(
+        households=audience.households,
+        persons=audience.persons,
+        unreached=audience.households - audience.reached,
+        sms=None if sms is None else "\n".join(sms),
+        sms_changes=changes_to(query.text, sms or ()),
+        wechat=None if wechat is None else "\n".join(wechat),
+        wechat_shortened=bool(wechat and not is_whole(query.text, wechat)),
+        not_before=None if query.danger or is_day(now) else by_day(now),
+    )
+
+
+def _shown(query: PreviewAnnouncement, channel: Channel) -> list[str] | None:
+    """Return what the fields of a channel's template would show of the text; None without a template."""
+    # Any name keeps the text out of a field for the sender.
+    config = ChannelConfig((channel,), delivery_settings().approved, {}, district="-")
+    match sample_announcement(query.text, channel, "", config, danger=query.danger):
+        case TextMessage() as message:
+            client = clients()[TextMessage]
+            return client.preview(message) if isinstance(client, TencentCloud) else [*message.values.values()]
+        case TemplateMessage() as message if isinstance(client := clients()[TemplateMessage], Wechat):
+            return client.preview(message)
+    return None
+
+
+QUERIES = (answer(PreviewAnnouncement, preview),)
