@@ -31,6 +31,8 @@ _STATES = {
     "case.closed": "已结案",
     "case.refused": "不予受理",
     "case.danger": "紧急",
+    "case.danger_escalated": "紧急",
+    "order.called_off": "已解除",
     "order.danger": "紧急",
     "order.offered": "待签收",
     "announcement.danger": "紧急",
