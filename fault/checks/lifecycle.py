@@ -83,7 +83,7 @@ _OPEN = {
 }
 # A danger is confirmed or dismissed until a department has answered.
 _DANGER = {
-    state: dict.fromkeys(("confirm_danger", "dismiss_danger", "state_danger", "escalate_danger"), state)
+    state: dict.fromkeys(("confirm_danger", "dismiss_danger"), state)
     for state in ("reported", "awaiting_reporter", "classified", "in_progress", "suspended")
 }
 _AMENDMENTS = ("add_text", "remove_evidence")
@@ -103,7 +103,7 @@ TRANSITIONS = {
     "cancelled": {"restore": "reported", "remove_evidence": "cancelled"},
 }
 # A reminder is a line of the timeline that changes no state.
-_REMINDER = "remind"
+_REMINDERS = ("remind", "escalate_danger")
 # These steps begin a new cycle; a case goes to the conference in its current one.
 _NEW_CYCLE = frozenset({"fail_check", "record_dissatisfied", "reopen", "resolution.adopted"})
 # These steps happen once for each order; others may be repeated.
@@ -150,7 +150,7 @@ def _check_steps(case: FinalCase) -> Iterator[Violation]:
 
 def _allowed_states(state: str, line: Line) -> list[str]:
     """Return the states allowed after a timeline line; a late fact or a reminder keeps the current state."""
-    if line.late or (line.step == _REMINDER and state):
+    if line.late or (line.step in _REMINDERS and state):
         return [state]
     return TRANSITIONS.get(state, {}).get(line.step, "").split(" or ")
 
@@ -165,7 +165,7 @@ def _check_outcomes(case: FinalCase) -> Iterator[Violation]:
     for line in case.life:
         if line.step in _RESTORATIONS:
             ends.clear()
-        elif line.state in TERMINAL and not line.late and line.step not in (_REMINDER, *_AMENDMENTS):
+        elif line.state in TERMINAL and not line.late and line.step not in (*_REMINDERS, *_AMENDMENTS):
             ends[line.step] = None
     if len(ends) > 1:
         yield Violation(Kind.DOUBLED, f"case {case.case_id} has {len(ends)} outcomes: {' and '.join(ends)}")

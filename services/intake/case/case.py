@@ -535,10 +535,9 @@ def event_of(emits: type[Payload], case: Case, at: datetime, event_fields: Value
     if hasattr(emits, "danger_kind") and case.danger and not case.confidential:
         event_fields = {**event_fields, "danger_kind": case.current_alarm.kind or UNSET}
     # A repair that goes out while its danger is only suspected is ordinary work for its department.
-    is_routine = case.danger_status is DangerStatus.SUSPECTED and emits in {
-        CaseClassified,
-        CaseCategoryCorrected,
-    }
+    is_routine = case.danger_status is DangerStatus.SUSPECTED and issubclass(
+        emits, CaseClassified | CaseCategoryCorrected
+    )
     return make(
         case_id=case.case_id,
         number=case.number,

@@ -50,7 +50,7 @@ def escalate_all(database: Database) -> None:
         levels, now = current_list(connection).levels, cell_now(connection)
     if due := [case.case_id for case in waiting if escalation.climb(case, levels, now=now)]:
         with database.writing(_system_context()) as uow:
-            for case in uow.store(CaseStore).lock_unlocked(due):
+            for case in uow.store(CaseStore).lock_unlocked(list(due)):
                 if outcome := escalation.climb(case, levels, now=uow.now):
                     save(outcome, uow)
 

@@ -88,7 +88,7 @@ QUERIES = (
     asked.GetGridLedger(),
     asked.ListServiceCards(),
     asked.GetServiceCard(code="5f2c"),
-    asked.ListWatches(household=_HOME, case_id=CASE),
+    asked.ListWatches(household=_HOME, case_id=CASE, has_order=True),
     asked.RevealWatchContacts(commitment_id=ORDER, case_id=CASE, has_order=True),
     asked.GetVolunteering(),
     asked.GetCertificate(person_id=PERSON),

@@ -287,7 +287,7 @@ QUERIES = (
     sessions.HandOutWindowCode(person_id=ORDER),
     sessions.SignInByWindowCode(code="042137965508"),
     sessions.SignInByWechat(authorization_code="a code"),
-    contacts.SendTestMessage(channel=DeliveryChannel.SMS, to="12000000000"),
+    contacts.SendTestMessage(channel=DeliveryChannel.SMS, to="12000000000", warning=True),
     sessions.GetSessionStatus(last_sign_out=3),
     registry.ListUnits(place="c01-g03", **_PAGE),
     own_data.GetOwnRecord(),

@@ -120,7 +120,7 @@ def test_an_order_follows_the_dispatchers_answer_to_its_danger(database: Databas
     several(database, "leak")
     given = msgspec.structs.asdict(classified(case_id=an_id("leak")))
     for kind, danger in ((CaseDangerConfirmed, True), (CaseDangerDismissed, False)):
-        fields = {name: given.get(name) for name in kind.__struct_fields__}
+        fields = {name: given[name] for name in kind.__struct_fields__ if name in given}
         hear(database, kind(**fields | {"danger": danger, "alerted": False}))
         assert queries.get_order(database, officer(), GetOrder(order_id=order_of("leak"))).danger is danger
 

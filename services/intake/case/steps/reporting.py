@@ -9,10 +9,10 @@ import msgspec
 from chassis.lifecycle import Trigger
 from chassis.principal import GUEST, Principal, own_account
 from chassis.refusal import Invalid
-from chassis.secrecy import asks_for_secrecy
 from contracts.governance.events import ResolutionCertified
 from contracts.intake.commands.cases import Allowance, ReportCase, SettleOnSpot
 from contracts.intake.events import Closure
+from contracts.intake.secrecy import asks_for_secrecy
 from contracts.intake.views.cases import DECIDED_WORK, Channel
 from contracts.intake.views.danger import DangerStatus
 from contracts.registry.events import WatchEscalated
