@@ -16,6 +16,7 @@ from contracts.envelope import Payload
 from contracts.intake.events import CancelCause, CaseCategoryCorrected, CaseClassified, CaseEvent, Closure
 from contracts.intake.views.cases import Addition, Attempt, CaseReceipt, Channel, Redaction, TimelineEntry
 from contracts.intake.views.danger import DangerStatus
+from contracts.procedures import Procedure, procedure_of
 from contracts.vocabulary import (
     WRONGDOING,
     Building,
@@ -249,6 +250,11 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
     def anonymous(self) -> bool:
         """Whether the report is anonymous."""
         return self.reporter_id is None
+
+    @property
+    def procedure(self) -> Procedure:
+        """The kind of matter, which decides who reads and verifies it."""
+        return procedure_of(self.category, self.kind, self.urgency)
 
     @property
     def confidential(self) -> bool:

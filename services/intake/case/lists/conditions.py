@@ -8,7 +8,8 @@ import msgspec
 
 from chassis.masking import INDEXED_NUMBER
 from contracts.intake.views.cases import PageOrder
-from contracts.vocabulary import WRONGDOING
+from contracts.procedures import APPLICATIONS, PETITIONS, Procedure
+from contracts.vocabulary import WRONGDOING, Kind, Urgency
 from services.intake.case import guards
 from services.intake.case.authority import Visibility, own_cases_only
 from services.intake.case.lifecycle import STILL_OPEN, UNRESOLVED, By, State
@@ -44,6 +45,14 @@ _HANDED = """c.case_id = ANY(ARRAY(
 )) AND c.archived_at IS NULL AND c.aside_at IS NULL"""
 _EVER_IN = "(%(ever_in)s IN (c.community, c.grid) OR c.former_places ? %(ever_in)s)"
 _OF_STREET = "c.community = ANY(ARRAY(SELECT code FROM places WHERE street = %(street)s))"
+# As `Case.procedure` says it.
+PROCEDURE = f"""CASE
+    WHEN c.category = '{WRONGDOING}' THEN '{Procedure.COMPLAINT}'
+    WHEN c.category IN {APPLICATIONS} THEN '{Procedure.APPLICATION}'
+    WHEN c.kind = '{Kind.DISPUTE}' OR c.urgency = '{Urgency.MEDIATION}' THEN '{Procedure.DISPUTE}'
+    WHEN c.urgency = '{Urgency.PETITION}' OR starts_with(c.category, '{PETITIONS}') THEN '{Procedure.PETITION}'
+    ELSE '{Procedure.REPAIR}'
+END"""
 # As `Case.confidential` says it.
 IS_CONFIDENTIAL = f"(c.confidential_by IS NOT NULL OR c.category IS NOT DISTINCT FROM '{WRONGDOING}')"
 _TO_REDACT = f"{IS_CONFIDENTIAL} AND c.redaction IS NULL AND c.lead IS NOT NULL AND {_UNFINISHED}"

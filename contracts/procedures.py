@@ -1,0 +1,107 @@
+"""The procedures 办理程序: who sees, reads and verifies a case. Every service follows this table. Pure."""
+
+from collections.abc import Set as AbstractSet
+from enum import StrEnum
+
+import msgspec
+
+from contracts.vocabulary import WRONGDOING, Kind, Role, Urgency
+
+
+class Procedure(StrEnum):
+    """The kind of matter that a case is. It follows from the category."""
+
+    REPAIR = "repair"  # 一般事项
+    DISPUTE = "dispute"  # 矛盾纠纷
+    APPLICATION = "application"  # 申请办事
+    PETITION = "petition"  # 信访
+    COMPLAINT = "complaint"  # 投诉工作人员
+
+
+class Rules(msgspec.Struct, frozen=True, kw_only=True):
+    """One procedure. Each role counts within its own place; reporters and departments have their own cases.
+
+    Who `sees` a case gets its category and progress, and who `reads` it also its words, files and result.
+    The `verifier` checks the result, with photo and position if `on_site`. The `caller` asks the reporter.
+    The place of a case that is not `public` is not published.
+    """
+
+    sees: frozenset[Role]
+    reads: frozenset[Role]
+    verifier: Role
+    caller: Role
+    on_site: bool = False
+    public: bool = False
+
+
+CENTRE = frozenset({Role.DISPATCHER, Role.INSPECTOR})
+STAFF = frozenset(Role) - {Role.RESIDENT, Role.DEPARTMENT}
+# The hotline has only the calls that it has taken.
+_TAKERS = CENTRE | {Role.HOTLINE}
+_AT_THE_WINDOW = Rules(sees=STAFF, reads=_TAKERS | {Role.CLERK}, verifier=Role.CLERK, caller=Role.CLERK)
+
+PROCEDURES = {
+    Procedure.REPAIR: Rules(
+        sees=STAFF,
+        reads=STAFF - {Role.OPERATOR},
+        verifier=Role.GRID_WORKER,
+        caller=Role.CLERK,
+        on_site=True,
+        public=True,
+    ),
+    Procedure.DISPUTE: _AT_THE_WINDOW,
+    Procedure.APPLICATION: _AT_THE_WINDOW,
+    Procedure.PETITION: Rules(sees=STAFF, reads=_TAKERS, verifier=Role.DISPATCHER, caller=Role.DISPATCHER),
+    Procedure.COMPLAINT: Rules(
+        sees=_TAKERS | {Role.ARCHIVIST}, reads=_TAKERS, verifier=Role.INSPECTOR, caller=Role.INSPECTOR
+    ),
+}
+# Allowances, registrations and enquiries.
+APPLICATIONS = (
+    *("0706", "0801", "0802", "0804", "0805", "0806", "0901", "0902", "0904"),
+    *("1001", "1002", "1004", "1005", "1006", "1102", "1204"),
+)
+PETITIONS = "07"
+# Each role of the centre stands in when the other is accused.
+STAND_INS = {Role.DISPATCHER: Role.INSPECTOR, Role.INSPECTOR: Role.DISPATCHER}
+
+
+def procedure_of(category: str | None, kind: str | None, urgency: str | None) -> Procedure:
+    """Return the procedure of a category; a report without one is treated as a repair."""
+    if category == WRONGDOING:
+        return Procedure.COMPLAINT
+    if category in APPLICATIONS:
+        return Procedure.APPLICATION
+    if kind == Kind.DISPUTE or urgency == Urgency.MEDIATION:
+        return Procedure.DISPUTE
+    is_petition = urgency == Urgency.PETITION or (category or "").startswith(PETITIONS)
+    return Procedure.PETITION if is_petition else Procedure.REPAIR
+
+
+class Restriction(msgspec.Struct, frozen=True, kw_only=True):
+    """What limits access to a case: its procedure, its secrecy, and whom a complaint is about."""
+
+    procedure: Procedure = Procedure.REPAIR
+    confidential: bool = False
+    accused_role: Role | None = None
+    accused_department: str | None = None
+
+    @property
+    def rules(self) -> Rules:
+        """The rules of the procedure."""
+        return PROCEDURES[self.procedure]
+
+    def acting(self, role: Role) -> Role:
+        """Return the role that does the work of `role` in this case."""
+        return STAND_INS.get(role, role) if role == self.accused_role else role
+
+    def roles_of(self, held: AbstractSet[str], department: str | None = None) -> frozenset[str]:
+        """Return the roles that count in this case, for somebody who has the roles `held`."""
+        accused = self.accused_role
+        if accused in held or (department is not None and department == self.accused_department):
+            return frozenset()
+        roles = frozenset(held) - (STAFF - self.rules.sees)
+        return roles | {accused} if accused is not None and self.acting(accused) in roles else roles
+
+
+UNRESTRICTED = Restriction()
