@@ -185,6 +185,12 @@ _HIDDEN_ROWS = Text(
 )
 
 SENTENCES = {
+    "a complaint about staff is merged only with another about the same people": (
+        "对工作人员的投诉只能与投诉对象相同的投诉并案"
+    ),
+    "only the reporter or an inspector can keep a complaint from the inspectors": (
+        "只有上报人或督查员本人可以让督查员回避"
+    ),
     "a rescue needs a rescue category; to call it off, dismiss the danger": (
         "救援案件只能改为其他救援类别；不再需要救援的，请点“不是危险”"
     ),

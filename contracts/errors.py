@@ -304,6 +304,16 @@ CODES: dict[str, Problem] = {
         "The reporter's number is shown from signing the order until your part is done",
         "签收工单之后、办结之前，才能查看上报人电话",
     ),
+    "own_matter": Problem(
+        403,
+        "You handled or reported this yourself; a colleague or the guidance centre makes the return visit",
+        "这件事是您本人办理或上报的，请由同事或区指导中心回访",
+    ),
+    "department_accused": Problem(
+        409,
+        "A complaint about staff cannot be with a community or the accused body; choose another department",
+        "对工作人员的投诉不能交给社区或被投诉的单位，请先改由其他部门办理",
+    ),
     "no_live_danger": Problem(
         409,
         "This is no longer an open danger to life; ask your question through the case",

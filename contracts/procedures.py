@@ -62,6 +62,7 @@ APPLICATIONS = (
     *("1001", "1002", "1004", "1005", "1006", "1102", "1204"),
 )
 PETITIONS = "07"
+GUIDANCE_CENTRE, _COMMUNITY = "DDC", "COM"
 # Each role of the centre stands in when the other is accused.
 STAND_INS = {Role.DISPATCHER: Role.INSPECTOR, Role.INSPECTOR: Role.DISPATCHER}
 
@@ -90,6 +91,20 @@ class Restriction(msgspec.Struct, frozen=True, kw_only=True):
     def rules(self) -> Rules:
         """The rules of the procedure."""
         return PROCEDURES[self.procedure]
+
+    @property
+    def is_complaint(self) -> bool:
+        """Whether the case is a complaint about staff."""
+        return self.procedure is Procedure.COMPLAINT
+
+    def keeps_result_at_centre(self, urgency: str | None) -> bool:
+        """Return whether the result could name an informer's home, which urgent work cannot do without."""
+        return self.confidential and urgency == Urgency.URGENT
+
+    def bars(self, department: str) -> bool:
+        """Return whether a department may not handle the case: a complaint never goes to a community."""
+        centre = GUIDANCE_CENTRE if self.accused_role is Role.DISPATCHER else None
+        return self.is_complaint and department in {self.accused_department, _COMMUNITY, centre}
 
     def acting(self, role: Role) -> Role:
         """Return the role that does the work of `role` in this case."""

@@ -84,6 +84,7 @@ _LIFE_CYCLES: Mapping[str, tuple[_Words, _Words]] = {
             "dismiss_danger": ("排除危险", "Dismiss the danger"),
             "state_danger": ("答复有无危险", "Say whether a life is in danger"),
             "escalate_danger": ("上报值班领导", "Alert the duty officer"),
+            "name_accused": ("设定回避", "Exclude the accused"),
             "give_up": ("逾期未补充", "Reporter did not answer"),
             "resume_triage": ("不再等待答复", "Stop waiting for the answer"),
             "add_text": ("补充说明", "Add details"),

@@ -63,6 +63,7 @@ _KINDS = {
     "category": "category",
     "lead": "department",
     "department": "department",
+    "accused_department": "department",
     "suggested": "department",
     "co_handlers": "departments",
     "departments": "departments",

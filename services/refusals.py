@@ -49,3 +49,9 @@ class UnknownPlace(Refusal):
     """The place does not exist on this day, or is at a level of the hierarchy that is not allowed here."""
 
     code = "unknown_place"
+
+
+class DepartmentAccused(Refusal):
+    """A complaint about staff would go to a community, or to the department that it is about."""
+
+    code = "department_accused"

@@ -9,8 +9,10 @@ from typing import ClassVar
 from uuid import UUID
 
 import msgspec
+from msgspec import UNSET, UnsetType
 
-from contracts.vocabulary import Card, DeadlineReason, Evidence, Kind, SuspensionReason, Urgency
+from contracts.procedures import Restriction
+from contracts.vocabulary import Card, DeadlineReason, Evidence, Kind, Role, SuspensionReason, Urgency
 
 
 class WorkOrderEvent(msgspec.Struct, frozen=True, kw_only=True):
@@ -28,6 +30,7 @@ class WorkOrderEvent(msgspec.Struct, frozen=True, kw_only=True):
     community: str
     grid: str
     at: datetime
+    restriction: Restriction | UnsetType = UNSET
 
 
 class WorkOrderOffered(WorkOrderEvent, frozen=True, kw_only=True):
@@ -169,10 +172,10 @@ class WorkOrderCardShown(WorkOrderEvent, frozen=True, kw_only=True):
 class WorkOrderCompleted(WorkOrderEvent, frozen=True, kw_only=True):
     """办结反馈: the order was completed. The event refers to the result and its evidence.
 
-    `handler_id` is the account that handled the case, if known; that account may not check the result.
-    `contacted_at` is when the department spoke to the reporter; it is None if that was before the department
-    had the order. If the work was reported offline, `done_at` is the time of that report, and `at` is the
-    time when the report arrived.
+    `handler_id` is the account that handled the case, if known; that account may not check the result, nor
+    may the other `workers`, whose staff roles are `worker_roles`. `contacted_at` is when the department spoke
+    to the reporter; it is None if that was before the department had the order. If the work was reported
+    offline, `done_at` is the time of that report, and `at` is the time when the report arrived.
     """
 
     type: ClassVar[str] = "dispatch.work_order.completed.v1"
@@ -180,6 +183,8 @@ class WorkOrderCompleted(WorkOrderEvent, frozen=True, kw_only=True):
     result_sha256: str
     evidence: tuple[Evidence, ...] = ()
     handler_id: UUID | None = None
+    workers: tuple[UUID, ...] | UnsetType = UNSET
+    worker_roles: tuple[Role, ...] | UnsetType = UNSET
     contacted_at: datetime | None = None
     done_at: datetime | None = None
 
@@ -262,6 +267,7 @@ class SupervisionChanged(msgspec.Struct, frozen=True, kw_only=True):
     at: datetime
     change: SupervisionChange
     supervisor: UUID
+    restriction: Restriction | UnsetType = UNSET
 
 
 ALL = (

@@ -5,10 +5,12 @@ from typing import Annotated, ClassVar
 from uuid import UUID
 
 import msgspec
+from msgspec import UNSET, UnsetType
 
 from contracts.dispatch.commands import DispatchCommand, OrderCommand
 from contracts.dispatch.queries import DispatchQuery
 from contracts.limits import Code, described, words
+from contracts.procedures import Restriction
 
 LONGEST_TEXT, LONGEST_CREW, LONGEST_PHONE = 2_000, 30, 30
 _Text = Annotated[str, words(1, LONGEST_TEXT)]
@@ -56,6 +58,7 @@ class SuperviseCase(DispatchCommand[SupervisionReceipt]):
     grid: str
     text: _Text
     due_on: date
+    restriction: Restriction | UnsetType = UNSET
 
 
 class EndCaseSupervision(DispatchCommand[SupervisionReceipt]):

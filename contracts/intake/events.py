@@ -11,7 +11,8 @@ from uuid import UUID
 import msgspec
 from msgspec import UNSET, UnsetType
 
-from contracts.vocabulary import Building, Card, Evidence, Kind, LawfulChannel, RefusalReason, Urgency
+from contracts.procedures import Restriction
+from contracts.vocabulary import Building, Card, Evidence, Kind, LawfulChannel, RefusalReason, Role, Urgency
 
 
 class Classifier(StrEnum):
@@ -52,7 +53,7 @@ class CaseEvent(msgspec.Struct, frozen=True, kw_only=True):
     `reporter_id` is the account of the reporter, None for an anonymous report. `cycle` counts from 1.
     `at` is the time of the step by the cell's clock. With `danger`, somebody's life may be in danger.
     `building` is absent if none was chosen, and for a confidential case. `rescue` marks the steps that give a
-    danger to its rescuer.
+    danger to its rescuer. `restriction` is absent for a repair that is not confidential.
     """
 
     type: ClassVar[str]
@@ -66,6 +67,7 @@ class CaseEvent(msgspec.Struct, frozen=True, kw_only=True):
     danger: bool = False
     building: Building | UnsetType = UNSET
     rescue: bool | UnsetType = UNSET
+    restriction: Restriction | UnsetType = UNSET
 
 
 class OpenCaseEvent(CaseEvent, frozen=True, kw_only=True):
@@ -318,7 +320,7 @@ class CasePictureChanged(OpenCaseEvent, frozen=True, kw_only=True):
 
 
 class CaseConfidentialityChanged(OpenCaseEvent, frozen=True, kw_only=True):
-    """保密: the report was marked confidential, or the mark was lifted."""
+    """保密: the report was marked confidential, the mark was lifted, or the accused were named."""
 
     type: ClassVar[str] = "intake.case.confidentiality_changed.v1"
     confidential: bool
@@ -407,21 +409,23 @@ class CaseResumed(AcceptedCaseEvent, frozen=True, kw_only=True):
 
 
 class CaseAnswered(AcceptedCaseEvent, frozen=True, kw_only=True):
-    """反馈: the department has handed in its result, which the grid worker checks next."""
+    """反馈: the department has handed in its result, which the `next_roles` may check."""
 
     type: ClassVar[str] = "intake.case.answered.v1"
     department: str
+    next_roles: tuple[Role, ...] | UnsetType = UNSET
 
 
 class CaseChecked(AcceptedCaseEvent, frozen=True, kw_only=True):
     """核查通过: the check passed, and the return visit 回访 is next.
 
-    If `confidential` is true, a dispatcher makes the return visit.
+    The `next_roles` may make it; without them a clerk does, or a dispatcher if it is `confidential`.
     """
 
     type: ClassVar[str] = "intake.case.checked.v1"
     checked_by: UUID
     confidential: bool = False
+    next_roles: tuple[Role, ...] | UnsetType = UNSET
 
 
 class CaseReworked(AcceptedCaseEvent, frozen=True, kw_only=True):

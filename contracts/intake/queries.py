@@ -98,6 +98,9 @@ class ListCases(IntakeQuery[CasePage]):
     ever_in: _EverIn | None = None
     confidential: Annotated[bool, described("Only confidential cases, or only the others.")] | None = None
     to_redact: Annotated[bool, described("Confidential, with a department, and not redacted yet.")] = False
+    follow_up: Annotated[
+        bool, described("Waiting for your check or return visit, or for you as a stand-in.")
+    ] = False
     unheard: Annotated[
         bool, described("For dispatchers: open, with a recording that nobody has written down.")
     ] = False

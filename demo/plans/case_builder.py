@@ -46,6 +46,20 @@ class ReportDetails(NamedTuple):
         return f"clerk-{self.community}"
 
     @property
+    def verifier(self) -> str:
+        """The login of whoever checks the result."""
+        return self._login(self.matter.rules.verifier)
+
+    @property
+    def caller(self) -> str:
+        """The login of whoever makes the return visit; no clerk does for her own report."""
+        usual = self._login(self.matter.rules.caller)
+        return DISPATCHER if usual == self.reporter else usual
+
+    def _login(self, role: str) -> str:
+        return {"grid_worker": self.worker, "clerk": self.clerk}.get(role, str(role))
+
+    @property
     def by_worker(self) -> bool:
         """Whether the reporter is the grid worker."""
         return self.reporter == self.worker

@@ -46,10 +46,12 @@ class SampleCase(NamedTuple):
         return self.building.code.rpartition("-")[0]
 
     def login(self, role: str) -> str:
-        """Return the login of the case's `worker`, `clerk` or `officer`; any other role is its own login."""
+        """Return the login of the case's `worker`, `verifier`, `clerk` or `officer`, or else the role."""
         clerk, department = f"clerk-{self.grid.partition('-')[0]}", self.matter.department
         officer = clerk if department == "COM" else f"officer-{department.lower()}"
-        return {"worker": f"worker-{self.grid}", "clerk": clerk, "officer": officer}.get(role, role)
+        worker = f"worker-{self.grid}"
+        verifier = worker if self.matter.rules.on_site else clerk
+        return {"worker": worker, "verifier": verifier, "clerk": clerk, "officer": officer}.get(role, role)
 
 
 class Turn(NamedTuple):

@@ -9,6 +9,11 @@ from random import Random
 import msgspec
 
 from chassis.working_time import Limit
+from contracts.procedures import (
+    PROCEDURES,
+    Rules,
+    procedure_of,
+)
 from contracts.vocabulary import Kind, Urgency
 from services.registry.places.organisation.category import Category
 
@@ -43,6 +48,11 @@ class Matter(msgspec.Struct, frozen=True, kw_only=True):
     def group(self) -> str:
         """The code of the first-level category."""
         return self.code[:2]
+
+    @property
+    def rules(self) -> Rules:
+        """The rules of the matter's procedure."""
+        return PROCEDURES[procedure_of(self.code, self.kind, self.urgency)]
 
     @property
     def urgent(self) -> bool:

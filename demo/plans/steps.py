@@ -186,10 +186,10 @@ def complete(case: CaseBuilder) -> None:
 
 
 def pass_check(case: CaseBuilder) -> None:
-    """核查通过 by the grid worker, also on holidays."""
+    """核查通过 by the procedure's verifier, also on holidays."""
     case.wait(1, 2)
     evidence = (f"{case.matter.picture}-after{case.cycle}",) if case.matter.visible else ()
-    case.add(ActionKind.PASS_CHECK, case.details.worker, body=_nearby_point_field(case), evidence=evidence)
+    case.add(ActionKind.PASS_CHECK, case.details.verifier, body=_nearby_point_field(case), evidence=evidence)
 
 
 def fail_check(case: CaseBuilder) -> None:
@@ -197,18 +197,18 @@ def fail_check(case: CaseBuilder) -> None:
     case.wait(1, 2)
     body = _nearby_point_field(case) | {"reason": case.choose(texts.CHECK_FAILED)}
     evidence = (f"{case.matter.picture}-still{case.cycle}",)
-    case.add(ActionKind.FAIL_CHECK, case.details.worker, body=body, evidence=evidence)
+    case.add(ActionKind.FAIL_CHECK, case.details.verifier, body=body, evidence=evidence)
     case.start_next_cycle(case.matter.limit.half())
 
 
 def attempt(case: CaseBuilder) -> None:
     """未接通: the reporter does not answer a call."""
-    case.add(ActionKind.ATTEMPT, case.details.clerk, body={"channel": "phone", "at": case.now})
+    case.add(ActionKind.ATTEMPT, case.details.caller, body={"channel": "phone", "at": case.now})
 
 
 def unreachable(case: CaseBuilder) -> None:
     """三次未联系上: the reporter is recorded as unreachable after three calls."""
-    case.add(ActionKind.UNREACHABLE, case.details.clerk)
+    case.add(ActionKind.UNREACHABLE, case.details.caller)
 
 
 def satisfied(case: CaseBuilder) -> None:
@@ -216,14 +216,14 @@ def satisfied(case: CaseBuilder) -> None:
     case.wait_for_working_slots(1, 4)
     score = case.rng.choices(_SCORES, _SCORE_WEIGHTS)[0]
     body = {"resolved": score >= _RESOLVED_FROM, "score": score, "channel": "phone"}
-    case.add(ActionKind.SATISFIED, case.details.clerk, body=body)
+    case.add(ActionKind.SATISFIED, case.details.caller, body=body)
 
 
 def dissatisfied(case: CaseBuilder) -> None:
     """回访不满意: another cycle begins, or, after the third time, the joint conference decides."""
     case.wait_for_working_slots(1, 4)
     body = {"reason": case.choose(texts.DISSATISFIED), "channel": "phone"}
-    case.add(ActionKind.DISSATISFIED, case.details.clerk, body=body)
+    case.add(ActionKind.DISSATISFIED, case.details.caller, body=body)
     case.escalation += 1
     if case.escalation <= 2:  # noqa: PLR2004 - the third one is the conference's
         case.start_next_cycle(case.matter.limit)

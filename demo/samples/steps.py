@@ -42,8 +42,8 @@ STEPS: dict[str, tuple[str, str, JSON]] = {
         {"text": texts.RETURNED[0], "legal_basis": texts.LEGAL_BASIS, "suggested": "ZJJ"},
     ),
     "complete": ("officer", f"{_ORDER}/completion", {}),
-    "check": ("worker", f"{_CASE}/checks", {}),
-    "fail": ("worker", f"{_CASE}/checks/failed", {"reason": texts.CHECK_FAILED[0]}),
+    "check": ("verifier", f"{_CASE}/checks", {}),
+    "fail": ("verifier", f"{_CASE}/checks/failed", {"reason": texts.CHECK_FAILED[0]}),
     "satisfied": ("clerk", f"{_CASE}/visits/satisfied", {"resolved": True, "channel": "phone"}),
     "dissatisfied": (
         "clerk",
@@ -99,7 +99,7 @@ class TurnTaker:
             body["category"] = case.matter.code
         if step == "spot":
             return body | {"before": self._report_photos(), "after": self._photos("worker", "after")}
-        if step == "report" and case.reporter == "hotline":
+        if step == "report" and case.reporter in {"hotline", "clerk"}:
             body["caller"] = self._note_caller()
         return body | {"channel": _CHANNELS[case.reporter], "evidence": self._report_photos()}
 

@@ -24,6 +24,8 @@ def only(*roles: Role) -> Access:
 PUBLIC = Access(signed_in=False)
 SIGNED_IN = Access(signed_in=True)
 DISPATCHER = only(Role.DISPATCHER)
+# An inspector stands in where the dispatchers are accused.
+CENTRE = only(Role.DISPATCHER, Role.INSPECTOR)
 DEPARTMENT = only(Role.DEPARTMENT)
 # Those who handle orders: departments, and for a community's own work its staff.
 HANDLERS = only(Role.DEPARTMENT, Role.CLERK, Role.COMMITTEE)

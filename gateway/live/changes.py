@@ -11,6 +11,7 @@ import msgspec
 
 from chassis.principal import Principal
 from contracts.envelope import split
+from contracts.procedures import UNRESTRICTED, Restriction
 from contracts.vocabulary import Role
 
 _DISTRICT = (Role.DISPATCHER, Role.ARCHIVIST, Role.INSPECTOR, Role.OPERATOR)
@@ -29,6 +30,7 @@ class Change(msgspec.Struct, frozen=True, kw_only=True):
     department: str | None = None
     lead: str | None = None
     co_handlers: tuple[str, ...] = ()
+    restriction: Restriction = UNRESTRICTED
 
 
 class Decision(msgspec.Struct, frozen=True, kw_only=True):
@@ -108,6 +110,9 @@ def concerns(principal: Principal, change: News) -> bool:
     scope = principal.scope
     if isinstance(change, Decision):
         return principal.has(*_DISTRICT) or scope.get("community") == change.community
+    if change.restriction.is_complaint:
+        roles = change.restriction.roles_of(principal.roles, scope.get("department"))
+        principal = msgspec.structs.replace(principal, roles=roles)
     return (
         principal.has(*_DISTRICT)
         or (principal.has(*_COMMUNITY) and scope.get("community") == change.community)

@@ -16,11 +16,12 @@ from contracts.intake.views.cases import JoinedReport, OwnReport
 from contracts.intake.views.hotline import AnsweredQuestion
 from contracts.notify.queries import ListMessages
 from contracts.notify.views import MessageView
+from contracts.procedures import PROCEDURES
 from contracts.registry.queries.privacy import GetOwnRecord, HandOutRecord
 from contracts.registry.views.privacy import PersonRecord
 from contracts.rpc import Query
 from contracts.vocabulary import Role
-from gateway.app_services import TIMEOUT_S, app_services, context, send_query, system_time
+from gateway.app_services import TIMEOUT_S, app_services, context, principal, send_query, system_time
 
 T = TypeVar("T")
 _LARGEST_PAGE = 100
@@ -60,8 +61,12 @@ def data_for_handout(person_id: UUID, reason: str) -> OwnData:
 
 
 def _without_confidential(data: OwnData) -> OwnData:
-    """Omit confidential reports and their messages, because the clerk who prints the file can read it."""
-    hidden = {each.case_id for each in data.reports if each.confidential}
+    """Omit the reports that whoever prints the file may not read, and their messages."""
+    hidden = {
+        each.case_id
+        for each in data.reports
+        if each.confidential or not principal().has(*PROCEDURES[each.procedure].reads)
+    }
     hidden |= {each.case_id for each in data.joined if each.confidential}
     return msgspec.structs.replace(
         data,

@@ -31,6 +31,7 @@ _FIXED = (
     *(
         "confidential",
         "to_redact",
+        "follow_up",
         "unheard",
         "live_danger",
         "state",
@@ -103,16 +104,19 @@ def checks(query: dict[str, Any]) -> Response:
     """Return the answered cases of your own grids that wait for your check, oldest first by default."""
     own = _own_place("grid")
     # Without a grid, the list has those of every grid that the caller looks after.
-    return answer(_list_cases("answered", grid=own if len(principal().grids) == 1 else None, **query))
+    return answer(
+        _list_cases("answered", grid=own if len(principal().grids) == 1 else None, follow_up=True, **query)
+    )
 
 
 @routes.view("GET", "/desks/visits", CLERK, query=_OWN_PLACE, answer=CasePage, problems=_PROBLEMS)
 def visits(query: dict[str, Any]) -> Response:
     """Return the checked cases of your community that wait for a return visit, with the attempts made.
 
-    They are listed oldest first by default. Confidential cases are left to the dispatcher.
+    They are listed oldest first by default. Your own work and reports, and what the centre follows up, are
+    left out.
     """
-    return answer(_list_cases("checked", community=_own_place("community"), confidential=False, **query))
+    return answer(_list_cases("checked", community=_own_place("community"), follow_up=True, **query))
 
 
 @routes.view(

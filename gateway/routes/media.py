@@ -27,6 +27,7 @@ UPLOADERS = only(
     Role.CLERK,
     Role.HOTLINE,
     Role.DISPATCHER,
+    Role.INSPECTOR,
     Role.DEPARTMENT,
     Role.COMMITTEE,
 )

@@ -38,7 +38,7 @@ _DESKS = {
     Desk.TRIAGE: _DeskSpec(Role.DISPATCHER, Filters(state=State.REPORTED)),
     Desk.CONFERENCE: _DeskSpec(Role.DISPATCHER, Filters(state=State.AWAITING_CONFERENCE)),
     Desk.CHECKS: _DeskSpec(Role.GRID_WORKER, Filters(state=State.ANSWERED)),
-    Desk.VISITS: _DeskSpec(Role.CLERK, Filters(state=State.CHECKED, confidential=False)),
+    Desk.VISITS: _DeskSpec(Role.CLERK, Filters()),
     Desk.ARCHIVE: _DeskSpec(Role.ARCHIVIST, Filters(archivable=True)),
 }
 # Whoever can get a case from a colleague.
@@ -50,6 +50,8 @@ def desk_counts(database: Database, principal: Principal, _query: CountDesks) ->
     own = {
         desk: _desk_statement(each, principal) for desk, each in _DESKS.items() if principal.has(each.role)
     }
+    if principal.has(Role.INSPECTOR):
+        own[Desk.VISITS] = _count_statement(visibility_of(principal), Filters(follow_up=principal.account))
     if principal.has(*_COLLEAGUES):
         own[Desk.HANDED_OVER] = _count_statement(
             visibility_of(principal), Filters(handed_to=principal.account)
@@ -82,7 +84,9 @@ def _with_problems(cases: DeskCount, connection: Connection, principal: Principa
 
 def _desk_statement(spec: _DeskSpec, principal: Principal) -> tuple[str, dict[str, Any]]:
     """Return the SQL and parameters that count the cases at one desk."""
-    return _count_statement(_visibility_in_role(spec.role, visibility_of(principal)), spec.filters)
+    follow_up = principal.account if spec.role in {Role.GRID_WORKER, Role.CLERK} else None
+    filters = msgspec.structs.replace(spec.filters, follow_up=follow_up)
+    return _count_statement(_visibility_in_role(spec.role, visibility_of(principal)), filters)
 
 
 def _count_statement(visibility: Visibility, filters: Filters) -> tuple[str, dict[str, Any]]:

@@ -216,7 +216,7 @@ class IntakeService:
         """Publish last week's summary."""
         workload.publish_weekly_summary(self.database)
 
-    @every(seconds=600.0, first_only=True)
+    @every(seconds=600.0, eager=True, first_only=True)
     def adopt_orphans(self) -> None:
         """Give an owner and a due time to the cases that earlier releases left without."""
         timers.adopt_all_orphans(self.database)

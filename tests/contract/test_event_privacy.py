@@ -12,6 +12,7 @@ from contracts.events import ALL
 from contracts.vocabulary import Building
 
 CODES = {
+    "accused_department",
     "category",
     "channel",
     "co_handlers",

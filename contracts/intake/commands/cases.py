@@ -20,10 +20,15 @@ from contracts.limits import (
     words,
 )
 from contracts.rpc import A, Command
-from contracts.vocabulary import ChosenPlace, Evidence, LawfulChannel, Point, RefusalReason
+from contracts.vocabulary import ChosenPlace, Evidence, LawfulChannel, Point, RefusalReason, Role
 
 _PersonsChannel = Annotated[Channel, one_of(*(each for each in Channel if each is not Channel.MEETING))]
 _Words = Annotated[str, words(1, LONGEST_TEXT)]
+_AccusedRole = Annotated[
+    Role,
+    one_of(Role.DISPATCHER, Role.INSPECTOR, Role.HOTLINE, Role.ARCHIVIST),
+    described("Nobody with this role sees the complaint. The staff of communities never do."),
+]
 _Address = Annotated[str, words(0, LONGEST_PLACE)]
 _PassReason = Annotated[
     str, words(1, LONGEST_TEXT, more=", shown on the timeline: why the work passes despite an objection")
@@ -123,6 +128,10 @@ class ReportCase(CaseCommand):
     found_place: ChosenPlace | UnsetType = UNSET
     allowance: Allowance | UnsetType = UNSET
     place_in_doubt: bool | UnsetType = UNSET
+    complaint: (
+        Annotated[bool, described("投诉工作人员: the report is about a member of staff.")] | UnsetType
+    ) = UNSET
+    accused_role: _AccusedRole | UnsetType | None = UNSET
 
     @property
     def grid_code(self) -> str | None:
@@ -250,6 +259,15 @@ class MarkConfidential(CaseCommand):
     """
 
     method: ClassVar[str] = "mark_confidential"
+    expected_version: Version | None = None
+
+
+class NameAccused(CaseCommand):
+    """设定回避: say which role and department a complaint is about; neither sees it from then on."""
+
+    method: ClassVar[str] = "name_accused"
+    accused_role: _AccusedRole | None = None
+    accused_department: Code | None = None
     expected_version: Version | None = None
 
 

@@ -7,6 +7,7 @@ from uuid import UUID
 import msgspec
 from msgspec import UNSET, UnsetType
 
+from contracts.procedures import UNRESTRICTED, Procedure, Restriction
 from contracts.vocabulary import Building, Evidence, Name, Point
 
 # How the stored text of a case begins that a meeting has decided.
@@ -324,6 +325,8 @@ class CaseView(CaseBase, frozen=True, kw_only=True):
 
     `rescue_id` is the case in which a rescuer deals with the danger, while this one goes on as a repair.
 
+    `restriction` names the procedure and any accused, and `verifier` the role that checks the result.
+
     For decided work, `text` is that of the resolution, and the gateway adds the `decision`.
     """
 
@@ -367,6 +370,8 @@ class CaseView(CaseBase, frozen=True, kw_only=True):
     urged_at: datetime | None = None
     released_picture: UUID | None = None
     rescue_id: UUID | None = None
+    restriction: Restriction = UNRESTRICTED
+    verifier: str = "grid_worker"
 
 
 class ReporterToCall(msgspec.Struct, frozen=True, kw_only=True):
@@ -501,6 +506,7 @@ class OwnReport(msgspec.Struct, frozen=True, kw_only=True):
     resolved: bool | None
     files: tuple[UUID, ...]
     confidential: bool = False
+    procedure: Procedure = Procedure.REPAIR
     additions: tuple[Addition, ...] = ()
 
 

@@ -7,7 +7,7 @@ from flask import Response
 from contracts.dispatch import commands
 from contracts.dispatch.queries import GetOrder
 from contracts.dispatch.views import OrderPage
-from gateway.auth.access import DISPATCHER, DISTRICT
+from gateway.auth.access import CENTRE, DISTRICT
 from gateway.routes import lists
 from gateway.routes.common import WORDS
 from gateway.routes.dispatch.listing import orders_listed
@@ -27,7 +27,7 @@ _STEP = ("unknown_order", "illegal_transition", "stale_version", "key_reused", "
     DISTRICT,
     answer=OrderPage,
     query=query_of(OrdersOfStreet, without=("assignee", *WORKED_OUT)),
-    problems=("malformed_cursor", "unknown_department"),
+    problems=("malformed_cursor", "unknown_department", "department_accused"),
 )
 def list_district_orders(query: dict[str, Any]) -> Response:
     """Return a page of the district's orders, newest first unless `order` says otherwise."""
@@ -45,48 +45,46 @@ routes.query(
 routes.command(
     f"{_ORDER}/redirection",
     commands.RedirectOrder,
-    DISPATCHER,
+    CENTRE,
     status=201,
     location="/orders/{order_id}",
-    problems=(*_STEP, *WORDS, "unknown_department", "not_current"),
+    problems=(*_STEP, *WORDS, "unknown_department", "department_accused", "not_current"),
     example={"department": "GDS"},
 )
 routes.command(
     f"{_ORDER}/recall",
     commands.RecallOrder,
-    DISPATCHER,
+    CENTRE,
     problems=(*_STEP, *WORDS),
     example={"reason": "经核实属供电公司职责, 现收回另派。"},
 )
-routes.command(
-    f"{_ORDER}/extension/grant", commands.GrantExtension, DISPATCHER, problems=(*_STEP, "not_asked")
-)
+routes.command(f"{_ORDER}/extension/grant", commands.GrantExtension, CENTRE, problems=(*_STEP, "not_asked"))
 routes.command(
     f"{_ORDER}/extension/denial",
     commands.DenyExtension,
-    DISPATCHER,
+    CENTRE,
     problems=(*_STEP, *WORDS, "not_asked"),
     example={"reason": "配件本市有售, 请按原时限办理。"},
 )
 routes.command(
     f"{_ORDER}/suspension/grant",
     commands.GrantSuspension,
-    DISPATCHER,
+    CENTRE,
     problems=(*_STEP, "not_asked", "review_too_far"),
     example={"review_on": "2026-03-20"},
 )
 routes.command(
     f"{_ORDER}/suspension/denial",
     commands.DenySuspension,
-    DISPATCHER,
+    CENTRE,
     problems=(*_STEP, *WORDS, "not_asked"),
     example={"reason": "不影响当前施工, 请继续办理。"},
 )
-routes.command(f"{_ORDER}/resumption", commands.ResumeOrder, DISPATCHER, problems=_STEP)
+routes.command(f"{_ORDER}/resumption", commands.ResumeOrder, CENTRE, problems=_STEP)
 routes.command(
     f"{_ORDER}/parts/<department>/excuse",
     commands.ExcusePart,
-    DISPATCHER,
+    CENTRE,
     problems=(*_STEP, *WORDS, "not_found", "part_not_open"),
     example={"reason": "现场已断电, 无须供电部门配合。"},
 )

@@ -63,7 +63,10 @@ routes.command(
     "POST",
     _OF_CASE,
     _SUPERVISORS,
-    body=body_of(steering.SuperviseCase, without=("command_id", "case_id", "number", "community", "grid")),
+    body=body_of(
+        steering.SuperviseCase,
+        without=("command_id", "case_id", "number", "community", "grid", "restriction"),
+    ),
     answer=steering.SupervisionReceipt,
     problems=("not_found", "key_reused", "illegal_transition", *WORDS),
     example={"text": "今天明确承办部门, 周五前办结。", "due_on": "2026-03-20"},
@@ -76,7 +79,12 @@ def supervise_case(body: dict[str, Any], case_id: UUID) -> Response:
     command, case = command_id(principal().subject), send_query(GetCase(case_id=case_id))
     if case.state in _OVER:
         raise IllegalTransition(case.state, "supervise")
-    fields: dict[str, Any] = body | {"number": case.number, "community": case.community, "grid": case.grid}
+    fields: dict[str, Any] = body | {
+        "number": case.number,
+        "community": case.community,
+        "grid": case.grid,
+        "restriction": case.restriction,
+    }
     return answer(send_command(steering.SuperviseCase(command_id=command, case_id=case_id, **fields)))
 
 
@@ -86,6 +94,9 @@ def supervise_case(body: dict[str, Any], case_id: UUID) -> Response:
 def case_supervision(case_id: UUID) -> Response:
     """Return the supervision of a case, even if it has ended; no item if there never was one."""
     found = send_query(steering.GetCaseSupervision(case_id=case_id))
+    # Whoever supervises has read the report, and may quote it.
+    if found.items and send_query(GetCase(case_id=case_id)).withheld:
+        found = replace(found, items=())
     return answer(replace(found, items=tuple(map(_with_names, found.items))))
 
 

@@ -1,7 +1,7 @@
 """The steps that put a mistake in a case right. Intake checks whose case it is."""
 
 from contracts.intake.commands import corrections as commands
-from gateway.auth.access import DISPATCHER, HANDLERS
+from gateway.auth.access import CENTRE, HANDLERS
 from gateway.routes.common import CASE, PHOTO, STEP, WORDS
 from gateway.routes.intake.reporter import REPORTERS
 from gateway.routing.routes import Routes
@@ -11,14 +11,21 @@ routes = Routes("corrections", "The steps that put a mistake in a case right.")
 routes.command(
     f"{CASE}/category",
     commands.CorrectCategory,
-    DISPATCHER,
-    problems=(*STEP, *WORDS, "unknown_category", "unknown_department", "nothing_changed"),
+    CENTRE,
+    problems=(
+        *STEP,
+        *WORDS,
+        "unknown_category",
+        "unknown_department",
+        "department_accused",
+        "nothing_changed",
+    ),
     example={"category": "0202", "reason": "照片里是路灯不亮, 不是垃圾。"},
 )
 routes.command(
     f"{CASE}/separation",
     commands.UnmergeCase,
-    DISPATCHER,
+    CENTRE,
     problems=(*STEP, *WORDS),
     example={"reason": "不是同一盏路灯。"},
 )
@@ -32,7 +39,7 @@ routes.command(
 routes.command(
     f"{CASE}/triage-resumption",
     commands.ResumeTriage,
-    DISPATCHER,
+    CENTRE,
     problems=(*STEP, *WORDS),
     example={"reason": "网格员已到现场看过。"},
 )

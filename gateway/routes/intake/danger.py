@@ -25,7 +25,7 @@ from contracts.registry.queries.people import RevealPhone
 from contracts.registry.views.people import PhoneRevealed
 from contracts.vocabulary import Role
 from gateway.app_services import send_query
-from gateway.auth.access import DISPATCHER, only
+from gateway.auth.access import CENTRE, DISPATCHER, only
 from gateway.http.responses import answer
 from gateway.routes import lists
 from gateway.routes.common import CASE, STEP
@@ -57,8 +57,8 @@ _RULES = {
 }
 
 routes.query("/desks/dangers", ListDangers, DISPATCHER, name="dangers", finish=lists.dangers)
-routes.command(f"{CASE}/danger/confirmation", ConfirmDanger, DISPATCHER, problems=STEP)
-routes.command(f"{CASE}/danger/dismissal", DismissDanger, DISPATCHER, problems=STEP)
+routes.command(f"{CASE}/danger/confirmation", ConfirmDanger, CENTRE, problems=STEP)
+routes.command(f"{CASE}/danger/dismissal", DismissDanger, CENTRE, problems=STEP)
 routes.command(
     f"{CASE}/danger/statement",
     StateDanger,

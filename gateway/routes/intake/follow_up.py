@@ -6,11 +6,12 @@ from flask import Response
 
 from contracts.intake.commands import cases as commands
 from contracts.intake.queries import GetReporterToCall
+from contracts.procedures import CENTRE
 from contracts.registry.queries.people import RevealPerson
 from contracts.registry.views.people import PersonRevealed, Revealable
 from contracts.vocabulary import Role
-from gateway.app_services import send_query
-from gateway.auth.access import ARCHIVIST, GRID_WORKER, only
+from gateway.app_services import principal, send_query
+from gateway.auth.access import ARCHIVIST, only
 from gateway.http.responses import answer
 from gateway.routes.common import CASE, PHOTO, STEP, WORDS
 from gateway.routes.intake.reporter import REPORTERS, REPORTING
@@ -19,17 +20,18 @@ from gateway.routing.routes import Routes
 
 routes = Routes("follow-up", "The steps after a department's answer.")
 
-# A dispatcher calls the reporter of a confidential case, the clerk any other.
-_CALLERS = only(Role.CLERK, Role.DISPATCHER)
+# The procedure says which of these act in a case.
+_CALLERS = only(Role.CLERK, Role.DISPATCHER, Role.INSPECTOR)
+_VERIFIERS = only(Role.GRID_WORKER, Role.CLERK, Role.DISPATCHER, Role.INSPECTOR)
 _CHECK = (*STEP, "evidence_missing", "too_far_away", "unknown_media", "handler_may_not_check", *WORDS)
 
 routes.command(
-    f"{CASE}/checks", commands.PassCheck, GRID_WORKER, problems=_CHECK, example={"evidence": [PHOTO]}
+    f"{CASE}/checks", commands.PassCheck, _VERIFIERS, problems=_CHECK, example={"evidence": [PHOTO]}
 )
 routes.command(
     f"{CASE}/checks/failed",
     commands.FailCheck,
-    GRID_WORKER,
+    _VERIFIERS,
     problems=_CHECK,
     example={"reason": "灯罩仍然破损, 只换了一盏灯泡。", "evidence": [PHOTO]},
 )
@@ -37,7 +39,7 @@ routes.command(
     f"{CASE}/visits/satisfied",
     commands.RecordSatisfied,
     REPORTERS,
-    problems=STEP,
+    problems=(*STEP, "own_matter"),
     example={"resolved": True, "score": 5, "channel": "phone"},
 )
 routes.command(
@@ -51,16 +53,19 @@ routes.command(
     f"{CASE}/visits/attempts",
     commands.RecordAttempt,
     _CALLERS,
-    problems=(*STEP, "occurred_in_future"),
+    problems=(*STEP, "occurred_in_future", "own_matter"),
     example={"channel": "phone", "at": "2026-03-05T10:20:00+08:00"},
 )
 routes.command(
-    f"{CASE}/visits/unreachable", commands.RecordUnreachable, _CALLERS, problems=(*STEP, "too_few_attempts")
+    f"{CASE}/visits/unreachable",
+    commands.RecordUnreachable,
+    _CALLERS,
+    problems=(*STEP, "too_few_attempts", "own_matter"),
 )
 routes.command(
     f"{CASE}/place",
     commands.CorrectPlace,
-    only(Role.DISPATCHER, Role.GRID_WORKER),
+    only(Role.DISPATCHER, Role.INSPECTOR, Role.GRID_WORKER),
     work_out=place_of_correction,
     problems=(*STEP, *WORDS, "unknown_grid", "evidence_missing"),
     example={
@@ -71,7 +76,7 @@ routes.command(
 routes.command(
     f"{CASE}/evidence",
     commands.AddEvidence,
-    only(*REPORTING, Role.DEPARTMENT),
+    only(*REPORTING, Role.INSPECTOR, Role.DEPARTMENT),
     problems=(*STEP, "evidence_missing", "unknown_media"),
     example={"evidence": [PHOTO]},
 )
@@ -84,12 +89,12 @@ routes.command(f"{CASE}/archive", commands.ArchiveCase, ARCHIVIST, problems=STEP
     _CALLERS,
     answer=PersonRevealed,
     keyed=False,
-    problems=("not_found", "foreign_grid", "illegal_transition", "reporter_unknown"),
+    problems=("not_found", "foreign_grid", "illegal_transition", "reporter_unknown", "own_matter"),
 )
 def contact_of_reporter(case_id: UUID) -> Response:
     """Return a reporter's name and phone for the return visit. The access is logged.
 
-    For the community's clerk; if the case is confidential, only for a dispatcher.
+    For the community's clerk, or for the centre where the procedure or a conflict of interest says so.
     """
     reporter = send_query(GetReporterToCall(case_id=case_id))
     return answer(
@@ -98,7 +103,7 @@ def contact_of_reporter(case_id: UUID) -> Response:
                 person_id=reporter.account_id,
                 fields=(Revealable.NAME, Revealable.PHONE),
                 reason=f"回访案件 {reporter.number}",
-                confidential=reporter.confidential,
+                confidential=reporter.confidential or principal().has(*CENTRE),
             )
         )
     )

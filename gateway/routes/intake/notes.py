@@ -7,6 +7,7 @@ import msgspec
 from flask import Response
 
 from chassis.refusal import Invalid
+from contracts import procedures
 from contracts.intake.commands import notes
 from contracts.intake.queries import GetCase, ListEarlierCases, ListNotes, ListReplies
 from contracts.intake.views.notes import Colleagues, NoteReceipt, Notes
@@ -93,7 +94,10 @@ routes.command(
 
 def _list_colleagues(case_id: UUID) -> Colleagues:
     case = send_query(GetCase(case_id=case_id))
-    return send_query(ListColleagues(community=case.community, grid=case.grid))
+    found = send_query(ListColleagues(community=case.community, grid=case.grid)).items
+    return Colleagues(
+        items=tuple(each for each in found if case.restriction.roles_of(set(each.roles)) & procedures.STAFF)
+    )
 
 
 def names_of(accounts: set[UUID]) -> dict[UUID, str]:

@@ -17,7 +17,7 @@ REPORTING = (
     Role.DISPATCHER,
     Role.COMMITTEE,
 )
-REPORTERS = only(*REPORTING)
+REPORTERS = only(*REPORTING, Role.INSPECTOR)
 
 routes.command(f"{CASE}/withdrawal", commands.WithdrawCase, REPORTERS, problems=(*STEP, "others_follow"))
 routes.command(
@@ -30,7 +30,7 @@ routes.command(
 routes.command(
     f"{CASE}/reopening",
     commands.ReopenCase,
-    only(*REPORTING, Role.INSPECTOR),
+    REPORTERS,
     problems=(*STEP, *WORDS, "too_late_to_reopen"),
     example={"reason": "结案三天后同一盏路灯又不亮了, 请再派人查看。"},
 )

@@ -3,7 +3,7 @@
 from contracts.intake.commands import cases as commands
 from contracts.intake.commands.automatic import SetAutomaticDispatch
 from contracts.intake.queries import GetAutomaticDispatch, ListAutomaticCases
-from gateway.auth.access import DISPATCHER
+from gateway.auth.access import CENTRE, DISPATCHER
 from gateway.routes import lists
 from gateway.routes.common import CASE, STEP, WORDS
 from gateway.routing.routes import Routes
@@ -13,28 +13,28 @@ routes = Routes("triage", "The steps of the guidance centre with a report.")
 routes.command(
     f"{CASE}/question",
     commands.AskReporter,
-    DISPATCHER,
+    CENTRE,
     problems=(*STEP, *WORDS, "reporter_unknown"),
     example={"question": "请问路灯在公交站的哪一侧, 一共几盏不亮?"},
 )
 routes.command(
     f"{CASE}/classification",
     commands.ClassifyCase,
-    DISPATCHER,
-    problems=(*STEP, "unknown_category", "unknown_department"),
+    CENTRE,
+    problems=(*STEP, "unknown_category", "unknown_department", "department_accused"),
     example={"category": "0202", "lead": None, "co_handlers": []},
 )
 routes.command(
     f"{CASE}/merge",
     commands.MergeCase,
-    DISPATCHER,
+    CENTRE,
     problems=(*STEP, "master_not_open", "same_case", "danger_would_be_lost"),
     example={"master": "6a0f4c1e-1f57-5a3d-9a67-2f8e1b0c7d42"},
 )
 routes.command(
     f"{CASE}/split",
     commands.SplitCase,
-    DISPATCHER,
+    CENTRE,
     makes="second",
     status=201,
     location="/cases/{case_id}",
@@ -44,7 +44,7 @@ routes.command(
 routes.command(
     f"{CASE}/refusal",
     commands.RefuseCase,
-    DISPATCHER,
+    CENTRE,
     problems=STEP,
     example={"reason": "in_court", "channel": "court"},
 )

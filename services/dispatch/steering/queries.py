@@ -38,7 +38,7 @@ WHERE party.department = %(department)s AND party.crew IS NOT NULL ORDER BY 1
 _SUPERVISIONS = """
 SELECT to_jsonb(found) FROM (
     SELECT s.case_id, coalesce(o.number, s.label ->> 'number') AS number, s.text, s.due_on, s.entries,
-           s.ended_at,
+           s.ended_at, coalesce(o.restriction, s.label -> 'restriction') ->> 'accused_role' AS accused,
            s.ended_at IS NULL AND (o.id IS NULL OR o.state IN ('returned', 'recalled')) AS at_centre
     FROM supervision s
     LEFT JOIN work_order_case c ON c.case_id = s.case_id
@@ -86,7 +86,9 @@ def supervisions(
     statement = _OF_CASE if is_of_case else _AT_CENTRE
     with database.reading() as connection:
         found = direct.rows(connection, statement, msgspec.structs.asdict(query))
-    return msgspec.convert({"items": [each for (each,) in found]}, CentreSupervisions)
+    return msgspec.convert(
+        {"items": [each for (each,) in found if not principal.has(each["accused"])]}, CentreSupervisions
+    )
 
 
 QUERIES = (

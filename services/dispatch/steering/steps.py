@@ -21,6 +21,7 @@ from contracts.dispatch.steering import (
     SuperviseOrder,
     SupervisionEntry,
 )
+from contracts.procedures import UNRESTRICTED, Restriction
 from services.dispatch.work_order.decision import StepOutcome, ToDepartment, due_of, event, is_open_to
 from services.dispatch.work_order.errors import PartNotOpen
 from services.dispatch.work_order.lifecycle import State
@@ -54,6 +55,7 @@ class CaseLabel(msgspec.Struct, frozen=True):
     number: str
     community: str
     grid: str
+    restriction: Restriction = UNRESTRICTED
 
 
 class Supervision(msgspec.Struct, frozen=True, kw_only=True):

@@ -2,10 +2,12 @@
 
 from uuid import UUID
 
+from msgspec import UNSET
 from msgspec.structs import replace
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.lifecycle import Trigger
+from chassis.masking import masked
 from chassis.principal import own_account
 from chassis.processing.commands import command
 from chassis.processing.events import on
@@ -17,6 +19,7 @@ from contracts.dispatch.steering import SupervisionEntry, SupervisionReceipt
 from contracts.dispatch.views import OrderReceipt
 from contracts.envelope import uuid7
 from contracts.intake.events import CaseCancelled, CaseClosed, CaseMerged, CaseRefused
+from contracts.procedures import UNRESTRICTED
 from contracts.vocabulary import Role
 from services.dispatch.steering import steps
 from services.dispatch.steering.repository import Supervisions
@@ -29,6 +32,7 @@ from services.dispatch.work_order.lifecycle import By
 from services.dispatch.work_order.persistence import StepInfo, save_outcome
 from services.dispatch.work_order.repository import Cases, Orders
 from services.dispatch.work_order.work_order import WorkOrder
+from services.restrictions import acting_on
 from services.wording import fit_text
 
 
@@ -98,7 +102,8 @@ def save_change(supervision: Supervision, change: SupervisionChange, uow: UnitOf
     """Save a supervision, and publish what has happened to it."""
     case_id = supervision.case_id
     uow.store(Supervisions).put(case_id, supervision)
-    label = supervision.label or _order_of(case_id, uow)
+    order = _order_of(case_id, uow)
+    label = supervision.label or order
     assert label is not None, "a supervision without a label was given on an order"
     event = SupervisionChanged(
         case_id=case_id,
@@ -108,6 +113,7 @@ def save_change(supervision: Supervision, change: SupervisionChange, uow: UnitOf
         at=uow.now,
         change=change,
         supervisor=supervision.supervisor,
+        restriction=(order or label).restriction or UNSET,
     )
     # Before the first order no row locks the case's sequence, and the offer could take the same number.
     uow.outbox.event(event, subject=str(uuid7()), sequence=1, ordering_key=str(case_id))
@@ -135,6 +141,8 @@ def _supervise(
 ) -> None:
     entry = steps.instruction(command, by=own_account(uow.principal), role=by.role.value, now=uow.now)
     order, earlier = _order_of(case_id, uow), uow.store(Supervisions).get(case_id)
+    if (order.access if order else label.restriction).confidential:
+        entry = replace(entry, text=masked(entry.text))
     entries = () if earlier is None else earlier.entries
     supervision = Supervision(
         case_id=case_id,
@@ -170,7 +178,7 @@ def _supervisor(uow: UnitOfWork) -> Caller:
 def _load_current(order_id: UUID, uow: UnitOfWork) -> WorkOrder:
     """Lock the current order of a case. Raises: UnknownOrder, NotTheSandbox, NotCurrent."""
     order = uow.store(Orders).get(order_id)
-    if order is None:
+    if order is None or not acting_on(order.access, uow.principal).roles:
         raise UnknownOrder
     if order.sandbox:
         raise NotTheSandbox
@@ -185,7 +193,7 @@ def _order_of(case_id: UUID, uow: UnitOfWork) -> WorkOrder | None:
 
 
 def _label_of(case: WorkOrder | commands.SuperviseCase) -> CaseLabel:
-    return CaseLabel(case.number, case.community, case.grid)
+    return CaseLabel(case.number, case.community, case.grid, case.restriction or UNRESTRICTED)
 
 
 _ORDER: Load = (Orders, lambda each: each.order_id)

@@ -16,7 +16,7 @@ from services.dispatch.work_order.handling import part_of
 from services.dispatch.work_order.lifecycle import ORDER, By, Step
 from services.dispatch.work_order.party import PartState
 from services.dispatch.work_order.reads import OrderDetails
-from services.dispatch.work_order.work_order import WorkOrder, department_in
+from services.dispatch.work_order.work_order import WorkOrder, acting_on_order, department_in
 from services.refusals import EvidenceMissing, TextTooShort
 
 # What has to be handed in where a condition refuses a step without it.
@@ -45,7 +45,7 @@ def _action_if_allowed(
 ) -> OrderAction | None:
     """Return a step with the inputs that it needs, or None if the caller cannot take it now."""
     try:
-        by = caller_of(principal, step, found.order.state)
+        by = caller_of(acting_on_order(found.order, principal), step, found.order.state)
     except Forbidden:
         return None
     if not _may_act_on(found.order, by, principal):

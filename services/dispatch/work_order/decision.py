@@ -5,10 +5,12 @@ from datetime import datetime
 from typing import Any, NamedTuple, TypeVar
 
 import msgspec
+from msgspec import UNSET
 
 from chassis.working_time import Due
 from contracts.department import Change, OrderChanged, OrderOffered, OrderSupervised, OrderUrged, Part
 from contracts.dispatch.events import WorkOrderEvent
+from contracts.procedures import UNRESTRICTED
 from contracts.vocabulary import DeadlineReason
 from services.dispatch.deadline.deadline import Clock, Deadline, new_term
 from services.dispatch.work_order.callers import Caller
@@ -86,6 +88,7 @@ def event(kind: type[E], order: WorkOrder, *, at: datetime, **more: Any) -> tupl
         community=order.community,
         grid=order.grid,
         at=at,
+        restriction=UNSET if order.access == UNRESTRICTED else order.access,
         **more,
     )
     return (made,)

@@ -2,7 +2,10 @@
 
 from uuid import UUID
 
+from msgspec.structs import replace
+
 from chassis.data.unit_of_work import UnitOfWork
+from chassis.principal import COMMUNITY_WORK
 from contracts.dispatch.commands import (
     AskExtension,
     AskSuspension,
@@ -14,11 +17,14 @@ from contracts.dispatch.commands import (
     SignOrder,
 )
 from contracts.dispatch.views import OrderReceipt, ResultReceipt, StatementReceipt
+from contracts.procedures import STAFF
+from contracts.vocabulary import Role
 from services.dispatch import metrics
 from services.dispatch.deadline.clock import clock_of
 from services.dispatch.responsibility.matrix import SANDBOX
 from services.dispatch.responsibility.repository import Departments
 from services.dispatch.work_order import handling, requests, result
+from services.dispatch.work_order.decision import StepOutcome
 from services.dispatch.work_order.errors import ResultConflict, StatementConflict, UnknownOrder
 from services.dispatch.work_order.lifecycle import Step
 from services.dispatch.work_order.persistence import load_for_step, save_outcome
@@ -101,7 +107,7 @@ def complete_order(command: CompleteOrder, uow: UnitOfWork) -> OrderReceipt:
         now=uow.now,
         done_at=command.done_at,
     )
-    return save_outcome(outcome, uow, move)
+    return save_outcome(_with_workers(outcome, uow), uow, move)
 
 
 def hand_in_result(command: HandInResult, uow: UnitOfWork) -> ResultReceipt:
@@ -140,6 +146,22 @@ def is_department(code: str | None, uow: UnitOfWork) -> bool:
     # PostgreSQL takes no null character even to compare.
     found = None if "\0" in code else uow.store(Departments).get(code)
     return found is not None and not found.removed
+
+
+def _with_workers(completed: StepOutcome, uow: UnitOfWork) -> StepOutcome:
+    """Name in a completion everybody who had a hand in the work, so that none of them approves it."""
+    order, own = completed.order, uow.principal.account
+    workers, roles = {own}, {each for each in STAFF if uow.principal.has(each)}
+    for party in order.parties:
+        result_id = order.result_id if party.department == order.lead else party.result_id
+        found = uow.store(Results).get(result_id) if result_id else None
+        others = {party.assignee, found.handed_in_by if found else None} - {own, None}
+        workers |= others
+        if others and party.department == COMMUNITY_WORK:
+            # Dispatch does not know which posts they hold in their community.
+            roles |= {Role.CLERK, Role.GRID_WORKER}
+    fields = {"workers": tuple(sorted(filter(None, workers))), "worker_roles": tuple(sorted(roles))}
+    return replace(completed, events=tuple(replace(each, **fields) for each in completed.events))
 
 
 def _load_named_statement(statement_id: UUID | None, sha256: str, uow: UnitOfWork) -> NamedStatement:

@@ -23,6 +23,7 @@ _APPROVALS = """
 SELECT count(*), min(coalesce((request ->> 'asked_at')::timestamptz, ended_at, offered_at)), count(*) FILTER (
     WHERE id IN (SELECT order_id FROM work_order_part WHERE runs_to < (SELECT cell_now()))
 ) FROM work_order WHERE waits = ANY(%(waits)s)
+AND restriction ->> 'accused_role' IS DISTINCT FROM 'dispatcher'
 """
 _ORDERS = """
 SELECT count(*), min(offered_at), count(*) FILTER (WHERE runs_to < (SELECT cell_now()))

@@ -24,6 +24,7 @@ from services.dispatch.work_order.persistence import (
     save_outcome,
 )
 from services.dispatch.work_order.repository import Cases
+from services.refusals import DepartmentAccused
 
 
 def redirect_order(command: RedirectOrder, uow: UnitOfWork) -> OrderReceipt:
@@ -33,6 +34,8 @@ def redirect_order(command: RedirectOrder, uow: UnitOfWork) -> OrderReceipt:
     record = cases.get(order.case_id)
     if record is None:
         raise UnknownOrder
+    if order.access.bars(command.department):
+        raise DepartmentAccused
     redirected = offering.redirect(
         order,
         record,

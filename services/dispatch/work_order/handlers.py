@@ -13,6 +13,7 @@ from contracts.intake.events import (
     CaseCancelled,
     CaseCategoryCorrected,
     CaseClassified,
+    CaseConfidentialityChanged,
     CaseDangerConfirmed,
     CaseDangerDismissed,
     CaseMerged,
@@ -172,6 +173,7 @@ EVENTS: tuple[EventRoute, ...] = (
     on(CaseCategoryCorrected, corrections.category_corrected, loads=_LOADS),
     on(CaseDangerConfirmed, corrections.danger_confirmed, loads=((Cases, lambda event: event.case_id),)),
     on(CaseDangerDismissed, corrections.danger_dismissed, loads=((Cases, lambda event: event.case_id),)),
+    on(CaseConfidentialityChanged, corrections.restrict, loads=((Cases, lambda event: event.case_id),)),
     on(CaseMoved, case_moved, loads=((Cases, lambda event: event.case_id),)),
     on(CasePlaceCorrected, case_moved, loads=((Cases, lambda event: event.case_id),)),
 )

@@ -43,6 +43,7 @@ work_order = sa.Table(
     sa.Column("waits", sa.Text),
     sa.Column("emitted", sa.BigInteger, nullable=False),
     sa.Column("version", sa.BigInteger, nullable=False),
+    sa.Column("restriction", JSONB),
     sa.Column("danger", sa.Boolean, nullable=False),
     sa.Index("work_order_of_case", "case_id", "cycle"),
     sa.Index("work_order_newest", "offered_at", "id"),

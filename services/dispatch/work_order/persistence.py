@@ -20,7 +20,7 @@ from services.dispatch.work_order.queue_locks import QueueLocks
 from services.dispatch.work_order.records import Entry, Timeline
 from services.dispatch.work_order.repository import EventCounts, Orders
 from services.dispatch.work_order.timers import timers_of
-from services.dispatch.work_order.work_order import WorkOrder, check_version, require_party
+from services.dispatch.work_order.work_order import WorkOrder, acting_on_order, check_version, require_party
 
 
 class StepInfo(NamedTuple):
@@ -49,7 +49,11 @@ def load_for_step(command: StepCommand, step: Step, uow: UnitOfWork) -> tuple[Wo
     Raises: Forbidden, UnknownOrder, NotTheSandbox, StaleVersion.
     """
     order = uow.store(Orders).get(command.order_id)
-    by = caller_of(uow.principal, step, None if order is None else order.state)
+    by = caller_of(
+        uow.principal if order is None else acting_on_order(order, uow.principal),
+        step,
+        None if order is None else order.state,
+    )
     if by.role is By.DEPARTMENT:
         order, _ = require_party(order, uow.principal)
     if order is None:

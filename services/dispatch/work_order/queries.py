@@ -28,7 +28,7 @@ from services.dispatch.work_order.errors import UnknownOrder
 from services.dispatch.work_order.lifecycle import OPEN, State, Step
 from services.dispatch.work_order.offering import designates
 from services.dispatch.work_order.party import Waiting
-from services.dispatch.work_order.visibility import SEES_DISTRICT, history_for, may_see, view_for
+from services.dispatch.work_order.visibility import SEES_DISTRICT, history_for, may_read, may_see, view_for
 from services.dispatch.work_order.work_order import WorkOrder
 from services.refusals import UnknownDepartment
 
@@ -82,6 +82,7 @@ def list_orders(database: Database, principal: Principal, query: ListOrders) -> 
         communities=query.communities,
         assignee=_assignee_to_list(principal, query, department),
         supervised=query.supervised,
+        reader=principal,
         drills=department == SANDBOX and principal.has(Role.DISPATCHER, Role.DEPARTMENT),
         order=order,
         after=behind and reads.PagePosition(behind.offered_at, behind.order_id, behind.danger, behind.due_at),
@@ -115,7 +116,7 @@ def result_texts(database: Database, principal: Principal, query: ListResultText
     """Return the results of the given orders that the caller may see."""
     with database.reading() as connection:
         found = reads.with_results(connection, query.order_ids)
-    seen = (each for each in found if may_see(principal, each))
+    seen = (each for each in found if may_see(principal, each) and may_read(principal, each))
     return ResultTexts(texts={each.order.id: each.papers.result_text or "" for each in seen})
 
 
@@ -149,7 +150,9 @@ def _with_histories(
     return tuple(
         msgspec.structs.replace(
             _order_view(principal, each, now),
-            history=history_for(principal, each.order, steps[each.order.id]),
+            history=history_for(principal, each.order, steps[each.order.id])
+            if may_read(principal, each)
+            else (),
         )
         for each in found
     )

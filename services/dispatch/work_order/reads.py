@@ -10,16 +10,27 @@ from sqlalchemy import Connection
 
 from chassis.data import direct
 from chassis.data.table_store import columns
+from chassis.principal import Principal
 from contracts.dispatch.views import SupervisionView
 from contracts.intake.views.cases import PageOrder
-from contracts.vocabulary import Evidence
+from contracts.procedures import PROCEDURES, Procedure
+from contracts.vocabulary import WRONGDOING, Evidence, Role
 from services.dispatch.work_order.lifecycle import State
 from services.dispatch.work_order.models import work_order
 from services.dispatch.work_order.party import Waiting
 from services.dispatch.work_order.work_order import WorkOrder
 
+# A case's restriction is that of its latest order.
+_RESTRICTION = """CASE WHEN c.order_id <> o.id
+    THEN (SELECT restriction FROM work_order WHERE id = c.order_id) ELSE o.restriction END"""
+# As `visibility.may_see` says it.
+_NOT_KEPT = f"""(coalesce(c.category, o.category) <> '{WRONGDOING}' OR (
+    (%(sees_complaints)s OR (o.category = '{WRONGDOING}' AND %(is_party)s))
+    AND ({_RESTRICTION} ->> 'accused_role' = ANY(%(held)s::text[])) IS NOT TRUE
+    AND ({_RESTRICTION} ->> 'accused_department' = %(own)s::text) IS NOT TRUE
+))"""
 _VIEW = f"""
-SELECT {columns(work_order, "o")}, c.reporter_id,
+SELECT {columns(work_order, "o")}, c.reporter_id, {_RESTRICTION} AS latest_restriction,
        coalesce(c.returned_by, '[]') AS returned_by, coalesce(c.merged, false) AS is_merged,
        coalesce(c.order_id = o.id, false) AS is_current,
        r.text AS result_text, coalesce(r.evidence, '[]') AS evidence,
@@ -84,6 +95,7 @@ class OrderFilters(NamedTuple):
     communities: tuple[str, ...] | None = None
     assignee: UUID | None = None
     supervised: bool = False
+    reader: Principal | None = None
 
 
 class _Sorting(NamedTuple):
@@ -197,6 +209,7 @@ def _filter_conditions(filters: OrderFilters) -> list[str]:
         "o.community = ANY(%(communities)s)": filters.communities is not None,
         _ASSIGNED_INSIDE if filters.department else _ASSIGNED: filters.assignee is not None,
         "s.case_id IS NOT NULL": filters.supervised,
+        _NOT_KEPT: filters.reader is not None,
         "NOT o.sandbox": not filters.drills,
         _due_before_condition("(SELECT cell_now())", filters): filters.overdue,
         _due_before_condition("%(due_before)s", filters): filters.due_before is not None,
@@ -230,12 +243,19 @@ def _sql_parameters(filters: OrderFilters) -> dict[str, Any]:
     }
     place = {} if filters.after is None else filters.after._asdict()
     given = {name: value for name, value in given.items() if value is not None}
+    if (reader := filters.reader) is not None:
+        given |= {
+            "sees_complaints": reader.has(*PROCEDURES[Procedure.COMPLAINT].sees - {Role.HOTLINE}),
+            "is_party": filters.department is not None and filters.department == reader.department,
+            "held": sorted(reader.roles),
+            "own": reader.department,
+        }
     return {**given, **place, "limit": filters.limit + 1}
 
 
 def _to_details(row: dict[str, Any]) -> OrderDetails:
     return OrderDetails(
-        order=msgspec.convert(row, WorkOrder),
+        order=msgspec.convert(row | {"restriction": row["latest_restriction"]}, WorkOrder),
         papers=msgspec.convert(row, OrderDocuments),
         reporter_id=row["reporter_id"],
         returned_by=tuple(row["returned_by"]),

@@ -6,13 +6,14 @@ import msgspec
 
 from chassis.principal import Principal
 from contracts.dispatch.views import EndingView, OrderEntry, OrderView, PartView, RequestView
+from contracts.procedures import CENTRE
 from contracts.vocabulary import Role
 from services.dispatch.responsibility.matrix import SANDBOX
 from services.dispatch.work_order.decision import due_of, is_open_to
 from services.dispatch.work_order.lifecycle import Step
 from services.dispatch.work_order.party import Party
 from services.dispatch.work_order.reads import OrderDetails
-from services.dispatch.work_order.work_order import WorkOrder, department_in
+from services.dispatch.work_order.work_order import WorkOrder, acting_on_order, department_in
 
 SEES_DISTRICT = (Role.DISPATCHER, Role.ARCHIVIST, Role.INSPECTOR, Role.OPERATOR)
 _SEES_COMMUNITY = (Role.CLERK, Role.COMMITTEE)
@@ -25,6 +26,7 @@ def may_see(principal: Principal, found: OrderDetails) -> bool:
     order = found.order
     if order.sandbox:
         return principal.has(Role.DISPATCHER) or department_in(principal, order) == SANDBOX
+    principal = acting_on_order(order, principal)
     return (
         principal.has(*SEES_DISTRICT)
         or (principal.has(*_SEES_COMMUNITY) and order.community in principal.communities)
@@ -32,6 +34,14 @@ def may_see(principal: Principal, found: OrderDetails) -> bool:
         or department_in(principal, order) is not None
         or (found.reporter_id is not None and principal.account == found.reporter_id)
     )
+
+
+def may_read(principal: Principal, found: OrderDetails) -> bool:
+    """Return whether somebody who sees an order also reads what was written about it."""
+    order, access = found.order, found.order.access
+    readers = CENTRE | {Role.HOTLINE} if access.keeps_result_at_centre(order.urgency) else access.rules.reads
+    is_reporter = found.reporter_id is not None and principal.account == found.reporter_id
+    return principal.has(*readers) or is_reporter or department_in(principal, order) is not None
 
 
 def sees_party(principal: Principal, order: WorkOrder, party: str) -> bool:
@@ -47,8 +57,13 @@ def view_for(principal: Principal, found: OrderDetails) -> OrderView:
     """
     order = found.order
     own = department_in(principal, order)
-    inside = own == order.lead or principal.has(*SEES_DISTRICT)
-    steers = own is not None or principal.has(*SEES_DISTRICT)
+    reads = may_read(principal, found)
+    if not reads:
+        found = found._replace(
+            papers=msgspec.structs.replace(found.papers, result_text=None, evidence=(), parts={})
+        )
+    inside = own == order.lead or (reads and principal.has(*SEES_DISTRICT))
+    steers = own is not None or (reads and principal.has(*SEES_DISTRICT))
     party = order.party(own or order.lead) or order.parties[0]
     parts = [each for each in order.parties if sees_party(principal, order, each.department)]
     return msgspec.structs.replace(
@@ -80,7 +95,7 @@ def history_for(
         entries = [_without(each, ("account",)) for each in entries]
     if own == order.lead or principal.has(*SEES_DISTRICT):
         return tuple(entries)
-    is_staff = principal.has(*_SEES_COMMUNITY, Role.GRID_WORKER)
+    is_staff = principal.has(*_SEES_COMMUNITY, Role.GRID_WORKER) and not order.access.confidential
     hidden = _CONTACT_NOTE if own is None else _CONTACT
     return tuple(
         each if is_staff or each.department == own else _without(each, hidden)

@@ -9,10 +9,12 @@ from chassis.principal import Principal
 from chassis.refusal import Forbidden, StaleVersion
 from chassis.working_time import Limit
 from contracts.dispatch.views import OrderReceipt
+from contracts.procedures import Procedure, Restriction, procedure_of
 from contracts.vocabulary import DeadlineReason, Kind, Urgency
 from services.dispatch.work_order.errors import UnknownOrder
 from services.dispatch.work_order.lifecycle import State
 from services.dispatch.work_order.party import Ending, FormerLead, Party, Request, Waiting
+from services.restrictions import acting_on
 
 
 class WorkOrder(msgspec.Struct, frozen=True, kw_only=True):
@@ -62,6 +64,17 @@ class WorkOrder(msgspec.Struct, frozen=True, kw_only=True):
     emitted: int
     version: int
     danger: bool = False
+    restriction: Restriction | None = None
+
+    @property
+    def procedure(self) -> Procedure:
+        """The procedure under which the order was given."""
+        return procedure_of(self.category, self.kind, self.urgency)
+
+    @property
+    def access(self) -> Restriction:
+        """The restriction that intake has sent, or else that of the order's category."""
+        return self.restriction or Restriction(procedure=self.procedure)
 
     @property
     def departments(self) -> tuple[str, ...]:
@@ -146,8 +159,17 @@ def order_id_of(case_id: UUID, cycle: int, redirect: int = 0) -> UUID:
 
 def department_in(principal: Principal, order: WorkOrder) -> str | None:
     """Return the caller's department if it is a party to the order, or None."""
-    code = principal.department_at(order.community)
+    code, access = principal.department_at(order.community), order.access
+    # Whoever had a case before it turned out to be a complaint may be the accused.
+    is_accused = code == access.accused_department or access.accused_role in principal.roles
+    if access.is_complaint and (is_accused or order.procedure is not Procedure.COMPLAINT):
+        return None
     return code if code in order.departments else None
+
+
+def acting_on_order(order: WorkOrder, principal: Principal) -> Principal:
+    """Return the caller with the roles that count for an order; its own departments keep theirs."""
+    return principal if department_in(principal, order) else acting_on(order.access, principal)
 
 
 def require_party(order: WorkOrder | None, principal: Principal) -> tuple[WorkOrder, str]:

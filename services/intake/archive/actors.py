@@ -8,6 +8,7 @@ from contracts.intake.queries import ListStepActors
 from contracts.intake.views.review import StepActor, StepActors
 from contracts.vocabulary import Role
 from services.intake.case import reads
+from services.intake.case.authority import is_staff_for
 from services.intake.case.lifecycle import By, Step
 
 _NEVER_NAMED = (By.RESIDENT, By.REPORTER)
@@ -20,7 +21,7 @@ def step_actors(database: Database, principal: Principal, query: ListStepActors)
     with database.reading() as connection:
         case = reads.case_of(connection, query.case_id)
         entries = reads.timeline_of(connection, query.case_id)
-    if case is None:
+    if case is None or not is_staff_for(principal, case.access_scope):
         raise NotFound
     # A grid worker can report in confidence too.
     was_confidential = case.confidential or any(each.step is Step.LIFT_CONFIDENTIALITY for each in entries)

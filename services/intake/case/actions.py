@@ -11,7 +11,7 @@ from services.intake.case.case import Case
 from services.intake.case.errors import MasterNotOpen
 from services.intake.case.guards import GuardInput
 from services.intake.case.lifecycle import CASE, By, Step
-from services.intake.case.steps import confidentiality
+from services.intake.case.steps import complaints, confidentiality
 from services.refusals import EvidenceMissing, OccurredInFuture, TextTooShort, UnknownCategory
 
 # What has to be handed in where a condition refuses a step without it.
@@ -33,7 +33,11 @@ def actions_of(
     """
     steps = (step for step in CASE.commands_in(case.state) if not (follows and step is Step.SUPPORT))
     found = (_action_if_allowed(case, step, principal, followed=followed, now=now) for step in steps)
-    return (*(each for each in found if each is not None), *confidentiality.actions_of(case, principal))
+    return (
+        *(each for each in found if each is not None),
+        *confidentiality.actions_of(case, principal),
+        *complaints.actions_of(case, principal),
+    )
 
 
 def _action_if_allowed(
@@ -78,7 +82,8 @@ def _guard_input(
         waits_since=case.state_since,
         attempts=tuple(each.at for each in case.attempts),
         place=case.point,
-        handler_id=case.handler_id,
+        workers=case.workers,
+        on_site=case.is_checked_on_site(by),
         anonymous=case.anonymous,
         confidential=case.confidential,
         escalation=case.escalation,

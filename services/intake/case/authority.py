@@ -5,19 +5,16 @@ from uuid import UUID
 import msgspec
 
 from chassis.principal import Principal
-from chassis.refusal import Forbidden
+from chassis.refusal import Forbidden, NotFound
+from contracts.procedures import CENTRE, PROCEDURES, UNRESTRICTED, Procedure, Restriction
 from contracts.vocabulary import Role
 from services.intake.case.errors import ForeignGrid
 from services.intake.case.lifecycle import By, State, Step, roles_of
+from services.restrictions import acting_on
 
 COMMUNITY, DEPARTMENT = "community", "department"
 _SEES_DISTRICT = (Role.DISPATCHER, Role.ARCHIVIST, Role.INSPECTOR, Role.OPERATOR)
 _SEES_COMMUNITY = (Role.CLERK, Role.COMMITTEE)
-# Nobody of the community or of a department: a report may be about them.
-_READS_CONFIDENTIAL = (Role.DISPATCHER, Role.INSPECTOR)
-_RETURN_VISIT = frozenset(
-    {Step.RECORD_ATTEMPT, Step.RECORD_SATISFIED, Step.RECORD_DISSATISFIED, Step.RECORD_UNREACHABLE}
-)
 # The reporter's steps, which staff can take for a caller.
 REPORTERS_STEPS = frozenset(
     {Step.ANSWER_QUESTION, Step.ADD_TEXT, Step.REMOVE_EVIDENCE, Step.WITHDRAW, Step.RESTORE}
@@ -36,31 +33,34 @@ class AccessScope(msgspec.Struct, frozen=True, kw_only=True):
     reporter_id: UUID | None = None
     departments: tuple[str, ...] = ()
     is_call: bool = False
+    restriction: Restriction = UNRESTRICTED
 
 
-def roles_for(step: Step, state: State, *, confidential: bool, reported_by: By) -> frozenset[By]:
-    """Return the roles that may take a step.
+def roles_for(step: Step, state: State, restriction: Restriction, *, reported_by: By) -> frozenset[By]:
+    """Return the roles that may take a step other than a check or a return visit.
 
-    The hotline and clerks act for a caller only if their role took the report. They do not for a confidential
-    case, and clerks make no return visit for one.
+    The hotline and clerks act for a caller only if their role took the report and may read it.
     """
     roles = roles_of(step, state)
-    if step in REPORTERS_STEPS:
-        return roles - (_TAKE_CALLS if confidential else _TAKE_CALLS - {reported_by})
-    if step not in _RETURN_VISIT:
+    if step not in REPORTERS_STEPS:
         return roles
-    return roles - {By.CLERK if confidential else By.DISPATCHER}
+    reads = not restriction.confidential and reported_by.value in restriction.rules.reads
+    return roles - (_TAKE_CALLS - {reported_by} if reads else _TAKE_CALLS)
 
 
 def authorize(principal: Principal, roles: frozenset[By], at: AccessScope) -> By:
     """Return the role in which the caller may act on a case.
 
-    Raises: ForeignGrid if the caller has the role at another place; Forbidden without any of the roles.
+    Raises: ForeignGrid if the caller has the role at another place; Forbidden without any of the roles;
+    NotFound if the case is kept from the caller.
     """
+    own, principal = principal, acting_on(at.restriction, principal)
     held = [role for role in sorted(roles) if _has_role(principal, role, at)]
     for role in held:
         if _role_covers_place(principal, role, at):
             return role
+    if at.restriction.is_complaint and not visibility_of(own).sees(at):
+        raise NotFound
     if held:
         raise ForeignGrid(grid=at.grid)
     raise Forbidden
@@ -93,7 +93,8 @@ class Visibility(msgspec.Struct, frozen=True, kw_only=True):
     leads, without their reporters. `inherited` lists the dissolved communities whose closed cases have passed
     to `community`. `calls` grants the cases that the hotline has taken.
 
-    `confidential` is true if the caller may also read confidential reports.
+    `confidential` is true if the caller may also read confidential reports. The procedures narrow all of
+    this by the `roles` of the caller.
     """
 
     district: bool
@@ -104,16 +105,23 @@ class Visibility(msgspec.Struct, frozen=True, kw_only=True):
     inherited: tuple[str, ...] = ()
     confidential: bool = False
     calls: bool = False
+    roles: frozenset[str] = frozenset()
 
     def sees(self, at: AccessScope) -> bool:
         """Return whether a case is visible."""
+        if self.reporter_id is not None and self.reporter_id == at.reporter_id:
+            return True
+        if at.restriction.is_complaint:
+            roles = at.restriction.roles_of(self.roles, self.department)
+            return (self.district and not roles.isdisjoint(_SEES_DISTRICT)) or (
+                self.calls and at.is_call and Role.HOTLINE in roles
+            )
         return (
             self.district
             or (self.community is not None and self.community == at.community)
             or at.community in self.inherited
             or at.grid in self.grids
             or (self.calls and at.is_call)
-            or (self.reporter_id is not None and self.reporter_id == at.reporter_id)
         )
 
 
@@ -126,7 +134,8 @@ def visibility_of(principal: Principal) -> Visibility:
         reporter_id=principal.account,
         department=department_of(principal),
         inherited=principal.communities[1:] if principal.has(*_SEES_COMMUNITY) else (),
-        confidential=principal.has(*_READS_CONFIDENTIAL),
+        confidential=principal.has(*CENTRE),
+        roles=principal.roles,
         calls=principal.has(Role.HOTLINE),
     )
 
@@ -158,9 +167,16 @@ def location_visibility(principal: Principal) -> Visibility:
         department=None,
         inherited=principal.communities[1:] if principal.has(Role.CLERK) else (),
         calls=principal.has(Role.HOTLINE),
+        roles=principal.roles,
     )
 
 
 def may_see_location(principal: Principal, at: AccessScope) -> bool:
     """Return whether the caller may see the address and coordinates of a case."""
-    return location_visibility(principal).sees(at)
+    is_verifier = at.restriction.is_complaint and acting_on(at.restriction, principal).has(Role.INSPECTOR)
+    return is_verifier or location_visibility(principal).sees(at)
+
+
+def as_reader(principal: Principal, procedure: Procedure) -> Principal:
+    """Return the caller with only those roles that read the words of a procedure."""
+    return msgspec.structs.replace(principal, roles=principal.roles & PROCEDURES[procedure].reads)

@@ -16,9 +16,8 @@ from contracts.envelope import Payload
 from contracts.intake.events import CancelCause, CaseCategoryCorrected, CaseClassified, CaseEvent, Closure
 from contracts.intake.views.cases import Addition, Attempt, CaseReceipt, Channel, Redaction, TimelineEntry
 from contracts.intake.views.danger import DangerStatus
-from contracts.procedures import Procedure, procedure_of
+from contracts.procedures import CENTRE, STAFF, UNRESTRICTED, Procedure, Restriction, procedure_of
 from contracts.vocabulary import (
-    WRONGDOING,
     Building,
     Evidence,
     Kind,
@@ -26,10 +25,14 @@ from contracts.vocabulary import (
     MediaKind,
     Point,
     RefusalReason,
+    Role,
     Urgency,
 )
+from services.intake.case import four_eyes
 from services.intake.case.authority import REPORTERS_STEPS, AccessScope, authorize, roles_for
-from services.intake.case.lifecycle import By, Row, State, Step
+from services.intake.case.errors import OwnMatter
+from services.intake.case.four_eyes import Interests
+from services.intake.case.lifecycle import VERIFIERS, By, Row, State, Step
 from services.intake.case.seal import Seal
 from services.offline import counted_at
 
@@ -80,6 +83,13 @@ class Alarm(msgspec.Struct, frozen=True, kw_only=True):
     in_flood: bool = False
     routed_to: str | None = None
     escalated_at: datetime | None = None
+
+
+class Accusation(msgspec.Struct, frozen=True, kw_only=True):
+    """That a report is, or by its words may be, a complaint about staff, and about whom."""
+
+    role: Role | None = None
+    department: str | None = None
 
 
 class Case(msgspec.Struct, frozen=True, kw_only=True):
@@ -169,6 +179,8 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
     rescue_id: UUID | None = None
     rescue_of: UUID | None = None
     listen_by: datetime | None = None
+    accusation: Accusation | None = None
+    interests: Interests = Interests()
 
     @property
     def current_alarm(self) -> Alarm:
@@ -254,12 +266,57 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
     @property
     def procedure(self) -> Procedure:
         """The kind of matter, which decides who reads and verifies it."""
-        return procedure_of(self.category, self.kind, self.urgency)
+        return (
+            Procedure.COMPLAINT if self.accusation else procedure_of(self.category, self.kind, self.urgency)
+        )
+
+    @property
+    def is_complaint(self) -> bool:
+        """Whether the case is a complaint about staff."""
+        return self.procedure is Procedure.COMPLAINT
+
+    @property
+    def restriction(self) -> Restriction:
+        """What limits access to the case."""
+        accused = self.accusation or Accusation()
+        return Restriction(
+            procedure=self.procedure,
+            confidential=self.confidential,
+            accused_role=accused.role,
+            accused_department=accused.department,
+        )
+
+    @property
+    def verifiers(self) -> tuple[By, ...]:
+        """The roles that may check the result."""
+        return four_eyes.verifiers(self.restriction, self.urgency, self.interests)
+
+    @property
+    def callers(self) -> tuple[By, ...]:
+        """The roles that may make the return visit."""
+        return four_eyes.callers(self.restriction, self.interests)
+
+    @property
+    def next_roles(self) -> tuple[By, ...]:
+        """The roles for whose check or return visit the case waits, if it does."""
+        if self.state is State.ANSWERED:
+            return self.verifiers
+        return self.callers if self.state is State.CHECKED else ()
+
+    @property
+    def workers(self) -> tuple[UUID, ...]:
+        """The accounts that did the work."""
+        return (*self.interests.workers, *filter(None, [self.handler_id]))
+
+    def is_checked_on_site(self, by: By) -> bool:
+        """Return whether a check in this role needs a visit to the place; a stand-in asks instead."""
+        rules = self.restriction.rules
+        return rules.on_site and by is By(rules.verifier)
 
     @property
     def confidential(self) -> bool:
         """保密: whether the report may be read only by its reporter, dispatchers and inspectors."""
-        return self.confidential_by is not None or self.category == WRONGDOING
+        return self.confidential_by is not None or self.is_complaint
 
     @property
     def access_scope(self) -> AccessScope:
@@ -270,6 +327,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
             reporter_id=self.reporter_id,
             departments=self.departments,
             is_call=self.reported_by is By.HOTLINE,
+            restriction=self.restriction,
         )
 
     @property
@@ -279,17 +337,31 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
 
     def roles_for(self, step: Step) -> frozenset[By]:
         """Return the roles that may take a step on this case."""
-        return roles_for(step, self.state, confidential=self.confidential, reported_by=self.reported_by)
+        roles = roles_for(step, self.state, self.restriction, reported_by=self.reported_by)
+        if step not in four_eyes.CHECKS | four_eyes.VISITS:
+            return roles
+        return roles - VERIFIERS.difference(self.verifiers if step in four_eyes.CHECKS else self.callers)
 
     def role_of(self, principal: Principal, step: Step) -> By:
         """Return the role in which the caller takes a step; staff act as the reporter of their own reports.
 
-        Raises: ForeignGrid, Forbidden.
+        Raises: ForeignGrid, Forbidden, OwnMatter.
         """
         roles = self.roles_for(step)
         if step in REPORTERS_STEPS and By.REPORTER in roles and self.is_reported_by(principal.account):
             return By.REPORTER
-        return authorize(principal, roles, self.access_scope)
+        by = authorize(principal, roles, self.access_scope)
+        # A committee rates the work that its meeting has ordered.
+        is_own = self.is_reported_by(principal.account) and self.reported_by is not By.GOVERNANCE
+        if step in four_eyes.APPROVALS and (
+            (is_own and principal.has(*STAFF)) or principal.account in self.workers
+        ):
+            raise OwnMatter
+        return by
+
+    def acting(self, role: By) -> By:
+        """Return the role that does the work of `role`, which differs if that is accused."""
+        return By(self.restriction.acting(Role(role))) if self.accusation and role.value in CENTRE else role
 
     def is_reported_by(self, account: UUID | None) -> bool:
         """Return whether the account reported this case."""
@@ -526,7 +598,7 @@ def _timeline_entry(
         step=step,
         state=case.state,
         cycle=case.cycle,
-        role=actor.by,
+        role=case.acting(actor.by),
         actor=actor.account,
         late=late,
         detail=detail,
@@ -540,6 +612,9 @@ def event_of(emits: type[Payload], case: Case, at: datetime, event_fields: Value
         event_fields = {**event_fields, "confidential": case.confidential}
     if hasattr(emits, "danger_kind") and case.danger and not case.confidential:
         event_fields = {**event_fields, "danger_kind": case.current_alarm.kind or UNSET}
+    if hasattr(emits, "next_roles"):
+        event_fields = {**event_fields, "next_roles": tuple(map(Role, case.next_roles))}
+    restriction = case.restriction
     # A repair that goes out while its danger is only suspected is ordinary work for its department.
     is_routine = case.danger_status is DangerStatus.SUSPECTED and issubclass(
         emits, CaseClassified | CaseCategoryCorrected
@@ -556,6 +631,7 @@ def event_of(emits: type[Payload], case: Case, at: datetime, event_fields: Value
         reporter_id=case.reporter_id,
         at=at,
         danger=case.danger and not is_routine,
+        restriction=UNSET if restriction == UNRESTRICTED else restriction,
         building=UNSET if case.confidential else case.building or UNSET,
         **event_fields,
     )

@@ -9,16 +9,17 @@ import msgspec
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.commands import command
-from contracts.intake.commands.cases import LiftConfidentiality, MarkConfidential, RedactCase
+from contracts.intake.commands.cases import LiftConfidentiality, MarkConfidential, NameAccused, RedactCase
 from contracts.intake.secrecy import asks_for_secrecy
 from contracts.intake.views.cases import CaseReceipt
 from contracts.vocabulary import Role
-from services.intake.case.case import Actor, Case, Outcome
+from services.intake.case.case import Actor, Case
 from services.intake.case.lifecycle import By
 from services.intake.case.persistence import load_for_command, save
-from services.intake.case.repository import CaseStore, WaitStore
-from services.intake.case.steps import confidentiality
-from services.intake.case.time_limits import responsible_role
+from services.intake.case.repository import CaseStore
+from services.intake.case.steps import complaints, confidentiality
+from services.intake.reference.repository import unknown_departments
+from services.refusals import UnknownDepartment
 
 _Handler = Callable[[Any, UnitOfWork], CaseReceipt]
 # The web client writes these before the hotline's own words when it ends a ticket.
@@ -30,24 +31,24 @@ def mark(command: MarkConfidential, uow: UnitOfWork) -> CaseReceipt:
     case = load_for_command(uow, command.case_id)
     outcome = confidentiality.mark(case, command, uow.principal, now=uow.now)
     mark_split_cases(outcome.case, uow)
-    return save_reassigned(outcome, uow)
+    return save(outcome, uow)
 
 
 def mark_for_caller(case_id: UUID, uow: UnitOfWork) -> CaseReceipt:
     """Mark a case and those split from it, because its caller has asked for secrecy."""
     actor = Actor(By.REPORTER, uow.now, uow.principal.account)
-    receipt = save_reassigned(confidentiality.apply_mark(load_for_command(uow, case_id), actor), uow)
+    receipt = save(confidentiality.apply_mark(load_for_command(uow, case_id), actor), uow)
     mark_split_cases(load_for_command(uow, case_id), uow)
     return receipt
 
 
 def honouring_secrecy(handler: _Handler) -> _Handler:
-    """Return a handler that also marks the case if words that staff take down for a caller ask for that."""
+    """Return a handler that also marks the case if a caller asks for that, or the words accuse staff."""
 
     def handle(said: Any, uow: UnitOfWork) -> CaseReceipt:
         receipt = handler(said, uow)
         is_relayed = uow.principal.has(Role.HOTLINE, Role.CLERK) and not said.text.startswith(_ENDINGS)
-        if not (is_relayed and asks_for_secrecy(said.text)):
+        if not ((is_relayed and asks_for_secrecy(said.text)) or complaints.accusation_in(said.text)):
             return receipt
         marked = mark_for_caller(said.case_id, uow)
         return msgspec.structs.replace(receipt, version=marked.version, confidential=True)
@@ -58,13 +59,23 @@ def honouring_secrecy(handler: _Handler) -> _Handler:
 def lift(command: LiftConfidentiality, uow: UnitOfWork) -> CaseReceipt:
     """取消保密: lift the confidentiality of a case."""
     case = load_for_command(uow, command.case_id)
-    return save_reassigned(confidentiality.lift(case, command, uow.principal, now=uow.now), uow)
+    return save(confidentiality.lift(case, command, uow.principal, now=uow.now), uow)
 
 
 def redact(command: RedactCase, uow: UnitOfWork) -> CaseReceipt:
     """写转办稿: save the dispatcher's redaction of a confidential report."""
     case = load_for_command(uow, command.case_id)
     return save(confidentiality.redact(case, command, uow.principal, now=uow.now), uow)
+
+
+def name_accused(command: NameAccused, uow: UnitOfWork) -> CaseReceipt:
+    """设定回避: say whom a complaint is about. Raises: UnknownDepartment."""
+    if command.accused_department and unknown_departments(uow, [command.accused_department]):
+        raise UnknownDepartment(department=command.accused_department)
+    return save(
+        complaints.name_accused(load_for_command(uow, command.case_id), command, uow.principal, now=uow.now),
+        uow,
+    )
 
 
 def mark_split_cases(case: Case, uow: UnitOfWork) -> None:
@@ -75,20 +86,12 @@ def mark_split_cases(case: Case, uow: UnitOfWork) -> None:
         other = load_for_command(uow, pending.pop())
         done.add(other.case_id)
         pending += [each for each in other.split_with if each not in done]
-        save_reassigned(confidentiality.apply_mark(other, actor), uow)
-
-
-def save_reassigned(outcome: Outcome, uow: UnitOfWork) -> CaseReceipt:
-    """Save an outcome, and reassign a pending return visit between clerk and dispatcher."""
-    case, waits = outcome.case, uow.store(WaitStore)
-    wait = waits.get(case.case_id)
-    if wait is not None:
-        waits.put(case.case_id, msgspec.structs.replace(wait, waits_for=responsible_role(case)))
-    return save(outcome, uow)
+        save(confidentiality.apply_mark(other, actor), uow)
 
 
 _OF_CASE = (CaseStore, attrgetter("case_id"))
 COMMANDS = (
+    command(NameAccused, name_accused, loads=(_OF_CASE,)),
     command(MarkConfidential, mark, loads=(_OF_CASE,)),
     command(LiftConfidentiality, lift, loads=(_OF_CASE,)),
     command(RedactCase, redact, loads=(_OF_CASE,)),

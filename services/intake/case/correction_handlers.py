@@ -38,7 +38,7 @@ def correct_category(command: commands.CorrectCategory, uow: UnitOfWork) -> Case
     )
     if outcome.case.confidential and not case.confidential:
         confidentiality_handlers.mark_split_cases(outcome.case, uow)
-    return confidentiality_handlers.save_reassigned(rescues.with_rescuer(outcome, uow, is_chosen=True), uow)
+    return save(rescues.with_rescuer(outcome, uow, is_chosen=True), uow)
 
 
 def unmerge(command: commands.UnmergeCase, uow: UnitOfWork) -> CaseReceipt:

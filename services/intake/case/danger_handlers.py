@@ -1,5 +1,6 @@
 """Dangers to life: the answers of dispatchers and reporters, and the list of those that are open."""
 
+from contextlib import suppress
 from operator import attrgetter
 from uuid import UUID
 
@@ -12,12 +13,13 @@ from chassis.local_time import local_day
 from chassis.principal import Principal
 from chassis.processing.commands import command
 from chassis.processing.queries import answer
-from chassis.refusal import Forbidden
+from chassis.refusal import Forbidden, NotFound
 from contracts.intake.commands.danger import ConfirmDanger, DismissDanger, StateDanger
 from contracts.intake.queries import ListDangers
 from contracts.intake.views.cases import CaseReceipt
 from contracts.intake.views.danger import OpenDanger, OpenDangers
 from contracts.vocabulary import Role
+from services.intake.case.authority import is_staff_for
 from services.intake.case.case import Case
 from services.intake.case.lifecycle import UNRESOLVED
 from services.intake.case.persistence import load_for_command, save
@@ -54,7 +56,9 @@ def dismiss(dismissal: DismissDanger, uow: UnitOfWork) -> CaseReceipt:
     if other_id := case.rescue_id or case.rescue_of:
         other = load_for_command(uow, other_id)
         if other.danger and other.state in UNRESOLVED and case.case_id in {other.rescue_id, other.rescue_of}:
-            _dismiss(other, replace(dismissal, expected_version=None), uow)
+            # A complaint about the dispatchers and its rescue are in different hands.
+            with suppress(Forbidden, NotFound):
+                _dismiss(other, replace(dismissal, expected_version=None), uow)
     return receipt
 
 
@@ -71,7 +75,8 @@ def list_dangers(database: Database, principal: Principal, _query: ListDangers) 
         raise Forbidden
     with database.reading() as connection:
         params = {"states": [each.value for each in UNRESOLVED], "limit": _MOST_LISTED}
-        cases = CaseStore.read(connection, _UNANSWERED, params)
+        found = CaseStore.read(connection, _UNANSWERED, params)
+        cases = [each for each in found if is_staff_for(principal, each.access_scope)]
         if not cases:
             return OpenDangers(items=())
         recogniser, today = current_recogniser(connection), local_day(cell_now(connection))

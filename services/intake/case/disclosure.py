@@ -9,9 +9,12 @@ import msgspec
 from chassis.masking import masked
 from chassis.principal import Principal
 from contracts.intake.views.danger import DangerStatus
-from contracts.vocabulary import MediaKind, Urgency
-from services.intake.case.authority import may_see_location, visibility_of
+from contracts.procedures import CENTRE
+from contracts.vocabulary import MediaKind, Role, Urgency
+from services.intake.case.authority import as_reader, may_see_location, visibility_of
 from services.intake.case.case import Case, Stage
+from services.intake.case.lifecycle import UNRESOLVED
+from services.restrictions import acting_on
 
 # A text, so that the software of departments shows it as it shows any other.
 NOT_REDACTED_YET = (
@@ -25,17 +28,21 @@ class Access(Enum):
     ORIGINAL = auto()
     MASKED = auto()  # departments: without phone and identity numbers
     REDACTED = auto()  # departments and most staff, of a confidential report
-    PROGRESS = auto()  # other residents: category, grid, times and state
+    PROGRESS = (
+        auto()
+    )  # other residents, and staff whom the procedure leaves out: category, grid, times and state
 
 
 class Disclosure(NamedTuple):
     """How much of a case a caller may see.
 
-    `exactly` is true if the caller may see the address and coordinates.
+    `exactly` is true if the caller may see the address and coordinates, and `results` if the departments'
+    files.
     """
 
     exactly: bool = False
     access: Access = Access.ORIGINAL
+    results: bool = True
 
 
 OF_OTHER_RESIDENTS = Disclosure(access=Access.PROGRESS)
@@ -49,25 +56,34 @@ def is_kept_from_window(principal: Principal, case: Case) -> bool:
 
 def may_read(principal: Principal, case: Case) -> bool:
     """Return whether a caller who can see the case may also read the original report."""
-    if not case.confidential:
-        return True
-    return visibility_of(principal).confidential or case.is_reported_by(principal.account)
+    is_trusted = not case.confidential or principal.has(*CENTRE) or case.is_reported_by(principal.account)
+    return is_trusted and _is_reader(principal, case)
 
 
 def disclosure_for(principal: Principal, case: Case) -> Disclosure | None:
     """Return how much of a case its reporter or the staff may see; None for any other caller."""
     if not visibility_of(principal).sees(case.access_scope) or is_kept_from_window(principal, case):
         return None
+    if not _is_reader(principal, case):
+        return department_disclosure(principal, case) or OF_OTHER_RESIDENTS
     exactly = may_see_location(principal, case.access_scope)
-    if not may_read(principal, case):
-        return Disclosure(exactly and _is_location_shared(case), Access.REDACTED)
-    return Disclosure(exactly)
+    if may_read(principal, case):
+        return Disclosure(exactly)
+    is_shared = _is_called_out(principal, case) or (case.redaction is not None and case.redaction.place)
+    at_centre = case.restriction.keeps_result_at_centre(case.urgency) and not principal.has(Role.HOTLINE)
+    return department_disclosure(principal, case) or Disclosure(
+        exactly and is_shared, Access.REDACTED, not at_centre
+    )
 
 
 def department_disclosure(principal: Principal, case: Case) -> Disclosure | None:
     """Return how much of a case a department may see; None unless it handles the case."""
     department = principal.department_at(case.community)
     if department is None or not case.handled_by(department):
+        return None
+    # An earlier release may have given a complaint to a community, which then has to finish it.
+    is_barred = case.restriction.bars(department) and case.state not in UNRESOLVED
+    if is_barred or (principal.has(Role.DEPARTMENT) and not acting_on(case.restriction, principal).roles):
         return None
     if case.confidential:
         return Disclosure(_is_location_shared(case), Access.REDACTED)
@@ -116,7 +132,9 @@ def visible_copy(case: Case, disclosure: Disclosure) -> Case:
                 ),
             )
         case Access.REDACTED:
-            return _redacted_copy(case)
+            return _redacted_copy(
+                case if disclosure.results else msgspec.structs.replace(case, documents=case.report_files)
+            )
         case Access.PROGRESS:
             return msgspec.structs.replace(_without_text(case), documents=(), score=None, resolved=None)
 
@@ -142,11 +160,27 @@ def _redacted_copy(case: Case) -> Case:
 
 
 def _without_text(case: Case) -> Case:
-    return msgspec.structs.replace(case, text="", question=None, answer=None, additions=(), redaction=None)
+    return msgspec.structs.replace(
+        case, text="", question=None, answer=None, additions=(), redaction=None, split_with=()
+    )
+
+
+def _is_reader(principal: Principal, case: Case) -> bool:
+    """Return whether the procedure lets the caller read a case, or its redaction."""
+    return visibility_of(as_reader(principal, case.procedure)).sees(case.access_scope) or _is_called_out(
+        principal, case
+    )
+
+
+def _is_called_out(principal: Principal, case: Case) -> bool:
+    """Return whether the caller is the grid worker whom a danger has woken."""
+    is_in_force = case.holds_danger and case.danger_status is not DangerStatus.SUSPECTED
+    is_live = is_in_force and case.state in UNRESOLVED and not case.is_complaint
+    return is_live and principal.has(Role.GRID_WORKER) and case.grid in principal.grids
 
 
 def _is_location_shared(case: Case) -> bool:
-    """Return whether the location of a confidential report is shared with the case's handlers.
+    """Return whether the location of a confidential report is shared with the case's departments.
 
     The location is often the reporter's home, so it is shared only in an emergency or by a dispatcher's
     decision.

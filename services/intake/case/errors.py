@@ -1,6 +1,6 @@
 """Refusals of case commands: one class for each cause, with its public code. Pure."""
 
-from chassis.refusal import Refusal
+from chassis.refusal import Forbidden, Refusal
 
 
 class ForeignGrid(Refusal):
@@ -141,3 +141,9 @@ class GuestLimit(Refusal):
     """A guest's report is beyond the day's limit, and no life is in danger."""
 
     code = "guest_limit"
+
+
+class OwnMatter(Forbidden):
+    """The caller did the work or made the report, and so may not enter its rating."""
+
+    code = "own_matter"

@@ -95,7 +95,8 @@ class GuardInput(msgspec.Struct, frozen=True, kw_only=True):
     own_point: Point | None = None
     afar_reason: str = ""
     corrected: frozenset[str] = frozenset()
-    handler_id: UUID | None = None
+    workers: tuple[UUID, ...] = ()
+    on_site: bool = True
     anonymous: bool = False
     confidential: bool = False
     escalation: int = 0
@@ -341,20 +342,20 @@ def departments_known(facts: GuardInput) -> None:
 
 
 def not_the_handler(facts: GuardInput) -> None:
-    """The grid worker has not handled the case. Raises: HandlerMayNotCheck."""
-    if facts.account is not None and facts.account == facts.handler_id:
+    """The verifier has not handled the case. Raises: HandlerMayNotCheck."""
+    if facts.account in facts.workers:
         raise HandlerMayNotCheck
 
 
 def photo_if_visible(facts: GuardInput) -> None:
-    """An event or component has a photo of its current condition. Raises: EvidenceMissing."""
+    """On site, an event or component has a photo of its condition. Raises: EvidenceMissing."""
     if facts.kind in VISIBLE_KINDS:
-        photo(facts)
+        photo_if_on_site(facts)
 
 
-def photo(facts: GuardInput) -> None:
-    """The evidence includes a photo of the place. Raises: EvidenceMissing."""
-    if not _has_photo(facts.evidence):
+def photo_if_on_site(facts: GuardInput) -> None:
+    """A check on site has a photo of the place. Raises: EvidenceMissing."""
+    if facts.on_site and not _has_photo(facts.evidence):
         raise EvidenceMissing(missing="photo")
 
 
@@ -415,7 +416,7 @@ def _has_photo_or_video(evidence: tuple[Evidence, ...]) -> bool:
 
 def from_afar(facts: GuardInput) -> bool:
     """Return whether an event or component is checked from too far away, or from an unknown position."""
-    if facts.kind not in VISIBLE_KINDS or facts.place is None:
+    if not facts.on_site or facts.kind not in VISIBLE_KINDS or facts.place is None:
         return False
     return facts.own_point is None or distance_m(facts.place, facts.own_point) > REACH_M
 

@@ -20,8 +20,9 @@ from contracts.intake.commands.corrections import CorrectResult, RemoveEvidence,
 from contracts.intake.views.cases import CaseReceipt
 from contracts.limits import LONGEST_TEXT
 from contracts.registry.events import WatchEscalated
+from contracts.vocabulary import WRONGDOING
 from services.intake.case import confidentiality_handlers, correction_handlers, later_word_handlers, rescues
-from services.intake.case.case import Outcome
+from services.intake.case.case import Outcome, followed_by
 from services.intake.case.errors import UnknownPlaceError
 from services.intake.case.lifecycle import State
 from services.intake.case.persistence import (
@@ -44,6 +45,7 @@ from services.intake.case.steps import (
     archiving,
     checking,
     corrections,
+    danger,
     external_events,
     merging,
     reaching,
@@ -70,11 +72,18 @@ from services.intake.reference.repository import (
 def report(command: commands.ReportCase, uow: UnitOfWork) -> CaseReceipt:
     """上报: create a case from a report, checking its text for a danger to life."""
     _check_id_unused(uow, command.case_id)
+    if command.complaint:
+        command = msgspec.structs.replace(command, category=WRONGDOING)
     context = _report_context(uow, command.grid_code, command.category)
     recogniser = recogniser_of(uow)
     found = recogniser.recognise(command.text[:LONGEST_TEXT], command.address[:LONGEST_TEXT])
     context = context._replace(recognised=found, is_rescue=recogniser.is_rescue(command.category, found))
     outcome = reporting.report(command, uow.principal, context, now=uow.now)
+    if outcome.case.is_complaint and outcome.case.certain and not uow.principal.is_guest:
+        # The grid worker is not told of a complaint, and the dispatchers may not be.
+        outcome = followed_by(
+            outcome, lambda case: rescues.with_rescuer(danger.confirm_at_once(case, now=uow.now), uow)
+        )
     save(outcome, uow)
     return outcome.case.receipt_with_danger()
 

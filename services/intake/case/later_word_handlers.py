@@ -64,6 +64,8 @@ def _danger_in(text: str, uow: UnitOfWork, *, is_disputed: bool = False) -> Reco
 
 
 def _tell_rescuer(case: Case, said: AddText | AnswerQuestion, uow: UnitOfWork) -> None:
+    if case.is_complaint:
+        return
     addition = AddText(
         command_id=said.command_id, case_id=said.case_id, text=said.text, evidence=said.evidence
     )

@@ -80,6 +80,7 @@ class Step(StrEnum):
     MARK_CONFIDENTIAL = "mark_confidential"  # 设为保密: possible in every state, and has no row
     LIFT_CONFIDENTIALITY = "lift_confidentiality"  # 取消保密: the same
     REDACT = "redact"  # 写转办稿: the same
+    NAME_ACCUSED = "name_accused"  # 设定回避: the same
     WITHDRAW_SUPPORT = "withdraw_support"  # 撤回附议: changes no state and has no row
     URGE = "urge"  # 催办: by a person, while a step is overdue; the same
     RELEASE_PICTURE = "release_picture"  # 公开照片: the same
@@ -124,8 +125,9 @@ _SPEAKERS = _REPORTING_SIDE | _DISPATCHER
 _CLASSIFIERS = frozenset({By.DISPATCHER, By.RULE})
 _GRID_WORKER = frozenset({By.GRID_WORKER})
 _AT_THE_PLACE = frozenset({By.GRID_WORKER, By.DISPATCHER})
-# The clerk calls a reporter; a dispatcher does instead if the case is confidential (`authority.roles_for`).
-_CALLERS = frozenset({By.CLERK, By.DISPATCHER})
+# The procedure says which of these act in a case (`four_eyes.py`).
+_CALLERS = frozenset({By.CLERK, By.DISPATCHER, By.INSPECTOR})
+VERIFIERS = _CALLERS | _GRID_WORKER
 _VISITORS = _CALLERS | _REPORTER
 _REOPENERS = frozenset({By.REPORTER, By.INSPECTOR})
 _TAKING_PART = frozenset({By.REPORTER, By.GRID_WORKER, By.CLERK, By.DISPATCHER, By.DEPARTMENT})
@@ -211,14 +213,15 @@ TABLE: tuple[Row, ...] = (
               emits=events.CaseDepartmentAsked) for state in (State.IN_PROGRESS, State.SUSPENDED)),
     # 4 反馈 answer, 核查 check, 回访 return visit, 联席会议 conference
     fact(State.IN_PROGRESS, Step.ORDER_COMPLETED, State.ANSWERED, _DISPATCH, emits=events.CaseAnswered),
-    command(State.ANSWERED, Step.PASS_CHECK, State.CHECKED, _GRID_WORKER, when=guards.reporter_known,
+    command(State.ANSWERED, Step.PASS_CHECK, State.CHECKED, VERIFIERS, when=guards.reporter_known,
             guard=_CHECK_GUARD, evidence=(guards.photo_if_visible,), limit=_CHECK_LIMIT,
             emits=events.CaseChecked),
-    command(State.ANSWERED, Step.PASS_CHECK, State.CLOSED, _GRID_WORKER, when=guards.anonymous,
+    command(State.ANSWERED, Step.PASS_CHECK, State.CLOSED, VERIFIERS, when=guards.anonymous,
             guard=_CHECK_GUARD, evidence=(guards.photo_if_visible,), limit=_CHECK_LIMIT,
             emits=events.CaseClosed),
-    command(State.ANSWERED, Step.FAIL_CHECK, State.CLASSIFIED, _GRID_WORKER, guard=_CHECK_GUARD,
-            evidence=(guards.photo, guards.text_length), limit=_CHECK_LIMIT, emits=events.CaseReworked),
+    command(State.ANSWERED, Step.FAIL_CHECK, State.CLASSIFIED, VERIFIERS, guard=_CHECK_GUARD,
+            evidence=(guards.photo_if_on_site, guards.text_length), limit=_CHECK_LIMIT,
+            emits=events.CaseReworked),
     command(State.CHECKED, Step.RECORD_ATTEMPT, State.CHECKED, _CALLERS,
             guard=(guards.not_in_future, guards.since_the_check)),
     command(State.CHECKED, Step.RECORD_DISSATISFIED, State.CLASSIFIED, _VISITORS, limit="3wd",

@@ -88,6 +88,8 @@ cases = sa.Table(
     sa.Column("rescue_id", UUID),
     sa.Column("rescue_of", UUID),
     sa.Column("listen_by", _TIME),
+    sa.Column("accusation", JSONB),
+    sa.Column("interests", JSONB, nullable=False, server_default="{}"),
 )
 
 # Search keys, stored apart from the case so that steps neither copy them nor update their index.
@@ -173,4 +175,5 @@ waits = sa.Table(
     sa.Column("provisional", sa.Boolean, nullable=False),
     sa.Column("calendar_version", sa.Text, nullable=False),
     sa.Column("card", sa.Text),
+    sa.Column("also_for", JSONB),
 )

@@ -21,7 +21,7 @@ from services.intake.case.repository import (
     WaitStore,
 )
 from services.intake.case.steps.escalation import with_listening_time
-from services.intake.case.time_limits import has_time_limit, wait_of
+from services.intake.case.time_limits import has_time_limit, reassigned, wait_of
 from services.intake.reference.repository import district_code, grid_of
 from services.intake.reference.values import Grid
 
@@ -87,6 +87,9 @@ def save(outcome: Outcome, uow: UnitOfWork) -> CaseReceipt:
 def _update_time_limit(case: Case, before: Case | None, uow: UnitOfWork) -> None:
     """End the old time limit and start the new one when a case changes its state or its owner."""
     if before is not None and (before.state, before.returned) == (case.state, case.returned):
+        has_new_owner = (before.next_roles, before.accusation) != (case.next_roles, case.accusation)
+        if has_new_owner and (wait := uow.store(WaitStore).get(case.case_id)):
+            uow.store(WaitStore).put(case.case_id, reassigned(wait, case))
         return
     if has_time_limit(case):
         calendar = uow.store(WorkingYears).calendar

@@ -45,7 +45,7 @@ from contracts.intake.views.cases import Timeline as TimelineView
 from contracts.vocabulary import Evidence, Role
 from services.intake.case import reads
 from services.intake.case.actions import actions_of
-from services.intake.case.authority import authorize, location_visibility, visibility_of
+from services.intake.case.authority import location_visibility, visibility_of
 from services.intake.case.case import Case
 from services.intake.case.disclosure import (
     OF_OTHER_RESIDENTS,
@@ -117,7 +117,7 @@ def reporter_to_call(database: Database, principal: Principal, query: GetReporte
     """
     with database.reading() as connection:
         case = _load_visible(connection, principal, query.case_id).case
-    authorize(principal, case.roles_for(Step.RECORD_ATTEMPT), case.access_scope)
+    case.role_of(principal, Step.RECORD_ATTEMPT)
     if Step.RECORD_ATTEMPT not in CASE.commands_in(case.state):
         raise IllegalTransition(case.state, Step.RECORD_ATTEMPT)
     if case.reporter_id is None:

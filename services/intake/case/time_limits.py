@@ -40,7 +40,8 @@ class CurrentDeadline(NamedTuple):
 class Wait(msgspec.Struct, frozen=True, kw_only=True):
     """The time limit of a case's current state.
 
-    `card` is the last reminder card (yellow or red) that was issued, if any.
+    `card` is the last reminder card (yellow or red) that was issued, if any. The roles `also_for` may act
+    too; None in a limit that release 0.3.1 or earlier has set.
     """
 
     case_id: UUID
@@ -52,6 +53,7 @@ class Wait(msgspec.Struct, frozen=True, kw_only=True):
     provisional: bool
     calendar_version: str
     card: Card | None = None
+    also_for: tuple[By, ...] | None = ()
 
 
 def _limits_by_state() -> dict[State, tuple[Limit, Limit]]:
@@ -92,7 +94,12 @@ def conference_due(referred_at: datetime, calendar: Calendar) -> Due:
 
 def responsible_role(case: Case) -> By:
     """Return the role that must act before the current state's time limit expires."""
-    return By.DISPATCHER if case.confidential and case.state is State.CHECKED else _WAITS_FOR[case.state]
+    return case.next_roles[-1] if case.next_roles else case.acting(_WAITS_FOR[case.state])
+
+
+def reassigned(wait: Wait, case: Case) -> Wait:
+    """Return a time limit with the roles for which its case waits now."""
+    return msgspec.structs.replace(wait, waits_for=responsible_role(case), also_for=case.next_roles[:-1])
 
 
 def wait_of(case: Case, calendar: Calendar, *, known_at: datetime | None = None) -> Wait | None:
@@ -109,6 +116,7 @@ def wait_of(case: Case, calendar: Calendar, *, known_at: datetime | None = None)
         case_id=case.case_id,
         state=case.state,
         waits_for=responsible_role(case),
+        also_for=case.next_roles[:-1],
         since=since,
         due_at=ends.at,
         yellow_at=ends.at if limit is None else yellow_at(since, ends.at, limit, calendar),

@@ -20,7 +20,7 @@ from services.intake.case.persistence import is_followed, save
 from services.intake.case.repository import CaseStore, StoredTimelines, Timeline, WaitStore
 from services.intake.case.seal import SALT_BYTES
 from services.intake.case.steps import archiving, restoring, triage
-from services.intake.case.time_limits import card_due, remind, wait_of
+from services.intake.case.time_limits import card_due, reassigned, remind, wait_of
 
 log = structlog.get_logger()
 _BATCH = 100
@@ -68,11 +68,15 @@ def _adopt_orphans(database: Database) -> int:
         untimed = cases.lock_without_time_limit(limit=_BATCH)
         for case in untimed:
             waits.put(case.case_id, wait_of(case, uow.store(WorkingYears).calendar, known_at=uow.now))
+        unassigned = cases.lock_unassigned(limit=_BATCH)
+        for case in unassigned:
+            if wait := waits.get(case.case_id):
+                waits.put(case.case_id, reassigned(wait, case))
         stranded = cases.lock_merged_into_cancelled(limit=_BATCH)
         for case in stranded:
             number, ended = leave_master(case, uow)
             save(restoring.release(case, master_number=number, ended=ended, now=uow.now), uow)
-        return max(len(untimed), len(stranded))
+        return max(len(untimed), len(unassigned), len(stranded))
 
 
 def _system_context() -> Context:

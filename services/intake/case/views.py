@@ -19,8 +19,9 @@ from services.intake.case.time_limits import Wait, current_deadline
 _PICTURES = frozenset({MediaKind.PHOTO, MediaKind.VIDEO})
 # Details of timeline entries that contain what people wrote.
 _FREE_TEXT = frozenset({"reason", "afar_reason", "question", "answer", "text"})
-# That a reporter is not on the register would point to the one tenant of a building.
-_OF_REPORTER = _FREE_TEXT | {"guest"}
+# That a reporter is not on the register would point to the one tenant of a building, and a split case
+# may be a complaint.
+_OF_REPORTER = _FREE_TEXT | {"guest", "other", "other_id"}
 # Details that anybody may read in the published cases too.
 _PUBLIC = frozenset({"department"})
 
@@ -48,6 +49,7 @@ def view_of(case: Case, principal: Principal, disclosure: Disclosure, extras: Ca
         "mine": case.is_reported_by(principal.account),
         "withheld": disclosure.access in {Access.REDACTED, Access.PROGRESS},
         "evidence": _evidence_references(case.documents),
+        "verifier": case.verifiers[0],
         "supporters": extras.supporters,
         "attempts": len(case.attempts),
         "tried": case.attempts,
@@ -122,7 +124,7 @@ def entry_view(entry: Entry, disclosure: Disclosure) -> TimelineEntry:
             pass
         case Access.MASKED:
             detail = {name: masked(value) if name in _FREE_TEXT else value for name, value in detail.items()}
-        case Access.REDACTED if entry.step is Step.CORRECT_RESULT:
+        case Access.REDACTED if entry.step is Step.CORRECT_RESULT and disclosure.results:
             pass  # It is read with the result, which is not the reporter's either.
         case Access.REDACTED:
             detail = {name: value for name, value in detail.items() if name not in _OF_REPORTER}

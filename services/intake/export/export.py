@@ -147,6 +147,7 @@ def _export_visibility(principal: Principal) -> Visibility:
         reporter_id=None,
         department=None,
         confidential=visibility_of(principal).confidential,
+        roles=principal.roles,
     )
     if not visibility.district and visibility.community is None:
         raise Forbidden("exports are for dispatchers, inspectors and clerks")

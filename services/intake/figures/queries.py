@@ -22,6 +22,8 @@ from chassis.working_time import working_days_between
 from contracts.intake.queries import GetFigures, ListFigureCases, RankCommunities
 from contracts.intake.views import figures as views
 from contracts.vocabulary import Role
+from services.intake.case.authority import is_staff_for
+from services.intake.case.repository import CaseStore
 from services.intake.figures import reads
 from services.intake.figures.formulas import (
     CAPACITY,
@@ -197,6 +199,7 @@ def figure_cases(database: Database, principal: Principal, query: ListFigureCase
         found = reads.counted_cases(
             connection, (scope, group), formula, period, now=now, after=after, limit=limit + 1
         )
+        known = CaseStore.find(connection, [each.case_id for each in found])
     cases, further = _CURSORS.page(found, limit, lambda last: _Cursor(last.day, last.case_id))
     return views.FigureCases(
         scope=scope,
@@ -204,7 +207,11 @@ def figure_cases(database: Database, principal: Principal, query: ListFigureCase
         figure=query.figure,
         numerator_of=formula.numerator,
         denominator_of=formula.denominator,
-        items=tuple(views.FigureCase(**each._asdict()) for each in cases),
+        items=tuple(
+            views.FigureCase(**each._asdict())
+            for each in cases
+            if is_staff_for(principal, known[each.case_id].access_scope)
+        ),
         next_cursor=further,
     )
 

@@ -25,8 +25,9 @@ from contracts.intake.views.hotline import (
     HistoryReceipt,
     ticket_key,
 )
+from contracts.procedures import Procedure
 from contracts.vocabulary import Role
-from services.intake.case.authority import location_visibility, visibility_of
+from services.intake.case.authority import as_reader, location_visibility, visibility_of
 from services.intake.case.search.terms import keys_of, normalise, parse_search
 
 MOST = 50
@@ -123,6 +124,7 @@ def find(database: Database, principal: Principal, query: FindHistory) -> Histor
 
     The hotline finds those of the whole district. Raises: Forbidden, Invalid.
     """
+    principal = as_reader(principal, Procedure.REPAIR)
     sees, places = visibility_of(principal), location_visibility(principal)
     if not (sees.district or sees.calls or sees.community):
         raise Forbidden

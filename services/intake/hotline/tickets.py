@@ -26,6 +26,7 @@ from contracts.intake.views.hotline import TicketCase, TicketCases, TicketReceip
 from contracts.limits import EXCERPT_CHARACTERS
 from contracts.vocabulary import Role
 from services.intake.case import handlers, reads
+from services.intake.case.authority import visibility_of
 from services.intake.case.case import Case
 from services.intake.case.confidentiality_handlers import mark_for_caller
 from services.intake.case.disclosure import OF_OTHER_RESIDENTS, Access, disclosure_for, visible_copy
@@ -213,6 +214,8 @@ def _views(connection: Connection, found: Sequence[Ticket], principal: Principal
             corrections[main.case_id].append(entry.detail["text"])
     views = []
     for each in found:
+        if not visibility_of(principal).sees(cases[each.case_id].access_scope):
+            continue
         main = cases[main_ids[each.case_id]]
         views.append(_view(each, cases[each.case_id], main, principal, corrections[main.case_id]))
     return TicketCases(items=tuple(views))

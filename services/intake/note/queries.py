@@ -14,7 +14,7 @@ from contracts.intake.views import notes as views
 from contracts.limits import EXCERPT_CHARACTERS
 from services.distance import square
 from services.intake.case import reads
-from services.intake.case.authority import authorize, is_staff_for
+from services.intake.case.authority import is_staff_for
 from services.intake.case.case import Case
 from services.intake.case.disclosure import may_read
 from services.intake.case.lifecycle import Step
@@ -79,7 +79,7 @@ def _load_for_staff(connection: Connection, principal: Principal, case_id: UUID)
 def _may_call_reporter(principal: Principal, case: Case) -> bool:
     """Return whether the caller makes the return visit, and so may know the reporter."""
     try:
-        authorize(principal, case.roles_for(Step.RECORD_ATTEMPT), case.access_scope)
+        case.role_of(principal, Step.RECORD_ATTEMPT)
     except Forbidden:
         return False
     return True

@@ -165,7 +165,9 @@ def current_cases(database: Database, principal: Principal, query: ListCurrentCa
         now = cell_now(connection)
         end_of_today = first_moment(local_day(now) + A_DAY)
         due = {None: None, "late": DueRange(None, now), "today": DueRange(now, end_of_today)}[query.due]
-        found = reads.current_cases(connection, query, due=due, after=after, limit=query.limit + 1)
+        found = reads.current_cases(
+            connection, query, principal.roles, due=due, after=after, limit=query.limit + 1
+        )
     items, further = _CURSORS.page(found, query.limit, lambda last: _Cursor(last.reported_at, last.case_id))
     return CurrentCases(items=items, next_cursor=further)
 

@@ -12,7 +12,7 @@ from contracts.intake.views.danger import LiveDanger
 from contracts.intake.views.figures import CurrentCase, Movement
 from contracts.limits import EXCERPT_CHARACTERS
 from services.intake.case.lifecycle import SIX_STEPS, STILL_OPEN, UNRESOLVED, State, Step
-from services.intake.case.lists.conditions import IS_CONFIDENTIAL
+from services.intake.case.lists.conditions import IS_COMPLAINT, IS_CONFIDENTIAL, is_read_by, unless_kept_from
 from services.intake.figures.tally import WHOLE_DISTRICT, Scope
 
 # Cases that are alike are counted first, and added up by each of the four: one pass, and few rows to fetch.
@@ -39,20 +39,22 @@ WHERE scope = %(scope)s AND grp = %(group)s AND {time} >= %(since)s
 # The overview is shown on walls, so nobody gets a confidential report here.
 _BEHIND = f"""
 SELECT now.*, c.number, c.category, left(
-    CASE WHEN {IS_CONFIDENTIAL} THEN coalesce(c.redaction ->> 'text', '') ELSE c.text END, %(excerpt)s
+    CASE WHEN NOT {{readable}} THEN ''
+    WHEN {IS_CONFIDENTIAL} THEN coalesce(c.redaction ->> 'text', '') ELSE c.text END, %(excerpt)s
 ) AS excerpt
 FROM (SELECT * FROM current_case WHERE {{terms}} ORDER BY reported_at, case_id LIMIT %(limit)s) AS now
 JOIN cases AS c USING (case_id) ORDER BY now.reported_at, case_id
 """  # noqa: S608 - our own words
+_SEEN = "(SELECT {} FROM cases AS c WHERE c.case_id = current_case.case_id)"
 _AT_STEP = {
     step: [state for state, its_step in SIX_STEPS.items() if its_step == step] for step in SIX_STEPS.values()
 }
-_LATEST = """
+_LATEST = f"""
 SELECT c.case_id, latest.at, latest.state, c.category, c.community
 FROM (SELECT * FROM case_timeline ORDER BY txid DESC LIMIT %(read)s) AS latest JOIN cases AS c USING (case_id)
-WHERE latest.step = ANY(%(steps)s) AND NOT latest.late
+WHERE latest.step = ANY(%(steps)s) AND NOT latest.late AND NOT {IS_COMPLAINT}
 ORDER BY latest.txid DESC, latest.position DESC
-"""
+"""  # noqa: S608 - our own words
 _DANGERS = f"""
 SELECT c.case_id, coalesce((c.alarm ->> 'since')::timestamptz, c.reported_at) AS since,
     CASE WHEN NOT {IS_CONFIDENTIAL} THEN c.alarm ->> 'kind' END AS kind,
@@ -63,7 +65,8 @@ FROM cases AS c, LATERAL (
     SELECT c.danger_due_at IS NULL AND c.danger_status IS DISTINCT FROM 'suspected' AND NOT c.returned AS sent
 ) AS rescue
 WHERE c.danger AND c.closed_at IS NULL AND c.aside_at IS NULL AND c.rescue_id IS NULL
-AND c.state = ANY(%(states)s) AND (sent OR (c.alarm -> 'denied' = 'true') IS NOT TRUE)
+AND NOT {IS_COMPLAINT} AND c.state = ANY(%(states)s)
+AND (sent OR (c.alarm -> 'denied' = 'true') IS NOT TRUE)
 ORDER BY c.beyond_limit, certain DESC, signed, since LIMIT 100
 """  # noqa: S608 - our own words
 # Many entries of the timeline are no step forward.
@@ -122,6 +125,7 @@ def counts_by_group(connection: Connection, *, now: datetime, tomorrow: datetime
 def current_cases(
     connection: Connection,
     query: ListCurrentCases,
+    roles: frozenset[str],
     *,
     due: DueRange | None,
     after: tuple[datetime, UUID] | None,
@@ -133,13 +137,16 @@ def current_cases(
     places = {name: getattr(query, name) for name in ("community", "grid", "department")}
     params |= {name: code for name, code in places.items() if code is not None}
     terms = ["state = ANY(%(states)s)", *(f"{name} = %({name})s" for name in places if name in params)]
+    terms.append(_SEEN.format(unless_kept_from(roles)))
     if due is not None:
         params |= due._asdict()
         terms += ["due_at < %(until)s", *(["due_at >= %(since)s"] if due.since is not None else [])]
     if after is not None:
         params |= {"after_at": after[0], "after_id": after[1]}
         terms.append("(reported_at, case_id) > (%(after_at)s, %(after_id)s)")
-    return direct.values(connection, CurrentCase, _BEHIND.format(terms=" AND ".join(terms)), params)
+    return direct.values(
+        connection, CurrentCase, _BEHIND.format(terms=" AND ".join(terms), readable=is_read_by(roles)), params
+    )
 
 
 def count_archived(connection: Connection) -> int:

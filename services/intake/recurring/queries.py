@@ -9,6 +9,7 @@ from contracts.intake.views.recurring import ProblemCase, RecurringProblem, Recu
 from contracts.limits import EXCERPT_CHARACTERS
 from services.intake.case.authority import may_see_location
 from services.intake.case.case import Case
+from services.intake.case.disclosure import may_read
 from services.intake.case.repository import CaseStore
 from services.intake.recurring import course, reads
 from services.intake.recurring.repository import Problems, stored_marker
@@ -50,7 +51,7 @@ def _case_view(case: Case, principal: Principal) -> ProblemCase:
     return ProblemCase(
         case_id=case.case_id,
         number=case.number,
-        excerpt=case.text[:EXCERPT_CHARACTERS],
+        excerpt=case.text[:EXCERPT_CHARACTERS] if may_read(principal, case) else "",
         state=case.state,
         reported_at=case.reported_at,
         closed_at=case.closed_at,

@@ -13,20 +13,26 @@ from chassis.refusal import Invalid, NotFound
 from contracts.intake.recurring_queries import ListRecurringProblems
 from contracts.intake.views.recurring import ProblemSummary
 from contracts.limits import EXCERPT_CHARACTERS
-from services.intake.case.authority import visibility_of
+from contracts.procedures import Procedure
+from services.intake.case.authority import as_reader, visibility_of
+from services.intake.case.lists.conditions import PROCEDURE
 from services.intake.case.time_limits import conference_due
 from services.intake.recurring.problem import FEWEST_CASES, PERIOD
 from services.intake.recurring.repository import ELIGIBLE, eligibility
 
 # The place is shown only if it stands in a text that the caller may read.
 _SUMMARIES = f"""
-SELECT page.*, (SELECT left(text, :excerpt) FROM cases WHERE case_id = page.case_ids[1]) AS excerpt, (
+SELECT page.*, (
+    SELECT CASE WHEN {PROCEDURE} = '{Procedure.REPAIR}' OR :centre THEN left(text, :excerpt) ELSE '' END
+    FROM cases AS c WHERE case_id = page.case_ids[1]
+) AS excerpt, (
     SELECT max(CAST(decision ->> 'at' AS timestamptz))
     FROM recurring_problem AS p, jsonb_array_elements(p.decisions) AS decision
     WHERE p.problem_id = page.problem_id AND p.status = 'referred' AND decision ->> 'step' = 'referred'
 ) AS referred_at FROM (
 SELECT * FROM (
-    SELECT problem_id, status, CASE WHEN bool_or(strpos(text, place) > 0) THEN place ELSE '' END AS place,
+    SELECT problem_id, status,
+        CASE WHEN :excerpt > 0 AND bool_or(strpos(text, place) > 0) THEN place ELSE '' END AS place,
         mode() WITHIN GROUP (ORDER BY grid) AS grid, mode() WITHIN GROUP (ORDER BY category) AS category,
         array_agg(case_id ORDER BY reported_at DESC, case_id) AS case_ids, count(*) AS size,
         count(*) FILTER (WHERE closed_at IS NULL AND aside_at IS NULL) AS open,
@@ -78,12 +84,13 @@ def referred(connection: Connection, principal: Principal) -> list[ProblemSummar
 def _read(connection: Connection, principal: Principal, sql: str, **given: object) -> list[ProblemSummary]:
     visible, now = visibility_of(principal), cell_now(connection)
     parameters = {
+        "centre": visible.confidential,
         "district": visible.district,
         "communities": [visible.community or "", *visible.inherited],
         "recent": now - PERIOD,
         "previous": now - 2 * PERIOD,
         "fewest": FEWEST_CASES,
-        "excerpt": EXCERPT_CHARACTERS,
+        "excerpt": EXCERPT_CHARACTERS if as_reader(principal, Procedure.REPAIR).roles else 0,
     }
     rows = connection.execute(sa.text(sql), {**eligibility(connection), **parameters, **given})
     found = [msgspec.convert(dict(row), ProblemSummary) for row in rows.mappings()]

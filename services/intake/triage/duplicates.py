@@ -35,7 +35,7 @@ CROSS JOIN LATERAL (
     SELECT * FROM cases
     WHERE closed_at IS NULL AND aside_at IS NULL AND community = report.community AND reported_at > %(since)s
     AND (state NOT IN ('reported', 'awaiting_reporter')) = kind.is_classified
-    AND case_id <> report.id AND (
+    AND accusation ->> 'role' IS NULL AND case_id <> report.id AND (
         grid = report.grid
         OR (longitude_deg BETWEEN report.west AND report.east
             AND latitude_deg BETWEEN report.south AND report.north)

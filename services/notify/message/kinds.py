@@ -144,6 +144,7 @@ STAYS: dict[AnyTemplate, str] = {
     Template.URGED_BY_INSPECTOR: _AT_WORK,
     Template.CENTRE_PROGRESS: _AT_WORK,
     Template.PROGRESS_REPORTED: _AT_WORK,
+    Template.COMPLAINT: _AT_WORK,
     Template.TO_REDACT: _AT_WORK,
     Template.TO_CHECK: _AT_WORK,
     Template.TO_VISIT: _AT_WORK,

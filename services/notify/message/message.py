@@ -19,7 +19,15 @@ from contracts.dispatch.events import (
 from contracts.intake.events import CaseDangerEscalated, CaseEvent, CaseHandedOver
 from contracts.vocabulary import Role
 from services.notify.message.followers import NOBODY, CaseFollowers
-from services.notify.message.rules import NotifiedEvent, Rule, To, relations, resolve_recipient, rules_of
+from services.notify.message.rules import (
+    NotifiedEvent,
+    Rule,
+    To,
+    accused_relations,
+    relations,
+    resolve_recipient,
+    rules_of,
+)
 from services.notify.reference.relations import Relation
 from services.notify.texts.keys import AnyTemplate
 from services.notify.texts.variants import figures_of
@@ -67,8 +75,11 @@ def notes(event: NotifiedEvent, people: People, followers: CaseFollowers = NOBOD
     category = event.category if isinstance(event, WorkOrderEvent) else _category_of(event)
     figures = figures_of(event)
     notified: set[UUID] = set()
+    accused = {person for relation in accused_relations(event) for person in people(relation)}
     for rule in rules_of(event):
         concerned = _recipients(rule, event, people, followers) - notified
+        if rule.to is not To.REPORTER:
+            concerned -= accused
         notified |= concerned
         for person in sorted(concerned):
             yield Note(

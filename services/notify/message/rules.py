@@ -9,6 +9,7 @@ from contracts.dispatch import events as dispatch
 from contracts.dispatch.events import SupervisionChange, SupervisionChanged, WorkOrderEvent
 from contracts.intake import events as intake
 from contracts.intake.events import CaseEvent
+from contracts.procedures import UNRESTRICTED, Restriction
 from contracts.vocabulary import Card, DeadlineReason, MediaKind, Role
 from services.notify.reference.relations import Relation
 from services.notify.texts.templates import Template
@@ -35,6 +36,8 @@ class To(StrEnum):
     CLERK = "clerk"  # of the case's community
     DISPATCHER = "dispatcher"
     ARCHIVIST = "archivist"
+    INSPECTOR = "inspector"
+    NEXT = "next"  # those who check the result or make the return visit
     LEAD = "lead"  # the officers of the lead department 主办
     CO_HANDLERS = "co_handlers"  # the officers of the co-handling departments 协办
     PARTY = "party"  # the officers of the department that a warning card or a part of the order concerns
@@ -235,6 +238,7 @@ RULES: dict[type[NotifiedEvent], tuple[Rule, ...]] = {
         Rule(To.DISPATCHER, Template.TO_HEAR, _is_spoken),
         Rule(To.DISPATCHER, Template.TO_CLASSIFY, _awaits_category),
         Rule(To.DISPATCHER, Template.TO_REDACT, _needs_redaction),
+        Rule(To.INSPECTOR, Template.COMPLAINT, lambda event: restriction_of(event).is_complaint),
     ),
     intake.CaseReporterAsked: (Rule(To.REPORTER, Template.ASKED),),
     intake.CaseReporterAnswered: (
@@ -253,7 +257,7 @@ RULES: dict[type[NotifiedEvent], tuple[Rule, ...]] = {
         Rule(To.DISPATCHER, Template.DANGER, _adds_a_danger),
         Rule(To.DISPATCHER, Template.TEXT_ADDED, _is_added_in_confidence),
         Rule(To.LEAD, Template.ORDER_TEXT_ADDED, _added_during("classified", "in_progress", "suspended")),
-        Rule(To.GRID_WORKER, Template.TEXT_ADDED, _added_during("answered")),
+        Rule(To.NEXT, Template.TEXT_ADDED, _added_during("answered")),
         Rule(
             To.DISPATCHER,
             Template.TEXT_ADDED,
@@ -332,13 +336,12 @@ RULES: dict[type[NotifiedEvent], tuple[Rule, ...]] = {
     intake.CaseSuspended: (Rule(To.REPORTER, Template.SUSPENDED),),
     intake.CaseResumed: (Rule(To.REPORTER, Template.RESUMED),),
     intake.CaseAnswered: (
-        Rule(To.GRID_WORKER, Template.TO_CHECK),
+        Rule(To.NEXT, Template.TO_CHECK),
         Rule(To.REPORTER, Template.ANSWERED),
         Rule(To.SUPPORTERS, Template.SUPPORTED_ANSWERED),
     ),
     intake.CaseChecked: (
-        Rule(To.CLERK, Template.TO_VISIT, _is_not_confidential),
-        Rule(To.DISPATCHER, Template.TO_VISIT, _is_confidential),
+        Rule(To.NEXT, Template.TO_VISIT),
         Rule(To.REPORTER, Template.CHECKED),
     ),
     intake.CaseReworked: (Rule(To.REPORTER, Template.REWORKED),),
@@ -436,21 +439,54 @@ def resolve_recipient(to: To, event: NotifiedEvent) -> To:
 def relations(to: To, event: NotifiedEvent) -> tuple[Relation, ...]:
     """Return the relations by which to look up recipients; none for reporters and supporters."""
     match resolve_recipient(to, event):
-        case To.GRID_WORKER:
-            return (Relation(Role.GRID_WORKER, event.grid),)
-        case To.CLERK:
-            return (Relation(Role.CLERK, event.community),)
-        case To.DISPATCHER | To.ARCHIVIST as role:
-            return (Relation(Role(role)),)
+        case To.GRID_WORKER | To.CLERK | To.DISPATCHER | To.ARCHIVIST | To.INSPECTOR as role:
+            return _staff(event, Role(role))
+        case To.NEXT:
+            return _staff(event, *_next_roles(event))
         case To.ON_DUTY:
             return (Relation(Role.DISPATCHER), Relation(Role.INSPECTOR))
         case To.LEAD | To.CO_HANDLERS | To.PARTY | To.RETURNED_BY:
-            codes = _recipient_departments(to, event)
+            codes = [
+                each for each in _recipient_departments(to, event) if not restriction_of(event).bars(each)
+            ]
             staff = (Role.CLERK, Role.COMMITTEE) if COMMUNITY_WORK in codes else ()
             officers = (Relation(Role.DEPARTMENT, code) for code in codes)
             return (*officers, *(Relation(role, event.community) for role in staff))
         case _:
             return ()
+
+
+def restriction_of(event: NotifiedEvent) -> Restriction:
+    """Return what limits access to an event's case."""
+    return event.restriction or UNRESTRICTED
+
+
+def accused_relations(event: NotifiedEvent) -> list[Relation]:
+    """Return the relations of those who hear nothing of a case, whatever other roles they have."""
+    role, department = restriction_of(event).accused_role, restriction_of(event).accused_department
+    return [
+        *([Relation(role)] if role else []),
+        *([Relation(Role.DEPARTMENT, department)] if department else []),
+    ]
+
+
+def _next_roles(event: NotifiedEvent) -> tuple[Role, ...]:
+    if isinstance(event, intake.CaseAnswered | intake.CaseChecked) and event.next_roles:
+        return event.next_roles
+    if isinstance(event, intake.CaseChecked):
+        return (Role.DISPATCHER if event.confidential else Role.CLERK,)
+    return (restriction_of(event).rules.verifier,)
+
+
+def _staff(event: NotifiedEvent, *roles: Role) -> tuple[Relation, ...]:
+    """Return the relations of roles or their stand-ins; local staff hear only of what they may read."""
+    restriction, places = restriction_of(event), {Role.GRID_WORKER: event.grid, Role.CLERK: event.community}
+    is_alarm = _is_danger(event) or isinstance(event, DANGER_ANSWERS)
+    told = restriction.rules.sees if is_alarm else restriction.rules.reads
+    acting = map(restriction.acting, roles)
+    return tuple(
+        Relation(role, places.get(role, "")) for role in acting if role in told or role not in places
+    )
 
 
 def _recipient_departments(to: To, event: NotifiedEvent) -> tuple[str, ...]:
@@ -476,7 +512,10 @@ def _departments_of_order(to: To, event: WorkOrderEvent) -> tuple[str, ...]:
 
 def required_relations(event: NotifiedEvent) -> list[Relation]:
     """Return all relations needed to find the recipients of an event."""
-    return [relation for rule in rules_of(event) for relation in relations(rule.to, event)]
+    return [
+        *(each for rule in rules_of(event) for each in relations(rule.to, event)),
+        *accused_relations(event),
+    ]
 
 
 def needs_followers(event: NotifiedEvent) -> bool:

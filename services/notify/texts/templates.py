@@ -12,6 +12,7 @@ class Template(StrEnum):
 
     REPORTED = "case.reported"
     TO_REDACT = "case.to_redact"
+    COMPLAINT = "case.complaint"
     TO_HEAR = "case.to_hear"
     TO_HEAR_NOW = "case.to_hear_now"
     TO_CLASSIFY = "case.to_classify"
@@ -116,6 +117,10 @@ class Text(NamedTuple):
 
 CATALOGUE: dict[Template, Text] = {
     Template.REPORTED: Text("您反映的问题{subject}已收到。", "We have received your report {subject}."),
+    Template.COMPLAINT: Text(
+        "收到一件对工作人员的投诉{subject}，办结后由您核实。",
+        "Case {subject} is a complaint about staff; you will verify its result.",
+    ),
     Template.TO_HEAR: Text(
         "案件{subject}是语音上报，可能有险情，请尽快收听。",
         "Case {subject} has a recording, which may tell of a danger; please listen to it soon.",
@@ -177,12 +182,12 @@ CATALOGUE: dict[Template, Text] = {
     ),
     Template.RESUMED: Text("您反映的问题{subject}已恢复办理。", "Work on your case {subject} has resumed."),
     Template.ANSWERED: Text(
-        "责任部门已处理您反映的问题{subject}，网格员会核查结果。",
-        "The department has dealt with your case {subject}; a grid worker will check the result.",
+        "责任部门已处理您反映的问题{subject}，我们会核查结果。",
+        "The department has dealt with your case {subject}; we will check the result.",
     ),
     Template.TO_CHECK: Text(
-        "案件{subject}已处置，请到现场核查。",
-        "Case {subject} has been dealt with; please check the result on site.",
+        "案件{subject}已处置，请核查办理结果。",
+        "Case {subject} has been dealt with; please check the result.",
     ),
     Template.CHECKED: Text(
         "您反映的问题{subject}已通过核查。请您评价，社区也会回访。",

@@ -149,6 +149,7 @@ COMMANDS = {
         intake.SupportCase(**_CASE),
         intake.MarkConfidential(**_CASE),
         intake.LiftConfidentiality(**_CASE),
+        intake.NameAccused(**_CASE, accused_department="CGJ"),
         intake.RedactCase(**_CASE, text="有居民反映楼下搭建彩钢房", with_place=True, with_files=True),
         intake.MergeCase(**_CASE, master_id=MASTER),
         *danger.COMMANDS,

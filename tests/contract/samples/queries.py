@@ -98,6 +98,7 @@ QUERIES = (
         handed_over=True,
         confidential=True,
         to_redact=True,
+        follow_up=True,
         unheard=True,
         live_danger=True,
         q="路灯",

@@ -147,9 +147,8 @@ def test_where_the_case_has_no_point_nobody_asks_for_one() -> None:
     assert check(a_case(state=State.ANSWERED, point=None), point=None).case.state is State.CHECKED
 
 
-@pytest.mark.parametrize("kind", [Kind.SERVICE, Kind.DISPUTE])
-def test_what_cannot_be_seen_needs_neither_point_nor_photo(kind: Kind) -> None:
-    case = a_case(state=State.ANSWERED, kind=kind)
+def test_what_cannot_be_seen_needs_neither_point_nor_photo() -> None:
+    case = a_case(state=State.ANSWERED, kind=Kind.SERVICE)
     assert check(case, point=None, evidence=()).case.state is State.CHECKED
 
 
@@ -199,8 +198,8 @@ def test_a_check_of_an_anonymous_case_may_fail_too() -> None:
     assert fail(a_case(state=State.ANSWERED, reporter_id=None)).case.state is State.CLASSIFIED
 
 
-@pytest.mark.parametrize("kind", list(Kind))
-def test_what_fails_is_shown_by_a_photo_whatever_it_is(kind: Kind) -> None:
+@pytest.mark.parametrize("kind", [Kind.EVENT, Kind.COMPONENT, Kind.SERVICE])
+def test_a_repair_that_fails_is_shown_by_a_photo_whatever_it_is(kind: Kind) -> None:
     case = a_case(state=State.ANSWERED, kind=kind)
     for evidence in ((), (a_photo(kind=MediaKind.VIDEO),)):
         with pytest.raises(EvidenceMissing):

@@ -63,6 +63,7 @@ def test_every_step_has_a_row_but_those_that_change_no_state() -> None:
         Step.REMIND,
         Step.MOVE,
         Step.STATE_DANGER,
+        Step.NAME_ACCUSED,
         Step.ESCALATE_DANGER,
         *of_confidentiality,
         *of_neighbours,

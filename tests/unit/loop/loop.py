@@ -94,7 +94,7 @@ class Loop:
     """Intake, dispatch and governance, one case, and the lines between them."""
 
     def __init__(self) -> None:
-        self.now = START
+        self.now, self.officers = START, OFFICERS
         self.case_id = UUID(int=1)
         self.master_id = UUID(int=2)
         self.services = {each.name: each for each in (_intake(), _dispatch(), _governance())}
@@ -324,7 +324,7 @@ def _handed_in(loop: Loop, *, by: str, kind: dispatch.StatementKind | None) -> d
         command = dispatch.HandInStatement(
             **common, statement_id=paper, kind=kind, legal_basis="《条例》第三条"
         )
-    receipt = loop.services["dispatch"].carry_out(command, OFFICERS[by], now=loop.now)
+    receipt = loop.services["dispatch"].carry_out(command, loop.officers[by], now=loop.now)
     names = ("result_id", "result_sha256") if kind is None else ("statement_id", "statement_sha256")
     return dict(zip(names, (paper, receipt.sha256), strict=True))
 

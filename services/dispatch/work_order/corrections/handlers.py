@@ -13,6 +13,7 @@ from contracts.intake.events import (
     CaseDangerDismissed,
     CaseEvent,
 )
+from contracts.procedures import UNRESTRICTED
 from services.dispatch.deadline.clock import clock_of
 from services.dispatch.responsibility.matrix import fits_a_rescue, limit_on
 from services.dispatch.responsibility.repository import Responsibilities
@@ -42,6 +43,7 @@ def category_corrected(event: CaseCategoryCorrected, uow: UnitOfWork) -> None:
         return
     record = _save_category(record, event, uow)
     if order.state is State.COMPLETED:
+        restrict(event, uow)
         return
     order = _resume_if_suspended(order, uow)
     if order.is_running and order.lead == event.lead:
@@ -80,6 +82,13 @@ def danger_dismissed(event: CaseDangerDismissed, uow: UnitOfWork) -> None:
     order = _flag_danger(event, uow)
     if order is not None and event.called_off:
         _recall_if_open(order, CALLED_OFF, uow)
+
+
+def restrict(event: CaseEvent, uow: UnitOfWork) -> None:
+    """Give the case's latest order, by which all its orders are shown, the event's restriction."""
+    record = uow.store(Cases).get(event.case_id)
+    if record is not None and (order := uow.store(Orders).get(record.order_id)) is not None:
+        save_order(msgspec.structs.replace(order, restriction=event.restriction or UNRESTRICTED), uow)
 
 
 def classified_again(event: CaseClassified, record: CaseRecord, uow: UnitOfWork) -> None:

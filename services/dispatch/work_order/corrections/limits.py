@@ -31,7 +31,13 @@ from services.dispatch.work_order.work_order import CaseRecord, WorkOrder
 def with_category(order: WorkOrder, case: AcceptedCaseEvent, limit: str) -> WorkOrder:
     """Return an order with what its case's category decides; the due times are unchanged."""
     return msgspec.structs.replace(
-        order, category=case.category, kind=case.kind, urgency=case.urgency, limit=limit, danger=case.danger
+        order,
+        category=case.category,
+        kind=case.kind,
+        urgency=case.urgency,
+        limit=limit,
+        danger=case.danger,
+        restriction=case.restriction or None,
     )
 
 

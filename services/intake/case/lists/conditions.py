@@ -8,8 +8,8 @@ import msgspec
 
 from chassis.masking import INDEXED_NUMBER
 from contracts.intake.views.cases import PageOrder
-from contracts.procedures import APPLICATIONS, PETITIONS, Procedure
-from contracts.vocabulary import WRONGDOING, Kind, Urgency
+from contracts.procedures import APPLICATIONS, PETITIONS, PROCEDURES, STAFF, Procedure
+from contracts.vocabulary import WRONGDOING, Kind, Role, Urgency
 from services.intake.case import guards
 from services.intake.case.authority import Visibility, own_cases_only
 from services.intake.case.lifecycle import STILL_OPEN, UNRESOLVED, By, State
@@ -46,15 +46,17 @@ _HANDED = """c.case_id = ANY(ARRAY(
 _EVER_IN = "(%(ever_in)s IN (c.community, c.grid) OR c.former_places ? %(ever_in)s)"
 _OF_STREET = "c.community = ANY(ARRAY(SELECT code FROM places WHERE street = %(street)s))"
 # As `Case.procedure` says it.
+IS_COMPLAINT = f"(c.accusation IS NOT NULL OR c.category IS NOT DISTINCT FROM '{WRONGDOING}')"
 PROCEDURE = f"""CASE
-    WHEN c.category = '{WRONGDOING}' THEN '{Procedure.COMPLAINT}'
+    WHEN {IS_COMPLAINT} THEN '{Procedure.COMPLAINT}'
     WHEN c.category IN {APPLICATIONS} THEN '{Procedure.APPLICATION}'
     WHEN c.kind = '{Kind.DISPUTE}' OR c.urgency = '{Urgency.MEDIATION}' THEN '{Procedure.DISPUTE}'
-    WHEN c.urgency = '{Urgency.PETITION}' OR starts_with(c.category, '{PETITIONS}') THEN '{Procedure.PETITION}'
+    WHEN c.urgency = '{Urgency.PETITION}' OR starts_with(c.category, '{PETITIONS}')
+        THEN '{Procedure.PETITION}'
     ELSE '{Procedure.REPAIR}'
 END"""
 # As `Case.confidential` says it.
-IS_CONFIDENTIAL = f"(c.confidential_by IS NOT NULL OR c.category IS NOT DISTINCT FROM '{WRONGDOING}')"
+IS_CONFIDENTIAL = f"(c.confidential_by IS NOT NULL OR {IS_COMPLAINT})"
 _TO_REDACT = f"{IS_CONFIDENTIAL} AND c.redaction IS NULL AND c.lead IS NOT NULL AND {_UNFINISHED}"
 # As `Case.unheard` says it.
 _UNHEARD = f"""{_UNFINISHED} AND c.rescue_of IS NULL
@@ -70,6 +72,13 @@ _READABLE = """CASE
     WHEN {as_staff} THEN w.{column}
     ELSE regexp_replace(w.{column}, %(indexed_number)s, ' ', 'g')
 END"""
+# As `Case.role_of` says it.
+_FOLLOW_UP = f"""{_UNFINISHED} AND EXISTS (
+    SELECT FROM case_wait AS due WHERE due.case_id = c.case_id
+    AND (due.state IN ('answered', 'checked') OR due.waits_for = '{By.INSPECTOR}')
+    AND (due.waits_for = ANY(%(own_roles)s) OR due.also_for ?| %(own_roles)s)
+) AND (c.interests -> 'workers' ? %(follow_up)s::uuid::text) IS NOT TRUE
+AND (c.state = 'checked' AND c.reporter_id = %(follow_up)s) IS NOT TRUE"""
 _IS_CALL = f"c.reported_by = '{By.HOTLINE}'"
 _IS_RELAYED = f"c.reported_by IN ('{By.HOTLINE}', '{By.CLERK}')"
 # The search index has no key for calls.
@@ -152,11 +161,13 @@ def filter_condition(listing: Listing, behind: Cursor | None) -> str:
         terms += ["c.state = 'closed'", _index_hint(State.CLOSED), _ARCHIVABLE]
     by_value = {
         _HANDED: listing.filters.handed_to,
+        _FOLLOW_UP: listing.filters.follow_up,
         _EVER_IN: listing.filters.ever_in,
         _OF_STREET: listing.filters.street,
     }
     terms += [term for term, value in by_value.items() if value is not None]
     terms += _confidentiality_conditions(listing.filters)
+    terms += _procedure_conditions(listing)
     if listing.filters.to_redact:
         terms.append(_TO_REDACT)
     if listing.filters.unheard:
@@ -168,6 +179,41 @@ def filter_condition(listing: Listing, behind: Cursor | None) -> str:
     if behind is not None:
         terms.append(after_cursor("c", listing))
     return " AND ".join(terms) or "true"
+
+
+def unless_kept_from(roles: frozenset[str]) -> str:
+    """Return the SQL condition that a case is no complaint which is kept from staff with these roles."""
+    sees = roles & PROCEDURES[Procedure.COMPLAINT].sees
+    among = "true" if sees - {Role.HOTLINE} else _IS_CALL if sees else "false"
+    held = ", ".join(f"'{each}'" for each in Role if each in roles) or "NULL"
+    return f"(NOT {IS_COMPLAINT} OR ({among} AND (c.accusation ->> 'role' IN ({held})) IS NOT TRUE))"
+
+
+def is_read_by(roles: frozenset[str]) -> str:
+    """Return the SQL condition that a case's procedure lets staff with these roles read its words."""
+    read = [f"'{name}'" for name, rules in PROCEDURES.items() if rules.reads & roles]
+    return (
+        "true" if len(read) == len(PROCEDURES) else f"{PROCEDURE} IN ({', '.join(read)})" if read else "false"
+    )
+
+
+def _procedure_conditions(listing: Listing) -> Iterator[str]:
+    """Keep complaints from the accused, and out of a search the cases whose words the caller may not read."""
+    roles, department, sought = (
+        listing.visibility.roles,
+        listing.visibility.department,
+        listing.filters.sought,
+    )
+    own = "c.reporter_id = %(own_account)s::uuid"
+    if department is not None:
+        yield "(c.accusation ->> 'department' = %(own_department)s) IS NOT TRUE"
+        own += f" OR (NOT {IS_COMPLAINT} AND c.lead = %(own_department)s)"
+    if roles.isdisjoint(STAFF):
+        return
+    yield f"({unless_kept_from(roles)} OR {own})"
+    if sought is not None:
+        by_number = " AND ".join(f"strpos(c.number, %(word_{at})s) > 0" for at in range(len(sought.words)))
+        yield f"({is_read_by(roles)} OR {own} OR ({by_number}))"
 
 
 def _confidentiality_conditions(filters: Filters) -> Iterator[str]:
@@ -308,6 +354,9 @@ def sql_parameters(listing: Listing) -> dict[str, Any]:
     parameters |= {f"filter_{name}": value for name, value in _period_parameters(filters).items()}
     parameters |= {f"visibility_{each.name}": each.value for each in _visibility_rules(visibility)}
     parameters |= {f"place_{each.name}": each.value for each in _visibility_rules(listing.places)}
+    parameters |= {"own_account": visibility.reporter_id, "own_department": listing.visibility.department}
+    if filters.follow_up is not None:
+        parameters |= {"follow_up": filters.follow_up, "own_roles": sorted(visibility.roles)}
     if filters.archivable:
         parameters |= {"settled": sorted(guards.NOTHING_TO_ADD), "resting": guards.REOPENING_PERIOD}
     if filters.handed_to is not None:

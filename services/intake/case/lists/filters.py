@@ -29,12 +29,12 @@ class Filters(msgspec.Struct, frozen=True, kw_only=True):
     `until` (exclusive) limit the report time.
 
     `unfinished` selects cases that are neither closed nor set aside. `archivable` selects cases that the
-    archivist can archive now. `handed_to` selects cases last handed over to that colleague. `ever_in` selects
-    cases that are, or once were, in that community or grid. `to_redact` selects confidential cases that are
-    assigned to a department but not yet redacted. `callers` selects what the hotline took from these people.
-    `street` selects the cases of the communities that belong to the street office of this name.
-    `window_reports`, unless None, leaves out all confidential cases but these. `related` adds related cases
-    after the exact matches of a search.
+    archivist can archive now. `handed_to` selects cases last handed over to that colleague. `follow_up`
+    selects those that this account may check or ask about. `ever_in` selects cases that are, or once were, in
+    that community or grid. `to_redact` selects confidential cases that are assigned to a department but not
+    yet redacted. `callers` selects what the hotline took from these people. `street` selects the cases of the
+    communities that belong to the street office of this name. `window_reports`, unless None, leaves out all
+    confidential cases but these. `related` adds related cases after the exact matches of a search.
     """
 
     state: State | None = None
@@ -49,6 +49,7 @@ class Filters(msgspec.Struct, frozen=True, kw_only=True):
     unfinished: bool = False
     archivable: bool = False
     handed_to: UUID | None = None
+    follow_up: UUID | None = None
     ever_in: str | None = None
     confidential: bool | None = None
     to_redact: bool = False
@@ -83,6 +84,7 @@ def parse_filters(principal: Principal, request: ListCases | ExportFilters, *, m
         until=None if until is None else first_moment(until),
         archivable=isinstance(request, ListCases) and request.archivable,
         handed_to=own_account(principal) if is_handed else None,
+        follow_up=own_account(principal) if isinstance(request, ListCases) and request.follow_up else None,
         ever_in=_parse_code(request.ever_in, "ever_in") if isinstance(request, ListCases) else None,
         confidential=request.confidential if isinstance(request, ListCases) else None,
         to_redact=isinstance(request, ListCases) and request.to_redact,

@@ -1,4 +1,4 @@
-"""核查: the grid worker checks the department's result on the spot. Pure."""
+"""核查: the procedure's verifier checks the department's result. Pure."""
 
 from datetime import datetime
 from typing import NamedTuple
@@ -80,7 +80,8 @@ def _validate_check(
         by=actor.by,
         now=actor.now,
         account=account,
-        handler_id=case.handler_id,
+        workers=case.workers,
+        on_site=case.is_checked_on_site(actor.by),
         kind=case.kind,
         place=case.point,
         own_point=own_point,

@@ -8,17 +8,20 @@ from chassis.principal import Principal
 from chassis.refusal import Invalid
 from contracts.intake.commands.corrections import CorrectCategory
 from contracts.intake.events import Classifier
-from contracts.vocabulary import WRONGDOING, Urgency
+from contracts.procedures import Procedure, procedure_of
+from contracts.vocabulary import Urgency
 from services.intake.case import validation
 from services.intake.case.case import Actor, Case, Outcome, actor_for, advance
 from services.intake.case.guards import GuardInput
 from services.intake.case.lifecycle import UNRESOLVED, By, Step, transition
 from services.intake.reference.values import Category
+from services.refusals import DepartmentAccused
 
 
 def waits_for_dispatcher(case: Case) -> bool:
-    """Return whether a categorised report that is not urgent waits: a danger, confidential or unheard."""
-    return (case.danger or case.confidential or case.unheard) and case.urgency not in {None, Urgency.URGENT}
+    """Return whether a report waits: a complaint, or unless urgent a danger, confidential or unheard."""
+    is_delicate = case.danger or case.confidential or case.unheard
+    return case.is_complaint or (is_delicate and case.urgency not in {None, Urgency.URGENT})
 
 
 def classify_by_rule(
@@ -59,7 +62,7 @@ def apply_classification(
     category = facts.category
     assert category is not None, "a classification without a known category is refused"
     chosen = lead or category.department
-    _check_distinct(chosen, co_handlers)
+    _check_departments(case, category, chosen, co_handlers)
     by_whom = Classifier.RULE if facts.by == By.RULE else Classifier.DISPATCHER
     return advance(
         case,
@@ -115,7 +118,7 @@ def _apply_correction(
     unchanged = same_departments and category is not None and category.code == case.category
     row = transition(case.state, Step.CORRECT_CATEGORY, msgspec.structs.replace(facts, unchanged=unchanged))
     assert category is not None, "a correction without a known category is refused"
-    _check_distinct(chosen, helpers)
+    _check_departments(case, category, chosen, helpers)
     if not (same_departments or case.state in UNRESOLVED):
         raise Invalid("the department has answered; only the category can change", field="lead")
     detail = {"category": category.code, "from_category": case.category or "", "lead": chosen}
@@ -132,17 +135,22 @@ def _apply_correction(
 
 
 def _category_changes(case: Case, category: Category) -> dict[str, object]:
-    """Return the field changes for a category; a former report of wrongdoing stays confidential."""
+    """Return the field changes for a category; a former complaint about staff stays confidential."""
     changes: dict[str, object] = {
         "category": category.code,
         "kind": category.kind,
         "urgency": category.urgency,
     }
-    if case.category == WRONGDOING and case.confidential_by is None:
-        changes["confidential_by"] = By.DISPATCHER
+    if case.is_complaint:
+        changes["confidential_by"] = case.confidential_by or By.DISPATCHER
+    if procedure_of(category.code, category.kind, category.urgency) is not Procedure.COMPLAINT:
+        changes["accusation"] = None
     return changes
 
 
-def _check_distinct(lead: str, co_handlers: tuple[str, ...]) -> None:
+def _check_departments(case: Case, category: Category, lead: str, co_handlers: tuple[str, ...]) -> None:
     if lead in co_handlers or len(set(co_handlers)) < len(co_handlers):
         raise Invalid(field="co_handlers")
+    restriction = msgspec.structs.replace(case, **_category_changes(case, category)).restriction
+    if case.state in UNRESOLVED and any(map(restriction.bars, (lead, *co_handlers))):
+        raise DepartmentAccused

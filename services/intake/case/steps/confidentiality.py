@@ -16,7 +16,7 @@ from chassis.refusal import Forbidden, Invalid, Refusal
 from contracts.intake.commands.cases import LiftConfidentiality, MarkConfidential, RedactCase
 from contracts.intake.events import CaseConfidentialityChanged, CaseEvent, CaseRedacted
 from contracts.intake.views.cases import CaseAction, Redaction
-from contracts.vocabulary import WRONGDOING, MediaKind
+from contracts.vocabulary import MediaKind
 from services.intake.case import guards, validation
 from services.intake.case.authority import authorize
 from services.intake.case.case import Actor, Case, Outcome, check_version, record_event
@@ -103,7 +103,7 @@ def _authorize_lift(case: Case, principal: Principal) -> By:
     is_reporter = case.is_reported_by(principal.account)
     by = By.REPORTER if is_reporter else authorize(principal, _DISPATCHER, case.access_scope)
     _check_confidential(case)
-    if case.category == WRONGDOING:
+    if case.is_complaint:
         raise Forbidden("a report of wrongdoing is always confidential")
     if case.confidential_by is By.REPORTER and not is_reporter:
         raise Forbidden("the reporter has asked for confidentiality; only the reporter can lift it")

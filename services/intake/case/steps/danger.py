@@ -119,6 +119,11 @@ def time_out(case: Case, *, now: datetime) -> Outcome:
     return _apply_confirmation(case, row, actor, status)
 
 
+def confirm_at_once(case: Case, *, now: datetime) -> Outcome:
+    """Confirm a danger without waiting for its timer."""
+    return time_out(replace(case, danger_due_at=now - ANSWER_WITHIN), now=now)
+
+
 def confirm_implicitly(case: Case, actor: Actor) -> Outcome | None:
     """Confirm a danger because a dispatcher has acted on the case; None if already confirmed."""
     facts = _guard_input(case, actor)

@@ -3,6 +3,8 @@
 from datetime import datetime
 from typing import NamedTuple
 
+from msgspec.structs import replace
+
 from chassis.lifecycle import Trigger
 from contracts.dispatch.events import (
     WorkOrderCompleted,
@@ -166,8 +168,13 @@ def _deadline_detail(due_at: datetime | None) -> dict[str, str]:
 def _completion_effect(
     case: Case, fact: WorkOrderCompleted, detail: dict[str, str], event_fields: dict[str, object]
 ) -> Effect:
+    workers = {*case.workers, *(fact.workers or ()), *filter(None, [fact.handler_id])}
+    roles = {*case.interests.worker_roles, *(fact.worker_roles or ())}
     changes = {
         "handler_id": fact.handler_id,
+        "interests": replace(
+            case.interests, workers=tuple(sorted(workers)), worker_roles=tuple(sorted(roles))
+        ),
         "documents": with_documents(case, fact.evidence, Stage.RESULT),
         # Nobody waits for an answer any more; the timeline keeps the question.
         "question": None if case.question_open else case.question,

@@ -8,6 +8,7 @@ from uuid import UUID
 import msgspec
 
 from chassis.principal import Principal, own_account
+from chassis.refusal import Invalid
 from contracts.intake.commands.cases import MergeCase, SupportCase
 from services.intake.case.case import Case, Outcome, actor_for, advance, ending_detail
 from services.intake.case.guards import GuardInput
@@ -72,6 +73,9 @@ def merge(
     )
     row = transition(case.state, Step.MERGE, facts)
     assert master is not None, "a case is merged into an open main case only"
+    is_alike = case.restriction == master.case.restriction
+    if (case.is_complaint or master.case.is_complaint) and not is_alike:
+        raise Invalid("a complaint about staff is merged only with another about the same people")
     outcome = advance(
         case,
         row,

@@ -8,6 +8,7 @@ from uuid import UUID
 from chassis.masking import phones_in
 from chassis.principal import Principal
 from contracts.intake.commands.cases import AskByDepartment
+from contracts.procedures import Procedure
 from services.intake.case import validation
 from services.intake.case.authority import authorize
 from services.intake.case.case import Case, Entry, Outcome, actor_for, advance
@@ -15,7 +16,6 @@ from services.intake.case.errors import NoLiveDanger, PhoneWithheld, ReporterUnk
 from services.intake.case.guards import GuardInput
 from services.intake.case.lifecycle import UNRESOLVED, By, Step, transition
 
-_PETITIONS = "07"
 # What is said of public bodies and their staff, whichever name people use for them.
 _MISCONDUCT = re.compile(
     "不作为|乱作为|推诿|扯皮|踢皮球|敷衍|态度.{0,3}(差|恶劣|不好|蛮横)|乱收费|乱罚款|吃拿卡要|索贿|受贿|徇私|包庇"
@@ -51,7 +51,7 @@ def reporter_to_ring(case: Case, *, department_name: str, is_responsible: bool) 
     """
     if case.reporter_id is None:
         raise ReporterUnknown
-    is_petitioned = (case.category or "").startswith(_PETITIONS) and not is_responsible
+    is_petitioned = case.procedure is Procedure.PETITION and not is_responsible
     if case.confidential or is_petitioned or complains_about(_words_of(case), department_name):
         raise PhoneWithheld
     return case.reporter_id

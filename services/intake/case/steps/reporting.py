@@ -15,6 +15,7 @@ from contracts.intake.events import Closure
 from contracts.intake.secrecy import asks_for_secrecy
 from contracts.intake.views.cases import DECIDED_WORK, Channel
 from contracts.intake.views.danger import DangerStatus
+from contracts.procedures import STAFF
 from contracts.registry.events import WatchEscalated
 from contracts.vocabulary import WRONGDOING, Evidence
 from services.intake.case import validation
@@ -28,9 +29,10 @@ from services.intake.case.case import (
     followed_by,
     with_documents,
 )
+from services.intake.case.four_eyes import Interests
 from services.intake.case.guards import GuardInput
 from services.intake.case.lifecycle import By, Row, State, Step, roles_of, transition
-from services.intake.case.steps import danger, guests
+from services.intake.case.steps import complaints, danger, guests
 from services.intake.case.steps.classification import classify_by_rule, waits_for_dispatcher
 from services.intake.case.steps.placing import placed
 from services.intake.danger.recogniser import Recognition
@@ -92,6 +94,10 @@ def report(command: ReportCase, principal: Principal, context: ReportContext, *,
     case = _new_case(command, context, channel=command.channel, by=by, reporter_id=reporter_id, now=now)
     if is_confidential:
         case = msgspec.structs.replace(case, confidential_by=By.REPORTER)
+    case = complaints.flag_report(case, command)
+    if case.is_reported_by(principal.account):
+        own_roles = tuple(each for each in sorted(STAFF) if principal.has(each))
+        case = msgspec.structs.replace(case, interests=Interests(reporter_roles=own_roles))
     case = danger.flag_report(
         case, context.recognised, ticked=command.danger is True, is_rescue=context.is_rescue, now=now
     )

@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
+from contracts.intake.views.cases import Redaction
 from contracts.intake.views.danger import DangerStatus
 from services.intake.case.case import Actor, Case, Outcome, advance
 from services.intake.case.guards import GuardInput
@@ -25,7 +26,9 @@ class RescuePlan(NamedTuple):
 
     def needs_second_case(self, case: Case) -> bool:
         """Return whether the case is a repair that goes on beside the rescue."""
-        return self.rescuer is not None and (self.named is not None or case.lead is not None)
+        return self.rescuer is not None and (
+            self.named is not None or case.lead is not None or case.is_complaint
+        )
 
 
 def plan_for(
@@ -45,6 +48,8 @@ def plan_for(
 
 def in_own_case(step: Outcome, plan: RescuePlan, *, now: datetime) -> Outcome:
     """Make the case itself the rescue."""
+    if step.case.is_complaint:
+        return step
     if plan.rescuer is not None:
         alarm = replace(step.case.current_alarm, routed_to=plan.rescuer.code)
         step = step._replace(case=replace(step.case, alarm=alarm))
@@ -63,7 +68,12 @@ def beside_repair(step: Outcome, plan: RescuePlan, second: SecondCase, *, now: d
         alarm=replace(case.current_alarm, possible=False, denied=False),
         rescue_of=case.case_id,
     )
-    reported = splitting.record_second(new, case, second.grid, splitting.report_evidence(case), now=now)
+    evidence = splitting.report_evidence(case)
+    if case.is_complaint:
+        # Kind and place, without the accusation.
+        kind = case.current_alarm.kind or rescuer.name
+        new, evidence = replace(new, text=kind, redaction=Redaction(text=kind), accusation=None), ()
+    reported = splitting.record_second(new, case, second.grid, evidence, now=now)
     repair = later_danger.with_link(step, new)._replace(
         case=replace(case, rescue_id=new.case_id, split_with=(*case.split_with, new.case_id))
     )

@@ -8,7 +8,7 @@ from chassis.principal import Principal
 from contracts.intake.commands.cases import SplitCase
 from contracts.vocabulary import Evidence
 from services.intake.case import validation
-from services.intake.case.case import Case, CaseId, Outcome, actor_for, advance
+from services.intake.case.case import Accusation, Case, CaseId, Outcome, actor_for, advance
 from services.intake.case.guards import GuardInput
 from services.intake.case.lifecycle import By, State, Step, transition
 from services.intake.case.steps import danger
@@ -29,6 +29,7 @@ _SAME = (
     "reported_by",
     "reporter_id",
     "reported_at",
+    "interests",
 )
 
 
@@ -96,6 +97,7 @@ def second_case(case: Case, second: SecondCase) -> Case:
         updated_at=case.reported_at,
         state_since=case.reported_at,
         split_with=(case.case_id,),
+        accusation=case.accusation or (Accusation() if case.is_complaint else None),
         confidential_by=case.confidential_by or (By.DISPATCHER if case.confidential else None),
         **{name: getattr(case, name) for name in _SAME},
     )
@@ -105,8 +107,9 @@ def record_second(
     new: Case, first: Case, grid: Grid, evidence: tuple[Evidence, ...], *, now: datetime
 ) -> Outcome:
     """Record a second case as if its reporter had reported it separately."""
+    by = By.SYSTEM if new.reported_by is By.GOVERNANCE else new.reported_by
     facts = GuardInput(
-        by=new.reported_by, now=now, grid=grid, occurred_at=new.occurred_at, text=new.text, danger=new.danger
+        by=by, now=now, grid=grid, occurred_at=new.occurred_at, text=new.text, danger=new.danger
     )
     row = transition(None, Step.REPORT, facts)
     detail = {"channel": new.channel.value, "other_id": str(first.case_id), "other": first.number}

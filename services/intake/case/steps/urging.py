@@ -16,6 +16,7 @@ from services.intake.case.errors import NotOverdue, NotWithDepartment, UrgedToda
 from services.intake.case.lifecycle import By, State, Step
 from services.intake.case.steps.merging import SupportedCase
 from services.intake.case.time_limits import CurrentDeadline, Wait, current_deadline
+from services.restrictions import acting_on
 
 # The reporter can end these by answering or by rating, so residents have nobody to urge.
 _WITH_THE_REPORTER = frozenset({State.AWAITING_REPORTER, State.CHECKED})
@@ -72,6 +73,7 @@ def urge(
 
     Raises: NotFound, NotOverdue, NotWithDepartment, UrgedToday, StaleVersion.
     """
+    principal = acting_on(joined.case.restriction, principal)
     case, account, inspects = joined.case, own_account(principal), principal.has(By.INSPECTOR)
     dispatches = principal.has(By.DISPATCHER) and not (inspects and is_overdue(case, wait, now))
     staff = By.DISPATCHER if dispatches else By.INSPECTOR if inspects else None

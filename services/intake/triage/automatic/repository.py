@@ -43,7 +43,7 @@ SELECT d.case_id, left(c.text, 60) AS excerpt, d.at, d.lead, d.category,
         WHERE entry.case_id = d.case_id AND step = 'correct_category' AND detail ->> 'lead' <> d.lead
     ) AS misdirected
 FROM automatic_decision AS d JOIN cases AS c USING (case_id)
-WHERE d.lead IS NOT NULL ORDER BY d.at DESC, d.case_id DESC LIMIT :limit
+WHERE d.lead IS NOT NULL AND c.accusation IS NULL ORDER BY d.at DESC, d.case_id DESC LIMIT :limit
 """)
 
 

@@ -50,9 +50,9 @@ def kept(uow: UnitOfWork, caller_id: UUID) -> Caller | None:
 def reveal(uow: UnitOfWork, query: RevealPerson, reason: str) -> PersonRevealed:
     """Return a caller's name and phone number, and log the disclosure with its reason.
 
-    Raises: Forbidden unless the user is a clerk or a dispatcher; UnknownPerson.
+    Raises: Forbidden unless the user is a clerk or of the centre; UnknownPerson.
     """
-    if not uow.principal.has(Role.CLERK, Role.DISPATCHER):
+    if not uow.principal.has(Role.CLERK, Role.DISPATCHER, Role.INSPECTOR):
         raise Forbidden
     caller = kept(uow, query.person_id)
     if caller is None:

@@ -158,10 +158,10 @@ def _reason_to_ring(principal: Principal, query: RevealPhone) -> str:
 
 
 def _is_for_confidential_case(principal: Principal, query: RevealPerson) -> bool:
-    """Return whether a dispatcher asks only for the name and phone of a confidential case's reporter."""
+    """Return whether the centre asks only for the name and phone of a reporter, for its return visit."""
     return (
         query.confidential
-        and principal.has(Role.DISPATCHER)
+        and principal.has(Role.DISPATCHER, Role.INSPECTOR)
         and {*query.fields} <= {Revealable.NAME, Revealable.PHONE}
     )
 

@@ -1,0 +1,48 @@
+"""Four eyes: who checks a result and who asks the reporter, given who has an interest in the case. Pure."""
+
+from uuid import UUID
+
+import msgspec
+
+from contracts.procedures import CENTRE, Restriction
+from contracts.vocabulary import Role, Urgency
+from services.intake.case.lifecycle import By, Step
+
+CHECKS = frozenset({Step.PASS_CHECK, Step.FAIL_CHECK})
+# These lead to closing a case; anybody concerned may pass an objection on.
+APPROVALS = frozenset({Step.RECORD_ATTEMPT, Step.RECORD_SATISFIED, Step.RECORD_UNREACHABLE})
+VISITS = APPROVALS | {Step.RECORD_DISSATISFIED}
+
+
+class Interests(msgspec.Struct, frozen=True, kw_only=True):
+    """The accounts that did the work in any cycle, their staff roles, and those of the reporter."""
+
+    workers: tuple[UUID, ...] = ()
+    worker_roles: tuple[Role, ...] = ()
+    reporter_roles: tuple[Role, ...] = ()
+
+
+def verifiers(restriction: Restriction, urgency: Urgency | None, interests: Interests) -> tuple[By, ...]:
+    """Return the roles that may check the result; the last one answers for the time limit."""
+    usual = _usual(restriction.rules.verifier, at_centre=restriction.keeps_result_at_centre(urgency))
+    return _with_stand_ins(usual, restriction, interests.worker_roles)
+
+
+def callers(restriction: Restriction, interests: Interests) -> tuple[By, ...]:
+    """Return the roles that may make the return visit; the last one answers for the time limit."""
+    usual = _usual(restriction.rules.caller, at_centre=restriction.confidential)
+    return _with_stand_ins(usual, restriction, (*interests.worker_roles, *interests.reporter_roles))
+
+
+def _usual(role: Role, *, at_centre: bool) -> Role:
+    return Role.DISPATCHER if at_centre and role not in CENTRE else role
+
+
+def _with_stand_ins(usual: Role, restriction: Restriction, interested: tuple[Role, ...]) -> tuple[By, ...]:
+    """Add the centre to a role of which somebody has an interest, since they may have no colleague."""
+    roles = []
+    for role in dict.fromkeys(map(restriction.acting, (usual, Role.DISPATCHER, Role.INSPECTOR))):
+        roles.append(By(role))
+        if role not in interested:
+            break
+    return tuple(roles)

@@ -1,0 +1,88 @@
+"""投诉工作人员: recognising a complaint about staff, and naming the accused."""
+
+import json
+import re
+from collections.abc import Iterator
+from datetime import datetime
+from importlib.resources import files
+
+from msgspec.structs import replace
+
+from chassis.lifecycle import Trigger
+from chassis.principal import Principal
+from chassis.refusal import Forbidden, IllegalTransition
+from contracts.intake.commands.cases import NameAccused, ReportCase
+from contracts.intake.events import CaseConfidentialityChanged
+from contracts.intake.views.cases import CaseAction, Channel
+from contracts.procedures import CENTRE
+from contracts.vocabulary import Role, Urgency
+from services.intake.case.authority import authorize
+from services.intake.case.case import Accusation, Actor, Case, Outcome, check_version, record_event
+from services.intake.case.lifecycle import UNRESOLVED, By, Step
+from services.refusals import DepartmentAccused
+from services.restrictions import acting_on
+
+# The report form suggests a complaint by the same words.
+_WORDS = json.loads(files("services.intake.suggestion").joinpath("accusations.json").read_bytes())
+_ACCUSATION = re.compile("{before}({staff})|({staff}){after}".format_map(_WORDS))
+_ROLES = {
+    **dict.fromkeys(("调度员", "指导中心", "dispatcher"), Role.DISPATCHER),
+    **dict.fromkeys(("督查员", "inspector"), Role.INSPECTOR),
+    **dict.fromkeys(("接线员", "话务员"), Role.HOTLINE),
+    "档案员": Role.ARCHIVIST,
+}
+
+
+def accusation_in(text: str) -> Accusation | None:
+    """Return the accusation against staff that a text seems to make."""
+    roles = [_ROLES.get(each[1] or each[2]) for each in _ACCUSATION.finditer(text.lower())]
+    return Accusation(role=next(filter(None, roles), None)) if roles else None
+
+
+def flag_report(case: Case, command: ReportCase) -> Case:
+    """Hold a new report for the centre if it is, or reads like, a complaint about staff.
+
+    Urgent work with such words only becomes confidential, so that it does not wait.
+    """
+    found = accusation_in(case.text)
+    if command.complaint or command.accused_role or case.is_complaint:
+        case = replace(case, confidential_by=By.REPORTER)
+    elif found is None:
+        return case
+    elif case.urgency is Urgency.URGENT:
+        return replace(case, confidential_by=case.confidential_by or By.DISPATCHER)
+    # Whoever takes down a complaint for an unnamed visitor must not get a reporter's hold on it.
+    if case.is_relayed and not command.caller and case.channel not in {Channel.APP, Channel.WEB}:
+        case = replace(case, reporter_id=None)
+    return replace(case, accusation=Accusation(role=command.accused_role or (found.role if found else None)))
+
+
+def name_accused(case: Case, command: NameAccused, principal: Principal, *, now: datetime) -> Outcome:
+    """设定回避: name the accused. Raises: Forbidden, IllegalTransition, DepartmentAccused, StaleVersion."""
+    authorize(principal, frozenset(map(By, CENTRE)), case.access_scope)
+    check_version(case, command.expected_version)
+    if not case.is_complaint:
+        raise IllegalTransition(case.state, Step.NAME_ACCUSED)
+    role, department = command.accused_role, command.accused_department
+    if role is Role.INSPECTOR and not acting_on(case.restriction, principal).has(role):
+        raise Forbidden("only the reporter or an inspector can keep a complaint from the inspectors")
+    if department in case.departments and case.state in UNRESOLVED:
+        raise DepartmentAccused
+    by = By.INSPECTOR if principal.has(Role.INSPECTOR) else By.DISPATCHER
+    outcome = record_event(
+        replace(case, accusation=Accusation(role=role, department=department)),
+        Actor(by, now, principal.account),
+        step=Step.NAME_ACCUSED,
+        emits=CaseConfidentialityChanged,
+        detail={"accused_role": role or "", "accused_department": department or ""},
+        event_fields={"lead": case.lead, "co_handlers": case.co_handlers},
+        kind=Trigger.COMMAND,
+    )
+    # Somebody who steps aside does so in their own role.
+    return outcome._replace(entries=tuple(replace(each, role=by) for each in outcome.entries))
+
+
+def actions_of(case: Case, principal: Principal) -> Iterator[CaseAction]:
+    """Yield the step of naming the accused, if the caller may take it."""
+    if case.is_complaint and acting_on(case.restriction, principal).has(*CENTRE):
+        yield CaseAction(step=Step.NAME_ACCUSED)
