@@ -224,7 +224,7 @@ provide(
           <CallReporter v-if="order" :order="order" :anonymous="!!view?.anonymous" />
           <AddedSince v-if="view && allows(view, 'pass_check')" :added="addedSinceResult(lines)" />
           <Steer v-if="steers && view" :view="view" :order="steered" :names="names" @done="recorded" />
-          <details v-if="view?.state === 'answered' && may('dispatcher')" class="fold">
+          <details v-if="view?.state === 'answered' && view.waits_for === 'grid_worker' && may('dispatcher')" class="fold">
             <summary>{{ t.askTheChecker }}</summary>
             <p class="soft">{{ t.askTheCheckerHow }}</p>
             <div class="stack"><LocalOffices :place="view.grid" /></div>
@@ -269,13 +269,13 @@ provide(
         <Added v-slot="addition" :added="addedOf(lines)"><UseAsPlace v-if="view && allows(view, 'correct_place')" :view="view" :text="addition.text" @done="recorded" /></Added>
         <Decided v-if="view?.decision" :decision="view.decision" />
         <Notice v-if="view?.confidential && (view.text || !view.withheld)" :view="view" />
-        <p v-else-if="view?.withheld" class="soft">{{ t.isOfAnother }}</p>
+        <p v-else-if="view?.withheld" class="soft">{{ may('resident') ? t.isOfAnother : t.isNotForRole }}</p>
         <Pictures :files="files.filter(each => !isOfMerged(each, view))" :view="view" :is-lead="isLead" @done="recorded" />
         <Facts :view="view" :about="view ?? about" :names="names" :is-to-do="['offered', 'signed'].includes(order?.state ?? '')" />
         <Speak v-if="isPhone && !order" :text="spoken" />
       </div>
       <template v-if="isPhone">
-        <CheckForm v-if="view && allows(view, 'pass_check')" :case="view" :lines="lines" />
+        <CheckForm v-if="view && may('grid_worker') && allows(view, 'pass_check')" :case="view" :lines="lines" />
         <CallReporter v-if="order" :order="order" :anonymous="!!view?.anonymous" />
         <Steer v-if="steers && view" :view="view" :order="steered" :names="names" @done="recorded" />
         <PhoneSteps v-model="step" :view="withSteps" :order="order" :title="text" @done="recorded" />

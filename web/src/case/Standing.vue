@@ -59,7 +59,7 @@ const whoReads = computed(() => {
       <Told :line="each" />
     </template>
     <div v-if="mayObject" class="object unprinted">
-      <Objection :of="view.case_id" :to-centre="!!(view.confidential || view.danger)" :label="hasObjected ? t.objectMore : t.objectNow" />
+      <Objection :of="view.case_id" :to-centre="!!(view.confidential || view.danger || (view.verifier ?? 'grid_worker') !== 'grid_worker')" :label="hasObjected ? t.objectMore : t.objectNow" />
       <p :class="{ soft: !hasObjected }" role="status">{{ whoReads }}</p>
     </div>
     <p v-if="isSentBack && view.confidential && !line.quotes.length" class="soft">{{ t.reasonWithheld }}</p>

@@ -54,6 +54,8 @@ const FACTS: Record<string, (value: string, source: Source, names: Names) => str
       : t.facts.contacted(choice('contact', code), (names.moment ?? moment)(detail.contact_at!)),
   in_danger: value => (value === 'true' ? t.facts.inDanger : t.facts.notInDanger),
   after_min: minutes => t.facts.unsignedFor(minutes),
+  accused_role: role => t.roles[role] ?? role,
+  accused_department: (code, { at }, names) => names.department(code, at),
   removed: () => t.facts.fileRemoved,
   days: days => t.facts.days(days),
   due_at: (at, _, names) => words.dueBy((names.moment ?? moment)(at)),

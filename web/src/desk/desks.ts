@@ -35,6 +35,7 @@ const DESKS: readonly Desk[] = [
   { name: 'reporting', to: '/', roles: ['grid_worker'] },
   { name: 'archive', to: '/desk/archive', roles: ['archivist'], page: () => import('./archive/Archive.vue') },
   { name: 'cockpit', to: '/cockpit', roles: ['inspector'], page: () => import('../cockpit/Page.vue') },
+  { name: 'visits', to: '/desk/visits', roles: ['inspector'], page: () => import('./visits/Visits.vue') },
   {
     name: 'conference',
     to: '/desk/conference',

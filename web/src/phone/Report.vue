@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, nextTick, ref, watch } from 'vue'
 import { CodeRequestLimits, ReportCaseLimits } from '../api/lengths'
+import type { ReportCase } from '../api/types'
 import { draft } from '../outbox/draft'
 import { entries, keep } from '../outbox/outbox'
 import { unready } from '../outbox/photo'
@@ -26,6 +27,7 @@ const VISIBLE_KINDS = ['E', 'C']
 
 const Finder = soon(() => import('../ui/Finder.vue'))
 const Warning = soon(() => import('./warning/Warning.vue'))
+const ComplaintField = soon(() => import('../case/complaint/ComplaintField.vue'))
 const Recorder = defineAsyncComponent(() => import('./voice/Recorder.vue'))
 const Nearby = defineAsyncComponent(() => import('./Nearby.vue'))
 const OwnHome = defineAsyncComponent(() => import('../place/OwnHome.vue'))
@@ -37,6 +39,8 @@ interface Fields extends HomeDraft {
   category: string | null
   joined: boolean
   danger: boolean
+  complaint: boolean
+  accused: ReportCase['accused_role']
   confidential: boolean
   anonymous: boolean
   forOther: boolean
@@ -56,6 +60,8 @@ const form = draft<Fields>(
     category: null,
     joined: false,
     danger: false,
+    complaint: false,
+    accused: null,
     confidential: false,
     anonymous: false,
     forOther: false,
@@ -154,7 +160,7 @@ const joined = () => (isBegun.value ? (fields.value.joined = true) : form.clear(
 const asksForSecrecy = computed(() =>
   words.secrecyPhrases.some(phrase => fields.value.text.toLowerCase().includes(phrase)),
 )
-watch(asksForSecrecy, asks => asks && (fields.value.confidential = true))
+watch([asksForSecrecy, () => fields.value.complaint], asks => asks.includes(true) && (fields.value.confidential = true))
 
 const isPlaced = computed(() => !!(hasHome.value || ownGrids().length || place.value.grid || pointOf(place.value)))
 /** An emergency is sent without a place: the outbox finds it a grid if the system does not. */
@@ -190,7 +196,7 @@ async function submit() {
 }
 
 async function send() {
-  const { category, danger, forOther, theirPhone } = fields.value
+  const { category, danger, complaint, accused, forOther, theirPhone } = fields.value
   const text = fields.value.text.trim() + (forOther ? words.forOtherNote(theirPhone.trim()) : '')
   const common = { ...fieldsOf(place.value), text, category: isClosed.value ? null : category }
   // The system would take the reporter's own home.
@@ -214,7 +220,13 @@ async function send() {
       ...submission,
       kind: 'report',
       path: '/cases',
-      body: { ...common, ...(danger && { danger }), ...secrecy, channel: 'app' },
+      body: {
+        ...common,
+        ...(danger && { danger }),
+        ...(complaint && { complaint, accused_role: accused ?? null }),
+        ...secrecy,
+        channel: 'app',
+      },
       shots: { evidence },
     })
   go('/records')
@@ -258,7 +270,7 @@ usePageClass('has-sticky-buttons')
       <Recorder v-model="shots.sounds!" />
       <Photos v-model="shots.evidence!" :label="showsBoth ? words.before : words.takePhoto" video compact />
 
-      <fieldset v-if="!simple" class="field">
+      <fieldset v-if="!simple && !fields.complaint" class="field">
         <legend>{{ words.category }}</legend>
         <div class="kinds">
           <label v-for="kind in offered" :key="kind.code">
@@ -269,6 +281,8 @@ usePageClass('has-sticky-buttons')
         </div>
         <p v-if="isClosed" class="soft" role="status">{{ words.categoryClosed }}</p>
       </fieldset>
+
+      <ComplaintField v-if="!isSettled" v-model="fields.complaint" v-model:accused="fields.accused" :text="fields.text" />
 
       <div v-if="maySettle" class="field">
         <label class="tick"><input v-model="fields.settled" type="checkbox"><span>{{ words.settled }}<small class="soft">{{ words.settledHow }}</small></span></label>
@@ -283,7 +297,7 @@ usePageClass('has-sticky-buttons')
         <Emergency v-if="fields.danger" :reason="words.dangerFirst" />
       </div>
 
-      <Nearby v-if="account && !id && !isSettled" :category="fields.category" :point="pointOf(place)" :grid="gridIn(place)" :text="fields.text" @joined="joined" />
+      <Nearby v-if="account && !id && !isSettled && !fields.complaint" :category="fields.category" :point="pointOf(place)" :grid="gridIn(place)" :text="fields.text" @joined="joined" />
 
       <PlaceField v-model="place" :simple="simple" :hint="placeHint">
         <p v-if="lacksPlace" class="fault" role="alert">{{ fault }}</p>
@@ -298,7 +312,7 @@ usePageClass('has-sticky-buttons')
           <label for="their-phone">{{ words.theirPhone }}</label>
           <input id="their-phone" v-model="fields.theirPhone" class="input" type="tel" autocomplete="off" v-bind="CodeRequestLimits.phone">
         </template>
-        <label v-if="!fields.anonymous" class="tick"><input v-model="fields.confidential" type="checkbox"><span>{{ words.confidential }}<small v-if="fields.confidential" class="soft">{{ words.confidentialHow }}</small><small v-else-if="asksForSecrecy" class="fault">{{ words.notConfidential }}</small></span></label>
+        <label v-if="!fields.anonymous && !fields.complaint" class="tick"><input v-model="fields.confidential" type="checkbox"><span>{{ words.confidential }}<small v-if="fields.confidential" class="soft">{{ words.confidentialHow }}</small><small v-else-if="asksForSecrecy" class="fault">{{ words.notConfidential }}</small></span></label>
         <label v-if="!simple || fields.anonymous" class="tick"><input v-model="fields.anonymous" type="checkbox"><span>{{ words.anonymous }}<small v-if="fields.anonymous" class="soft">{{ words.anonymousHow }}</small></span></label>
       </div>
 

@@ -7,6 +7,8 @@ import { SuperviseOrderLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { CaseView, OrderView } from '../../api/types'
 import Cap from '../../desk/Cap.vue'
+import { telltales } from '../../desk/confidential/redaction'
+import { t as ofForms } from '../../desk/forms/words'
 import { thisMinute } from '../../desk/forms/form'
 import { useKeys } from '../../desk/keys'
 import { take } from '../../desk/queue/step'
@@ -54,9 +56,16 @@ function write() {
   fields.value.isWriting = true
 }
 
+let warnedOf = ''
+
 async function supervise() {
   const body = { text: fields.value.text.trim(), due_on: fields.value.due_on }
   if (!body.text || !body.due_on) return void (sending.fault = body.text ? t.needsDate : t.needsInstruction)
+  // The departments read the instruction.
+  const found = props.view.confidential ? telltales(body.text, props.view) : []
+  const isNew = found.length && found.join() !== warnedOf
+  warnedOf = found.join()
+  if (isNew) return void (sending.fault = ofForms.telltale(found))
   await send(async () => {
     if (props.order) await take(url('/orders/{order_id}/supervision', props.order), body)
     else await take(url('/cases/{case_id}/supervision', props.view), body)

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { allows } from '../../api/actions'
 import type { CaseView, OrderView } from '../../api/types'
-import { withRedaction } from '../../desk/confidential/redaction'
+import { forStep } from '../../desk/confidential/redaction'
 import { t as ofConfidential } from '../../desk/confidential/words'
 import Actions from '../../desk/forms/Actions.vue'
 import { usualStep } from '../../desk/forms/form'
@@ -44,5 +44,5 @@ const waitsFor = computed(
     <button type="button" class="button" @click="step = 'redact'">{{ ofConfidential.write }}</button>
   </p>
   <Actions v-if="order" v-model="step" :view="order" @done="emit('done')" />
-  <Actions v-if="view && !order?.sandbox" v-model="step" :view="step === 'redact' ? withRedaction(view) : view" @done="emit('done')" />
+  <Actions v-if="view && !order?.sandbox" v-model="step" :view="forStep(view, step)" @done="emit('done')" />
 </template>

@@ -3,8 +3,10 @@ import { computed, watch } from 'vue'
 import { allows } from '../../api/actions'
 import { url } from '../../api/routes'
 import type { CaseView, OrderView } from '../../api/types'
+import { forStep } from '../../desk/confidential/redaction'
 import Actions from '../../desk/forms/Actions.vue'
 import { entries, keep } from '../../outbox/outbox'
+import { may } from '../../shell/session'
 import { words } from '../../words/words'
 import AddEvidence from './AddEvidence.vue'
 import CompletionForm from './CompletionForm.vue'
@@ -18,13 +20,23 @@ const step = defineModel<string>({ required: true })
 const emit = defineEmits<{ done: [] }>()
 
 const OF_ORDERS = ['sign', 'complete', 'complete_part']
-const OF_CASES = ['add_evidence', 'pass_check', 'fail_check', 'mark_confidential', 'lift_confidentiality']
-const OF_REPORTERS = ['answer_question', 'record_satisfied', 'record_dissatisfied', 'reopen', 'withdraw']
+const OF_CASES = [
+  'add_evidence',
+  ...(may('grid_worker') ? ['pass_check', 'fail_check'] : []),
+  'mark_confidential',
+  'lift_confidentiality',
+]
+const OF_REPORTERS = ['answer_question', 'record_satisfied', 'reopen', 'withdraw']
 
 /** While a question waits, the reporter has one box to write in, so that the answer counts as one. */
 const without = computed(() =>
   props.view?.mine
-    ? [...OF_CASES, ...OF_REPORTERS, ...(allows(props.view, 'answer_question') ? ['add_text'] : [])]
+    ? [
+        ...OF_CASES,
+        ...OF_REPORTERS,
+        ...(allows(props.view, 'record_satisfied') ? ['record_dissatisfied'] : []),
+        ...(allows(props.view, 'answer_question') ? ['add_text'] : []),
+      ]
     : OF_CASES,
 )
 const state = computed(() => props.order && stateOnDevice(props.order))
@@ -78,7 +90,7 @@ const withdraw = () =>
     <Actions v-if="state === order.state" v-model="step" :view="order" :without="OF_ORDERS" class="steps" @done="emit('done')" />
   </template>
   <template v-if="view && !order?.sandbox">
-    <Actions v-model="step" :view="view" :without="without" class="steps" @done="emit('done')" />
+    <Actions v-model="step" :view="forStep(view, step)" :without="without" class="steps" @done="emit('done')" />
     <AddEvidence v-if="allows(view, 'add_evidence') && !canComplete && state !== 'offered'" :case="view" />
     <div class="wrap">
       <button v-if="canWithdraw" type="button" class="button plain" @click="withdraw">{{ words.withdraw }}</button>

@@ -7,15 +7,18 @@ import { url } from '../../api/routes'
 import type { CaseReceipt, CaseView } from '../../api/types'
 import Sheet from '../../ui/Sheet.vue'
 import Cap from '../Cap.vue'
+import { ActionForm } from '../forms/lazyForm'
 import { take } from '../queue/step'
 import Notice from './Notice.vue'
 import Redact from './Redact.vue'
+import { forStep } from './redaction'
 import { t } from './words'
 
 /** The confidentiality of the report that is open at the triage desk. */
 const props = defineProps<{ id: string; view: CaseView | undefined }>()
 
 const isWriting = ref(false)
+const isExcluding = ref(false)
 const sending = attempt()
 let afterwards: ((version: number) => void) | undefined
 
@@ -31,6 +34,11 @@ function written({ version }: CaseReceipt) {
   refreshAll()
 }
 
+function excluded() {
+  isExcluding.value = false
+  refreshAll()
+}
+
 const mark = () =>
   sending.run(() => take(url('/cases/{case_id}/confidentiality', { case_id: props.id }), {}).then(refreshAll))
 defineExpose({ write })
@@ -40,9 +48,11 @@ defineExpose({ write })
   <div class="confidentiality">
     <Notice v-if="view?.confidential" :view="view">
       <button type="button" class="button" @click="write()">{{ view.redaction ? t.correct : t.write }} <Cap of="w" /></button>
+      <button v-if="allows(view, 'name_accused')" type="button" class="button" @click="isExcluding = true">{{ t.exclude }}</button>
     </Notice>
     <button v-else-if="view && allows(view, 'mark_confidential')" type="button" class="button plain" @click="mark">{{ t.mark }}</button>
     <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <Sheet v-if="view && allows(view, 'name_accused')" v-model="isExcluding" :title="t.exclude"><ActionForm v-if="isExcluding" :view="forStep(view, 'name_accused')" step="name_accused" @done="excluded" @cancel="isExcluding = false" /></Sheet>
     <Sheet v-model="isWriting" :title="t.write"><Redact v-if="isWriting" :id="id" @done="written" /></Sheet>
   </div>
 </template>

@@ -1,16 +1,20 @@
 <script setup lang="ts">
+import { computed } from 'vue'
+import { allows } from '../../api/actions'
 import type { CaseView } from '../../api/types'
 import { t } from './words'
 
 /** That a case is confidential, and what others read in place of its report. */
-defineProps<{ view: CaseView }>()
+const props = defineProps<{ view: CaseView }>()
+const isComplaint = computed(() => props.view.restriction?.procedure === 'complaint')
 </script>
 
 <template>
   <section class="confidential" :aria-label="t.confidential">
-    <p><strong>{{ t.confidential }}</strong> {{ view.withheld ? t.withheld : t.readers }}</p>
+    <p><strong>{{ isComplaint ? t.complaint : t.confidential }}</strong> {{ view.withheld ? t.withheld : isComplaint ? t.complaintReaders : t.readers }}</p>
+    <p v-if="isComplaint && allows(view, 'classify')">{{ t.staysComplaint }}</p>
     <div v-if="view.redaction">
-      <p class="soft">{{ t.redaction }}</p>
+      <p class="soft">{{ isComplaint ? t.complaintRedaction : t.redaction }}</p>
       <p class="redaction">{{ view.redaction.text }}</p>
       <p class="soft">{{ t.passedOn(!!view.redaction.place, view.redaction.files?.length ?? 0) }}</p>
     </div>

@@ -6,7 +6,7 @@ import type { CaseReceipt } from '../../api/types'
 import Listing from '../../ui/Listing.vue'
 import { ActionForm } from '../forms/lazyForm'
 import { t as ofForms } from '../forms/words'
-import { withRedaction } from './redaction'
+import { forStep } from './redaction'
 
 /** A confidential report, and the form for what others read in its place. */
 const props = defineProps<{ id: string }>()
@@ -25,7 +25,7 @@ const view = found.answer
       </blockquote>
       <Listen v-if="view.evidence.some(({ kind }) => kind === 'sound')" :id="id" />
       <p class="soft">{{ ofForms.outcomes.redact }}</p>
-      <ActionForm :key="view.redaction?.text ?? ''" :view="withRedaction(view)" step="redact" is-fixed @done="emit('done', $event as CaseReceipt)" />
+      <ActionForm :key="view.redaction?.text ?? ''" :view="forStep(view, 'redact')" step="redact" is-fixed @done="emit('done', $event as CaseReceipt)" />
     </div>
   </Listing>
 </template>

@@ -8,10 +8,10 @@ import { readNames } from '../queue/names'
 import Redact from './Redact.vue'
 import { t } from './words'
 
-/** Confidential cases that have left the triage desk and still need the dispatcher. */
+/** Cases that have left the triage desk and still need the dispatcher. */
 const Visit = defineAsyncComponent(() => import('../visits/Visit.vue'))
 const toRedact = read(() => url('/cases', { to_redact: true, order: 'due' }), { canWait: true }).answer
-const toVisit = read(() => url('/cases', { confidential: true, state: 'checked', order: 'due' }), {
+const toVisit = read(() => url('/cases', { follow_up: true, order: 'due' }), {
   canWait: true,
 }).answer
 
@@ -48,7 +48,7 @@ function done() {
       <li v-for="each in items" :key="`${each.case_id} ${each.isVisit}`">
         <button type="button" @click="choose(each)">
           <span>{{ caseTitle(each.excerpt, each.category) }}</span>
-          <small>{{ each.isVisit ? t.toVisit : t.toRedact }}</small>
+          <small>{{ !each.isVisit ? t.toRedact : each.state === 'checked' ? t.toVisit : t.toCheck }}</small>
         </button>
       </li>
     </ul>

@@ -3,6 +3,11 @@ import { bilingual } from '../../words/words'
 const zh = {
   confidential: '保密件',
   readers: '原文只有上报人、调度员和督查员能看到。',
+  complaint: '对工作人员的投诉',
+  complaintReaders: '社区、网格员和被投诉的岗位、部门都看不到这件投诉。',
+  complaintRedaction: '承办部门看到的转办稿',
+  exclude: '设定回避',
+  staysComplaint: '确属投诉的，请归入“检举控告”；归入其他类别后，社区能看到转办稿。',
   withheld: '您看不到原文，只能看区指导中心写的转办稿。',
   redaction: '部门、社区和网格员看到的转办稿',
   noRedaction: '还没有转办稿。区指导中心写好以前，部门看不到内容。',
@@ -11,15 +16,22 @@ const zh = {
   write: '写转办稿',
   correct: '修改转办稿',
   mark: '设为保密',
-  waiting: '保密件待办',
+  waiting: '中心待办',
   toRedact: '已派出，等转办稿',
+  toCheck: '等您核查',
   toVisit: '等您回访',
-  visit: '保密件回访',
+  visit: '核查回访',
 }
 
 const en: typeof zh = {
   confidential: 'Confidential',
   readers: 'Only the reporter, dispatchers and inspectors read the report itself.',
+  complaint: 'Complaint about staff',
+  complaintReaders: 'Neither the community, the grid worker nor the accused role or department sees it.',
+  complaintRedaction: 'What the investigating department reads',
+  exclude: 'Exclude the accused',
+  staysComplaint:
+    'If it is one, classify it as a report of wrongdoing. Under any other category the community reads your version.',
   withheld: 'You cannot read the report itself, only the version that the guidance centre writes.',
   redaction: 'What departments, the community and the grid worker read',
   noRedaction: 'Until the guidance centre has written its version, the department cannot read what this is about.',
@@ -31,10 +43,11 @@ const en: typeof zh = {
   write: 'Write the department’s version',
   correct: 'Correct the version',
   mark: 'Mark as confidential',
-  waiting: 'Confidential cases for you',
+  waiting: 'Waiting for the centre',
   toRedact: 'Sent; needs its version',
+  toCheck: 'Check the result',
   toVisit: 'Call the reporter',
-  visit: 'Return visit of a confidential case',
+  visit: 'Check and return visit',
 }
 
 /** The texts about confidential reports. */

@@ -9,6 +9,7 @@ import { isFinal, upload } from '../../outbox/delivery'
 import { draft } from '../../outbox/draft'
 import { uuid } from '../../outbox/ids'
 import { unready } from '../../outbox/photo'
+import { may } from '../../shell/session'
 import { telltales } from '../confidential/redaction'
 import { IS_DISPUTED } from './disputed'
 import FormField from './FormField.vue'
@@ -47,8 +48,14 @@ const id = useId()
 const described = formOf(props.step)!
 const { fixed = {} } = props.view
 const isAnswered = keepsDepartments(props.step, props.view)
+const isFromDesk = props.step.endsWith('_check') && !may('grid_worker')
 // A file is chosen on the page, beside its picture.
-const unasked = [...Object.keys(fixed), 'media', ...(isAnswered ? ['lead', 'co_handlers'] : [])]
+const unasked = [
+  ...Object.keys(fixed),
+  'media',
+  ...(isFromDesk ? ['point', 'afar_reason'] : []),
+  ...(isAnswered ? ['lead', 'co_handlers'] : []),
+]
 const outcome = computed(() => (isAnswered ? t.departmentsStay : t.outcomes[props.step]))
 const form = {
   ...described,
@@ -102,7 +109,7 @@ let warnedOf = ''
 
 /** Warn once of each wording that may give a confidential reporter away. */
 function checkRedaction() {
-  const found = telltales(answers.value.text as string)
+  const found = telltales(answers.value.text as string, props.view)
   if (found.length && found.join() !== warnedOf) faults.value.text = t.telltale(found)
   warnedOf = found.join()
 }

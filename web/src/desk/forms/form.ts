@@ -50,7 +50,10 @@ export interface Form {
 
 /** A case, an order or a vote, with what its reader may do; or a meeting, which has no versions. */
 export type View = { [Name in keyof ViewFields]?: ViewFields[Name] | undefined }
-type ViewFields = Pick<CaseView, 'version' | 'case_id' | 'lead'> &
+type ViewFields = Pick<
+  CaseView,
+  'version' | 'case_id' | 'lead' | 'text' | 'address' | 'answer' | 'additions' | 'household'
+> &
   Pick<OrderView, 'order_id' | 'department' | 'parts' | 'cycle'> &
   Pick<AgendaItem, 'meeting_id' | 'item_id'> &
   Pick<Evidence, 'media_id'> &

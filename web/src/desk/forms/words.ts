@@ -23,6 +23,7 @@ const zh = {
     correct_place: '更正地点',
     mark_confidential: '设为保密',
     lift_confidentiality: '取消保密',
+    name_accused: '设定回避',
     redact: '写转办稿',
     merge: '并案',
     split: '分件',
@@ -142,6 +143,8 @@ const zh = {
     support: '以后的进展也会通知您。',
     mark_confidential: '从现在起，部门、社区和网格员只能看到调度员写的转办稿。',
     lift_confidentiality: '部门、社区和网格员将能看到原文和照片。',
+    name_accused:
+      '社区人员一律看不到这件投诉。这里选的岗位和部门也将看不到，且不能承办；选了您自己的岗位，您也看不到。',
     redact:
       '部门、社区和网格员只看到这段文字，被反映的人可能就在其中。请写清什么事、在哪里，不要写能认出上报人的内容。',
     merge: '本案的上报人成为主案的附议人，以后在主案办理。',
@@ -176,7 +179,7 @@ const zh = {
     decline_item: '案件随即结案，原因会公开。',
     certify_resolution: '决议随即成为一件案件，交给责任部门。',
     excuse_part: '该部门不再需要办理这件工单。',
-    complete: '接下来由网格员到现场核查。',
+    complete: '接下来核查办理结果。',
     complete_part: '全部协办办结后，主办才能办结。',
     draft: '公告以前，每一步都可以退回。',
     record_study: '意见只有居委会能看到，研究的日期会公开。',
@@ -264,6 +267,8 @@ const zh = {
     due_on: '办完日期',
     'adopt_resolution.text': '决议',
     'certify_resolution.text': '决议',
+    accused_role: '被投诉的区级岗位',
+    accused_department: '被投诉的部门',
     'redact.text': '转办稿',
     with_place: '附上具体位置吗（可能是上报人的住处）',
     with_files: '附上上报人的照片和文件吗',
@@ -324,6 +329,7 @@ const zh = {
     'hearing.record_follow_up.text': '落实情况',
   } as Record<string, string>,
   values: {
+    accused_role: { dispatcher: '调度员', inspector: '督查员', hotline: '热线接线员', archivist: '档案员' },
     answer: { adopted: '采纳', partly: '部分采纳', no: '不采纳' },
     mode: { open: '记名', secret: '无记名' },
     roll_kind: { adults: '成年居民', households: '每户一票', owners: '业主' },
@@ -428,6 +434,7 @@ const en: typeof zh = {
     correct_place: 'Correct the place',
     mark_confidential: 'Mark as confidential',
     lift_confidentiality: 'Lift confidentiality',
+    name_accused: 'Exclude the accused',
     redact: 'Write the department’s version',
     merge: 'Merge',
     split: 'Split',
@@ -552,6 +559,8 @@ const en: typeof zh = {
     support: 'You will hear of further progress.',
     mark_confidential: 'From now on, departments, the community and the grid worker read only a dispatcher’s version.',
     lift_confidentiality: 'Departments, the community and the grid worker will see the report and its photos.',
+    name_accused:
+      'No community sees this complaint. The role and department chosen here neither see nor handle it, even if the role is yours.',
     redact:
       'Departments, the community and the grid worker read only this, and the report may be about one of them. Say what is wrong and where, and nothing that points to the reporter.',
     merge: 'The reporter becomes a supporter of the main case, where the work goes on.',
@@ -586,7 +595,7 @@ const en: typeof zh = {
     decline_item: 'This closes the case. The reason is published.',
     certify_resolution: 'It becomes a case at once, for the responsible department.',
     excuse_part: 'The department has nothing more to do for this order.',
-    complete: 'A grid worker then checks it on the spot.',
+    complete: 'The result is then checked.',
     complete_part: 'The lead can complete the order once every part is done.',
     draft: 'Until the notice, each step can be taken back.',
     record_study: 'Only the committee sees the opinion. The day is public.',
@@ -627,6 +636,8 @@ const en: typeof zh = {
     'hearing.archive': 'This ends the hearing.',
   },
   fields: {
+    accused_role: 'Accused role at the district',
+    accused_department: 'Accused department',
     'redact.text': 'Version for the department',
     with_place: 'Pass on the exact place? It may be the reporter’s home',
     with_files: 'Pass on the reporter’s photos and files?',
@@ -737,6 +748,12 @@ const en: typeof zh = {
     'hearing.record_follow_up.text': 'Progress',
   },
   values: {
+    accused_role: {
+      dispatcher: 'Dispatchers',
+      inspector: 'Inspectors',
+      hotline: 'The hotline',
+      archivist: 'Archivists',
+    },
     answer: { adopted: 'Adopted', partly: 'Partly adopted', no: 'Not adopted' },
     mode: { open: 'Open', secret: 'Secret' },
     roll_kind: { adults: 'Adult residents', households: 'Households, one ballot each', owners: 'Owners' },

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref } from 'vue'
+import { refreshAll } from '../../api/answers'
 import { attempt } from '../../api/attempt'
 import { api } from '../../api/client'
 import { url, type Body, type Target } from '../../api/routes'
@@ -10,9 +11,10 @@ import CaseWork from '../queue/CaseWork.vue'
 import { take } from '../queue/step'
 import { t } from './words'
 
+const DeskSteps = defineAsyncComponent(() => import('../../case/steps/DeskSteps.vue'))
 const Actions = defineAsyncComponent(() => import('../forms/Actions.vue'))
 
-/** One return visit: the number to call, then what the reporter says. */
+/** One return visit: any check that comes first, the number to call, then what the reporter says. */
 const props = defineProps<{ id: string }>()
 const emit = defineEmits<{ done: [notice: string] }>()
 
@@ -91,7 +93,8 @@ defineExpose({ reveal, press })
           <button v-if="steps.has('record_unreachable')" type="button" class="button" :disabled="sending.busy" @click="record(url('/cases/{case_id}/visits/unreachable', { case_id: props.id }), {}, t.unreachable)">{{ t.unreachable }}</button>
         </div>
       </template>
-      <Actions v-if="step" v-model="step" :view="shown" @done="emit('done', t.reopened)" />
+      <DeskSteps v-if="shown.state !== 'checked'" v-model="step" :view="shown" :order="undefined" @done="refreshAll" />
+      <Actions v-else-if="step" v-model="step" :view="shown" @done="emit('done', t.reopened)" />
     </template>
   </CaseWork>
 </template>

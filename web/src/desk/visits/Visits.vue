@@ -3,24 +3,28 @@ import { computed, ref } from 'vue'
 import { readList } from '../../api/answers'
 import { filteredUrl, type Filter } from '../../api/routes'
 import { account } from '../../shell/session'
+import { words } from '../../words/words'
 import { linesOf } from '../queue/cases'
 import { useQueue } from '../queue/queue'
 import Queue from '../queue/Queue.vue'
 import { t } from './words'
 import Visit from './Visit.vue'
 
-/** 回访: whom the clerk asks about the result, call by call; each outcome is one key. */
+/** 回访: the results that a clerk or an inspector checks, and the reporters to ask; each outcome is one key. */
 const own = account.value?.community
 const FILTER = {
-  state: 'checked',
+  follow_up: 'true',
   order: 'due',
-  confidential: 'false',
   ...(own && { community: own }),
 } satisfies Filter<'/cases'>
 const VIEWS = { all: { name: t.views.all, parameters: FILTER } }
 const filter = ref<Record<string, string>>(FILTER)
 const cases = readList(() => filteredUrl('/cases', filter.value), 50)
-const lines = computed(() => linesOf(cases.answer.value, ({ attempts = 0 }) => (attempts ? t.tried(attempts) : '')))
+const lines = computed(() =>
+  linesOf(cases.answer.value, ({ state, attempts = 0 }) =>
+    attempts ? t.tried(attempts) : state === 'checked' ? '' : words.states[state]!,
+  ),
+)
 
 const visit = ref<InstanceType<typeof Visit>>()
 const queue = useQueue(

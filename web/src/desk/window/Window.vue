@@ -33,6 +33,7 @@ import {
   lastTaken as taken,
   takeMatter,
 } from './matter'
+import ComplaintField from '../../case/complaint/ComplaintField.vue'
 import DangerQuestion from '../../case/danger/DangerQuestion.vue'
 import { t } from './words'
 
@@ -230,7 +231,8 @@ const submit = () =>
           <label class="tick"><input v-model="fields.danger" type="checkbox"><span>{{ ofCalls.danger }}<small class="soft">{{ ofCalls.dangerHow }}</small></span></label>
           <div class="pair">
             <label class="tick"><input v-model="fields.anonymous" type="checkbox"><span>{{ ofCalls.anonymous }}<small class="soft">{{ ofCalls.anonymousHow }}</small></span></label>
-            <label v-if="!fields.anonymous" class="tick"><input v-model="fields.confidential" type="checkbox"><span>{{ ofCalls.confidential }}<small class="soft">{{ ofCalls.confidentialHow }}</small></span></label>
+            <ComplaintField v-model="fields.complaint" v-model:accused="fields.accused" :text="fields.text" />
+            <label v-if="!fields.anonymous && !fields.complaint" class="tick"><input v-model="fields.confidential" type="checkbox"><span>{{ ofCalls.confidential }}<small class="soft">{{ ofCalls.confidentialHow }}</small></span></label>
           </div>
           <div class="pair">
             <PlaceField v-model="fields.place">

@@ -18,6 +18,8 @@ export const blank = () => ({
   answer: '',
   shared: false,
   danger: false,
+  complaint: false,
+  accused: null as ReportCase['accused_role'],
   confidential: false,
   anonymous: false,
   place: nowhere(),
@@ -99,6 +101,7 @@ function reportOf(matter: Matter, grid: string, caller: string | null, at: strin
     text: matter.text.trim(),
     category: (matter.kind === 'report' ? matter.category[0] : CATEGORIES[matter.kind]) ?? null,
     occurred_at: at,
+    ...(matter.complaint && { complaint: true, accused_role: matter.accused ?? null }),
     ...((matter.confidential || matter.anonymous) && { confidential: true }),
     ...(matter.danger && { danger: true }),
   }

@@ -1,1 +1,0 @@
-function e(e){var t;let{redaction:n}=e;return n?{...e,given:{text:n.text,with_place:!!n.place,with_files:!!((t=n.files)!=null&&t.length)}}:e}var t=/[，。；：！？,.;:!?\n]/,n=/[我俺](?![区市局办处方们]|中心|单位)|本人|(?:举报|上报|反映|来电)人|(?:\d|租户|住户|业主|邻居).{0,24}(?:反映|举报|投诉)|先生|女士|\b(?:I|[Mm]y|me)\b/,r=e=>e.split(t).map(e=>e.trim()).filter(e=>n.test(e));export{e as n,r as t};
