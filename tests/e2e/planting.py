@@ -8,6 +8,7 @@ import wave
 from collections import defaultdict
 from contextlib import ExitStack, suppress
 from dataclasses import dataclass, field
+from datetime import date, timedelta
 from typing import Any, NamedTuple
 from urllib.parse import urlsplit
 from uuid import uuid4
@@ -98,6 +99,9 @@ class Reader:
 class Scene:
     """A flat in which private things were said, and the people around it."""
 
+    searchable = (REPORT, ANSWER, MERGED)
+    task = recording_sha256 = ""
+
     def __init__(self, district: District, streams: ExitStack) -> None:
         self.district, self._streams = district, streams
         self.clerk, self.operator = district.person(f"clerk-{COMMUNITY}"), district.person("operator")
@@ -106,18 +110,21 @@ class Scene:
         self.ids: dict[str, list[str]] = defaultdict(list)
         self.readers: dict[str, Reader] = {}
         self.searched: set[str] = set()
+        self._card = district.person(f"worker-{GRID}").get("/round/cards").json()["items"][-1]["code"]
+        self.plant()
+        clock.drain(district)
+
+    def plant(self) -> None:
         for name in ("reporter", "principal", "flatmate"):
             self._add_resident(name, HOME)
         for name in ("neighbour", "supporter", "follower", "volunteer", "merged reporter", "leader"):
             self._add_resident(name, NEXT_DOOR)
         for name in ("worker", "colleague"):
             self._add_worker(name)
-        self._add("committee", district.person(f"committee-{COMMUNITY}"))
-        self._card = self.readers["worker"].person.get("/round/cards").json()["items"][-1]["code"]
+        self._add("committee", self.district.person(f"committee-{COMMUNITY}"))
         self._plant_reports()
         self._plant_diary()
         self._plant_request_for_help()
-        clock.drain(district)
 
     def id_of(self, name: str) -> str:
         return self.readers[name].account_id
@@ -135,7 +142,7 @@ class Scene:
             **self.ids,
             **{name: [str(uuid4())] for name in NOT_PLANTED},
             **{name: ["none"] for name in ("name", "page", "table", "kind", "rest", "other")},
-            "person_id": [self.id_of("reporter"), self.id_of("principal")],
+            "person_id": [self.id_of(each) for each in ("reporter", "principal") if each in self.readers],
             "account_id": [self.id_of("reporter")],
             "token": self.ids["number"],
             "code": [COMMUNITY, CATEGORY, self._card],
@@ -148,7 +155,9 @@ class Scene:
             "category": [CATEGORY],
             "department": ["CGJ"],
             "lead": ["CGJ"],
-            "figure": ["accepted"],
+            "since": [self.today],
+            "until": [str(date.fromisoformat(self.today) + timedelta(days=1))],
+            "figure": ["completion"],
             "year": [self.today[:4]],
         }
 
@@ -177,6 +186,10 @@ class Scene:
             f"{API}/department/orders/<uuid:order_id>/contact": {},
             f"{API}/reference/places/search": {"text": ADDRESS},
             f"{API}/watches/<uuid:commitment_id>/contacts": {},
+            f"{API}/danger-rules/trial": {"text": ADDRESS},
+            f"{API}/cases/<uuid:case_id>/contact": {},
+            f"{API}/announcements/preview": {"places": [GRID], "text": "今晚停水两小时，请提前储水。"},
+            f"{API}/people/callers": {"phone": self.words[REPORT].number},
             f"{API}/homes/search": {"address": ADDRESS},
             f"{API}/rolls/<uuid:roll_id>/names": {},
             f"{API}/people/names": {"person_ids": [self.id_of("reporter")]},
@@ -190,7 +203,7 @@ class Scene:
         stream = self._streams.enter_context(socket.create_connection((address.hostname, address.port), 60))
         head = f"GET {CHANGES} HTTP/1.1\r\nHost: {address.netloc}\r\nAuthorization: Bearer {person.token}"
         stream.sendall(f"{head}\r\n\r\n".encode())
-        assert stream.recv(12) == b"HTTP/1.1 200"
+        assert stream.recv(12) == (b"HTTP/1.1 403" if account.get("by_window_code") else b"HTTP/1.1 200")
         stream.settimeout(0)
         self.readers[name] = Reader(person, account["account_id"], frozenset(account["roles"]), stream)
 

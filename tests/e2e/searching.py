@@ -23,16 +23,13 @@ from gateway.wsgi import describe_only
 from tests.e2e import http_client
 from tests.e2e.planting import (
     ADDRESS,
-    ANSWER,
     API,
     CHANGES,
     GRID,
     HELP_ADDRESS,
     HOME,
-    MERGED,
     PHOTOS,
     RECORDING,
-    REPORT,
     UNWRITTEN,
     Scene,
 )
@@ -171,7 +168,7 @@ class Search:
             return {case for case in self._scene.ids["case_id"] if any(case in text for text in texts)}
 
         anyway = set[str]().union(*map(cases_with, UNWRITTEN))
-        for planted in (REPORT, ANSWER, MERGED):
+        for planted in self._scene.searchable:
             if any(cases_with(word) - anyway for word in self._scene.words[planted]):
                 self.found[planted].add(f"{route.rule}?{parameter}=")
 
@@ -205,7 +202,7 @@ class Search:
             ):
                 self.found[planted].add(where)
         # The flat's address is public; that help is needed there is not.
-        if self._scene.task in text and (ADDRESS in text or HOME in text):
+        if self._scene.task and self._scene.task in text and (ADDRESS in text or HOME in text):
             self.found[HELP_ADDRESS].add(where)
         return text
 

@@ -71,7 +71,7 @@ def test_a_report_that_is_marked_later_comes_back_to_the_dispatcher_for_its_vers
     assert NAME not in district.person(WORKER).get(f"/cases/{case_id}").text
 
     desk = sit_down("dispatcher", "/desk/triage")
-    waiting = desk.get_by_role("region", name="保密件待办").get_by_role("button").filter(has_text=text)
+    waiting = desk.get_by_role("region", name="中心待办").get_by_role("button").filter(has_text=text)
     waiting.wait_for()
     waiting.click()
     write_version(desk)

@@ -1,0 +1,144 @@
+"""A case of each procedure is searched for by each reader, on every route; the table says what they find."""
+
+from contextlib import ExitStack
+
+import pytest
+
+from contracts.procedures import CENTRE, PROCEDURES, STAFF, Procedure, Restriction
+from contracts.vocabulary import Role
+from tests.e2e import http_client
+from tests.e2e.district import Person, a_photo, a_report, eventually
+from tests.e2e.planting import API, COMMUNITY, GRID, HOME, REPORT, Scene, posted
+from tests.e2e.searching import Search, reading_routes
+
+pytestmark = pytest.mark.slow
+
+CATEGORIES = dict(zip(Procedure, ("0202", "0601", "0804", "0703", "0702"), strict=True))
+LEAD, ACCUSED = "XFJ", "CGJ"
+CASES = {each.value: Restriction(procedure=each) for each in PROCEDURES} | {
+    f"complaint about the {each}": Restriction(procedure=Procedure.COMPLAINT, accused_role=each)
+    for each in sorted(CENTRE)
+}
+PLACES = {
+    Role.GRID_WORKER: f"worker-{GRID}",
+    Role.CLERK: f"clerk-{COMMUNITY}",
+    Role.COMMITTEE: f"committee-{COMMUNITY}",
+}
+LOGINS = {role: PLACES.get(role, role.value) for role in sorted(STAFF)}
+OUTSIDERS = ("accused department", "guest", "flatmate", "public")
+
+
+class Procedures(Scene):
+    """One resident's answered cases. A complaint's number counts as planted too."""
+
+    searchable = tuple(f"{name}: words" for name in CASES)
+
+    def plant(self):
+        self.words = {REPORT: self.words[REPORT]}
+        for name in ("reporter", "flatmate"):
+            self._add_resident(name, HOME)
+        officers = {"lead": f"officer-{LEAD.lower()}", "accused department": f"officer-{ACCUSED.lower()}"}
+        for name, login in (LOGINS | officers).items():
+            self._add(name, self.district.person(login))
+        self._add("guest", self._signed_in("/sessions/guests", {}))
+        code = posted(self.clerk, f"/people/{self.id_of('reporter')}/window-codes", {})["code"]
+        self._add("window code", self._signed_in("/sessions/window", {"code": code}))
+        for at, (name, restriction) in enumerate(CASES.items()):
+            words, result = (
+                "".join(chr(0x9C00 + 16 * at + 8 * half + n) for n in range(4)) for half in (0, 1)
+            )
+            number = self._answered(restriction, words, result)
+            self.words |= {f"{name}: words": (words,), f"{name}: result": (result,)}
+            self.words |= {f"{name}: number": (number,)} if restriction.is_complaint else {}
+
+    def _signed_in(self, path, body):
+        token = http_client.post(f"{self.district.base}{API}{path}", json=body).json()["token"]
+        return Person(self.district.base, token, self.clerk._document)
+
+    def _answered(self, restriction, words, result):
+        centre, lead = self.readers[restriction.acting(Role.DISPATCHER)].person, self.readers["lead"].person
+        about = {"complaint": restriction.is_complaint, "accused_role": restriction.accused_role}
+        case = posted(
+            self.readers["reporter"].person, "/cases", a_report(grid=GRID, category=None, text=words, **about)
+        )
+        path = f"/cases/{case['case_id']}"
+        if restriction.is_complaint:
+            posted(
+                centre,
+                f"{path}/accused",
+                {"accused_role": restriction.accused_role, "accused_department": ACCUSED},
+            )
+        posted(
+            centre, f"{path}/classification", {"category": CATEGORIES[restriction.procedure], "lead": LEAD}
+        )
+        (order,) = eventually(lambda: centre.get(f"{path}/orders").json()["items"], bool)
+        posted(lead, f"/department/orders/{order['order_id']}/signature", {})
+        done = {
+            "text": result,
+            "contact": {"at": order["offered_at"], "channel": "phone"},
+            "evidence": [lead.upload(a_photo()).json()["media_id"]],
+        }
+        posted(lead, f"/department/orders/{order['order_id']}/completion", done)
+        centre.case_when(case["case_id"], "answered")
+        self.ids["case_id"].append(case["case_id"])
+        self.ids["order_id"].append(order["order_id"])
+        self.ids["number"].append(case["number"])
+        self.ids["media_id"] = done["evidence"]
+        return case["number"]
+
+
+def expected_of(reader):
+    """Yield what the table lets a reader find. The hotline has taken none of these cases."""
+    for name, restriction in CASES.items():
+        roles = restriction.roles_of({reader}) & STAFF - {Role.HOTLINE}
+        is_own = reader == "reporter" or (reader == "window code" and not restriction.is_complaint)
+        reads = is_own or bool(roles & restriction.rules.reads)
+        found = {
+            "words": reads or (reader == "lead" and not restriction.is_complaint),
+            "result": reads or reader == "lead",
+            "number": restriction.is_complaint and (is_own or roles or reader == "lead"),
+        }
+        yield from (f"{name}: {part}" for part, is_found in found.items() if is_found)
+
+
+@pytest.fixture(scope="module")
+def scene(district):
+    with ExitStack() as streams:
+        yield Procedures(district, streams)
+
+
+@pytest.mark.parametrize("reader", [*map(str, LOGINS), "reporter", "lead", "window code", *OUTSIDERS])
+def test_a_reader_finds_what_the_table_allows_and_nothing_else(scene, reader):
+    routes = [each for each in reading_routes() if each.access.signed_in or reader == "public"]
+    found, expected = Search(scene, reader).run(routes), set(expected_of(reader))
+    assert {planted: found[planted] for planted in found.keys() - expected} == {}
+    assert found.keys() == expected
+    if reader in LOGINS:
+        kept = [
+            case
+            for case, each in zip(scene.ids["case_id"], CASES.values(), strict=True)
+            if not each.roles_of({reader})
+        ]
+        assert not [case for case in kept if case.encode() in scene.readers[reader].streamed()]
+
+
+def test_each_case_is_on_the_desks_of_its_verifier_and_its_caller_who_close_it(scene):
+    for case_id, restriction in zip(scene.ids["case_id"], CASES.values(), strict=True):
+        for role, step in (
+            (restriction.rules.verifier, "checks"),
+            (restriction.rules.caller, "visits/satisfied"),
+        ):
+            desks = {
+                each: scene.readers[each].person.get("/cases", follow_up="true", limit=100).json()["items"]
+                for each in LOGINS
+            }
+            assert [each for each, listed in desks.items() if case_id in str(listed)] == [
+                restriction.acting(role)
+            ]
+            person, body = scene.readers[restriction.acting(role)].person, {}
+            if step != "checks":
+                assert posted(person, f"/cases/{case_id}/contact", {})["phone"]
+                body = {"resolved": True, "score": 4, "channel": "phone"}
+            elif restriction.rules.on_site:
+                body = {"evidence": [person.upload(a_photo("#335577")).json()["media_id"]]}
+            posted(person, f"/cases/{case_id}/{step}", body)
