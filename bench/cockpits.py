@@ -139,6 +139,7 @@ def _make_reporter(client: Client) -> Callable[[], None]:
             "text": "路灯不亮, 请维修。",
             "occurred_at": datetime.now(UTC).isoformat(),
             "channel": "app",
+            "separate": True,
             "evidence": [photo],
         }
         client.post("/api/v1/cases", said, token=worker)

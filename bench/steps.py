@@ -2,6 +2,7 @@
 
 from datetime import UTC, datetime
 from typing import Any
+from uuid import uuid4
 
 from bench.participants import Participants
 from demo.http_client import Client
@@ -14,7 +15,7 @@ def report(client: Client, participants: Participants, grid: str) -> dict[str, A
         {
             "grid": grid,
             "category": "0202",
-            "text": "路灯不亮, 夜间行走不便, 请尽快维修。",
+            "text": f"路灯不亮, 夜间行走不便, 请尽快维修。{uuid4().hex[:12]}",
             "occurred_at": datetime.now(UTC).isoformat(),
             "channel": "app",
             "evidence": [participants.photos[grid]],

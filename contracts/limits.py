@@ -63,7 +63,8 @@ DoneAt = Annotated[
     datetime,
     described(
         "When it was done, if that was without a connection. It counts if it is after the step before and at "
-        "most 72 hours ago; otherwise the time of arrival counts."
+        "most 72 hours ago; otherwise the time of arrival counts. A result that arrives after its due time "
+        "and more than 12 hours after this time is late, unless a dispatcher accepts it."
     ),
 ]
 # Other dates must be in this century: dates beyond it are mistakes, and no calendar covers them.

@@ -95,7 +95,7 @@ _ORDER = (
     *("title", "seats", "held_at", "venue", "registration_until", "held_on", "members", "present"),
     *("yes", "no", "abstain", "attends", "departments", "communities"),
     *("category", "lead", "co_handlers", "department", "master", "resolved", "score", "days", "review_on"),
-    "building",
+    *("accepted", "building"),
     *("address", "grid", "reason", "text", "question", "legal_basis", "suggested", "evidence", "point"),
 )
 # Any channel is accepted; these are offered.

@@ -176,6 +176,7 @@ class WorkOrderCompleted(WorkOrderEvent, frozen=True, kw_only=True):
     may the other `workers`, whose staff roles are `worker_roles`. `contacted_at` is when the department spoke
     to the reporter; it is None if that was before the department had the order. If the work was reported
     offline, `done_at` is the time of that report, and `at` is the time when the report arrived.
+    `claimed_at` replaces a `done_at` that needs a dispatcher's ruling.
     """
 
     type: ClassVar[str] = "dispatch.work_order.completed.v1"
@@ -187,6 +188,7 @@ class WorkOrderCompleted(WorkOrderEvent, frozen=True, kw_only=True):
     worker_roles: tuple[Role, ...] | UnsetType = UNSET
     contacted_at: datetime | None = None
     done_at: datetime | None = None
+    claimed_at: datetime | None = None
 
 
 class WorkOrderUrged(WorkOrderEvent, frozen=True, kw_only=True):

@@ -312,6 +312,14 @@ class CaseUrged(OpenCaseEvent, frozen=True, kw_only=True):
     co_handlers: tuple[str, ...] = ()
 
 
+class CaseResultTimeRuled(OpenCaseEvent, frozen=True, kw_only=True):
+    """认定办结时间: a dispatcher has decided that the result of an order counts from `answered_at`."""
+
+    type: ClassVar[str] = "intake.case.result_time_ruled.v1"
+    order_id: UUID
+    answered_at: datetime
+
+
 class CasePictureChanged(OpenCaseEvent, frozen=True, kw_only=True):
     """公开照片: a photo was released for anybody to see, or taken back."""
 
@@ -497,6 +505,7 @@ ALL = (
     CaseFollowingChanged,
     CaseUrged,
     CasePictureChanged,
+    CaseResultTimeRuled,
     CaseConfidentialityChanged,
     CaseRedacted,
     CaseHandedOver,

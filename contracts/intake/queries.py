@@ -101,6 +101,7 @@ class ListCases(IntakeQuery[CasePage]):
     follow_up: Annotated[
         bool, described("Waiting for your check or return visit, or for you as a stand-in.")
     ] = False
+    time_claimed: Annotated[bool, described("With a `time_claim` that waits for a ruling.")] = False
     unheard: Annotated[
         bool, described("For dispatchers: open, with a recording that nobody has written down.")
     ] = False

@@ -25,7 +25,11 @@ def report(case: CaseBuilder) -> None:
     """上报: the case is reported, with a photo if the grid worker can take one."""
     details, matter = case.details, case.matter
     categorised = {"category": matter.code} if details.categorised else {}
-    body = _report_body(case) | categorised | {"channel": details.channel, "anonymous": details.anonymous}
+    body = (
+        _report_body(case)
+        | categorised
+        | {"channel": details.channel, "anonymous": details.anonymous, "separate": True}
+    )
     evidence = (f"{matter.picture}-before",) if matter.visible and details.by_worker else ()
     case.add(ActionKind.REPORT, details.reporter, body=body, evidence=evidence)
     case.start_limit()

@@ -70,7 +70,11 @@ _MOVING_STEPS = {
         "record_dissatisfied": "classified or awaiting_conference",
     },
     "awaiting_conference": {"resolution.adopted": "classified", "resolution.declined": "closed"},
-    "closed": {"reopen": "classified or awaiting_conference", "archive": "archived"},
+    "closed": {
+        "reopen": "classified or awaiting_conference",
+        "archive": "archived",
+        "correct_rating": "closed",
+    },
 }
 # Others join a case once it is classified, and its category can be corrected.
 _JOINED = {

@@ -33,6 +33,7 @@ _FIXED = (
         "to_redact",
         "follow_up",
         "unheard",
+        "time_claimed",
         "live_danger",
         "state",
         "category",

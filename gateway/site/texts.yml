@@ -210,7 +210,7 @@ data_where: { zh: "地址", en: "Address" }
 data_form: { zh: "格式", en: "Form" }
 data_figures: { zh: "全部指标，按区、社区、部门和类别", en: "Every figure, of the district, by community, department and category" }
 data_rows: { zh: "逐案明细：每件案件计入了哪些指标", en: "A row for each case: what it adds to the figures" }
-data_rows_how: { zh: "把某项指标的分子（numerator）和分母（denominator）两列分别求和，再相除，就是网站上的比率；先按社区或类别筛选，就是各社区、各类别的比率。", en: "Add up a figure’s numerator and denominator columns and divide them to get the rate on this site. Filter by community or category first to get theirs." }
+data_rows_how: { zh: "把某项指标的分子（numerator）和分母（denominator）两列分别求和，再相除，就是网站上的比率；先按社区或类别筛选，就是各社区、各类别的比率。纠纷、申请、信访、保密件和未分类的案件不标社区，所以按社区筛选的结果可能与网站不同。", en: "Add up a figure’s numerator and denominator columns and divide them to get the rate on this site. Filter by community or category first to get theirs. Private and unclassified matters name no community, so a community’s rows may not add up to its rate." }
 data_rows_departments: { zh: "部门的按期办结率用lead_on_time两列；案件转走前已在某部门超期的（见missed_by），该部门的分母再加一。", en: "A department’s on-time rate uses the lead_on_time columns, and adds one to the denominator for each case of another department that names it in missed_by." }
 data_places: { zh: "社区和网格", en: "Communities and grids" }
 data_outlines: { zh: "社区和网格的边界", en: "Outlines of communities and grids" }

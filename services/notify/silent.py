@@ -27,6 +27,7 @@ SILENT: dict[type[Payload], str] = {
     intake.CaseMoved: "the same people go on with it, and its page says where it is now",
     intake.CaseSupported: "whoever joins a report has just done so",
     intake.CaseFollowingChanged: "whoever follows a case or stops has just done so",
+    intake.CaseResultTimeRuled: "it asks nothing of anybody, and the case's page shows it",
     intake.CasePictureChanged: "the case's page says which photo is public",
     intake.CaseRedacted: "the department has its order already, and its open page shows the new text",
     intake.CaseSplit: "both cases are told of by their own steps",

@@ -21,6 +21,7 @@ ALLOWED = {
         "ExportedCase.score",
         "OwnReport.score",
         "RecordSatisfied.score",
+        "CorrectRating.score",
     },
     "where a case is": {
         f"{each}.point"

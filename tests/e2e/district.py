@@ -132,5 +132,6 @@ def a_report(**changes: Any) -> dict[str, Any]:
         "text": "路灯不亮, 夜间行走不便, 请尽快维修。",
         "occurred_at": datetime.now(UTC).isoformat(),
         "channel": "app",
+        "separate": True,
         **changes,
     }

@@ -19,9 +19,11 @@ OTHER_OPERATIONS = {
     *("add_order_note", "assign_order", "report_progress", "supervise_order"),
     # Typed in `tests/integration/web/test_supervision_pages.py`.
     *("report_centre_progress", "supervise_case"),
+    "rule_on_result_time",  # typed in `tests/e2e/clock/test_late_results.py`, which moves the clock
 }
 # Not entered by anybody: how a program names what it has handed in before.
 OTHER_FIELDS = {"result_id", "result_sha256", "statement_id", "statement_sha256"}
+OTHER_FIELDS |= {"separate"}  # people say in their words what is different
 
 
 def fields_of(schema: dict[str, Any], within: str = "") -> Iterator[str]:

@@ -184,6 +184,7 @@ def before_the_conference_and_again(trail: Trail) -> None:
         checked command add_text checked
         checked command remove_evidence checked
         closed command add_text closed
+        closed command correct_rating closed
         closed command remove_evidence closed
         answered command correct_result answered
         checked command correct_result checked
@@ -220,6 +221,7 @@ def added_to_on_the_way(trail: Trail) -> None:
     trail.take(officer, case_id, "result-correction", {"text": REASON})
     _recategorise(trail, case_id, "0202")
     trail.take(RESIDENT, case_id, "visits/satisfied", SATISFIED)
+    trail.take(RESIDENT, case_id, "rating-correction", {"resolved": True, "score": 3})
     trail.take(WORKER, case_id, "evidence", {"evidence": [trail.person(WORKER).photo()]})
     _amend(trail, case_id)
 

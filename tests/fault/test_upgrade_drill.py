@@ -230,7 +230,7 @@ def _reports(rollout: Rollout) -> Iterator[Reports]:
         while not over.wait(0.2):
             began = time.monotonic()
             try:
-                client.post("/api/v1/cases", body)
+                client.post("/api/v1/cases", body | {"address": f"{len(reports.took)}号灯杆"})
             except (RefusedError, OSError) as error:
                 reports.failed.append(str(error))
             reports.took.append(time.monotonic() - began)

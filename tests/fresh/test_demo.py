@@ -1,8 +1,10 @@
-"""A demo that somebody stops."""
+"""The whole demo, and one that somebody stops."""
 
+import json
 import os
 import signal
 import subprocess
+import sys
 import time
 from collections.abc import Iterator
 from pathlib import Path
@@ -11,6 +13,7 @@ import pytest
 
 from ops.program import processes_of
 from ops.waiting import wait_until
+from tests.support import released
 from tests.support.servers import remove, temporary_cell
 
 pytestmark = pytest.mark.extended
@@ -40,3 +43,14 @@ def test_ctrl_c_stops_the_cell_of_the_demo(folder: Path) -> None:
         time.sleep(1)
     assert process.wait(120) != 0
     assert not processes_of(folder)
+
+
+@pytest.mark.timeout(1800)
+def test_the_half_year_gives_the_articles_figures_and_a_released_verifier_accepts_it(folder: Path) -> None:
+    command = [sys.executable, "-W", "ignore", "-m", "demo", "--json", "--cell", str(folder)]
+    ran = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
+    assert ran.returncode == 0, f"{ran.stdout}\n{ran.stderr}"
+    report = json.loads(ran.stdout.splitlines()[-1])
+    assert (report["reported"], report["closed"], report["completion_percent"]) == (1151, 1116, 97)
+    assert (report["verified"]["holds"], report["verified"]["agrees_with_api"]) == (True, True)
+    released.verify(released.release("0.3.0"), "publication", report["publication"])

@@ -30,7 +30,7 @@ RELEASES = baselines()
 OLDER = [pytest.param(each, marks=pytest.mark.extended) for each in RELEASES[:-1]]
 VOTERS = 3
 NEW_CATEGORIES = {WATCH_CATEGORY, "0490", "0491", "0590"}
-NEW_STEPS = {"mark_confidential", "urge", "ask_by_department", "correct_result"}
+NEW_STEPS = {"mark_confidential", "urge", "ask_by_department", "correct_result", "correct_rating"}
 QUIET = Display(quiet=True)
 
 

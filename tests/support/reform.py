@@ -149,7 +149,7 @@ class Merger:
             "channel": "app",
             "evidence": self._photo(worker, "before"),
         }
-        case_id = self.post(worker, "/cases", asked | said)["case_id"]
+        case_id = self.post(worker, "/cases", asked | {"separate": True} | said)["case_id"]
         return self.get(worker, f"/cases/{case_id}")
 
     def _work(self, case: dict) -> None:

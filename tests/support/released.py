@@ -12,6 +12,10 @@ from devtools.compatibility.baselines import Baseline, baselines
 EVERY = pytest.mark.parametrize("released", baselines(), ids=lambda each: each.version)
 
 
+def release(version: str) -> Baseline:
+    return next(each for each in baselines() if each.version == version)
+
+
 def run(wheel: Path, *arguments: object, **environment: str) -> None:
     """Run Python with a released package instead of today's."""
     told = os.environ | environment | {"PYTHONPATH": str(wheel)}

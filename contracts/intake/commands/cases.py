@@ -124,6 +124,17 @@ class ReportCase(CaseCommand):
         | None
     ) = UNSET
 
+    separate: (
+        Annotated[
+            bool,
+            described(
+                "This is another matter, even if you have an open case with the same words and place. "
+                "Otherwise such a report joins that case, whose receipt you get."
+            ),
+        ]
+        | UnsetType
+    ) = UNSET
+
     household: Code | UnsetType | None = UNSET
     found_place: ChosenPlace | UnsetType = UNSET
     allowance: Allowance | UnsetType = UNSET

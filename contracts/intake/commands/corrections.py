@@ -89,3 +89,27 @@ class CorrectResult(CaseCommand):
     media: Annotated[UUID | None, described("A wrong file of the latest result, to be removed.")] = None
     evidence: tuple[Evidence, ...] = ()
     expected_version: Version | None = None
+
+
+class CorrectRating(CaseCommand):
+    """修改评价: replace the rating of your own closed case, whoever entered it, until the case is archived.
+
+    The case stays closed; reopen it to have the work done again.
+    """
+
+    method: ClassVar[str] = "correct_rating"
+    resolved: bool
+    score: Annotated[int, limited(minimum=1, maximum=5)]
+    expected_version: Version | None = None
+
+
+class RuleOnResultTime(CaseCommand):
+    """认定办结时间: decide whether a result counts from the time in the case's `time_claim`.
+
+    Unless that is `accepted`, the result is late. A ruling can be replaced until the case is archived.
+    """
+
+    method: ClassVar[str] = "rule_on_result_time"
+    accepted: bool
+    reason: _Reason
+    expected_version: Version | None = None

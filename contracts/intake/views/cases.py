@@ -41,7 +41,8 @@ class CaseReceipt(msgspec.Struct, frozen=True, kw_only=True):
     """The state of a case after a command. `version` is the ETag.
 
     A new report has `danger` if a life may be in danger: show the reporter 119, 120 and 110. Unless it is
-    `certain`, ask them whether somebody is in danger now.
+    `certain`, ask them whether somebody is in danger now. A `repeated` report has joined its reporter's
+    open case, and this is the receipt of that case.
     """
 
     case_id: UUID
@@ -52,6 +53,7 @@ class CaseReceipt(msgspec.Struct, frozen=True, kw_only=True):
     confidential: bool | UnsetType = UNSET
     danger: bool | UnsetType = UNSET
     certain: bool | UnsetType = UNSET
+    repeated: bool | UnsetType = UNSET
 
 
 class CaseBase(msgspec.Struct, frozen=True, kw_only=True):
@@ -300,6 +302,14 @@ class CityTicket(msgspec.Struct, frozen=True, kw_only=True):
     urgency: str = ""
 
 
+class TimeClaim(msgspec.Struct, frozen=True, kw_only=True):
+    """A late result whose department says that it was done in time; `accepted` is the dispatcher's ruling."""
+
+    done_at: datetime
+    received_at: datetime
+    accepted: bool | None = None
+
+
 class CaseView(CaseBase, frozen=True, kw_only=True):
     """A case, limited to the fields that the caller may see.
 
@@ -365,6 +375,7 @@ class CaseView(CaseBase, frozen=True, kw_only=True):
     merged: tuple[MergedReport, ...] = ()
     decision: CaseDecision | None = None
     main_id: UUID | None = None
+    time_claim: TimeClaim | None = None
     city_ticket: CityTicket | UnsetType = UNSET
     times_urged: int = 0
     urged_at: datetime | None = None
@@ -465,6 +476,7 @@ class PublishedCase(msgspec.Struct, frozen=True, kw_only=True):
     """A case without text, address, position or reporter.
 
     `updated_at` is when a case that is not `open` any more was closed, merged, refused or cancelled.
+    `community` and `grid` are empty for a private matter, and for a report without a category.
     """
 
     number: str

@@ -1,7 +1,8 @@
 """The steps that put a mistake in a case right. Intake checks whose case it is."""
 
 from contracts.intake.commands import corrections as commands
-from gateway.auth.access import CENTRE, HANDLERS
+from contracts.vocabulary import Role
+from gateway.auth.access import CENTRE, HANDLERS, only
 from gateway.routes.common import CASE, PHOTO, STEP, WORDS
 from gateway.routes.intake.reporter import REPORTERS
 from gateway.routing.routes import Routes
@@ -63,4 +64,18 @@ routes.command(
     HANDLERS,
     problems=(*STEP, *WORDS, "unknown_media", "evidence_missing"),
     example={"text": "更换的是电缆, 不是灯头。第一张照片传错了。"},
+)
+routes.command(
+    f"{CASE}/rating-correction",
+    commands.CorrectRating,
+    only(Role.RESIDENT),
+    problems=STEP,
+    example={"resolved": True, "score": 3},
+)
+routes.command(
+    f"{CASE}/result-time",
+    commands.RuleOnResultTime,
+    CENTRE,
+    problems=(*STEP, *WORDS),
+    example={"accepted": True, "reason": "网格员证实当天已修好。"},
 )

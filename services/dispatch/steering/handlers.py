@@ -11,7 +11,7 @@ from chassis.processing.loading import Load
 from chassis.refusal import Forbidden, Invalid
 from contracts.dispatch import steering as commands
 from contracts.dispatch.views import OrderReceipt
-from contracts.intake.events import CaseUrged
+from contracts.intake.events import CaseResultTimeRuled, CaseUrged
 from contracts.vocabulary import Role
 from services.dispatch.steering import steps
 from services.dispatch.steering.repository import DutyNumber, DutyNumbers, Note, Notes
@@ -38,6 +38,13 @@ def case_urged(event: CaseUrged, uow: UnitOfWork) -> None:
     outcome = None if order is None else steps.urge(order, role=event.role, now=event.at)
     if outcome is not None:
         save_outcome(outcome, uow, StepInfo(Step.URGE, INTAKE, Trigger.FACT))
+
+
+def result_time_ruled(event: CaseResultTimeRuled, uow: UnitOfWork) -> None:
+    """认定办结时间: let the order show the time from which its result counts."""
+    if (order := uow.store(Orders).get(event.order_id)) is not None:
+        outcome = steps.count_result_from(order, event.answered_at)
+        save_outcome(outcome, uow, StepInfo(Step.RULE_ON_RESULT_TIME, INTAKE, Trigger.FACT))
 
 
 def report_progress(command: commands.ReportProgress, uow: UnitOfWork) -> OrderReceipt:
@@ -87,4 +94,7 @@ COMMANDS = (
     command(commands.AddOrderNote, add_note, loads=_ORDER),
     command(commands.SetDutyPhone, set_duty_phone),
 )
-EVENTS = (on(CaseUrged, case_urged, loads=((Cases, lambda event: event.case_id),)),)
+EVENTS = (
+    on(CaseResultTimeRuled, result_time_ruled),
+    on(CaseUrged, case_urged, loads=((Cases, lambda event: event.case_id),)),
+)

@@ -39,6 +39,7 @@ class Step(StrEnum):
     LAPSE = "supervision_lapsed"  # 督办随案终止
     REMIND = "remind"  # 督办提醒
     END_SUPERVISION = "end_supervision"  # 解除督办
+    RULE_ON_RESULT_TIME = "rule_on_result_time"  # 认定办结时间
     ASSIGN = "assign"  # 指派
 
 
@@ -93,6 +94,11 @@ def urge(order: WorkOrder, *, role: str, now: datetime) -> StepOutcome | None:
         for each in departments
     )
     return StepOutcome(urged, event(events.WorkOrderUrged, urged, at=now), messages=messages)
+
+
+def count_result_from(order: WorkOrder, at: datetime) -> StepOutcome:
+    """认定办结时间: give a completed order the time that a dispatcher has decided on."""
+    return StepOutcome(msgspec.structs.replace(order, completed_at=at, version=order.version + 1), ())
 
 
 def report_progress(

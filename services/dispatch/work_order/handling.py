@@ -1,6 +1,6 @@
 """The steps of departments: sign 签收, return 退回 and complete 办结. Pure."""
 
-from datetime import datetime
+from datetime import datetime, timedelta
 
 import msgspec
 from msgspec import UnsetType
@@ -26,6 +26,8 @@ from services.offline import counted_at
 
 # When a client says that a step was done, if it says so.
 DoneAt = datetime | UnsetType | None
+# How long a crew may be offline before a result that arrives late needs a dispatcher's ruling.
+OFFLINE_ALLOWANCE = timedelta(hours=12)
 
 
 def sign(order: WorkOrder, *, by: Caller, now: datetime, done_at: DoneAt = None) -> StepOutcome:
@@ -110,7 +112,8 @@ def complete_part(
         result_sha256=result_sha256,
         evidence=result.evidence if result else (),
     )
-    detail = {"party": by.department} | _done_at_detail(_offline_time(order, done_at, now))
+    counted, _ = _result_times(order, by.department, done_at, now)
+    detail = {"party": by.department} | _done_at_detail(counted)
     return StepOutcome(done, events, detail=detail)
 
 
@@ -152,7 +155,7 @@ def complete(
         result=result,
         result_sha256=result_sha256,
     )
-    done = _offline_time(order, done_at, now)
+    done, claimed = _result_times(order, by.department, done_at, now)
     completed = apply_row(
         order,
         row,
@@ -171,6 +174,7 @@ def complete(
         evidence=result.evidence if result else (),
         handler_id=result and result.handed_in_by,
         contacted_at=_contacted_at(order, result),
+        claimed_at=claimed,
         done_at=done,
     )
     return StepOutcome(completed, events, detail=_done_at_detail(done))
@@ -199,6 +203,17 @@ def check_takes_statement(order: WorkOrder, *, by: str) -> None:
 def _offline_time(order: WorkOrder, done_at: DoneAt, now: datetime) -> datetime | None:
     """Return the time to record for an offline step, or None if its time of arrival applies."""
     return counted_at(done_at, after=order.signed_at or order.offered_at, now=now)
+
+
+def _result_times(
+    order: WorkOrder, department: str, done_at: DoneAt, now: datetime
+) -> tuple[datetime | None, datetime | None]:
+    """Return a result's offline time if it counts, and if it is only claimed; at most one is set."""
+    done, party = _offline_time(order, done_at, now), order.party(department)
+    if done is None or party is None:
+        return done, None
+    is_doubtful = done <= party.term.due_at < now and now - done > OFFLINE_ALLOWANCE
+    return (None, done) if is_doubtful else (done, None)
 
 
 def _contacted_at(order: WorkOrder, result: Result | None) -> datetime | None:

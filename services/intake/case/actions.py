@@ -11,7 +11,7 @@ from services.intake.case.case import Case
 from services.intake.case.errors import MasterNotOpen
 from services.intake.case.guards import GuardInput
 from services.intake.case.lifecycle import CASE, By, Step
-from services.intake.case.steps import complaints, confidentiality
+from services.intake.case.steps import complaints, confidentiality, result_time
 from services.refusals import EvidenceMissing, OccurredInFuture, TextTooShort, UnknownCategory
 
 # What has to be handed in where a condition refuses a step without it.
@@ -37,6 +37,7 @@ def actions_of(
         *(each for each in found if each is not None),
         *confidentiality.actions_of(case, principal),
         *complaints.actions_of(case, principal),
+        *result_time.actions_of(case, principal),
     )
 
 
@@ -93,6 +94,7 @@ def _guard_input(
         closure=case.closure,
         closed_at=case.closed_at,
         documents_present=True,
+        is_resident=principal.has(By.RESIDENT),
         followed=followed,
         unsigned=case.unsigned,
         withdrawn=case.cancelled_for is CancelCause.WITHDRAWN,

@@ -14,7 +14,15 @@ from chassis.principal import Principal
 from chassis.refusal import StaleVersion
 from contracts.envelope import Payload
 from contracts.intake.events import CancelCause, CaseCategoryCorrected, CaseClassified, CaseEvent, Closure
-from contracts.intake.views.cases import Addition, Attempt, CaseReceipt, Channel, Redaction, TimelineEntry
+from contracts.intake.views.cases import (
+    Addition,
+    Attempt,
+    CaseReceipt,
+    Channel,
+    Redaction,
+    TimeClaim,
+    TimelineEntry,
+)
 from contracts.intake.views.danger import DangerStatus
 from contracts.procedures import CENTRE, STAFF, UNRESTRICTED, Procedure, Restriction, procedure_of
 from contracts.vocabulary import (
@@ -173,6 +181,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
     signed: bool = False
     returned: bool = False
     review_on: date | None = None
+    time_claim: TimeClaim | None = None
     urging: Urging | None = None
     released_picture: UUID | None = None
     alarm: Alarm | None = None
@@ -563,6 +572,7 @@ def next_cycle(case: Case) -> dict[str, object]:
         "order_id": None,
         "handler_id": None,
         "attempts": (),
+        "time_claim": None,
         "due_at": None,
         "due_provisional": False,
     }

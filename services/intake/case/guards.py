@@ -109,6 +109,7 @@ class GuardInput(msgspec.Struct, frozen=True, kw_only=True):
     unsigned: bool = False
     withdrawn: bool = False
     unchanged: bool = False
+    is_resident: bool = False
     additions: int = 0
     report_files: int = 0
 
@@ -386,6 +387,17 @@ def enough_attempts(facts: GuardInput) -> None:
     times = set(facts.attempts)
     if len(times) < ATTEMPTS or len(set(map(local_day, times))) < ATTEMPT_DAYS:
         raise TooFewAttempts(attempts=ATTEMPTS, days=ATTEMPT_DAYS)
+
+
+def rated(facts: GuardInput) -> bool:
+    """The case was closed with a rating."""
+    return facts.closure is Closure.SATISFIED
+
+
+def by_a_resident(facts: GuardInput) -> None:
+    """The reporter is a resident, not a member of staff. Raises: Forbidden."""
+    if not facts.is_resident:
+        raise Forbidden("staff do not rate their own reports")
 
 
 def valid_score(facts: GuardInput) -> None:

@@ -16,7 +16,14 @@ from chassis.processing.events import on
 from chassis.refusal import Conflict
 from contracts.governance.events import ResolutionAdopted, ResolutionCertified, ResolutionDeclined
 from contracts.intake.commands import cases as commands
-from contracts.intake.commands.corrections import CorrectResult, RemoveEvidence, RestoreCase, ResumeTriage
+from contracts.intake.commands.corrections import (
+    CorrectRating,
+    CorrectResult,
+    RemoveEvidence,
+    RestoreCase,
+    ResumeTriage,
+    RuleOnResultTime,
+)
 from contracts.intake.views.cases import CaseReceipt
 from contracts.limits import LONGEST_TEXT
 from contracts.registry.events import WatchEscalated
@@ -32,9 +39,11 @@ from services.intake.case.persistence import (
     next_case_number,
     save,
 )
+from services.intake.case.repeats import photos, reports
 from services.intake.case.repository import (
     CaseStore,
     MergedStore,
+    NumberStore,
     StoredTimelines,
     SupporterStore,
     Timeline,
@@ -51,6 +60,7 @@ from services.intake.case.steps import (
     reaching,
     reporting,
     restoring,
+    result_time,
     return_visit,
     splitting,
     triage,
@@ -84,6 +94,9 @@ def report(command: commands.ReportCase, uow: UnitOfWork) -> CaseReceipt:
         outcome = followed_by(
             outcome, lambda case: rescues.with_rescuer(danger.confirm_at_once(case, now=uow.now), uow)
         )
+    if (joined := reports.join(outcome.case, command, uow)) is not None:
+        uow.store(NumberStore).discard()
+        return msgspec.structs.replace(save(joined, uow), repeated=True)
     save(outcome, uow)
     return outcome.case.receipt_with_danger()
 
@@ -249,11 +262,14 @@ _OF_CASE = (CaseStore, attrgetter("case_id"))
 _PLACE = (PlaceStore, lambda command: well_formed_codes(command.grid_code))
 _CATEGORY = (CategoryStore, lambda command: well_formed_codes(command.category))
 _NEW = (_OF_CASE, (PlaceStore, lambda fact: well_formed_codes(fact.grid)), _CATEGORY)
+_PHOTOS = (photos.UsedPhotos, lambda fact: photos.fingerprints(getattr(fact, "evidence", ())))
 _REPORT = (_OF_CASE, _PLACE, _CATEGORY)
 _DECISIONS: dict[type[commands.CaseCommand], Callable[..., Outcome]] = {
     ResumeTriage: triage.resume_triage,
     RestoreCase: restoring.restore,
     RemoveEvidence: corrections.remove_evidence,
+    CorrectRating: return_visit.correct_rating,
+    RuleOnResultTime: result_time.rule,
     CorrectResult: corrections.correct_result,
     commands.AddEvidence: corrections.add_evidence,
     commands.AskByDepartment: reaching.ask,
@@ -265,7 +281,7 @@ _DECISIONS: dict[type[commands.CaseCommand], Callable[..., Outcome]] = {
     commands.RecordUnreachable: return_visit.record_unreachable,
 }
 COMMANDS = (
-    command(commands.ReportCase, report, loads=_REPORT),
+    command(commands.ReportCase, report, loads=(*_REPORT, (reports.SameWords, reports.likely_key))),
     command(commands.SettleOnSpot, settle_on_spot, loads=_REPORT),
     command(commands.AskReporter, ask_reporter, loads=(_OF_CASE,)),
     command(commands.SupportCase, support, loads=(_OF_CASE, (SupporterStore, attrgetter("case_id")))),
@@ -307,7 +323,7 @@ COMMANDS = (
 )
 EVENTS = (
     *(
-        on(fact, _event_handler(external_events.apply_order_event), loads=(_OF_CASE,))
+        on(fact, _event_handler(external_events.apply_order_event), loads=(_OF_CASE, _PHOTOS))
         for fact in external_events.ORDER_STEPS
     ),
     on(ResolutionAdopted, _event_handler(external_events.resolution_adopted), loads=(_OF_CASE,)),

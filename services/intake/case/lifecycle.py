@@ -75,6 +75,7 @@ class Step(StrEnum):
     RECORD_DISSATISFIED = "record_dissatisfied"  # 回访不满意
     RESOLUTION_ADOPTED = "resolution.adopted"  # 联席会议决议
     RESOLUTION_DECLINED = "resolution.declined"  # 联席会议不再办理
+    CORRECT_RATING = "correct_rating"  # 修改评价
     REOPEN = "reopen"  # 重新办理
     ARCHIVE = "archive"  # 归档
     MARK_CONFIDENTIAL = "mark_confidential"  # 设为保密: possible in every state, and has no row
@@ -87,6 +88,7 @@ class Step(StrEnum):
     WITHDRAW_PICTURE = "withdraw_picture"  # 撤下公开照片: the same
     STATE_DANGER = "state_danger"  # 答复有无危险: the same
     ESCALATE_DANGER = "escalate_danger"  # 上报值班领导: the same
+    RULE_ON_RESULT_TIME = "rule_on_result_time"  # 认定办结时间: the same
     MOVE = "move"  # 随区划调整: by a reorganisation; changes no state and has no row
     REMIND = "remind"  # 催办: a limit runs out; changes no state and has no row
 
@@ -242,6 +244,8 @@ TABLE: tuple[Row, ...] = (
     command(State.CLOSED, Step.REOPEN, State.AWAITING_CONFERENCE, _REOPENERS,
             when=guards.due_for_the_conference, guard=(guards.closed_recently,),
             evidence=(guards.text_length,), emits=events.CaseEscalated),
+    command(State.CLOSED, Step.CORRECT_RATING, State.CLOSED, _REPORTER, when=guards.rated,
+            guard=(guards.by_a_resident,), evidence=(guards.valid_score,)),
     # 补充佐证 evidence that follows: a video takes longer to arrive than the step that it belongs to
     *(command(state, Step.ADD_EVIDENCE, state, _TAKING_PART, guard=(guards.within_file_limit,),
               evidence=(guards.new_file,)) for state in (*_ON_THE_WAY, State.CLOSED)),

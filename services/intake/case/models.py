@@ -82,6 +82,7 @@ cases = sa.Table(
     sa.Column("signed", sa.Boolean, nullable=False),
     sa.Column("returned", sa.Boolean, nullable=False),
     sa.Column("review_on", sa.Date),
+    sa.Column("time_claim", JSONB),
     sa.Column("urging", JSONB),
     sa.Column("released_picture", UUID),
     sa.Column("alarm", JSONB),
@@ -122,6 +123,9 @@ timeline = sa.Table(
     # The transaction that wrote the row; the figures use it to continue reading.
     sa.Column("txid", XID8, nullable=False, server_default=sa.text("pg_current_xact_id()")),
 )
+
+# The start of the hash of every photo that a case has had. Nothing says which case.
+used_photos = sa.Table("used_photo", metadata, sa.Column("fingerprint", sa.Text, primary_key=True))
 
 numbers = sa.Table(
     "case_number",

@@ -11,6 +11,7 @@ from contracts.intake.views.cases import CaseReceipt
 from services.intake import metrics
 from services.intake.case.case import Case, Outcome
 from services.intake.case.errors import UnknownCaseError
+from services.intake.case.repeats.photos import note_photos
 from services.intake.case.repository import (
     CaseStore,
     MergedStore,
@@ -66,6 +67,7 @@ def next_case_number(uow: UnitOfWork, district: str) -> str:
 def save(outcome: Outcome, uow: UnitOfWork) -> CaseReceipt:
     """Save an outcome: the case, its timeline entries, time limit, seal and events."""
     before = uow.store(CaseStore).get(outcome.case.case_id)
+    outcome = note_photos(outcome, before, uow)
     case = with_listening_time(outcome.case, before, now=uow.now)
     _update_time_limit(case, before, uow)
     uow.store(CaseStore).put(case.case_id, case)

@@ -407,7 +407,7 @@ def _case_view(connection: Connection, found: VisibleCase, principal: Principal)
     follows, now = view.mine or extras.supported, cell_now(connection)
     merged = reads.merged_into(connection, found.case.case_id)
     followed = bool(merged or extras.supporters)
-    seen = ((each, merged_disclosure(principal, each, found.case)) for each in merged)
+    seen = [(each, merged_disclosure(principal, each, found.case)) for each in merged]
     may_urge = urging.may_urge(found.case, extras.wait, principal.account, follows=follows, now=now)
     may_urge = may_urge and principal.has(*publicity.FOLLOWERS)
     may_urge = may_urge or urging.staff_may_urge(found.case, extras.wait, principal, now)
@@ -421,7 +421,7 @@ def _case_view(connection: Connection, found: VisibleCase, principal: Principal)
             *publicity.actions_of(found.case, principal, public_codes(connection) if is_releaser else ()),
         ),
         main_id=reads.main_of(connection, found.case),
-        merged_count=len(merged),
+        merged_count=sum(bool(disclosure) or not each.confidential for each, disclosure in seen),
         merged=tuple(merged_report_view(each, disclosure) for each, disclosure in seen if disclosure),
     )
 

@@ -13,6 +13,7 @@ from contracts.intake.views.cases import Channel, CityTicket, SealView
 from services.distance import square
 from services.intake.case.case import Case, Entry
 from services.intake.case.guards import VISIBLE_KINDS
+from services.intake.case.lists.conditions import IS_CONFIDENTIAL
 from services.intake.case.repository import CaseStore, Timeline, WaitStore
 from services.intake.case.search.similarity import NEAR_M, DraftReport
 from services.intake.case.views import CaseExtras
@@ -29,16 +30,13 @@ _OPEN = sa.text(
     "SELECT state, community, count(*) FROM cases WHERE closed_at IS NULL AND aside_at IS NULL "
     "GROUP BY state, community"
 )
-_SUPPORTERS = sa.text(
-    "SELECT count(*) FILTER (WHERE affected), min(since) FILTER (WHERE affected), "
-    "coalesce(bool_or(account_id = :account_id), false) "
-    "FROM case_supporter WHERE case_id = :case_id"
-)
-_SUPPORTERS_OF_EACH = sa.text(
-    "SELECT case_id, count(*) FILTER (WHERE affected), min(since) FILTER (WHERE affected), "
-    "coalesce(bool_or(account_id = :account_id), false) "
-    "FROM case_supporter WHERE case_id = ANY(:ids) GROUP BY case_id"
-)
+# A count must not tell the neighbours that somebody has reported a matter in confidence.
+_COUNTED = f"affected AND (s.from_case = s.case_id OR NOT {IS_CONFIDENTIAL})"
+_SUPPORT = f"""count(*) FILTER (WHERE {_COUNTED}), min(since) FILTER (WHERE {_COUNTED}),
+    coalesce(bool_or(account_id = :account_id), false)
+FROM case_supporter s LEFT JOIN cases c ON c.case_id = s.from_case"""
+_SUPPORTERS = sa.text(f"SELECT {_SUPPORT} WHERE s.case_id = :case_id")
+_SUPPORTERS_OF_EACH = sa.text(f"SELECT s.case_id, {_SUPPORT} WHERE s.case_id = ANY(:ids) GROUP BY s.case_id")
 # Newest first along the index of open cases; the degrees are a square around the place.
 _NEARBY = """
 WHERE closed_at IS NULL AND aside_at IS NULL AND reported_at > %(since)s

@@ -23,6 +23,8 @@ cases = sa.Table(
     sa.Column("tally", JSONB, nullable=False),
     # The departments that missed their limit and lost the case. The counters of the row leave that out.
     sa.Column("missed_by", JSONB, nullable=False),
+    # A migration sets it to have the case counted again; saving the tally clears it.
+    sa.Column("outdated", sa.Boolean),
 )
 
 

@@ -1,11 +1,10 @@
 """The projection: reads new timeline entries, updates each case's tally, and adjusts the sums."""
 
 from collections import defaultdict
-from itertools import groupby
-from operator import attrgetter
 from uuid import UUID
 
 import msgspec
+from sqlalchemy import Connection
 
 from chassis.context import Context
 from chassis.data.engine import Database
@@ -16,7 +15,7 @@ from services.intake.case.case import Entry
 from services.intake.case.timeline_feed import Window, changed_case_ids
 from services.intake.figures import repository
 from services.intake.figures.repository import Cell
-from services.intake.figures.tally import Tally, contributions_of
+from services.intake.figures.tally import Attribution, Tally, contributions_of
 
 _BATCH = 5_000
 
@@ -25,6 +24,7 @@ Deltas = dict[Cell, dict[str, int]]
 
 def project_all(database: Database) -> None:
     """Add all committed timeline entries to the figures."""
+    _count_outdated(database)
     repository.FOLLOWER.read_on(database, _project_window, most=_BATCH)
 
 
@@ -32,13 +32,29 @@ def _project_window(uow: UnitOfWork, window: Window) -> bool:
     """Add a window's timeline entries to the figures; return whether any case changed."""
     ids = changed_case_ids(uow.connection, window)
     if ids:
-        before = repository.tallies(uow.connection, ids)
-        reached = {each: before[each].position if each in before else 0 for each in ids}
-        new = repository.entries(uow.connection, reached)
-        after = update_tallies(new, before, repository.places(uow.connection, ids))
-        repository.save(uow.connection, after.values())
-        repository.add(uow.connection, deltas(before, after))
+        _count(uow.connection, ids)
     return bool(ids)
+
+
+def _count(connection: Connection, ids: list[UUID]) -> None:
+    before = repository.tallies(connection, ids)
+    reached = {each: before[each].position if each in before else 0 for each in ids}
+    after = update_tallies(
+        repository.entries(connection, reached), before, repository.places(connection, ids)
+    )
+    repository.save(connection, after.values())
+    repository.add(connection, deltas(before, after))
+
+
+def _count_outdated(database: Database) -> None:
+    while True:
+        with database.reading() as connection:
+            ids = repository.outdated(connection, limit=_BATCH)
+        if not ids:
+            return
+        with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
+            repository.lock(uow.connection)
+            _count(uow.connection, ids)
 
 
 def rebuild(database: Database) -> None:
@@ -50,22 +66,16 @@ def rebuild(database: Database) -> None:
 
 
 def update_tallies(
-    entries: list[Entry], before: dict[UUID, Tally], places: dict[UUID, tuple[str, str]]
+    entries: list[Entry], before: dict[UUID, Tally], places: dict[UUID, Attribution]
 ) -> dict[UUID, Tally]:
     """Return each case's tally updated with its new entries. Pure."""
-    after = {}
-    for case_id, life in groupby(entries, key=attrgetter("case_id")):
-        tally = before.get(case_id)
-        for entry in life:
-            if tally is None:
-                community, grid = places[case_id]
-                tally = Tally.begun(entry, community=community, grid=grid)
-            tally = tally.with_entry(entry)
-        if tally is not None:
-            # Its place may have been corrected since.
-            community, grid = places[case_id]
-            after[case_id] = msgspec.structs.replace(tally, community=community, grid=grid)
-    return after
+    after = dict(before)
+    for entry in entries:
+        place = places[entry.case_id]
+        tally = after.get(entry.case_id) or Tally.begun(entry, community=place.community, grid=place.grid)
+        after[entry.case_id] = tally.with_entry(entry)
+    # A place may have been corrected or made secret since.
+    return {key: msgspec.structs.replace(tally, **places[key]._asdict()) for key, tally in after.items()}
 
 
 def deltas(before: dict[UUID, Tally], after: dict[UUID, Tally]) -> Deltas:

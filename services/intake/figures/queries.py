@@ -84,7 +84,7 @@ def _figures_of_streets(database: Database, query: GetFigures) -> views.Figures:
             members[streets[each.group]].append(each)
     groups = tuple(
         views.GroupFigures(
-            group=street, figures=tuple(_figure_view(each, _sum_ratios(found, each)) for each in Figure)
+            group=street, figures=tuple(figure_view(each, _sum_ratios(found, each)) for each in Figure)
         )
         for street, found in sorted(members.items())
     )
@@ -125,7 +125,7 @@ def figures_in(
         counted = _sum_by_community(counted, reads.grids(connection, Period(date.min, date.max), on=cut_on))
     groups = tuple(
         views.GroupFigures(
-            group=group, figures=tuple(_figure_view(each, ratio(each, counts)) for each in Figure)
+            group=group, figures=tuple(figure_view(each, ratio(each, counts)) for each in Figure)
         )
         for group, counts in sorted(counted.items())
     )
@@ -254,7 +254,8 @@ def _grid_counts(scope: Scope, counted: Iterable[str], communities: dict[str, st
     return dict.fromkeys(groups, len(communities))
 
 
-def _figure_view(figure: Figure, found: Ratio) -> views.FigureView:
+def figure_view(figure: Figure, found: Ratio) -> views.FigureView:
+    """Return the view of one figure."""
     numerator, denominator = found
     return views.FigureView(figure=figure, numerator=numerator, denominator=denominator, value=found.value)
 

@@ -8,7 +8,7 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 
 from services.intake.figures.formulas import OVERDUE, Formula
-from services.intake.figures.tally import COUNTERS, MISSED, WHOLE_DISTRICT, Scope
+from services.intake.figures.tally import COUNTERS, MISSED, NO_PLACE, WHOLE_DISTRICT, Scope
 from services.intake.reference.changes import community_on
 from services.intake.reference.repository import grid_changes
 
@@ -24,7 +24,7 @@ _SUMS = sa.text(
     f"UNION ALL SELECT grp, {_NAMES} FROM figure_sum WHERE scope = :scope AND day >= :last AND day < :until "
     f"UNION ALL SELECT grp, {_LESS} FROM figure_sum WHERE scope = :scope AND day >= :first AND day < :since "
     f"UNION ALL SELECT grp, {_LESS} FROM figure_sum WHERE scope = :scope AND day >= :until AND day < :last"
-    ") AS summed GROUP BY grp"
+    f") AS summed WHERE grp <> '{NO_PLACE}' GROUP BY grp"
 )
 # A grid that was founded later counts if it has taken over cases of the period. One that was removed on its
 # first day does not.
@@ -106,7 +106,7 @@ def overdue(connection: Connection, scope: Scope, period: Period, now: datetime)
         ),
         {"now": now, **period._asdict()},
     )
-    return {row[0]: int(row[1]) for row in found if row[0] is not None}
+    return {row[0]: int(row[1]) for row in found if row[0] not in (None, NO_PLACE)}
 
 
 def grids(connection: Connection, period: Period, *, on: date) -> dict[str, str]:

@@ -11,17 +11,24 @@ from sqlalchemy import Connection
 
 from chassis.data import bulk
 from services.intake.case.case import Entry
+from services.intake.case.lists.conditions import IS_CONFIDENTIAL
+from services.intake.case.lists.private_matters import IS_COMPLAINT
 from services.intake.case.repository import Timeline
 from services.intake.case.timeline_feed import TimelineReader
 from services.intake.figures.models import cases, cursor, months, sums
-from services.intake.figures.tally import COUNTERS, Scope, Tally, counters_of
+from services.intake.figures.tally import COUNTERS, NO_PLACE, Attribution, Scope, Tally, counters_of
 
 _ENTRIES = (
     "JOIN unnest(%(ids)s::uuid[], %(positions)s::int[]) AS counted (id, last) "
     "ON id = case_id AND position > last ORDER BY case_id, position"
 )
 _TALLIES = sa.text("SELECT tally::text FROM figure_case WHERE case_id = ANY(:ids)")
-_PLACES = sa.text("SELECT case_id, community, grid FROM cases WHERE case_id = ANY(:ids)")
+_PLACES = sa.text(
+    f"SELECT case_id, community, grid, {IS_CONFIDENTIAL}, {IS_COMPLAINT} "  # noqa: S608 - constants
+    "FROM cases c WHERE case_id = ANY(:ids)"
+)
+_OUTDATED = sa.text("SELECT case_id FROM figure_case WHERE outdated LIMIT :limit")
+_LOCK = sa.text("SELECT FROM figure_cursor FOR UPDATE")
 _KEEP_CASE = "ON CONFLICT (case_id) DO UPDATE SET " + ", ".join(
     f"{column.name} = EXCLUDED.{column.name}" for column in cases.columns if column.name != "case_id"
 )
@@ -46,10 +53,25 @@ def tallies(connection: Connection, case_ids: Sequence[UUID]) -> dict[UUID, Tall
     return {tally.case_id: tally for tally in (_tallies.decode(row[0]) for row in found)}
 
 
-def places(connection: Connection, case_ids: Sequence[UUID]) -> dict[UUID, tuple[str, str]]:
-    """Return each case's community and grid."""
+def places(connection: Connection, case_ids: Sequence[UUID]) -> dict[UUID, Attribution]:
+    """Return where each case counts. One day's count of a place would show where an informer lives."""
     found = connection.execute(_PLACES, {"ids": list(case_ids)})
-    return {row[0]: (row[1], row[2]) for row in found}
+    return {
+        case_id: Attribution(NO_PLACE, NO_PLACE, is_complaint)
+        if is_confidential or is_complaint
+        else Attribution(community, grid)
+        for case_id, community, grid, is_confidential, is_complaint in found
+    }
+
+
+def outdated(connection: Connection, *, limit: int) -> list[UUID]:
+    """Return cases that a migration has marked to be counted again."""
+    return list(connection.scalars(_OUTDATED, {"limit": limit}))
+
+
+def lock(connection: Connection) -> None:
+    """Keep other processes from counting until this transaction ends."""
+    connection.execute(_LOCK)
 
 
 def save(connection: Connection, counted: Iterable[Tally]) -> None:
@@ -93,7 +115,7 @@ def _tally_row(tally: Tally) -> dict[str, object]:
         "day": tally.day,
         "community": tally.community,
         "grid": tally.grid,
-        "department": tally.lead,
+        "department": tally.department,
         "category": tally.category,
         "due_at": tally.due_at,
         "runs": tally.runs,

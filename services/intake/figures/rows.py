@@ -10,6 +10,7 @@ from chassis.processing.queries import answer_anyone
 from chassis.refusal import Invalid
 from contracts.intake.queries import CountReportedCases, ListFigureRows
 from contracts.intake.views.review import CaseTotals, FigureRows
+from services.intake.case.lists.private_matters import HIDES_PLACE
 from services.intake.figures.formulas import FORMULAS, REPORTED, Figure, formula_of
 from services.intake.figures.reads import Period, sum_expression
 
@@ -37,7 +38,7 @@ def _rate_columns() -> Iterator[tuple[str, str]]:
 
 _COLUMNS = {
     "day": "to_char(f.day, 'YYYY-MM-DD')",
-    "community": "f.community",
+    "community": f"CASE WHEN {HIDES_PLACE} THEN '' ELSE f.community END",
     "category": "coalesce(f.category, '')",
     "department": "coalesce(f.department, '')",
     "missed_by": "array_to_string(ARRAY(SELECT jsonb_array_elements_text(f.missed_by)), ' ')",
@@ -46,8 +47,8 @@ _COLUMNS = {
 }
 # The order within a day must not give away the numbers of the cases.
 _ROWS = sa.text(
-    f"SELECT {', '.join(_COLUMNS.values())} FROM figure_case f WHERE {_IN_PERIOD} "  # noqa: S608
-    f"AND {sum_expression(formula_of(REPORTED).numerator)} > 0 "
+    f"SELECT {', '.join(_COLUMNS.values())} FROM figure_case f JOIN cases c USING (case_id) "  # noqa: S608
+    f"WHERE {_IN_PERIOD} AND {sum_expression(formula_of(REPORTED).numerator)} > 0 "
     f"ORDER BY {', '.join(str(at + 1) for at in range(len(_COLUMNS)))}"
 )
 _TOTALS = sa.text(

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from datetime import date, datetime
 from enum import StrEnum
-from typing import Self
+from typing import NamedTuple, Self
 from uuid import UUID
 
 import msgspec
@@ -33,6 +33,18 @@ class Cohort(StrEnum):
 
 
 _GROUPS_APART = {"06": Cohort.DISPUTE, "07": Cohort.PETITION}
+
+
+# The community and the grid of a case that counts for neither.
+NO_PLACE = "-"
+
+
+class Attribution(NamedTuple):
+    """Where a case counts. One that is `district_only` does not count for its department either."""
+
+    community: str
+    grid: str
+    district_only: bool = False
 
 
 class Tally(msgspec.Struct, frozen=True, kw_only=True):
@@ -66,6 +78,7 @@ class Tally(msgspec.Struct, frozen=True, kw_only=True):
     resolved: int = 0
     satisfied: int = 0
     missed_by: tuple[str, ...] = ()
+    district_only: bool = False
 
     @classmethod
     def begun(cls, entry: Entry, *, community: str, grid: str) -> Self:
@@ -106,6 +119,10 @@ class Tally(msgspec.Struct, frozen=True, kw_only=True):
             changes |= self._answer_changes(entry, due_at)
         elif entry.step in _VISITS:
             changes |= self._visit_changes(entry)
+        elif "was_score" in entry.detail:
+            changes |= self._rating_changes(entry)
+        elif entry.step is Step.RULE_ON_RESULT_TIME:
+            changes["answered_in_time"] = _in_time(entry.detail["answered_at"], due_at)
         elif entry.step in _ENDINGS and self._was_overdue(entry.detail.get("ended_at"), due_at):
             changes["missed_by"] = tuple(dict.fromkeys((*self.missed_by, self.lead)))
         return changes
@@ -135,6 +152,22 @@ class Tally(msgspec.Struct, frozen=True, kw_only=True):
             "resolved": self.resolved + (good and entry.detail["resolved"] == "true"),
             "satisfied": self.satisfied + (good and int(entry.detail["score"]) >= SATISFIED_FROM),
         }
+
+    def _rating_changes(self, entry: Entry) -> dict[str, object]:
+        """Return the changes that replace the last rating, or withdraw it if the entry has no new one."""
+        detail = entry.detail
+        resolved, was_resolved = (detail.get(name) == "true" for name in ("resolved", "was_resolved"))
+        good, was_good = (int(detail.get(name, 0)) >= SATISFIED_FROM for name in ("score", "was_score"))
+        return {
+            "visits": self.visits - ("score" not in detail),
+            "resolved": self.resolved + resolved - was_resolved,
+            "satisfied": self.satisfied + good - was_good,
+        }
+
+    @property
+    def department(self) -> str | None:
+        """The department for which the case counts."""
+        return None if self.district_only else self.lead
 
     @property
     def valid(self) -> bool:
@@ -273,7 +306,7 @@ def _groups_of(tally: Tally) -> Iterator[tuple[Scope, str]]:
     yield Scope.DISTRICT, WHOLE_DISTRICT
     yield Scope.COMMUNITY, tally.community
     yield Scope.GRID, tally.grid
-    if tally.lead is not None:
-        yield Scope.DEPARTMENT, tally.lead
+    if tally.department is not None:
+        yield Scope.DEPARTMENT, tally.department
     if tally.category is not None:
         yield Scope.CATEGORY, tally.category

@@ -1,7 +1,8 @@
 """Converts entries, figures and rankings to published lines, without free text or names. Pure."""
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from datetime import UTC, datetime
+from typing import NamedTuple
 
 from contracts.intake.views import figures as views
 from services.intake.archive.log import format_time
@@ -12,14 +13,14 @@ Line = dict[str, object]
 Facts = Callable[[Mapping[str, str], "Origin"], Line]
 
 
-class Origin:
-    """The fields of a case that are published with its first timeline entry."""
+class Origin(NamedTuple):
+    """The fields of a case that are published with its first entry; `district_only` hides its departments."""
 
-    def __init__(self, *, number: str, community: str, grid: str, anonymous: bool) -> None:
-        self.number = number
-        self.community = community
-        self.grid = grid
-        self.anonymous = anonymous
+    number: str
+    community: str
+    grid: str
+    anonymous: bool
+    district_only: bool = False
 
 
 def _report_fields(detail: Mapping[str, str], origin: Origin) -> Line:
@@ -47,6 +48,10 @@ def _answer_fields(detail: Mapping[str, str], _: Origin) -> Line:
     return {**times, "rework": True} if "rework" in detail else times
 
 
+def _rating_fields(detail: Mapping[str, str], _: Origin) -> Line:
+    return {"resolved": detail["resolved"] == "true", "score": int(detail["score"])}
+
+
 # The steps whose detail says something that a figure rests on; nothing else of a detail is told.
 _FACTS: dict[Step, Facts] = {
     Step.REPORT: _report_fields,
@@ -69,16 +74,45 @@ _FACTS: dict[Step, Facts] = {
     Step.UNMERGE: _deadline_fields,
     Step.RESTORE: _deadline_fields,
     Step.ORDER_COMPLETED: _answer_fields,
-    Step.RECORD_SATISFIED: lambda detail, _: {
-        "resolved": detail["resolved"] == "true",
-        "score": int(detail["score"]),
-    },
+    Step.RULE_ON_RESULT_TIME: lambda detail, _: {"answered_at": _format_optional_time(detail["answered_at"])},
+    Step.RECORD_SATISFIED: _rating_fields,
+    Step.CORRECT_RATING: _rating_fields,
+    Step.REOPEN: lambda detail, _: {"rating_withdrawn": True} if "was_score" in detail else {},
+}
+_AMENDS = {
+    Step.RULE_ON_RESULT_TIME: Step.ORDER_COMPLETED,
+    Step.CORRECT_RATING: Step.RECORD_SATISFIED,
+    Step.REOPEN: Step.RECORD_SATISFIED,
 }
 
 
-def entry_line(entry: Entry, origin: Origin) -> Line:
-    """Return the published line for a timeline entry."""
-    facts = _FACTS.get(entry.step)
+def case_lines(entries: Iterable[Entry], origin: Origin) -> list[Line]:
+    """Return the published lines of a case's timeline.
+
+    Released verifiers pass over steps that they do not know. So an entry that a later step amends says what
+    counts now, and keeps in `recorded` what it said at first.
+    """
+    lines: list[Line] = []
+    latest: dict[Step, tuple[Line, Line]] = {}
+    for entry in entries:
+        facts = _facts_of(entry, origin)
+        lines.append(_entry_line(entry, origin, facts))
+        if facts and entry.step in _AMENDS:
+            line, recorded = latest[_AMENDS[entry.step]]
+            is_void = entry.step is Step.REOPEN
+            line.update(recorded=recorded, late=is_void, facts={} if is_void else recorded | facts)
+        elif facts:
+            latest[entry.step] = lines[-1], facts
+    return lines
+
+
+def _facts_of(entry: Entry, origin: Origin) -> Line:
+    fields = _FACTS.get(entry.step)
+    facts = {} if fields is None or entry.late else fields(entry.detail, origin)
+    return facts | {"lead": None} if origin.district_only and "lead" in facts else facts
+
+
+def _entry_line(entry: Entry, origin: Origin, facts: Line) -> Line:
     return {
         "case_id": str(entry.case_id),
         "number": origin.number,
@@ -90,7 +124,7 @@ def entry_line(entry: Entry, origin: Origin) -> Line:
         "cycle": entry.cycle,
         "role": entry.role.value,
         "late": entry.late,
-        "facts": {} if facts is None or entry.late else facts(entry.detail, origin),
+        "facts": facts,
     }
 
 

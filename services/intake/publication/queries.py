@@ -5,13 +5,19 @@ from chassis.data.engine import Database
 from chassis.processing.queries import answer_anyone
 from contracts.intake.queries import ListPublishedCases
 from contracts.intake.views.cases import PublishedCase, PublishedCases
+from services.intake.case.lists.conditions import IS_CONFIDENTIAL
+from services.intake.case.lists.private_matters import HIDES_PLACE, IS_PRIVATE
 
 MOST = 1_000
 _ENDED = "coalesce(closed_at, aside_at)"
 _CASES = f"""
-SELECT number, state, {_ENDED} IS NULL AS open, category, community, grid, lead, reported_at,
-    coalesce({_ENDED}, updated_at) AS updated_at, due_at
-FROM cases WHERE {{terms}} ORDER BY reported_at DESC, case_id DESC LIMIT %(limit)s OFFSET %(offset)s
+SELECT number, state, {_ENDED} IS NULL AS open, reported_at,
+    CASE WHEN {HIDES_PLACE} THEN '' ELSE community END AS community,
+    CASE WHEN {HIDES_PLACE} THEN '' ELSE grid END AS grid,
+    CASE WHEN NOT {IS_CONFIDENTIAL} THEN category END AS category,
+    CASE WHEN NOT {IS_CONFIDENTIAL} THEN lead END AS lead,
+    coalesce({_ENDED}, updated_at) AS updated_at, CASE WHEN NOT {IS_CONFIDENTIAL} THEN due_at END AS due_at
+FROM cases c WHERE {{terms}} ORDER BY reported_at DESC, case_id DESC LIMIT %(limit)s OFFSET %(offset)s
 """  # noqa: S608 - our own words
 _NAMED = {"numbers": "number = ANY(%(numbers)s)", "case_ids": "case_id = ANY(%(case_ids)s)"}
 _FILTERS = {
@@ -23,14 +29,15 @@ _FILTERS = {
 
 
 def published_cases(database: Database, query: ListPublishedCases) -> PublishedCases:
-    """Return the published fields of cases: no text, address, position or names."""
+    """Return the published fields of cases. A private matter is found only by its number or id."""
     asked = {name: getattr(query, name) for name in (*_NAMED, *_FILTERS)}
     params = {name: value for name, value in asked.items() if value not in (None, ())}
     # Whoever names cases gets them, whatever else is asked for.
-    terms = [_NAMED[name] for name in params if name in _NAMED] or [_FILTERS[name] for name in params]
+    named = [_NAMED[name] for name in params if name in _NAMED]
+    terms = named or [f"NOT {IS_PRIVATE}", *(_FILTERS[name] for name in params)]
     values = {name: list(value) if isinstance(value, tuple) else value for name, value in params.items()}
     page = {"limit": max(0, min(query.limit, MOST)), "offset": max(0, query.offset)}
-    sql = _CASES.format(terms=" AND ".join(terms) or "true")
+    sql = _CASES.format(terms=" AND ".join(terms))
     with database.reading() as connection:
         return PublishedCases(items=tuple(direct.values(connection, PublishedCase, sql, {**values, **page})))
 

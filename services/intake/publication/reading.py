@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Mapping
 from datetime import datetime
+from itertools import groupby
 
 import msgspec
 import sqlalchemy as sa
@@ -10,15 +11,21 @@ from sqlalchemy import Connection
 from chassis.local_time import SHANGHAI
 from services.intake.archive.log import format_time
 from services.intake.case.case import Entry
+from services.intake.case.lists.private_matters import HIDES_PLACE, IS_COMPLAINT
 from services.intake.figures.reads import Period
-from services.intake.publication.lines import Line, Origin, entry_line
+from services.intake.figures.tally import NO_PLACE, Tally
+from services.intake.publication.lines import Line, Origin, case_lines
 
 _REPORTED = "c.reported_at >= :begin AND c.reported_at < :end"
 _ENTRY = ", ".join(f"t.{name}" for name in Entry.__struct_fields__)
 _LIVES = sa.text(
-    f"SELECT c.number, c.community, c.grid, c.reporter_id IS NULL, {_ENTRY} "  # noqa: S608
-    f"FROM cases c JOIN case_timeline t ON t.case_id = c.case_id WHERE {_REPORTED} "
+    f"SELECT c.number, c.community, c.grid, c.reporter_id IS NULL, {IS_COMPLAINT}, {HIDES_PLACE}, "  # noqa: S608
+    f"{_ENTRY} FROM cases c JOIN case_timeline t ON t.case_id = c.case_id WHERE {_REPORTED} "
     "ORDER BY c.number, t.position"
+)
+_UNPLACED = sa.text(
+    "SELECT f.tally::text FROM cases c JOIN figure_case f USING (case_id) "  # noqa: S608
+    f"WHERE {_REPORTED} AND {HIDES_PLACE}"
 )
 _BEHIND = sa.text(
     f"SELECT count(*) FROM cases c LEFT JOIN figure_case f ON f.case_id = c.case_id WHERE {_REPORTED} "  # noqa: S608
@@ -56,12 +63,20 @@ def needs_second_format(connection: Connection, period: Period) -> bool:
 
 def events(connection: Connection, period: Period, communities: Mapping[str, str]) -> Iterator[Line]:
     """Yield the entries of the period's cases by number and position; `communities` is keyed by grid."""
-    for number, community, grid, anonymous, *entry in connection.execute(_LIVES, _period_bounds(period)):
-        origin = Origin(
-            number=number, community=communities.get(grid, community), grid=grid, anonymous=anonymous
+    fields, rows = Entry.__struct_fields__, connection.execute(_LIVES, _period_bounds(period))
+    for of_case, life in groupby(rows, key=lambda row: row[: -len(fields)]):
+        number, community, grid, anonymous, is_complaint, hides_place = of_case
+        community, grid = (NO_PLACE, NO_PLACE) if hides_place else (communities.get(grid, community), grid)
+        entries = (
+            msgspec.convert(dict(zip(fields, row[-len(fields) :], strict=True)), Entry) for row in life
         )
-        params = dict(zip(Entry.__struct_fields__, entry, strict=True))
-        yield entry_line(msgspec.convert(params, Entry), origin)
+        yield from case_lines(entries, Origin(number, community, grid, anonymous, is_complaint))
+
+
+def unplaced_tallies(connection: Connection, period: Period) -> list[Tally]:
+    """Return the tallies of the period's cases whose place is not published."""
+    found = connection.scalars(_UNPLACED, _period_bounds(period))
+    return [msgspec.json.decode(each, type=Tally) for each in found]
 
 
 def seals(connection: Connection, period: Period) -> Iterator[Line]:

@@ -18,8 +18,8 @@ from services.intake.archive.log import format_time
 from services.intake.figures import queries, reads
 from services.intake.figures.formulas import RANKED
 from services.intake.figures.reads import Period
-from services.intake.figures.tally import Scope
-from services.intake.publication import lines, reading
+from services.intake.figures.tally import NO_PLACE, Scope
+from services.intake.publication import lines, reading, unplaced
 from services.intake.publication.lines import Line
 from services.intake.reference.repository import district_code
 
@@ -73,13 +73,16 @@ def _write_publication(
     found = {
         each: queries.figures_in(connection, each, period, now=now, cut_on=cut.get(each)) for each in Scope
     }
+    places = reads.grids(connection, period, on=period.last)
+    if hidden := reading.unplaced_tallies(connection, period):
+        found = {scope: unplaced.moved(each, hidden, places) for scope, each in found.items()}
+        places[NO_PLACE] = NO_PLACE
     ranks = [
         queries.ranking_of(found[Scope.COMMUNITY], figure, minimum_volume=minimum_volume)
         for figure in sorted(RANKED)
     ]
     figure_lines = [line for scope in sorted(Scope) for line in lines.figure_lines(found[scope])]
     figure_lines.sort(key=lambda line: (str(line["scope"]), str(line["group"]), str(line["figure"])))
-    places = reads.grids(connection, period, on=period.last)
     written = {
         "places.jsonl": _write_jsonl(
             folder / "places.jsonl",
@@ -106,6 +109,9 @@ def _write_publication(
             ],
         ),
     }
+    if hidden:
+        shares = unplaced.share_lines(unplaced.counts_by(hidden, places, now=now))
+        written["unplaced.jsonl"] = _write_jsonl(folder / "unplaced.jsonl", shares)
     manifest: Line = {
         "format": SECOND_FORMAT if reading.needs_second_format(connection, period) else FORMAT,
         "district": key.signed_code(district_code(connection)),

@@ -41,16 +41,22 @@ problems = sa.Table(
 # A merged report counts, with the category of its main case. Resolutions and watches are no reports.
 ELIGIBLE = f"""(
 SELECT c.case_id, c.text, c.grid, c.community, c.building, c.reported_at, c.closed_at, c.aside_at,
-    coalesce(main.category, c.category) AS category
+    c.reporter_id, c.reported_by, c.address, coalesce(main.category, c.category) AS category
 FROM cases c LEFT JOIN cases main ON main.case_id = c.master_id
 WHERE NOT {IS_CONFIDENTIAL} AND main.confidential_by IS NULL AND c.state NOT IN ('cancelled', 'refused')
     AND c.reported_by NOT IN ('governance', 'system')
     AND coalesce(coalesce(main.category, c.category) = ANY(:categories), true)
 ) AS eligible"""  # noqa: S608 - constants
+# The same words from one person, or from anonymous ones, count once a day. Each call is another person's.
 _REPORTS = sa.text(f"""
 SELECT case_id, left(text, 400), category, CASE WHEN category = ANY(:public) THEN grid END,
     CASE WHEN category = ANY(:public) THEN building ->> 'code' END
-FROM {ELIGIBLE} WHERE reported_at > :since ORDER BY reported_at, case_id
+FROM (
+    SELECT eligible.*, row_number() OVER (
+        PARTITION BY reporter_id, grid, md5(text || address), date(reported_at AT TIME ZONE 'Asia/Shanghai')
+        ORDER BY reported_at, case_id
+    ) AS nth FROM {ELIGIBLE} WHERE reported_at > :since
+) AS numbered WHERE nth = 1 OR reported_by IN ('hotline', 'clerk') ORDER BY reported_at, case_id
 """)  # noqa: S608 - constants
 _MARKER = sa.text(f"""
 SELECT count(*), coalesce(sum(hashtext(concat(case_id, category, grid, building, octet_length(text)))), 0)

@@ -309,6 +309,7 @@ RULES: dict[type[NotifiedEvent], tuple[Rule, ...]] = {
     intake.CasePlaceCorrected: (Rule(To.GRID_WORKER, Template.MOVED_TO_GRID, _moves_to_another_grid),),
     intake.CaseSupported: (),
     intake.CaseFollowingChanged: (),
+    intake.CaseResultTimeRuled: (),
     intake.CasePictureChanged: (),
     intake.CaseUrged: (
         Rule(To.LEAD, Template.ORDER_URGED_BY_CENTRE, _is_urging_of_centre),

@@ -139,6 +139,8 @@ COMMANDS = {
         corrections.RestoreCase(**_CASE, reason="此事没有进入诉讼。"),
         corrections.ResumeTriage(**_CASE, reason="网格员已到现场看过。"),
         corrections.AddText(**_CASE, text="旁边那一盏也不亮了。"),
+        corrections.CorrectRating(**_CASE, resolved=True, score=3),
+        corrections.RuleOnResultTime(**_CASE, accepted=True, reason="网格员证实当天已修好。"),
         corrections.CorrectResult(**_CASE, text="更换的是电缆。"),
         corrections.RemoveEvidence(**_CASE, media=EVIDENCE[0].media_id),
         intake.AskReporter(**_CASE, question="请说明是哪一盏路灯, 附近有何标志?"),

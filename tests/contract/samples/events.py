@@ -145,6 +145,7 @@ INTAKE: tuple[Payload, ...] = (
     intake.CaseSupported(**_CASE, supporter_id=RESIDENT),
     intake.CaseFollowingChanged(**_CASE, account_id=RESIDENT, follows=True),
     intake.CaseUrged(**_CASE, role="reporter", first_today=True, lead="CGJ"),
+    intake.CaseResultTimeRuled(**_CASE, order_id=ORDER, answered_at=AT),
     intake.CasePictureChanged(**_CASE, released=True),
     intake.CaseConfidentialityChanged(**_CASE, confidential=True, lead="CGJ"),
     intake.CaseRedacted(**_CASE, lead="CGJ"),

@@ -123,6 +123,7 @@ def a_report(**fields: Any) -> ReportCase:
         "point": LAMP_POST,
         "address": "桥头街 8 号",
         "evidence": (PHOTO,),
+        "separate": True,
     }
     return ReportCase(**(given | fields))
 

@@ -175,7 +175,7 @@ def test_a_department_reads_the_merged_reports_masked_and_nothing_confidential(i
         take(intake, a_merging(reported(intake, NEIGHBOUR, **fields), main))
     found = view(intake, main, OFFICER)
     (listed,) = found.merged
-    assert (found.merged_count, listed.address, listed.excerpt[:4]) == (2, "7号楼", "也停水了")
+    assert (found.merged_count, listed.address, listed.excerpt[:4]) == (1, "7号楼", "也停水了")
     assert "13800138000" not in listed.excerpt
     take(intake, MarkConfidential(command_id=uuid4(), case_id=main.case_id), RESIDENT)
     assert view(intake, main, OFFICER).merged == ()

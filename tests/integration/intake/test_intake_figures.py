@@ -46,6 +46,7 @@ from tests.integration.intake.district import (
     reported,
 )
 from tests.integration.intake.running import Intake
+from tests.support import released
 
 KEY = SigningKey("11" * 32, district="140303")
 TODAY = local_day(datetime.now(UTC))
@@ -388,3 +389,9 @@ def published(intake: Intake, folder: Path) -> Path:
     append_all_seals(intake.database, KEY)
     publish(intake.database, KEY, PERIOD, folder / "out", minimum_volume=1)
     return folder / "out"
+
+
+def assert_verified(folder: Path) -> None:
+    """Today's verifier and that of 0.3.0 accept a publication."""
+    assert verify(folder, key=KEY.public).findings == []
+    released.verify(released.release("0.3.0"), "publication", folder)

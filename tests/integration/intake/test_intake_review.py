@@ -94,6 +94,10 @@ def test_the_public_rows_add_up_to_the_public_figures(intake: Intake, scope: str
     rows = [dict(zip(table.columns, row, strict=True)) for row in table.rows]
     assert len(rows) == 4
     assert not {"number", "case_id", "grid"} & set(table.columns)
+    # A report without a category names no community yet.
+    (unclassified,) = (row for row in rows if not row["community"])
+    assert not unclassified["category"]
+    unclassified["community"] = "c01"
     asked = GetFigures(scope=scope, since=period["since"], until=period["until"])
     for group in figures(intake.database, Context(principal=None, correlation_id="rows"), asked).groups:
         own = [row for row in rows if row.get(scope, "*") == group.group]

@@ -37,7 +37,10 @@ COMMITTEE, STRANGERS = somebody("committee", community="c01"), somebody("committ
 
 
 def report(intake, text=SMOKE, times=1, category=None):
-    return {reported(intake, WORKER, text=text, category=category).case_id for _ in range(times)}
+    return {
+        reported(intake, WORKER, text=text, category=category, address=uuid4().hex).case_id
+        for _ in range(times)
+    }
 
 
 def listed(intake, by=DISPATCHER, **query):
@@ -173,7 +176,8 @@ def test_after_a_referral_it_shows_whether_reports_have_stopped(intake, problem)
 
 
 def test_a_lamp_of_one_grid_that_was_closed_three_times_came_back_twice(intake):
-    for _ in range(3):
+    for day in range(3):
+        move_clock(intake, timedelta(days=day))
         closed(intake)
     (found,) = (shown(intake, each) for each in grouped(intake))
     assert (found.closed, found.came_back) == (3, 2)

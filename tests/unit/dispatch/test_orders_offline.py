@@ -53,3 +53,21 @@ def test_a_part_was_done_when_its_officer_did_it() -> None:
     result = a_result(order, department=CO_HANDLER)
     given = {"result_sha256": result.sha256, "by": THE_CO_HANDLER, "now": ARRIVED, "done_at": DONE}
     assert complete_part(order, result, **given).detail == {"party": CO_HANDLER, "done_at": DONE.isoformat()}
+
+
+@pytest.mark.parametrize(
+    ("done_h", "arrived_h", "counts"),
+    [(-1, 11, True), (-1, 12, False), (-1, 35, False), (-20, -1, True), (1, 35, True)],
+    ids=["offline for 12 hours", "for 13", "35 hours late", "in time anyway", "late anyway"],
+)
+def test_a_late_result_is_not_made_punctual_by_its_own_word(
+    done_h: int, arrived_h: int, *, counts: bool
+) -> None:
+    order = a_signed_order(co_handlers=())
+    done, now = (order.parties[0].term.due_at + timedelta(hours=each) for each in (done_h, arrived_h))
+    result = a_result(order)
+    completed = complete(order, result, result_sha256=result.sha256, by=THE_LEAD, now=now, done_at=done)
+    (event,) = completed.events
+    assert isinstance(event, WorkOrderCompleted)
+    expected = (done, done, None) if counts else (now, None, done)
+    assert (completed.order.completed_at, event.done_at, event.claimed_at) == expected

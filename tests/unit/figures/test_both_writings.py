@@ -16,8 +16,8 @@ from services.intake.case.case import CaseId, Entry
 from services.intake.case.lifecycle import By, State, Step, Trigger
 from services.intake.figures.formulas import CAPACITY, OVERDUE, RANKED, Figure, Ratio, rank_groups, ratio
 from services.intake.figures.projection import deltas, update_tallies
-from services.intake.figures.tally import WHOLE_DISTRICT, Scope, Tally
-from services.intake.publication.lines import Origin, entry_line
+from services.intake.figures.tally import WHOLE_DISTRICT, Attribution, Scope, Tally
+from services.intake.publication.lines import Origin, case_lines
 from tests.support.examples import examples
 
 NAMES = UUID("6ba7b811-9dad-11d1-80b4-00c04fd430c8")
@@ -53,7 +53,9 @@ _details = {
     ),
 }
 _BEGINNINGS = (Step.REPORT, Step.SETTLE_ON_SPOT, Step.RESOLUTION_CERTIFIED)
-_LATER = [step for step in Step if step not in _BEGINNINGS]
+# These need the entry that they amend.
+_AMENDMENTS = (Step.CORRECT_RATING, Step.RULE_ON_RESULT_TIME)
+_LATER = [step for step in Step if step not in (*_BEGINNINGS, *_AMENDMENTS)]
 
 
 @st.composite
@@ -134,7 +136,7 @@ def _entry(
 def _projected(made: list[tuple[list[Entry], Origin]], cuts: list[int]) -> tuple[dict[UUID, Tally], Sums]:
     """Count the entries in batches, as the projection does, and add up the differences."""
     entries = sorted((entry for life, _ in made for entry in life), key=lambda each: each.at)
-    places = {life[0].case_id: (origin.community, origin.grid) for life, origin in made}
+    places = {life[0].case_id: Attribution(origin.community, origin.grid) for life, origin in made}
     tallies: dict[UUID, Tally] = {}
     sums: Sums = defaultdict(lambda: defaultdict(int))
     for begin, end in zip([0, *cuts], [*cuts, len(entries)], strict=True):
@@ -252,7 +254,7 @@ def agreed_figures(made, cuts):
     for place in [*others, (Scope.DISTRICT, WHOLE_DISTRICT)]:
         sums[place][CAPACITY] = len(GRIDS) * WORKING_DAYS
 
-    lines = [entry_line(entry, origin) for life, origin in made for entry in life]
+    lines = [line for life, origin in made for line in case_lines(life, origin)]
     terms = Terms(CUT_OFF, WORKING_DAYS, 1, GRIDS)
     theirs = recomputed(read_cases(lines), terms)
     ours = {

@@ -50,6 +50,10 @@ def an_addition(**fields: Any) -> corrections.AddText:
     return asked(corrections.AddText, {"text": ANSWER}, fields)
 
 
+def a_corrected_rating(**fields: Any) -> corrections.CorrectRating:
+    return asked(corrections.CorrectRating, {"resolved": True, "score": 3}, fields)
+
+
 def a_corrected_result(**fields: Any) -> corrections.CorrectResult:
     return asked(corrections.CorrectResult, {"text": "更换的是电缆。"}, fields)
 

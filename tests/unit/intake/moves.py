@@ -28,6 +28,7 @@ from tests.unit.chassis.calendars import CHINA
 from tests.unit.intake.asked import (
     a_certification,
     a_confirmation,
+    a_corrected_rating,
     a_corrected_result,
     a_correction,
     a_department_question,
@@ -184,6 +185,9 @@ MOVES: dict[Step, Move] = {
     Step.ADD_EVIDENCE: added,
     Step.ADD_TEXT: lambda life: corrections.add_text(life.case, an_addition(), RESIDENT, now=life.clock),
     Step.REMOVE_EVIDENCE: removed,
+    Step.CORRECT_RATING: lambda life: return_visit.correct_rating(
+        life.case, a_corrected_rating(), RESIDENT, now=life.clock
+    ),
     Step.CORRECT_RESULT: lambda life: corrections.correct_result(
         life.case,
         a_corrected_result(),

@@ -172,7 +172,7 @@ def test_a_new_fact_takes_a_closed_case_round_again(escalation: int) -> None:
     assert isinstance(event, CaseReopened)
     assert (event.cause, event.escalation, event.cycle) == (ReopenCause.NEW_FACT, escalation + 1, 2)
     assert (event.lead, event.due_on) == (None, None)
-    assert decided.entries[0].detail == {"reason": REASON}
+    assert decided.entries[0].detail == {"reason": REASON, "was_resolved": "true", "was_score": "4"}
     assert REASON not in repr(decided.events)
 
 

@@ -85,6 +85,10 @@ COMMANDS: dict[Step, tuple[Principal, Move]] = {
         OFFICER,
         lambda case, who: reaching.ask(case, asked.a_department_question(), who, now=NOW),
     ),
+    Step.CORRECT_RATING: (
+        RESIDENT,
+        lambda case, who: return_visit.correct_rating(case, asked.a_corrected_rating(), who, now=NOW),
+    ),
     Step.CORRECT_RESULT: (
         OFFICER,
         lambda case, who: corrections.correct_result(case, asked.a_corrected_result(), who, now=NOW),

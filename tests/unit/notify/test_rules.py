@@ -60,6 +60,7 @@ EXPECTED: list[tuple[type[NotifiedEvent], set[tuple[UUID, str]]]] = [
     (intake.CaseSupported, set()),
     (intake.CaseFollowingChanged, set()),
     (intake.CaseUrged, {(OFFICER, "order.urged"), (DISPATCHER, "case.urged")}),
+    (intake.CaseResultTimeRuled, set()),
     (intake.CasePictureChanged, set()),
     (intake.CaseHandedOver, {(COLLEAGUE, "case.handed_over")}),
     (intake.CaseConfidentialityChanged, {(DISPATCHER, "case.to_redact")}),

@@ -15,6 +15,11 @@ INVALID = ("merged", "cancelled")
 REWORKS = ("fail_check", "record_dissatisfied", "reopen", "resolution.adopted")
 VISITS = ("record_satisfied", "record_dissatisfied")
 SATISFIED_FROM = 4
+AMENDS = {
+    "correct_rating": "record_satisfied",
+    "reopen": "record_satisfied",
+    "rule_on_result_time": "work_order.completed",
+}
 DISPUTES, PETITIONS = "06", "07"
 
 
@@ -175,6 +180,26 @@ def _rebuild_case(life: list[Object]) -> Case:
     times = [moment(entry["at"]) for entry in life]
     if times != sorted(times):
         case.faults.append("its times run backwards")
+    if not _amendments_hold(life):
+        case.faults.append("an entry does not say what its later corrections say")
     for entry in life:
         case.take(entry)
     return case
+
+
+def _amendments_hold(life: list[Object]) -> bool:
+    """Return whether entries differ from what was `recorded` exactly as later steps demand."""
+    latest: dict[str, int] = {}
+    expected: dict[int, tuple[bool, Object]] = {}
+    for index, entry in enumerate(life):
+        step, facts = entry["step"], entry["facts"]
+        if facts and step in AMENDS:
+            if (amended := latest.get(AMENDS[step])) is None:
+                return False
+            recorded = life[amended].get("recorded", {})
+            expected[amended] = (True, {}) if step == "reopen" else (False, recorded | facts)
+        elif "recorded" in entry or not entry["late"]:
+            latest[step] = index
+    return expected == {
+        at: (each["late"], each["facts"]) for at, each in enumerate(life) if "recorded" in each
+    }

@@ -9,10 +9,10 @@ from typing import Any, NamedTuple
 
 import rfc8785
 
-from qiaotou_verifier import merkle
+from qiaotou_verifier import merkle, unplaced
 from qiaotou_verifier.cases import Case, moment, read_cases
 from qiaotou_verifier.figures import Key, Rank, Ratio, Terms, figures, rankings
-from qiaotou_verifier.files import Object, Publication
+from qiaotou_verifier.files import UNPLACED, Object, Publication
 
 SHANGHAI = timezone(timedelta(hours=8))
 _MOST_NAMED = 20
@@ -55,10 +55,13 @@ def verify(folder: Path, *, key: str | None = None) -> Report:
     cases = list(read_cases(publication.lines("events.jsonl")))
     terms = _read_terms(publication)
     found = figures(cases, terms)
+    shares = publication.lines(UNPLACED)
+    whole, real_terms = unplaced.distributed(shares, found, terms)
     findings = [
         *_check_signatures(publication, key),
         *_check_timelines(publication, cases, terms),
         *_check_figures(publication, found),
+        *(Finding("figures", text) for text in unplaced.differences(shares, found)),
         *_check_rankings(publication, found, terms),
         *_check_seals(publication, cases),
         *_check_log(publication),
@@ -71,9 +74,9 @@ def verify(folder: Path, *, key: str | None = None) -> Report:
         seals=len(publication.lines("seals.jsonl")),
         log_size=len(publication.lines("log.jsonl")),
         epoch=int(publication.manifest.get("epoch", FIRST_EPOCH)),
-        totals={name: ratio for (scope, _, name), ratio in found.items() if scope == "district"},
-        communities=_figures_by_community(found),
-        ranks=list(rankings(found, terms)),
+        totals={name: ratio for (scope, _, name), ratio in whole.items() if scope == "district"},
+        communities=_figures_by_community(whole),
+        ranks=list(rankings(whole, real_terms)),
     )
 
 

@@ -25,6 +25,8 @@ LISTS = (
     "log.jsonl",
 )
 HEAD = "head.json"
+# Only in a publication that has cases without a place.
+UNPLACED = "unplaced.jsonl"
 _MANIFEST_MARK, _HEAD_MARK = b"\x02", b"\x03"
 
 
@@ -41,16 +43,17 @@ class Publication:
         if self.manifest.get("format") not in FORMATS:
             raise Unreadable(f"manifest.json: this is no {' or '.join(FORMATS)}")
         self.head = read_object(folder, HEAD)
-        self._lines = {name: list(self._read_json_lines(name)) for name in LISTS}
+        names = (*LISTS, UNPLACED) if UNPLACED in self.manifest.get("files", {}) else LISTS
+        self._lines = {name: list(self._read_json_lines(name)) for name in names}
 
     def lines(self, name: str) -> list[Object]:
         """Return a file's objects in the order of its lines."""
-        return self._lines[name]
+        return self._lines.get(name, []) if name == UNPLACED else self._lines[name]
 
     def changed_files(self) -> Iterator[str]:
         """Yield every file that differs from the manifest."""
         said = self.manifest.get("files", {})
-        for name in (*LISTS, HEAD):
+        for name in (*self._lines, HEAD):
             content = (self.folder / name).read_bytes()
             found = {"sha256": sha256(content).hexdigest(), "lines": content.count(b"\n")}
             if said.get(name) != found:

@@ -170,6 +170,8 @@ def filter_condition(listing: Listing, behind: Cursor | None) -> str:
     terms += _procedure_conditions(listing)
     if listing.filters.to_redact:
         terms.append(_TO_REDACT)
+    if listing.filters.time_claimed:
+        terms.append("c.time_claim -> 'accepted' = 'null' AND c.archived_at IS NULL")
     if listing.filters.unheard:
         terms.append(_UNHEARD if listing.visibility.confidential else "false")
     if listing.filters.live_danger:

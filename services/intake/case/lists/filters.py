@@ -54,6 +54,7 @@ class Filters(msgspec.Struct, frozen=True, kw_only=True):
     confidential: bool | None = None
     to_redact: bool = False
     unheard: bool = False
+    time_claimed: bool = False
     live_danger: bool = False
     callers: tuple[UUID, ...] = ()
     street: str | None = None
@@ -89,6 +90,7 @@ def parse_filters(principal: Principal, request: ListCases | ExportFilters, *, m
         confidential=request.confidential if isinstance(request, ListCases) else None,
         to_redact=isinstance(request, ListCases) and request.to_redact,
         unheard=isinstance(request, ListCases) and request.unheard,
+        time_claimed=isinstance(request, ListCases) and request.time_claimed,
         live_danger=isinstance(request, ListCases) and request.live_danger,
         street=_parse_street(request.street) if isinstance(request, ListCases) else None,
         window_reports=principal.window_reports,

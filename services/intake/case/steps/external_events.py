@@ -20,6 +20,8 @@ from contracts.dispatch.events import (
 )
 from contracts.governance.events import ResolutionAdopted, ResolutionCertified, ResolutionDeclined
 from contracts.intake.events import Closure, ReopenCause
+from contracts.intake.views.cases import TimeClaim
+from contracts.vocabulary import MediaKind
 from services.intake.case.case import (
     Actor,
     Case,
@@ -170,7 +172,7 @@ def _completion_effect(
 ) -> Effect:
     workers = {*case.workers, *(fact.workers or ()), *filter(None, [fact.handler_id])}
     roles = {*case.interests.worker_roles, *(fact.worker_roles or ())}
-    changes = {
+    changes: dict[str, object] = {
         "handler_id": fact.handler_id,
         "interests": replace(
             case.interests, workers=tuple(sorted(workers)), worker_roles=tuple(sorted(roles))
@@ -187,6 +189,14 @@ def _completion_effect(
     }
     if fact.contacted_at is not None:
         result["contacted_at"] = fact.contacted_at.isoformat()
+    if fact.claimed_at is not None:
+        changes["time_claim"] = TimeClaim(done_at=fact.claimed_at, received_at=fact.at)
+        result["claimed_at"] = fact.claimed_at.isoformat()
+    earlier = {
+        each.sha256 for each in case.documents if (each.stage, each.cycle) != (Stage.RESULT, case.cycle)
+    }
+    if any(each.kind is MediaKind.PHOTO and each.sha256 in earlier for each in fact.evidence):
+        result["photo_reused"] = "true"
     if case.cycle > 1:
         # The figures count an answer without this mark by the rule under which it was published.
         result["rework"] = "true"

@@ -14,6 +14,7 @@ from chassis.refusal import Forbidden, IllegalTransition, NotFound, Refusal
 from contracts.intake.commands.nearby import ReleasePicture, WithdrawPicture
 from contracts.intake.events import CaseFollowingChanged, CasePictureChanged
 from contracts.intake.views.cases import CaseAction
+from contracts.procedures import PROCEDURES
 from contracts.vocabulary import MediaKind
 from services.intake.case.authority import authorize
 from services.intake.case.case import Actor, Case, Outcome, check_version, event_of, record_event
@@ -30,7 +31,9 @@ RELEASERS = frozenset({By.DISPATCHER, By.GRID_WORKER, By.CLERK})
 
 def is_public(case: Case, categories: Collection[str]) -> bool:
     """Return whether anybody may know of a case, given the district's public categories."""
-    is_listed = case.category in categories and case.kind in VISIBLE_KINDS
+    is_listed = (
+        case.category in categories and case.kind in VISIBLE_KINDS and PROCEDURES[case.procedure].public
+    )
     return is_listed and case.state in PUBLIC_STATES and not case.confidential
 
 

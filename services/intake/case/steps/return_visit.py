@@ -12,12 +12,13 @@ from contracts.intake.commands.cases import (
     RecordUnreachable,
     ReopenCase,
 )
+from contracts.intake.commands.corrections import CorrectRating
 from contracts.intake.events import Closure, ReopenCause
 from contracts.intake.views.cases import Attempt
 from services.intake.case import validation
 from services.intake.case.case import Actor, Case, Outcome, Values, actor_for, advance, next_cycle
 from services.intake.case.guards import GuardInput
-from services.intake.case.lifecycle import Row, State, Step, transition
+from services.intake.case.lifecycle import By, Row, State, Step, transition
 
 # Fields that closing sets and reopening clears.
 _NOT_CLOSED: Values = {"closure": None, "score": None, "resolved": None, "closed_at": None}
@@ -101,7 +102,36 @@ def reopen(case: Case, command: ReopenCase, principal: Principal, *, now: dateti
     )
     row = transition(case.state, Step.REOPEN, facts)
     open_again = msgspec.structs.replace(case, **_NOT_CLOSED)
-    return _reopen_or_escalate(open_again, row, actor, cause=ReopenCause.NEW_FACT, detail={"reason": reason})
+    detail = {"reason": reason} | _former_rating(case)
+    return _reopen_or_escalate(open_again, row, actor, cause=ReopenCause.NEW_FACT, detail=detail)
+
+
+def correct_rating(case: Case, command: CorrectRating, principal: Principal, *, now: datetime) -> Outcome:
+    """修改评价: replace the rating of a closed case, whoever entered it. No event is emitted."""
+    actor = actor_for(case, Step.CORRECT_RATING, principal, command.expected_version, now=now)
+    facts = GuardInput(
+        by=actor.by,
+        now=now,
+        score=command.score,
+        closure=case.closure,
+        is_resident=principal.has(By.RESIDENT),
+    )
+    return advance(
+        case,
+        transition(case.state, Step.CORRECT_RATING, facts),
+        actor,
+        changes={"resolved": command.resolved, "score": command.score},
+        detail={"resolved": str(command.resolved).lower(), "score": str(command.score)}
+        | _former_rating(case),
+        event_fields={},
+    )
+
+
+def _former_rating(case: Case) -> dict[str, str]:
+    """Return the timeline detail by which the figures take a rating back."""
+    if case.score is None:
+        return {}
+    return {"was_resolved": str(case.resolved).lower(), "was_score": str(case.score)}
 
 
 def _reopen_or_escalate(

@@ -1,0 +1,1 @@
+"""What has been sent before: the same report, or the same photo."""

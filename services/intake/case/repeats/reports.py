@@ -1,0 +1,100 @@
+"""Joins a report to the open case in which the same person has said the same of the same place."""
+
+from hashlib import md5
+from uuid import UUID
+
+from chassis.data import direct
+from chassis.data.store import Change, Store
+from chassis.data.unit_of_work import UnitOfWork
+from contracts.intake.commands.cases import AddEvidence, ReportCase
+from contracts.procedures import PROCEDURES
+from contracts.vocabulary import Evidence, MediaKind
+from services.distance import distance_m
+from services.intake.case.case import Case, Outcome
+from services.intake.case.guards import FILES_MAX
+from services.intake.case.lifecycle import UNRESOLVED, By, State
+from services.intake.case.repository import CaseStore
+from services.intake.case.steps.corrections import add_evidence
+
+# Two positions of one phone differ by this much; the next street lamp is further away.
+SAME_SPOT_M = 20.0
+# A case that waits for its reporter may lapse, and after a result the same words are news.
+_JOINABLE = frozenset(UNRESOLVED) - {State.AWAITING_REPORTER}
+_SAME_WORDS = """
+SELECT key, reporter_id, case_id FROM unnest(%(keys)s::text[]) AS key, LATERAL (
+    SELECT reporter_id, case_id FROM cases
+    WHERE md5(grid || text) = key AND closed_at IS NULL AND aside_at IS NULL
+    ORDER BY reported_at DESC LIMIT 50
+) AS latest
+"""
+_Reports = tuple[tuple[UUID | None, UUID], ...]
+
+
+class SameWords(Store[str, _Reports]):
+    """The reporters and ids of open cases, by a hash of their grid and text."""
+
+    def load_many(self, keys: list[str]) -> dict[str, _Reports]:
+        """Read the latest ones, without locking them."""
+        found: dict[str, _Reports] = {}
+        for key, reporter_id, case_id in direct.rows(self.connection, _SAME_WORDS, {"keys": keys}):
+            found[key] = (*found.get(key, ()), (reporter_id, case_id))
+        return found
+
+    def save_many(self, changes: list[Change[str, _Reports]]) -> None:
+        """Write nothing: an index of the cases has the hash."""
+
+
+def likely_key(command: ReportCase) -> list[str]:
+    """Return the key to prefetch for a report whose text is not cleaned yet."""
+    return [_key(command.grid_code or "", command.text.strip())]
+
+
+def join(new: Case, command: ReportCase, uow: UnitOfWork) -> Outcome | None:
+    """Return the open case that an unsaved one repeats, with any new files; None if it stands alone.
+
+    A danger always does. So does what staff enter for somebody, or they could test guesses at her reports.
+    """
+    is_own = new.reported_by in {By.RESIDENT, By.GRID_WORKER} and uow.principal.window_reports is None
+    if not is_own or new.anonymous or new.danger or command.separate is True:
+        return None
+    store, key = uow.store(SameWords), _key(new.grid, new.text)
+    known = store.get(key) or ()
+    for case in (uow.store(CaseStore).get(each) for by, each in known if by == new.reporter_id):
+        if case is None or case.state not in _JOINABLE or not _is_same_matter(new, case):
+            continue
+        held = {each.sha256 for each in case.documents}
+        files = tuple(each for each in command.evidence if each.sha256 not in held)
+        if not files:
+            return Outcome(case, (), ())
+        if _can_take(case, files):
+            addition = AddEvidence(command_id=command.command_id, case_id=case.case_id, evidence=files)
+            return add_evidence(case, addition, uow.principal, now=uow.now)
+    store.put(key, ((new.reporter_id, new.case_id), *known))
+    return None
+
+
+def _key(grid: str, text: str) -> str:
+    return md5((grid + text).encode(errors="replace"), usedforsecurity=False).hexdigest()
+
+
+def _is_same_matter(new: Case, case: Case) -> bool:
+    is_near = new.point is None or (
+        case.point is not None and distance_m(new.point, case.point) <= SAME_SPOT_M
+    )
+    is_alike = all(
+        getattr(new, name) == getattr(case, name) for name in ("address", "household", "confidential")
+    )
+    # A grid worker may describe the private matters of two households in the same words.
+    is_one = case.reported_by is By.RESIDENT or PROCEDURES[case.procedure].public or bool(case.household)
+    return is_near and is_alike and is_one and new.category in {None, case.category}
+
+
+def _can_take(case: Case, files: tuple[Evidence, ...]) -> bool:
+    """Return whether new files only illustrate the same words.
+
+    A recording may say anything, and a grid worker uses the same words for every heap of rubbish.
+    """
+    is_illustration = bool(case.text) and all(each.kind is not MediaKind.SOUND for each in files)
+    return (
+        is_illustration and case.reported_by is By.RESIDENT and len(case.documents) + len(files) <= FILES_MAX
+    )
