@@ -47,6 +47,7 @@ const RescuerPhone = defineAsyncComponent(() => import('./danger/RescuerPhone.vu
 const CallInDanger = defineAsyncComponent(() => import('./centre/CallInDanger.vue'))
 const CallReporter = defineAsyncComponent(() => import('./handling/CallReporter.vue'))
 const Decided = defineAsyncComponent(() => import('./handling/Decided.vue'))
+const Doubts = defineAsyncComponent(() => import('./doubts/Doubts.vue'))
 const Redirected = defineAsyncComponent(() => import('./handling/Redirected.vue'))
 const UseAsPlace = defineAsyncComponent(() => import('./handling/UseAsPlace.vue'))
 const Notice = defineAsyncComponent(() => import('../desk/confidential/Notice.vue'))
@@ -256,6 +257,7 @@ provide(
       <p v-if="nextStep" class="unprinted" role="status"><strong>{{ nextStep }}</strong></p>
       <Standing v-if="view" :view="view" :lines="lines" />
       <p v-else class="soft">{{ t.handedOn }}</p>
+      <Doubts v-if="view && (view.time_claim || (view.mine && view.score) || allows(view, 'pass_check'))" :view="view" :entries="entries" @done="recorded" />
       <template v-if="isPhone">
         <button v-if="view && !order && may('resident')" type="button" class="button plain unprinted" @click="showOffices">{{ t.whomToRing }}</button>
         <CrewNotes v-if="order" :order="order" />

@@ -15,6 +15,7 @@ interface Receipt {
   case_id?: string
   number?: string
   danger?: boolean
+  repeated?: boolean
 }
 
 /**
@@ -73,6 +74,7 @@ function arrived(entry: Entry, receipt: Receipt | undefined): Entry {
     unanswered: [],
     number: receipt?.number ?? null,
     isDanger: !!receipt?.danger,
+    ...(receipt?.repeated && { isRepeat: true }),
     caseId: receipt?.case_id ?? entry.caseId,
   }
 }

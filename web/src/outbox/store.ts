@@ -77,6 +77,8 @@ export interface Entry {
   number: string | null
   /** The system has answered that a life may be in danger. */
   isDanger?: boolean
+  /** The report has joined its reporter's open case. */
+  isRepeat?: boolean
   /** The form it was made with, so that it can be corrected. */
   form: Form | null
   /** Its words stay on this device only until they have arrived. */

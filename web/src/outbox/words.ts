@@ -5,6 +5,7 @@ const zh = {
   onThisPhone: '还在手机里',
   reallyDiscard: '删除后无法找回。确定删除吗？',
   reallyDiscardSent: '删除后无法找回。它也可能已经送达，联网后请再查看一下。确定删除吗？',
+  repeated: '这件事您已经报过，正在办理。查看进展',
   sentAnonymously: (number: string): string => `匿名上报，编号${number}，不显示进展`,
 }
 
@@ -13,6 +14,7 @@ const en: typeof zh = {
   onThisPhone: 'Still on this phone',
   reallyDiscard: 'This cannot be undone. Delete it?',
   reallyDiscardSent: 'This cannot be undone. It may also have arrived already: check once you are online. Delete it?',
+  repeated: 'You have reported this already. See its progress',
   sentAnonymously: number => `Anonymous, number ${number}; no progress is shown`,
 }
 

@@ -42,6 +42,7 @@ async function correct(entry: Entry) {
         :tone="entry.state === 'refused' ? 'late' : 'waits'"
       >
         <p v-if="entry.body.anonymous && entry.number" class="soft">{{ t.sentAnonymously(entry.number) }}</p>
+        <p v-if="entry.isRepeat"><a :href="`/cases/${entry.caseId}`">{{ t.repeated }}</a></p>
         <template v-if="entry.problem"><p class="soft">{{ entry.problem.title }}</p><p class="soft">{{ entry.problem.detail }}</p></template>
         <template #actions>
           <div v-if="entry.state !== 'arrived'" class="actions">

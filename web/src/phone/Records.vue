@@ -26,10 +26,10 @@ const LISTED_WITHIN_MS = 60_000
 const kept = computed(() => {
   const isEmpty = !latest.value
   return entries.value.filter(
-    ({ state, caseId, kind, body, keptAt }) =>
+    ({ state, caseId, kind, body, keptAt, isRepeat }) =>
       state !== 'arrived' ||
       !!body.anonymous ||
-      (kind === 'report' && !!caseId && isEmpty && cases.at.value < keptAt + LISTED_WITHIN_MS),
+      (kind === 'report' && !!caseId && (isEmpty || isRepeat) && cases.at.value < keptAt + LISTED_WITHIN_MS),
   )
 })
 /** Nobody can follow an anonymous report, so its danger counts for a day. */

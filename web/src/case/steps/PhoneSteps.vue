@@ -26,7 +26,7 @@ const OF_CASES = [
   'mark_confidential',
   'lift_confidentiality',
 ]
-const OF_REPORTERS = ['answer_question', 'record_satisfied', 'reopen', 'withdraw']
+const OF_REPORTERS = ['answer_question', 'record_satisfied', 'correct_rating', 'reopen', 'withdraw']
 
 /** While a question waits, the reporter has one box to write in, so that the answer counts as one. */
 const without = computed(() =>

@@ -11,6 +11,8 @@ const zh = {
     add_text: '补充说明',
     remove_evidence: '删除照片或录音',
     correct_result: '更正答复',
+    correct_rating: '修改评价',
+    rule_on_result_time: '认定办结时间',
     urge: '催办',
     release_picture: '公开这张照片',
     withdraw_picture: '撤下公开照片',
@@ -133,6 +135,8 @@ const zh = {
     resume_triage: '案件回到待分类，上报人以后仍可答复。',
     add_text: '正在办理的人会看到这段说明。保密的上报除外：补充的内容只给区指导中心。',
     remove_evidence: '删除后，案件中不再显示。',
+    correct_rating: '以这次的评价为准，归档前都可以再改。修改评价不会重新派人处理。',
+    rule_on_result_time: '认可的，算按期办结；不认可的，算超期。理由记入办理经过，归档前可以重新认定。',
     correct_result: '写明错在哪里，可附上正确的照片。原答复保留，更正显示在它下面。点过“传错了”的照片不再显示。',
     urge: '本件已超期。办理人员和区指导中心会看到您的催办，每天可以催一次。',
     release_picture: '任何人都能在“身边事”看到它。请确认照片里没有人脸、车牌、门牌或室内。每件只公开一张。',
@@ -238,6 +242,7 @@ const zh = {
     address: '具体位置',
     at: '时间',
     channel: '方式',
+    'rule_on_result_time.accepted': '认可部门填报的时间吗',
     resolved: '问题解决了吗',
     score: '满意程度',
     'contact.channel': '怎样联系了上报人（没有电话的，选“消息”）',
@@ -422,6 +427,8 @@ const en: typeof zh = {
     add_text: 'Add details',
     remove_evidence: 'Remove the photo or recording',
     correct_result: 'Correct the result',
+    correct_rating: 'Change the rating',
+    rule_on_result_time: 'Decide when the result counts',
     urge: 'Urge',
     release_picture: 'Release this photo',
     withdraw_picture: 'Take the photo back',
@@ -546,6 +553,10 @@ const en: typeof zh = {
     add_text:
       'Whoever is handling the case will read this. For a confidential report, that is the district centre only.',
     remove_evidence: 'The case will no longer show it.',
+    correct_rating:
+      'This rating replaces the last. You can change it until the case is archived. It does not reopen the case.',
+    rule_on_result_time:
+      'If you accept the time, the result is on time; otherwise it is overdue. Your reason goes on record. You can decide again until the case is archived.',
     correct_result:
       'Say what is wrong, and add the right photo if need be. The result stays, with your correction below it. A file that you chose with “Wrong file” is no longer shown.',
     urge: 'This case is overdue. Those handling it and the guidance centre will see that you urge it. You can do so once a day.',
@@ -662,6 +673,7 @@ const en: typeof zh = {
     address: 'Exact place',
     at: 'Time',
     channel: 'Channel',
+    'rule_on_result_time.accepted': 'Do you accept the time that the department gives?',
     resolved: 'Is the problem solved?',
     score: 'Satisfaction',
     'contact.channel': 'How the reporter was contacted (without a number: by message)',

@@ -49,6 +49,7 @@ const Behind = defineAsyncComponent(() => import('../urging/Behind.vue'))
 const Crowd = defineAsyncComponent(() => import('./Crowd.vue'))
 const FindMain = defineAsyncComponent(() => import('./FindMain.vue'))
 const NoAlerts = defineAsyncComponent(() => import('./NoAlerts.vue'))
+const TimeClaims = defineAsyncComponent(() => import('../../case/doubts/TimeClaims.vue'))
 const Unheard = defineAsyncComponent(() => import('./Unheard.vue'))
 
 const filters = useFilters()
@@ -331,6 +332,7 @@ useKeys([
           </p>
         </div>
         <Unheard />
+        <TimeClaims />
         <Crowd v-if="!filterCount" :items="items" :names="names" @select="selectOnly" />
         <Waiting />
         <List :items="items" :names="names" :current="current?.case_id ?? ''" :selected="selected" :holds-page="isDangerShown" @choose="choose" @select="select" />
