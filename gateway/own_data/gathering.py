@@ -8,6 +8,7 @@ from uuid import UUID
 import msgspec
 
 from chassis.principal import Principal
+from chassis.secrecy import asks_for_secrecy
 from contracts.governance.queries import ListOwnStatements, ListOwnVotes
 from contracts.governance.views.privacy import OwnHome, OwnStatement, OwnVote
 from contracts.intake.hotline_queries import ListOwnQuestions
@@ -73,14 +74,19 @@ def _without_confidential(data: OwnData) -> OwnData:
         reports=tuple(each for each in data.reports if each.case_id not in hidden),
         joined=tuple(each for each in data.joined if each.case_id not in hidden),
         messages=tuple(each for each in data.messages if each.case_id not in hidden),
+        questions=tuple(each for each in data.questions if not asks_for_secrecy(each.text)),
     )
 
 
-def open_cases_of(person_id: UUID) -> int:
-    """Return the number of a person's reports that are still open. Raises: RemoteRefusal."""
+def open_cases_of(person_id: UUID, *, confidential: bool = False) -> int:
+    """Return the number of a person's reports that are still open. Raises: RemoteRefusal.
+
+    The `confidential` ones may count only in an answer to that person: it would give them away to staff.
+    """
     ask_for = _query_on_behalf_of(person_id)
     pages = _fetch_all_pages(lambda cursor: ask_for(ListOwnReports(cursor=cursor)))
-    return sum(each.state not in _SETTLED for page in pages for each in page.items)
+    counted = (each for page in pages for each in page.items if confidential or not each.confidential)
+    return sum(each.state not in _SETTLED for each in counted)
 
 
 def _query_on_behalf_of(person_id: UUID) -> Ask:

@@ -134,3 +134,12 @@ def test_the_file_that_staff_hand_out_has_no_confidential_report_and_no_message_
     assert (data["reports"], data["joined"], data["messages"]) == ([], [], [])
     own = known.get("/me/data", token=known.token("resident")).get_json()
     assert [len(own[part]) for part in ("reports", "joined", "messages")] == [1, 1, 1]
+
+
+def test_an_open_confidential_report_does_not_hold_up_a_deletion(known: Cell) -> None:
+    known.rpc.tell("registry", "answer_data_request", {**TAKEN, "state": "checked"})
+    secret = msgspec.structs.replace(own_data.REPORTS.items[0], state="in_progress", confidential=True)
+    known.rpc.tell("intake", "own_reports", OwnReports(items=(secret,), joined=(), next_cursor=None))
+    path = f"/people/{PERSON}/data-requests/{ORDER}/answer"
+    known.post(path, {"agreed": True}, token=known.token("clerk", community="c02"))
+    assert known.rpc.last().command.open_cases == 0
