@@ -50,6 +50,19 @@ def phones_in(text: str) -> list[str]:
     return [each["number"] for each in digits if each]
 
 
+def numbers_in(text: str) -> list[str]:
+    """Return the numbers that `masked` hides, as plain digits."""
+    spellings = (text.translate(_DIGITS_ONLY), _mask_numbers(text, _DIGITS_ONLY).translate(_PLAIN))
+    found = (each[0] for spelt in spellings for each in _NUMBER.finditer(spelt) if each["kept"] is None)
+    return [re.sub("[^0-9Xx]", "", each) for each in found]
+
+
+def spans_of_number(text: str, number: str) -> list[tuple[int, int]]:
+    """Return the start and end of each place at which a text has this number, however it is formatted."""
+    pattern = _GAP.join(filter(str.isalnum, number))
+    return [each.span() for each in re.finditer(pattern, text.translate(_PLAIN), re.IGNORECASE)]
+
+
 def _mask_numbers(text: str, spelling: dict[int, str]) -> str:
     """Mask the numbers that are found after mapping the text's characters through `spelling`."""
     found = [each for each in _NUMBER.finditer(text.translate(spelling)) if each["kept"] is None]

@@ -255,6 +255,14 @@ SENTENCES = {
     ),
     "this hearing was held; correct its record instead": "听证已经开过，有误请更正记录",
     "choose a time after the notice is given": "请把时间定在发出通知以后",
+    "copy 2 to 200 characters of the case, or choose one of its files": (
+        "请照抄案件中的2至200个字，或选择本案的一个文件"
+    ),
+    "a dispatcher or an inspector who has not proposed it must decide": "须由申请人以外的调度员或督查员复核",
+    "only staff who may read the report can black out in it; ask the district centre": (
+        "能看上报原文的工作人员才能涂黑，请联系区指导中心"
+    ),
+    "you are on the register; ask for the deletion at My data": "您是已登记的居民，请在“我的资料”里申请删除",
     "this case is not confidential": "这个案件没有设为保密",
     "a candidate cannot hold a mandate": "候选人不能受托投票",
     "a candidate has to be on the roll": "候选人须在选民名册上",

@@ -73,6 +73,12 @@ RETENTION = (
     ),
     Kept(
         database="registry",
+        table="person_to_erase",
+        holds="a deleted person's names and numbers, encrypted, only until their last case is settled",
+        why="they are blacked out in reports",
+    ),
+    Kept(
+        database="registry",
         table="data_request",
         holds="what somebody has asked about their data; the text is deleted with the person",
         why="they see the answer, and the district can show that it gave one",
@@ -183,6 +189,15 @@ RETENTION = (
         table="cases",
         holds="what was reported, where and by which account, and which accounts last urged it",
         why="cases are the district's archive, and every figure can be recomputed from them",
+    ),
+    Kept(
+        database="intake",
+        table="case_erasure",
+        holds="a passage that was proposed for blacking out, if nobody decides",
+        why="a second person has to read it; who erased, when and why stays with the case",
+        period=30 * _DAY,
+        since="at",
+        only="state = 'proposed'",
     ),
     Kept(
         database="intake",

@@ -1,5 +1,6 @@
 """The per-process objects that routes share, and helpers for calling services from a route."""
 
+import threading
 import time
 from collections.abc import Mapping
 from datetime import UTC, datetime
@@ -93,6 +94,8 @@ class AppServices(msgspec.Struct, frozen=True, kw_only=True):
     health: Health
     thread_pool: ThreadPool
     log: RequestLog
+    # Wakes the thread that carries out erasures.
+    erasure_due: threading.Event = msgspec.field(default_factory=threading.Event)
 
 
 def install(app: Flask, services: AppServices) -> None:

@@ -30,6 +30,7 @@ from chassis.garbage import tune_garbage_collector  # noqa: E402
 from gateway.app_services import app_services_of, close  # noqa: E402
 from gateway.master import Master  # noqa: E402
 from gateway.media.sweeping import Sweeper  # noqa: E402
+from gateway.own_data.eraser import Eraser  # noqa: E402
 from gateway.server.listeners import shared_listeners  # noqa: E402
 
 # Also before the application is loaded, during which collections would find nothing.
@@ -72,16 +73,20 @@ def post_fork(_arbiter: Any, _worker: Any) -> None:
 
 
 def post_worker_init(worker: Any) -> None:
-    """Start the worker's background cleanup of old uploads and sessions."""
+    """Start the worker's background cleanup of old uploads and sessions, and its eraser."""
     services = app_services_of(worker.wsgi)
     worker.sweeper = Sweeper(services.transfers, services.uploads, services.sessions, services.allowances)
     worker.sweeper.start()
+    worker.eraser = Eraser(services.rpc, services.uploads.erase, services.erasure_due)
+    worker.eraser.start()
 
 
 def worker_exit(_arbiter: Any, worker: Any) -> None:
     """Close the connections of a worker."""
     if (sweeper := getattr(worker, "sweeper", None)) is not None:
         sweeper.stop()
+    if (eraser := getattr(worker, "eraser", None)) is not None:
+        eraser.stop()
     close(worker.wsgi)
 
 

@@ -59,6 +59,7 @@ uploads = sa.Table(
     sa.Column("preview", sa.LargeBinary),
     # Whether a command has named it. An earlier release does not say so, and its uploads stay.
     sa.Column("is_used", sa.Boolean, nullable=False, server_default=sa.true()),
+    sa.Column("on_record", sa.Boolean),
     sa.Index("uploads_unused", "created_at", postgresql_where=sa.text("NOT is_used")),
 )
 

@@ -35,13 +35,15 @@ class KeyFile(msgspec.Struct, frozen=True, kw_only=True):
 
     `period` is the oldest period that is retained, and `key` is its key in hex. `settled` is the earliest
     period whose key may have encrypted stored data; 0 means unknown. `deleted` maps each deleted person to
-    the time of deletion, so that a restored backup does not bring their data back.
+    the time of deletion, so that a restored backup does not bring their data back. `erased` has the record of
+    each erasure in a case, as JSON. Those stay, because a backup of any age restores its cases.
     """
 
     period: int
     key: str
     settled: int = 0
     deleted: dict[UUID, datetime] = {}
+    erased: dict[UUID, str] = {}
 
     @property
     def needed(self) -> int:
@@ -124,6 +126,11 @@ class PeriodKeys:
         """The deletion time of each deleted person, whose data a restored backup must not bring back."""
         return self._file.deleted
 
+    @property
+    def erased(self) -> dict[UUID, str]:
+        """The record of each erasure in a case, which a restore must repeat."""
+        return self._file.erased
+
     def key_of(self, period: int) -> bytes:
         """Return the key of a period. Raises: DestroyedKeyError."""
         if period not in self._keys:
@@ -147,6 +154,12 @@ class PeriodKeys:
     def note_deleted(self, deleted: dict[UUID, datetime], *, now: datetime) -> None:
         """Record deleted persons in the key file."""
         self._update_file(lambda file: file.with_deleted(deleted, now=now))
+
+    def note_erased(self, erasure_id: UUID, record: str) -> None:
+        """Record an erasure in the key file."""
+        self._update_file(
+            lambda file: msgspec.structs.replace(file, erased={erasure_id: record} | file.erased)
+        )
 
     def _update_file(self, change: Callable[[KeyFile], KeyFile]) -> None:
         with _file_lock(self._path):

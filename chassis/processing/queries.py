@@ -12,9 +12,9 @@ from chassis.bus import rpc
 from chassis.bus.inbound import Inbound
 from chassis.context import Context
 from chassis.data.engine import Database
-from chassis.principal import Principal
+from chassis.principal import SYSTEM, Principal
 from chassis.processing.faults import is_infrastructure_error
-from chassis.refusal import Expired, Internal, MalformedRequest, Refusal, Unavailable
+from chassis.refusal import Expired, Forbidden, Internal, MalformedRequest, Refusal, Unavailable
 from contracts.naming import LARGEST_MESSAGE_BYTES
 from contracts.rpc import Query, RequestType
 
@@ -41,6 +41,17 @@ def answer(message: RequestType[Q, A], handler: Callable[[Database, Principal, Q
 def answer_anyone(message: RequestType[Q, A], handler: Callable[[Database, Q], A]) -> QueryRoute:
     """Declare the handler of a public query, which needs no caller."""
     return answer_in_context(message, lambda database, _context, query: handler(database, query))
+
+
+def answer_system(message: RequestType[Q, A], handler: Callable[[Database, Context, Q], A]) -> QueryRoute:
+    """Declare the handler of a query that no user may send, only a part of the system."""
+
+    def checked(database: Database, context: Context, query: Q) -> A:
+        if not context.required().has(SYSTEM):
+            raise Forbidden
+        return handler(database, context, query)
+
+    return answer_in_context(message, checked)
 
 
 def answer_in_context(message: RequestType[Q, A], handler: Callable[[Database, Context, Q], A]) -> QueryRoute:

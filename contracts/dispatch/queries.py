@@ -9,9 +9,11 @@ import msgspec
 
 from contracts.desks import DeskCounts
 from contracts.dispatch.views import AnswerView, Ledger, OrderPage, OrderView, Responsibilities
+from contracts.intake.erasure import Wording
 from contracts.intake.views.cases import PageOrder
+from contracts.intake.views.erasure import Mark
 from contracts.limits import Code, Cursor, PageSize, described
-from contracts.rpc import A, Query
+from contracts.rpc import A, Query, WritingQuery
 
 
 class Waiting(StrEnum):
@@ -155,3 +157,12 @@ class CountDepartmentOrders(DispatchQuery[DepartmentOrders]):
     """Count the orders that keep a department from being removed."""
 
     method: ClassVar[str] = "department_orders"
+
+
+class EraseInOrders(DispatchQuery[tuple[Mark, ...]], WritingQuery[tuple[Mark, ...]]):
+    """Black out a wording and marks in the texts of a case's orders. The answer has all their marks."""
+
+    method: ClassVar[str] = "erase_in_orders"
+    case_id: UUID
+    wording: Wording
+    marks: tuple[Mark, ...]

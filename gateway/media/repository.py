@@ -30,6 +30,8 @@ _CAPTURE = _select_struct_fields(Capture, "FROM uploads WHERE media_id = :media_
 _PREVIEWS = sa.text("SELECT media_id, preview FROM uploads WHERE media_id = ANY(:media_ids)")
 _KEEP_PREVIEW = sa.text("UPDATE uploads SET preview = :made WHERE media_id = :id AND preview IS NULL")
 _USE = sa.text("UPDATE uploads SET is_used = true WHERE media_id = ANY(:media_ids) RETURNING media_id")
+_PUT_ON_RECORD = sa.text("UPDATE uploads SET on_record = true WHERE media_id = ANY(:media_ids)")
+_DROP = sa.text("DELETE FROM uploads WHERE media_id = :media_id")
 _DROP_UNUSED = sa.text(
     "DELETE FROM uploads WHERE NOT is_used AND created_at < clock_timestamp() - CAST(:older_than AS interval)"
     " RETURNING original_path, shown_path, poster_path"
@@ -90,6 +92,16 @@ class SqlUploads:
         """Mark uploads as used; return the ids of those that exist."""
         with self._database.engine.begin() as connection:
             return frozenset(connection.execute(_USE, {"media_ids": list(media_ids)}).scalars())
+
+    def put_on_record(self, media_ids: Sequence[UUID]) -> None:
+        """Mark uploads as part of a record other than a case."""
+        with self._database.engine.begin() as connection:
+            connection.execute(_PUT_ON_RECORD, {"media_ids": list(media_ids)})
+
+    def drop(self, media_id: UUID) -> None:
+        """Delete an upload, with its preview and the place where it was taken."""
+        with self._database.engine.begin() as connection:
+            connection.execute(_DROP, {"media_id": media_id})
 
     def drop_unused(self, *, older_than: timedelta) -> list[str]:
         """Delete old uploads that nobody has used; return the paths of their files."""

@@ -102,6 +102,10 @@ class Storage:
             raise ValueError("a path outside of the media folder")
         return found
 
+    def exists(self, path: str) -> bool:
+        """Return whether a file is there."""
+        return (self._root / path).is_file()
+
     def remove(self, path: str) -> None:
         """Remove a file."""
         self.locate(path).unlink(missing_ok=True)

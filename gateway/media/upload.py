@@ -47,6 +47,8 @@ class Upload(msgspec.Struct, frozen=True, kw_only=True):
     poster_path: str | None = None
     created_at: datetime
     is_used: bool = False
+    # Whether something other than a case names it, such as a voucher; None if it is too old to know.
+    on_record: bool | None = False
 
     def paths(self) -> frozenset[str]:
         """Return the paths of all files of this upload."""
@@ -78,6 +80,12 @@ class UploadRepository(Protocol):
 
     def use(self, media_ids: Sequence[UUID]) -> frozenset[UUID]:
         """Mark uploads as used; return the ids of those that exist."""
+
+    def put_on_record(self, media_ids: Sequence[UUID]) -> None:
+        """Mark uploads as part of a record other than a case."""
+
+    def drop(self, media_id: UUID) -> None:
+        """Delete an upload, with its preview and the place where it was taken."""
 
     def drop_unused(self, *, older_than: timedelta) -> list[str]:
         """Delete old uploads that nobody has used; return the paths of their files."""
@@ -125,16 +133,37 @@ class Uploads:
             found.update(read)
         return found
 
-    def evidence(self, media_ids: Sequence[UUID], *, owner: str) -> tuple[Evidence, ...]:
-        """Return references to uploads of an owner, in the same order. Raises: UnknownMedia."""
+    def evidence(
+        self, media_ids: Sequence[UUID], *, owner: str, on_record: bool = False
+    ) -> tuple[Evidence, ...]:
+        """Return references to uploads of an owner, in the same order. Raises: UnknownMedia.
+
+        Files that go `on_record` outside cases are never erased. Otherwise staff could destroy a voucher by
+        attaching it to a report and removing it there.
+        """
         if not media_ids:
             return ()
         found = self.find(media_ids)
         for media_id in media_ids:
-            if media_id not in found or found[media_id].owner != owner:
+            if media_id not in found or found[media_id].owner != owner or self._is_erased(found[media_id]):
                 raise UnknownMedia(media_id=str(media_id))
         self._mark_used([each for each in found.values() if not each.is_used])
+        if kept := [
+            key for key, each in found.items() if on_record or (each.is_used and each.on_record is None)
+        ]:
+            self._repository.put_on_record(kept)
         return tuple(found[media_id].evidence() for media_id in media_ids)
+
+    def erase(self, media_id: UUID) -> None:
+        """Delete an upload that no case has any more. Its files go first, so that a crash leaves none."""
+        upload = self._repository.find([media_id]).get(media_id)
+        if upload is None or upload.on_record:
+            return
+        for path in upload.paths():
+            self._storage.remove(path)
+        self._repository.drop(media_id)
+        with self._lock:
+            self._cache.pop(media_id, None)
 
     def sweep(self) -> int:
         """Delete old uploads that nobody has used; return the number of files."""
@@ -157,6 +186,10 @@ class Uploads:
         if made:
             self._repository.keep_previews(made)
         return {media_id: preview for media_id, preview in (found | made).items() if preview}
+
+    def _is_erased(self, upload: Upload) -> bool:
+        """Return whether another process has erased an upload since this one cached it."""
+        return upload.is_used and not self._storage.exists(upload.shown_path)
 
     def _preview(self, upload: Upload) -> bytes:
         """Generate the preview of a photo or a video. That of any other file is empty."""

@@ -6,9 +6,9 @@ from typing import Any, TypeVar
 from uuid import UUID
 
 import msgspec
+from chassis.secrecy import asks_for_secrecy
 
 from chassis.principal import Principal
-from chassis.secrecy import asks_for_secrecy
 from contracts.governance.queries import ListOwnStatements, ListOwnVotes
 from contracts.governance.views.privacy import OwnHome, OwnStatement, OwnVote
 from contracts.intake.hotline_queries import ListOwnQuestions

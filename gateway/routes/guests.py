@@ -5,20 +5,23 @@ from typing import Any
 from flask import Response
 from msgspec.structs import replace
 
-from chassis.principal import GUEST, Principal
+from chassis.principal import GUEST, Principal, own_account
 from contracts.intake.queries import ListCases
+from contracts.registry.queries.privacy import DeleteGuest
 from contracts.vocabulary import Role
 from gateway.answers import Account, GuestSessionOpened, SessionOpened
-from gateway.app_services import app_services, context
+from gateway.app_services import app_services, context, principal, send_query
 from gateway.auth import limits, lookup_codes
-from gateway.auth.access import PUBLIC
+from gateway.auth.access import PUBLIC, RESIDENT
 from gateway.auth.sessions import STAFF
 from gateway.http.refusals import WrongLookupCode
 from gateway.http.responses import answer
+from gateway.own_data.gathering import open_cases_of
 from gateway.routes.registry.sessions import set_cookie
 from gateway.routing.guests import take_turn
 from gateway.routing.routes import Routes
 from gateway.schemas.bodies import LookupCodeSignIn, NewGuest
+from gateway.schemas.derived import body_of
 
 routes = Routes("guests", "Reporting without an account.")
 
@@ -67,6 +70,30 @@ def open_lookup_session(body: dict[str, Any]) -> Response:
     if not app_services().rpc.query(ListCases(mine=True, limit=1), context=asking).items:
         raise WrongLookupCode
     return _open(account, body["device"], SessionOpened)
+
+
+@routes.view(
+    "POST",
+    "/me/deletion",
+    RESIDENT,
+    body=body_of(DeleteGuest, without=("open_cases",)),
+    status=204,
+    keyed=False,
+    problems=("data_still_needed",),
+    example={"name": "王小花"},
+)
+def delete_guest(body: dict[str, Any]) -> Response:
+    """As a guest, delete your phone number, and black out your name and numbers in your reports.
+
+    It ends your sessions and cannot be undone. It is refused while one of your reports is not settled.
+    """
+    guest = principal()
+    # Anybody can open such sessions without limit, and nothing is stored of one that has not reported.
+    if guest.scope.get(GUEST) != _BY or send_query(ListCases(mine=True, limit=1)).items:
+        send_query(DeleteGuest(**body, open_cases=open_cases_of(own_account(guest), confidential=True)))
+        app_services().erasure_due.set()
+    app_services().sessions.close_account(guest.subject)
+    return Response(status=204)
 
 
 def _account_of(code: str) -> Account:

@@ -55,7 +55,9 @@ def command_view(
         if makes:
             given[f"{makes}_id"] = derived_id(given["command_id"], makes)
         for name in files:
-            given[name] = app_services().uploads.evidence(body[name], owner=principal().subject)
+            given[name] = app_services().uploads.evidence(
+                body[name], owner=principal().subject, on_record=message.service not in {"intake", "dispatch"}
+            )
         if work_out is not None:
             given |= work_out(given)
         receipt = cast("msgspec.Struct", send_command(message(**given)))

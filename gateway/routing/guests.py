@@ -20,6 +20,7 @@ from gateway.routing import window
 
 ALLOWED = window.ALLOWED | {
     "announcements.announcements",
+    "guests.delete_guest",
     "live.changes",
     "messages.list_messages",
     "messages.read_message",

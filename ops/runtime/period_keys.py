@@ -38,12 +38,14 @@ def read_if_exists(cell: Cell) -> KeyFile | None:
 
 
 def restore_from(cell: Cell, copy: KeyFile | None) -> None:
-    """Restore the keys from a copy, merging the deleted persons of both files."""
+    """Restore the keys from a copy, merging the deleted persons and the erasures of both files."""
     if copy is None:
         return
     known = read_if_exists(cell)
     if known is not None:
-        copy = msgspec.structs.replace(copy, deleted=copy.deleted | known.deleted)
+        copy = msgspec.structs.replace(
+            copy, deleted=copy.deleted | known.deleted, erased=copy.erased | known.erased
+        )
     replace(path_of(cell), copy)
 
 

@@ -17,7 +17,7 @@ from chassis.processing.commands import CommandProcessor
 from chassis.processing.events import EventProcessor
 from chassis.processing.queries import QueryProcessor
 from services import parked, traces
-from services.dispatch import metrics
+from services.dispatch import erasure, metrics
 from services.dispatch.responsibility import handlers as responsibility_handlers
 from services.dispatch.responsibility import queries as responsibility_queries
 from services.dispatch.steering import handlers as steering_handlers
@@ -50,6 +50,7 @@ QUERIES = QueryProcessor(
         *steering_queries.QUERIES,
         *deadline_queries.QUERIES,
         *responsibility_queries.QUERIES,
+        *erasure.QUERIES,
         *parked.QUERIES,
         *traces.QUERIES,
     ),

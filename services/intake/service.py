@@ -16,7 +16,7 @@ from chassis.entrypoints import (
 from chassis.processing.commands import CommandProcessor
 from chassis.processing.events import EventProcessor
 from chassis.processing.queries import QueryProcessor
-from services import parked, traces
+from services import parked, retention, traces
 from services.intake import desk_counts, metrics
 from services.intake.archive import actors
 from services.intake.archive import queries as archive_queries
@@ -33,6 +33,7 @@ from services.intake.case import (
 from services.intake.case.lists import own_reports, workload
 from services.intake.danger import duty_list
 from services.intake.danger import handlers as danger_rules
+from services.intake.erasure import erasing, persons, proposals
 from services.intake.export import handlers as export_handlers
 from services.intake.export import queries as export_queries
 from services.intake.figures import queries as figure_queries
@@ -77,6 +78,7 @@ COMMANDS = CommandProcessor(
         *dangers.COMMANDS,
         *columns.COMMANDS,
         *history.COMMANDS,
+        *proposals.COMMANDS,
         *parked.COMMANDS,
     ),
 )
@@ -113,6 +115,9 @@ QUERIES = QueryProcessor(
         *progress.QUERIES,
         *columns.QUERIES,
         *history.QUERIES,
+        *proposals.QUERIES,
+        *persons.QUERIES,
+        *erasing.QUERIES,
         *parked.QUERIES,
         *traces.QUERIES,
     ),
@@ -220,6 +225,11 @@ class IntakeService:
     def adopt_orphans(self) -> None:
         """Give an owner and a due time to the cases that earlier releases left without."""
         timers.adopt_all_orphans(self.database)
+
+    @every(seconds=600.0, first_only=True)
+    def delete_old(self) -> None:
+        """Delete, at night, what has been kept long enough."""
+        retention.every_night(self.database)
 
     @every(seconds=60.0)
     def drop_expired_exports(self) -> None:

@@ -68,7 +68,7 @@ from services.registry.places.outlines import queries as outlines
 from services.registry.places.reference import handlers as reference
 from services.registry.places.reference import outline_files
 from services.registry.places.reference import queries as reference_queries
-from services.registry.privacy import deletion, key_rotation, own_data
+from services.registry.privacy import deletion, erasures, key_rotation, own_data
 from services.registry.privacy import handlers as data_requests
 from services.registry.privacy import queries as data_request_queries
 from services.registry.reference_jobs import handlers as reference_jobs
@@ -149,6 +149,8 @@ QUERIES = QueryProcessor(
         *search.QUERIES,
         *homes.QUERIES,
         *own_data.QUERIES,
+        *erasures.QUERIES,
+        *data_requests.QUERIES,
         *data_request_queries.QUERIES,
         *correction_handlers.QUERIES,
         *roll_queries.QUERIES,

@@ -166,6 +166,8 @@ class Scene:
         """The body of each POST that only reads."""
         reason = {"reason": "本人到窗口申请, 已核对身份证"}
         return {
+            f"{API}/cases/search": {"q": self.words[REPORT].name},
+            f"{API}/department/orders/search": {"q": self.words[REPORT].name},
             f"{API}/calls/search": {"q": self.words[REPORT].name},
             f"{API}/calls/progress": {"number": self.ids["number"][0]},
             f"{API}/questions/search": {"q": self.words[REPORT].name},

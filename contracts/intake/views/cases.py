@@ -7,6 +7,7 @@ from uuid import UUID
 import msgspec
 from msgspec import UNSET, UnsetType
 
+from contracts.intake.views.erasure import ErasedDocument
 from contracts.procedures import UNRESTRICTED, Procedure, Restriction
 from contracts.vocabulary import Building, Evidence, Name, Point
 
@@ -463,13 +464,17 @@ class Supporters(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class SealView(msgspec.Struct, frozen=True, kw_only=True):
-    """The seal of an archived case: its hash commitments (hex) in order, and the hash over all of them."""
+    """The seal of an archived case: its hash commitments (hex) in order, and the hash over all of them.
+
+    `erased` lists what was erased after sealing, if anything, for those who may read the report.
+    """
 
     case_id: UUID
     number: str
     sealed_at: datetime
     commitments: tuple[str, ...]
     seal: str
+    erased: tuple[ErasedDocument, ...] | msgspec.UnsetType = msgspec.UNSET
 
 
 class PublishedCase(msgspec.Struct, frozen=True, kw_only=True):

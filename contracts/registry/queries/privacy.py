@@ -1,8 +1,11 @@
 """Queries about a person's own data, and requests to correct or delete it."""
 
-from typing import ClassVar
+from typing import Annotated, ClassVar
 from uuid import UUID
 
+from contracts.intake.erasure import DueErasures
+from contracts.intake.views.erasure import ErasureRecord
+from contracts.limits import described, limited
 from contracts.registry.queries.base import RegistryQuery, RegistryWritingQuery
 from contracts.registry.views.privacy import DataRequestList, PersonRecord
 
@@ -25,3 +28,32 @@ class ListDataRequests(RegistryQuery[DataRequestList]):
     """Your community's pending data requests, oldest first."""
 
     method: ClassVar[str] = "list_data_requests"
+
+
+class DeleteGuest(RegistryWritingQuery[None]):
+    """Delete the calling guest, and the callers who were noted under the same phone."""
+
+    method: ClassVar[str] = "delete_guest"
+    name: Annotated[str, limited(maxLength=20), described("Your name, if your reports give it.")] = ""
+    open_cases: int = 0
+
+
+class ListDueErasures(RegistryQuery[DueErasures]):
+    """Some of the erasures that registry waits for."""
+
+    method: ClassVar[str] = "due_erasures"
+
+
+class FinishDeletion(RegistryWritingQuery[None]):
+    """Forget a deleted person's names, or offer them again later if an open case still `waits`."""
+
+    method: ClassVar[str] = "finish_deletion"
+    person_id: UUID
+    waits: bool
+
+
+class RecordErasure(RegistryWritingQuery[None]):
+    """Record an erasure outside the databases, so that a restore repeats it."""
+
+    method: ClassVar[str] = "record_erasure"
+    record: ErasureRecord

@@ -26,7 +26,7 @@ from gateway.routes import decided, evidence, lists
 from gateway.routes.dispatch.listing import orders_listed
 from gateway.routes.sandbox import example_case
 from gateway.routing.routes import Routes
-from gateway.schemas.derived import query_of
+from gateway.schemas.derived import body_of, query_of
 from gateway.schemas.orders import WORKED_OUT, OrdersOfStreet
 
 routes = Routes("department", "The orders of a department.")
@@ -70,6 +70,25 @@ def list_orders(query: dict[str, Any]) -> Response:
     `q` finds the orders of the newest thousand cases that contain the words. If `state` is that of an open
     order, only open cases are searched. An order that was returned or recalled is found by its number.
     """
+    return _orders_found(query)
+
+
+@routes.view(
+    "POST",
+    "/department/orders/search",
+    HANDLERS,
+    answer=OrderPage,
+    body=body_of(OrdersAsked, without=("department", "waiting", *WORKED_OUT)),
+    keyed=False,
+    problems=("invalid", "malformed_cursor"),
+    example={"q": "路灯"},
+)
+def search_orders(body: dict[str, Any]) -> Response:
+    """Return the same orders as `GET /department/orders`, without putting search words into a URL."""
+    return _orders_found(body)
+
+
+def _orders_found(query: dict[str, Any]) -> Response:
     if (words := query.pop("q", None)) is not None:
         found = send_query(FindHandledCases(q=words, unfinished=query.get("state") in _OPEN))
         query["case_ids"] = found.case_ids

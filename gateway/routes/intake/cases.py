@@ -3,6 +3,7 @@
 from typing import Any
 from uuid import UUID
 
+import msgspec
 from flask import Response
 
 from chassis.refusal import NotFound
@@ -18,6 +19,7 @@ from contracts.intake.queries import (
     ListNearbyCases,
 )
 from contracts.intake.views.cases import CaseView
+from contracts.intake.views.erasure import BLACK
 from contracts.vocabulary import Evidence, Role
 from gateway.app_services import app_services, principal, send_query
 from gateway.auth.access import GRID_WORKER, SIGNED_IN, only
@@ -146,7 +148,8 @@ def get_case(query: dict[str, Any], case_id: UUID) -> Response:
         view = send_query(GetCase(case_id=case_id, min_version=wanted if may_wait else None))
     if wanted is not None and view.version < wanted and not may_wait and can_postpone():
         return postponed()
-    if client_has_version(view.version):
+    # An erasure changes words without a step, and so without a new version.
+    if client_has_version(view.version) and BLACK.encode() not in msgspec.json.encode(view):
         return Response(status=304, headers={"ETag": etag(view.version)})
     return answer(decided.case(view))
 
@@ -182,3 +185,18 @@ def _evidence_of(case_id: UUID, media_id: UUID) -> Evidence:
     if held is None:
         raise NotFound
     return held
+
+
+@routes.view(
+    "POST",
+    "/cases/search",
+    SIGNED_IN,
+    body=body_of(ListCases),
+    answer=ListCases.answer_type(),
+    keyed=False,
+    problems=("invalid", "malformed_cursor"),
+    example={"q": "路灯"},
+)
+def find_cases(body: dict[str, Any]) -> Response:
+    """Return the same cases as `GET /cases`, without putting the words of a search into a URL."""
+    return answer(lists.cases(send_query(ListCases(**body))))

@@ -4,10 +4,12 @@ from contracts.intake.commands import corrections as commands
 from contracts.vocabulary import Role
 from gateway.auth.access import CENTRE, HANDLERS, only
 from gateway.routes.common import CASE, PHOTO, STEP, WORDS
+from gateway.routes.intake.erasures import wake_eraser
 from gateway.routes.intake.reporter import REPORTERS
 from gateway.routing.routes import Routes
 
 routes = Routes("corrections", "The steps that put a mistake in a case right.")
+routes.blueprint.after_request(wake_eraser)
 
 routes.command(
     f"{CASE}/category",

@@ -97,7 +97,8 @@ def answer_data_request(body: dict[str, Any], person_id: UUID, request_id: UUID)
 
     Correct the data first, by `POST /people/{person_id}/corrections`. A deletion is carried out when a second
     member of staff agrees, and cannot be undone. A deletion is refused while the person owns property, is on
-    the roll of a vote that can still be contested, or has a report that is not settled.
+    the roll of a vote that can still be contested, or has a report that is not settled. Confidential reports
+    do not count. The person's name and numbers are then blacked out in reports.
     """
     receipt = send_command(
         AnswerDataRequest(
@@ -110,4 +111,5 @@ def answer_data_request(body: dict[str, Any], person_id: UUID, request_id: UUID)
     )
     if (receipt.kind, receipt.state) == (DataWish.DELETION, DataRequestState.DONE):
         app_services().sessions.close_account(str(person_id))
+        app_services().erasure_due.set()
     return answer(receipt)

@@ -10,6 +10,7 @@ from chassis.refusal import NotFound
 from contracts.intake.views.cases import CaseReceipt
 from services.intake import metrics
 from services.intake.case.case import Case, Outcome
+from services.intake.case.erasures import queue_removed_files
 from services.intake.case.errors import UnknownCaseError
 from services.intake.case.repeats.photos import note_photos
 from services.intake.case.repository import (
@@ -70,6 +71,8 @@ def save(outcome: Outcome, uow: UnitOfWork) -> CaseReceipt:
     outcome = note_photos(outcome, before, uow)
     case = with_listening_time(outcome.case, before, now=uow.now)
     _update_time_limit(case, before, uow)
+    if before is not None and before.documents is not case.documents:
+        queue_removed_files(before, case, uow)
     uow.store(CaseStore).put(case.case_id, case)
     timeline = uow.store(Timeline)
     for entry in outcome.entries:

@@ -58,6 +58,7 @@ from services.intake.case.disclosure import (
     visible_copy,
     with_merged_files,
 )
+from services.intake.case.erasures import blacked_out_files, erased_documents
 from services.intake.case.errors import ReporterUnknown
 from services.intake.case.lifecycle import CASE, UNRESOLVED, Step
 from services.intake.case.lists import reads as list_reads
@@ -197,11 +198,15 @@ def evidence_listing(database: Database, principal: Principal, query: ListEviden
     case, disclosure = _load_for_evidence(database, principal, query.case_id)
     with database.reading() as connection:
         corrections = reads.result_corrections(connection, [case.case_id])
+        erased = blacked_out_files(connection, case.case_id)
     return EvidenceListing(
         case_id=query.case_id,
         items=visible_evidence_with_stages(case, disclosure),
         exactly=disclosure.exactly,
-        removed=tuple(UUID(each.detail["removed"]) for each in corrections if "removed" in each.detail),
+        removed=(
+            *(UUID(each.detail["removed"]) for each in corrections if "removed" in each.detail),
+            *erased,
+        ),
     )
 
 
@@ -216,11 +221,13 @@ def case_timeline(database: Database, principal: Principal, query: GetTimeline) 
 def case_seal(database: Database, principal: Principal, query: GetSeal) -> SealView:
     """Return the seal of an archived case. Raises: NotFound."""
     with database.reading() as connection:
-        _load_visible(connection, principal, query.case_id)
+        access = _load_visible(connection, principal, query.case_id).depth.access
         seal = reads.seal_of(connection, query.case_id)
+        # The time of an erasure would tie a confidential report to the person who was deleted then.
+        erased = erased_documents(connection, query.case_id) if access is Access.ORIGINAL else ()
     if seal is None:
         raise NotFound
-    return seal
+    return msgspec.structs.replace(seal, erased=erased or msgspec.UNSET)
 
 
 def supporters(database: Database, principal: Principal, query: CountSupporters) -> Supporters:

@@ -60,10 +60,14 @@ def entry_document(entry: TimelineEntry) -> bytes:
     return _canonical.encode({"document": "entry", **msgspec.structs.asdict(entry)})
 
 
+def blinding(salt: bytes, position: int) -> bytes:
+    """Return the secret without which nobody can test a guess at the document at `position`."""
+    return hmac.digest(salt, position.to_bytes(8, "big"), "sha256")
+
+
 def commitment(salt: bytes, position: int, document: bytes) -> str:
     """Return the commitment (hex) to the document at `position`."""
-    blinding = hmac.digest(salt, position.to_bytes(8, "big"), "sha256")
-    return sha256(blinding + document).hexdigest()
+    return sha256(blinding(salt, position) + document).hexdigest()
 
 
 def commitments_to(salt: bytes, documents: Iterable[bytes]) -> tuple[str, ...]:

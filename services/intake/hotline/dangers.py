@@ -1,5 +1,6 @@
 """Dangers to life in the city's tickets. Each reaches the dispatchers once, as a report or an addition."""
 
+import re
 from collections.abc import Sequence
 from datetime import timedelta
 from uuid import UUID
@@ -20,6 +21,7 @@ from contracts.intake.commands.corrections import AddText
 from contracts.intake.commands.hotline import ImportTicket, RaiseTicketDanger
 from contracts.intake.guessed_place import GUESSED
 from contracts.intake.hotline_queries import FindRaisedDangers, RecogniseDangers
+from contracts.intake.views.erasure import BLACK
 from contracts.intake.views.hotline import REMARKS, TicketReceipt, ticket_key
 from contracts.limits import LONGEST_TEXT
 from contracts.vocabulary import Role
@@ -67,6 +69,7 @@ def raise_danger(command: RaiseTicketDanger, uow: UnitOfWork) -> TicketReceipt:
     else:
         receipt = _numbered_case(command, uow) if command.owns_number else _unnumbered_case(command, uow)
     case = load_for_command(uow, receipt.case_id)
+    fresh = {digest: text for digest, text in fresh.items() if not _was_blacked_out(text, case)}
     if not receipt.danger:
         for text in _joined([each for each in fresh.values() if not _was_raised(each, case)], uow):
             receipt = replace(receipt, case_id=_pass_on(text, case.case_id, command.row, uow), danger=True)
@@ -106,11 +109,20 @@ def _unnumbered_case(command: RaiseTicketDanger, uow: UnitOfWork) -> TicketRecei
 
 def _was_raised(passage: str, case: Case) -> bool:
     """Return whether the dispatchers have had these words as a danger, though not under this digest."""
+    return any(each == passage or each.endswith(f"：{passage}") for each in _raised_parts(case))
+
+
+def _was_blacked_out(passage: str, case: Case) -> bool:
+    """Return whether these words were raised, and have lost a part and their digest to an erasure since."""
+    ends = (each[-len(passage) :] for each in _raised_parts(case))
+    # What is all black would match any new danger.
+    partly_black = (each for each in ends if BLACK in each and each.strip(BLACK))
+    return any(re.fullmatch(re.escape(each).replace(BLACK, "."), passage, re.DOTALL) for each in partly_black)
+
+
+def _raised_parts(case: Case) -> list[str]:
     said = (case.text, case.address, *(each.text for each in case.additions))
-    parts = (part for each in said for part in each.split(REMARKS))
-    return case.danger_status is not None and any(
-        each == passage or each.endswith(f"：{passage}") for each in parts
-    )
+    return [] if case.danger_status is None else [part for each in said for part in each.split(REMARKS)]
 
 
 def _joined(passages: Sequence[str], uow: UnitOfWork) -> Sequence[str]:

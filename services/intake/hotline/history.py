@@ -83,7 +83,7 @@ def add(command: AddHistory, uow: UnitOfWork) -> HistoryReceipt:
     given = {ticket_key(each.number): each for each in reversed(command.cases)}
     known = set(uow.connection.scalars(_KNOWN, {"keys": list(given)}))
     rows = [
-        _row(each) | {"key": key, "import_id": command.import_id}
+        row_of(each) | {"key": key, "import_id": command.import_id}
         for key, each in iter_yielding(given.items())
         if key not in known
     ]
@@ -94,7 +94,8 @@ def add(command: AddHistory, uow: UnitOfWork) -> HistoryReceipt:
     return HistoryReceipt(cases=len(rows))
 
 
-def _row(case: HistoricalCase) -> dict[str, object]:
+def row_of(case: HistoricalCase) -> dict[str, object]:
+    """Return the columns of a case, with its search index."""
     words = normalise(f"{case.number} {case.text} {case.category} {case.department}")
     address = normalise(case.address)
     index = {"words": words, "address_words": address, "keys": keys_of(f"{words} {address}")}

@@ -22,6 +22,7 @@ from contracts.intake.commands.cases import ReportCase
 from contracts.intake.commands.hotline import ChangeTicketDeadline, ImportTicket, UpdateTicket
 from contracts.intake.hotline_queries import FindTickets, GetTicketCaller, ListTickets
 from contracts.intake.views.cases import Channel, CityDeadlineChange, ReporterToCall
+from contracts.intake.views.erasure import BLACK
 from contracts.intake.views.hotline import TicketCase, TicketCases, TicketReceipt, text_digest, ticket_key
 from contracts.limits import EXCERPT_CHARACTERS
 from contracts.vocabulary import Role
@@ -241,7 +242,8 @@ def _view(ticket: Ticket, case: Case, main: Case, principal: Principal, correcti
         corrections=tuple(corrections),
         danger=is_live(main),
         withheld=withheld,
-        text_digest=None if withheld else text_digest(seen.text),
+        # The city's file still has the erased words, which must not be offered as a new wording.
+        text_digest=None if withheld or BLACK in seen.text else text_digest(seen.text),
         confidential=case.confidential or msgspec.UNSET,
         urgency=ticket.urgency or msgspec.UNSET,
     )

@@ -15,19 +15,23 @@ from chassis.data.store import Journal
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.principal import the_system
 from contracts.envelope import uuid7
+from contracts.intake.erasure import DeletedPerson, Wording
 from contracts.registry.events import PersonDeleted
 from services.registry.accounts.handlers import define_account
 from services.registry.accounts.repository import AccountStore
 from services.registry.accounts.sessions.repository import ChangedAccounts
 from services.registry.care.rounds.watch_events import report_deletion
-from services.registry.residents.people.caller_repository import callers_with
-from services.registry.residents.people.repository import PersonStore
+from services.registry.privacy.erasures import PersonsToErase
+from services.registry.residents.people import reads
+from services.registry.residents.people.caller_repository import Callers, callers_with
+from services.registry.residents.people.repository import PersonStore, corrections_of
 from services.registry.residents.people.settings import person_settings
 
 log = structlog.get_logger()
 
 # In the place of the name of somebody's account.
 NOBODY = "—"
+_MOST_CORRECTIONS = 100
 # What was written about a home while the person lived there. What names somebody else is theirs, and stays.
 _AT_HOME = """
 DELETE FROM {table} written USING residence r
@@ -114,13 +118,34 @@ def reapply_deletions(database: Database) -> None:
         periods.note_deleted(new, now=now)
 
 
-def delete_person(uow: UnitOfWork, person_id: UUID, *, at: datetime) -> None:
-    """Delete all data that identifies a person, and publish an event so that other services do too."""
-    person = uow.store(PersonStore).get(person_id)
-    callers = () if person is None else callers_with(uow.connection, phone=person.phone, name=person.name)
+def delete_person(uow: UnitOfWork, person_id: UUID, *, at: datetime, stated_name: str = "") -> None:
+    """Delete all data that identifies a person or a guest, and have the other services do so too."""
+    known = uow.store(PersonStore).get(person_id) or uow.store(Callers).get(person_id)
+    callers = () if known is None else callers_with(uow.connection, phone=known.phone, name=known.name)
+    to_erase = DeletedPerson(
+        person_id=person_id,
+        deleted_at=at,
+        callers=callers,
+        community=reads.community_of(uow.connection, person_id),
+        wording=_wording_of(person_id, callers, stated_name, uow),
+    )
+    uow.store(PersonsToErase).put(person_id, to_erase)
     report_deletion(person_id, uow)
     record_deletion(Deletion(person_id=person_id, deleted_at=at, callers=callers), uow)
     uow.after_commit(lambda: log.info("person.deleted"))
+
+
+def _wording_of(person_id: UUID, callers: tuple[UUID, ...], stated_name: str, uow: UnitOfWork) -> Wording:
+    """Return every name and number that a person has or had on record."""
+    present = (uow.store(PersonStore).get(person_id), *map(uow.store(Callers).get, callers))
+    values = [pair for each in present if each is not None for pair in msgspec.structs.asdict(each).items()]
+    for _, earlier in corrections_of(uow.connection, person_id, limit=_MOST_CORRECTIONS):
+        values += earlier.items()
+    names = {stated_name, *(value for field, value in values if field == "name" and value)}
+    numbers = {value for field, value in values if field in {"phone", "id_number"} and value}
+    return Wording(
+        passages=tuple(sorted(each for each in names if len(each) > 1)), numbers=tuple(sorted(numbers))
+    )
 
 
 def record_deletion(deletion: Deletion, uow: UnitOfWork) -> None:

@@ -4,10 +4,15 @@ from uuid import UUID
 
 import msgspec
 
+from chassis.context import Context
+from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
+from chassis.principal import own_account
 from chassis.processing.commands import CommandRoute, command
+from chassis.processing.queries import answer_in_context
 from chassis.refusal import Forbidden, NotFound
 from contracts.registry.commands.privacy import AnswerDataRequest, AskAboutOwnData, NoteDataRequest
+from contracts.registry.queries.privacy import DeleteGuest
 from contracts.registry.views.privacy import DataRequestReceipt, DataWish, StillNeeded
 from contracts.registry.views.privacy import DataRequestState as State
 from services.registry.privacy import repository
@@ -94,6 +99,23 @@ def answer_data_request(command: AnswerDataRequest, uow: UnitOfWork) -> DataRequ
     return _build_receipt(request)
 
 
+def delete_guest(database: Database, context: Context, query: DeleteGuest) -> None:
+    """Delete a guest at once: no community knows them, so no staff could check the request.
+
+    Raises: Forbidden, DataStillNeeded.
+    """
+    principal = context.required()
+    if not principal.is_guest:
+        raise Forbidden("you are on the register; ask for the deletion at My data")
+    if query.open_cases:
+        raise DataStillNeeded([StillNeeded.CASE])
+    guest_id, name = own_account(principal), "".join(filter(str.isprintable, query.name)).strip()
+    with database.writing(context) as uow:
+        if not reads.was_deleted(uow.connection, guest_id):
+            delete_person(uow, guest_id, at=uow.now, stated_name=name)
+
+
+QUERIES = (answer_in_context(DeleteGuest, delete_guest),)
 COMMANDS: tuple[CommandRoute, ...] = (
     command(AskAboutOwnData, ask_about_own_data),
     command(NoteDataRequest, note_data_request),

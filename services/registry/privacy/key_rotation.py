@@ -53,6 +53,7 @@ _TABLES = (
     _EncryptedTable("agreement", "agreement_id", ("contact",)),
     _EncryptedTable("party_offer", "offer_id", ("terms", "services")),
     _EncryptedTable("data_request", "request_id", ("text", "answer")),
+    _EncryptedTable("person_to_erase", "person_id", ("wording",)),
     _EncryptedTable("delivery", "delivery_id", ("sealed",)),
     _EncryptedTable("contact", "contact_id", ("sealed",)),
     _EncryptedTable("second_factor", "account_id", ("sealed", "offered")),

@@ -34,6 +34,7 @@ _REMOVALS = (
     "DELETE FROM contact WHERE sealed < :oldest",
     "UPDATE data_request SET text = NULL WHERE text < :oldest",
     "UPDATE data_request SET answer = NULL WHERE answer < :oldest",
+    "UPDATE person_to_erase SET wording = NULL WHERE wording < :oldest",
     "UPDATE second_factor SET offered = NULL WHERE offered < :oldest",
 )
 # Table, primary key, column and new text of the rows that stay.

@@ -167,6 +167,13 @@ class MemoryUploads:
         self.kept.update({key: msgspec.structs.replace(each, is_used=True) for key, each in used.items()})
         return frozenset(used)
 
+    def put_on_record(self, media_ids: Sequence[UUID]) -> None:
+        for each in media_ids:
+            self.kept[each] = msgspec.structs.replace(self.kept[each], on_record=True)
+
+    def drop(self, media_id: UUID) -> None:
+        del self.kept[media_id]
+
     def drop_unused(self, *, older_than: timedelta) -> list[str]:
         before = datetime.now(UTC) - older_than
         old = [each for each in self.kept.values() if not each.is_used and each.created_at < before]

@@ -255,3 +255,16 @@ def test_a_file_that_was_read_is_not_sent_again(cell: Cell) -> None:
 def test_no_path_leaves_the_media_folder(tmp_path: Path) -> None:
     with pytest.raises(ValueError, match="outside"):
         Storage(tmp_path / "media").locate("../secret")
+
+
+@pytest.mark.parametrize("use", ["report", "voucher", "unknown"])
+def test_an_erased_file_leaves_the_disk_unless_it_may_belong_to_another_record(cell: Cell, use: str) -> None:
+    media_id = UUID(cell.upload(a_photo("JPEG"), token=cell.worker()).get_json()["media_id"])
+    services, kept = app_services_of(cell.app), cell.upload_rows.kept
+    upload = kept[media_id]
+    if use == "unknown":
+        media_id = uuid4()
+        kept[media_id] = msgspec.structs.replace(upload, media_id=media_id, is_used=True, on_record=None)
+    services.uploads.evidence([media_id], owner=upload.owner, on_record=use == "voucher")
+    services.uploads.erase(media_id)
+    assert {media_id in kept, *map(services.storage.exists, upload.paths())} == {use != "report"}

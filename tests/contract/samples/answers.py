@@ -29,6 +29,7 @@ from tests.contract.samples import (
     danger,
     district,
     elections,
+    erasure,
     hotline,
     nearby,
     organisation,
@@ -303,6 +304,7 @@ _PUBLISHED = PublishedCase(
 
 ANSWERS = {
     "registry": (
+        erasure.DUE,
         *people.ANSWERS,
         own_data.RECORD,
         contacts.OwnContacts(
@@ -375,6 +377,7 @@ ANSWERS = {
         *hotline.ANSWERS,
         *nearby.ANSWERS,
         *recurring.ANSWERS,
+        *erasure.ANSWERS,
         *review.ANSWERS,
         PublishedCases(items=(_PUBLISHED,)),
         ParkedMessages(

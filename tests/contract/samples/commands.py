@@ -24,6 +24,7 @@ from tests.contract.samples import (
     danger,
     district,
     elections,
+    erasure,
     hotline,
     nearby,
     organisation,
@@ -159,6 +160,7 @@ COMMANDS = {
         *hotline.COMMANDS,
         *nearby.COMMANDS,
         *recurring.COMMANDS,
+        *erasure.COMMANDS,
         intake.SplitCase(**_CASE, second_id=MASTER, text="另外小区南门的井盖也坏了"),
         intake.RefuseCase(**_CASE, reason=RefusalReason.IN_COURT, channel=LawfulChannel.COURT),
         intake.ClassifyCase(

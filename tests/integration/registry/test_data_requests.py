@@ -14,6 +14,7 @@ from chassis.context import Context
 from chassis.crypto.period_keys import new_file, period_of, read, replace
 from chassis.data.engine import Database
 from chassis.principal import SHARED_PHONE, Principal
+from contracts.intake.erasure import Wording
 from contracts.registry.commands.people import NoteCaller
 from contracts.registry.commands.privacy import AnswerDataRequest, AskAboutOwnData
 from contracts.registry.queries.privacy import GetOwnRecord, HandOutRecord, ListDataRequests
@@ -21,6 +22,7 @@ from contracts.registry.views.privacy import DataWish, PersonRecord
 from contracts.vocabulary import Role
 from services.registry.privacy import own_data
 from services.registry.privacy.deletion import reapply_deletions
+from services.registry.privacy.erasures import PersonsToErase
 from services.registry.privacy.key_rotation import reseal
 from services.registry.privacy.queries import list_data_requests
 from services.registry.residents.people.settings import person_settings
@@ -206,3 +208,16 @@ def test_who_is_deleted_is_remembered_outside_of_the_database(
         answer(estate, flower, asked, clerk)
     reapply_deletions(estate)
     assert read(period_keys).deleted.keys() == {UUID(flower.subject)}
+
+
+def test_present_and_former_names_are_kept_encrypted_for_their_erasure(
+    estate: Database, flower: Principal
+) -> None:
+    asked = ask(estate, flower, DataWish.DELETION)
+    for clerk in (CLERK, COLLEAGUE):
+        answer(estate, flower, asked, clerk)
+    with estate.reading() as connection:
+        (person,) = PersonsToErase.read(connection, "", {})
+    wording = Wording(passages=("欧阳小花", "欧阳晓花"), numbers=tuple(sorted((PHONE, NUMBER))))
+    assert (person.community, person.wording) == ("c02", wording)
+    assert PHONE.encode() not in rows(estate, "SELECT wording FROM person_to_erase")[0][0]

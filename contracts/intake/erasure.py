@@ -1,0 +1,43 @@
+"""What the gateway passes between the services to carry out an erasure. Only the system may send it.
+
+Names and numbers travel in requests that are neither stored nor logged, and in no event.
+"""
+
+from datetime import datetime
+from uuid import UUID
+
+import msgspec
+
+from contracts.intake.views.erasure import ErasureRecord
+
+
+class Wording(msgspec.Struct, frozen=True, kw_only=True):
+    """What to erase: `passages`, such as names, and `numbers` however their digits are written."""
+
+    passages: tuple[str, ...] = ()
+    numbers: tuple[str, ...] = ()
+
+
+class DeletedPerson(msgspec.Struct, frozen=True, kw_only=True):
+    """Somebody whom reports may still name. `callers` are further ids under which they have reported."""
+
+    person_id: UUID
+    deleted_at: datetime
+    callers: tuple[UUID, ...] = ()
+    community: str | None = None
+    wording: Wording | None = None
+
+
+class DueErasures(msgspec.Struct, frozen=True, kw_only=True):
+    """The deleted `persons` to erase from reports, and the erasures that a restore has `undone`."""
+
+    persons: tuple[DeletedPerson, ...] = ()
+    undone: tuple[ErasureRecord, ...] = ()
+
+
+class ErasedInCase(msgspec.Struct, frozen=True, kw_only=True):
+    """What intake has erased, the `wording` to erase in orders, and the files that no case has any more."""
+
+    record: ErasureRecord
+    wording: Wording
+    unused_files: tuple[UUID, ...]

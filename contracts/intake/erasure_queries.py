@@ -1,0 +1,56 @@
+"""Queries about erasures in cases."""
+
+from typing import ClassVar
+from uuid import UUID
+
+from contracts.intake.erasure import DeletedPerson, ErasedInCase
+from contracts.intake.queries import IntakeQuery
+from contracts.intake.views.erasure import ErasureRecord, Erasures
+from contracts.rpc import WritingQuery
+
+
+class ListErasures(IntakeQuery[Erasures]):
+    """What was erased in a case or proposed for it. It is empty unless you may read the report."""
+
+    method: ClassVar[str] = "erasures_of_case"
+    case_id: UUID
+
+
+class ListProposedErasures(IntakeQuery[Erasures]):
+    """The proposals to black something out that you may confirm."""
+
+    method: ClassVar[str] = "proposed_erasures"
+
+
+class ErasePerson(IntakeQuery[bool], WritingQuery[bool]):
+    """Queue an erasure for each case that may name a person. The answer is true if an open one must wait."""
+
+    method: ClassVar[str] = "erase_person"
+    person: DeletedPerson
+
+
+class ListQueuedErasures(IntakeQuery[tuple[UUID, ...]]):
+    """The ids of some erasures that are decided but not finished."""
+
+    method: ClassVar[str] = "queued_erasures"
+
+
+class EraseInCase(IntakeQuery[ErasedInCase | None], WritingQuery[ErasedInCase | None]):
+    """Carry out intake's part of a queued erasure. The answer is null if it is finished already."""
+
+    method: ClassVar[str] = "erase_in_case"
+    erasure_id: UUID
+
+
+class RepeatErasure(IntakeQuery[ErasedInCase], WritingQuery[ErasedInCase]):
+    """Carry out intake's part of an erasure that a restore has undone."""
+
+    method: ClassVar[str] = "repeat_erasure"
+    record: ErasureRecord
+
+
+class FinishErasure(IntakeQuery[None], WritingQuery[None]):
+    """Forget the wording of an erasure that every service has carried out."""
+
+    method: ClassVar[str] = "finish_erasure"
+    record: ErasureRecord

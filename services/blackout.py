@@ -1,0 +1,108 @@
+"""Blacks out 涂黑 words in the stored texts of a case, for intake and dispatch."""
+
+import re
+from collections.abc import Callable, Iterable, Sequence
+from typing import NamedTuple
+from uuid import UUID
+
+import msgspec
+import sqlalchemy as sa
+from sqlalchemy import Connection
+
+from chassis.masking import spans_of_number
+from contracts.intake.erasure import Wording
+from contracts.intake.views.erasure import BLACK, Mark
+
+# The keys of JSON objects under which people's words are stored.
+_WRITTEN = frozenset({"text", "reason", "afar_reason", "question", "answer", "note"})
+# Some steps store a code as their reason, and figures are computed from it.
+_CODE = re.compile("[a-z_]+")
+_BLACK_RUN = re.compile(f"{BLACK}+")
+
+
+class TextTable(NamedTuple):
+    """A table's text and JSON `columns`; `key` tells apart the rows that `of_case` selects."""
+
+    name: str
+    key: str
+    columns: tuple[str, ...]
+    of_case: str = "case_id = :case_id"
+
+
+def blacked_out(text: str, wording: Wording) -> str:
+    """Return a text of the same length without the passages and the numbers."""
+    passages = (found.span() for each in wording.passages for found in _pattern(each).finditer(text))
+    numbers = (span for each in wording.numbers for span in spans_of_number(text, each))
+    return _with_black(text, (*passages, *numbers))
+
+
+def _pattern(passage: str) -> re.Pattern[str]:
+    """Match a passage whatever its spacing and case, but not inside a Latin word: Li is not in "light"."""
+    spaced = r"\s*".join(map(re.escape, "".join(passage.split())))
+    edge = "(?:(?<![a-z])|(?![a-z]))"
+    return re.compile(f"{edge}{spaced}{edge}", re.IGNORECASE)
+
+
+def _with_black(text: str, spans: Iterable[tuple[int, int]]) -> str:
+    for start, end in spans:
+        text = text[:start] + BLACK * (end - start) + text[end:]
+    return text
+
+
+def black_out_case(
+    connection: Connection,
+    tables: Sequence[TextTable],
+    case_id: UUID,
+    *,
+    wording: Wording,
+    marks: Sequence[Mark],
+) -> tuple[Mark, ...]:
+    """Black out a wording and earlier marks; return the marks of all that is black, also in a repeat."""
+    earlier = {(each.location, each.length): each.spans for each in marks}
+    found = []
+
+    def rewrite(location: str, text: str) -> str:
+        text = _with_black(blacked_out(text, wording), earlier.get((location, len(text)), ()))
+        if spans := tuple(each.span() for each in _BLACK_RUN.finditer(text)):
+            found.append(Mark(location=location, length=len(text), spans=spans))
+        return text
+
+    for table in tables:
+        _rewrite_table(connection, table, case_id, rewrite)
+    return tuple(found)
+
+
+def _rewrite_table(
+    connection: Connection, table: TextTable, case_id: UUID, rewrite: Callable[[str, str], str]
+) -> None:
+    name, key, columns, of_case = table
+    select = f"SELECT {key}, {', '.join(columns)} FROM {name} WHERE {of_case} ORDER BY 1 FOR UPDATE"  # noqa: S608
+    for row, *values in connection.execute(sa.text(select), {"case_id": case_id}).all():
+        for column, old in zip(columns, values, strict=True):
+            new = _rewritten(old, f"{name}/{row}/{column}", rewrite)
+            if new != old:
+                kind = "text" if isinstance(new, str) else "jsonb"
+                update = f"UPDATE {name} SET {column} = CAST(:new AS {kind}) WHERE {of_case} AND {key} = :row"  # noqa: S608
+                stored = new if isinstance(new, str) else msgspec.json.encode(new).decode()
+                connection.execute(sa.text(update), {"case_id": case_id, "row": row, "new": stored})
+
+
+def _rewritten(value: object, location: str, rewrite: Callable[[str, str], str]) -> object:
+    match value:
+        case str():
+            return rewrite(location, value)
+        case list():
+            return [_rewritten(each, f"{location}/{at}", rewrite) for at, each in enumerate(value)]
+        case dict():
+            return {
+                key: _rewritten(each, f"{location}/{key}", rewrite) if _may_hold_words(key, each) else each
+                for key, each in value.items()
+            }
+        case _:
+            return value
+
+
+def _may_hold_words(key: str, value: object) -> bool:
+    if isinstance(value, str):
+        return key in _WRITTEN and not (key == "reason" and _CODE.fullmatch(value))
+    return isinstance(value, dict)

@@ -1,0 +1,134 @@
+"""Carries out queued erasures. Each request can be repeated."""
+
+from collections.abc import Sequence
+from uuid import UUID
+
+import msgspec
+import sqlalchemy as sa
+from msgspec.structs import replace
+
+from chassis.context import Context
+from chassis.data.engine import Database
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.processing.queries import answer_system
+from contracts.intake.erasure import ErasedInCase, Wording
+from contracts.intake.erasure_queries import EraseInCase, FinishErasure, ListQueuedErasures, RepeatErasure
+from contracts.intake.views.erasure import ErasureCause, ErasureRecord, ErasureState, Mark
+from services.blackout import TextTable, black_out_case
+from services.intake.case.case import Case
+from services.intake.case.erasures import Erasure, ErasureStore
+from services.intake.case.repository import CaseStore
+from services.intake.erasure import seals
+
+_TABLES = (
+    TextTable("cases", "case_id", ("text", "address", "question", "answer", "additions", "redaction")),
+    TextTable("case_timeline", "position", ("detail",)),
+    TextTable("case_note", "note_id", ("text",)),
+)
+_QUEUED = sa.text("SELECT erasure_id FROM case_erasure WHERE state = 'queued' ORDER BY at DESC LIMIT 100")
+_DROP = sa.text("DELETE FROM case_erasure WHERE erasure_id = :erasure_id AND state = 'queued'")
+# Erasures are rare, so the next statements scan their tables: every report would pay for an index.
+_ALLOW_SCAN = sa.text("SET LOCAL statement_timeout = '60s'")
+_IS_HELD = sa.text("SELECT EXISTS (SELECT FROM cases WHERE documents @> CAST(:file AS jsonb))")
+# These hashes of the words have no salt, so an erased number could be found by trying all.
+_DROP_HASHES = (
+    sa.text("DELETE FROM ticket_danger WHERE case_id = CAST(:case_id AS uuid)"),
+    sa.text(
+        "UPDATE command_log SET fingerprint = '' WHERE position(convert_to(:case_id, 'UTF8') IN reply) > 0"
+    ),
+)
+
+
+def queued(database: Database, _context: Context, _query: ListQueuedErasures) -> tuple[UUID, ...]:
+    """Return the ids of the newest queued erasures."""
+    with database.reading() as connection:
+        return tuple(connection.scalars(_QUEUED))
+
+
+def erase_in_case(database: Database, context: Context, query: EraseInCase) -> ErasedInCase | None:
+    """Carry out a queued erasure, and return what is left for others to do."""
+    with database.writing(context) as uow:
+        erasure = uow.store(ErasureStore).get(query.erasure_id)
+        if erasure is None or erasure.state is not ErasureState.QUEUED:
+            return None
+        marks = _erase(erasure, (), uow)
+        case = CaseStore.find(uow.connection, [erasure.case_id])[erasure.case_id]
+    # A result that changed right after a deletion would tell local staff whose report it was.
+    spares_orders = erasure.cause is ErasureCause.PERSON_DELETED and case.confidential
+    return ErasedInCase(
+        record=replace(msgspec.convert(erasure, ErasureRecord, from_attributes=True), marks=marks),
+        wording=Wording() if spares_orders or erasure.wording is None else erasure.wording,
+        unused_files=_unused_files(database, erasure.media_id),
+    )
+
+
+def repeat(database: Database, context: Context, query: RepeatErasure) -> ErasedInCase:
+    """Erase by its marks what a restore has brought back, and put that on record again."""
+    record = query.record
+    erasure = msgspec.convert(record, Erasure, from_attributes=True)
+    with database.writing(context) as uow:
+        uow.store(ErasureStore).prefetch([record.erasure_id])
+        # The case may be younger than the backup.
+        if CaseStore.find(uow.connection, [record.case_id]):
+            _erase(erasure, record.marks, uow)
+            uow.store(ErasureStore).put(record.erasure_id, erasure)
+    return ErasedInCase(
+        record=record, wording=Wording(), unused_files=_unused_files(database, record.media_id)
+    )
+
+
+def finish(database: Database, context: Context, query: FinishErasure) -> None:
+    """Forget an erasure's wording and the hashes of the case's words."""
+    record = query.record
+    with database.writing(context) as uow:
+        erasure = uow.store(ErasureStore).get(record.erasure_id)
+        if erasure is None or erasure.state is not ErasureState.QUEUED:
+            return
+        if record.is_empty and record.cause is ErasureCause.PERSON_DELETED:
+            uow.connection.execute(_DROP, {"erasure_id": record.erasure_id})
+            return
+        if record.media_id is None:
+            uow.connection.execute(_ALLOW_SCAN)
+            for statement in _DROP_HASHES:
+                uow.connection.execute(statement, {"case_id": str(record.case_id)})
+        uow.store(ErasureStore).put(
+            record.erasure_id, replace(erasure, state=ErasureState.DONE, wording=None)
+        )
+
+
+def _erase(erasure: Erasure, marks: Sequence[Mark], uow: UnitOfWork) -> tuple[Mark, ...]:
+    connection, case_id, store = uow.connection, erasure.case_id, uow.store(CaseStore)
+    before = store.get(case_id)
+    assert before is not None, "no case is ever deleted"
+    sealed = seals.documents_of(connection, before)
+    found = black_out_case(connection, _TABLES, case_id, wording=erasure.wording or Wording(), marks=marks)
+    after = _without_file(CaseStore.find(connection, [case_id])[case_id], erasure.media_id)
+    # The store rewrites the search index.
+    store.put(case_id, after)
+    seals.destroy_blindings(connection, after, before=sealed, at=erasure.at)
+    return found
+
+
+def _without_file(case: Case, media_id: UUID | None) -> Case:
+    redaction = case.redaction and replace(
+        case.redaction, files=tuple(each for each in case.redaction.files if each != media_id)
+    )
+    documents = tuple(each for each in case.documents if each.media_id != media_id)
+    return replace(case, documents=documents, redaction=redaction)
+
+
+def _unused_files(database: Database, media_id: UUID | None) -> tuple[UUID, ...]:
+    if media_id is None:
+        return ()
+    with database.engine.begin() as connection:
+        connection.execute(_ALLOW_SCAN)
+        is_held = connection.scalar(_IS_HELD, {"file": f'[{{"media_id": "{media_id}"}}]'})
+    return () if is_held else (media_id,)
+
+
+QUERIES = (
+    answer_system(ListQueuedErasures, queued),
+    answer_system(EraseInCase, erase_in_case),
+    answer_system(RepeatErasure, repeat),
+    answer_system(FinishErasure, finish),
+)

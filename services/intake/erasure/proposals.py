@@ -1,0 +1,146 @@
+"""涂黑: one member of staff proposes an erasure, and another, of the centre, confirms it."""
+
+from msgspec.structs import replace
+
+from chassis.data.engine import Database
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.masking import numbers_in
+from chassis.principal import Principal, own_account
+from chassis.processing.commands import command
+from chassis.processing.queries import answer
+from chassis.refusal import Conflict, Forbidden, Invalid, NotFound
+from contracts.intake.commands.erasure import (
+    CAUSES,
+    LONGEST_PASSAGE,
+    SHORTEST_PASSAGE,
+    DecideErasure,
+    ProposeErasure,
+)
+from contracts.intake.erasure import Wording
+from contracts.intake.erasure_queries import ListErasures, ListProposedErasures
+from contracts.intake.views.erasure import (
+    ErasureCause,
+    ErasureFacts,
+    ErasureReceipt,
+    Erasures,
+    ErasureState,
+    ErasureView,
+)
+from contracts.vocabulary import Role
+from services.intake.case import reads
+from services.intake.case.case import Case
+from services.intake.case.disclosure import disclosure_for, may_read
+from services.intake.case.erasures import Erasure, ErasureStore, copies_of, queue
+from services.intake.case.persistence import load_for_command
+from services.intake.case.validation import cleaned
+
+# Nobody of a community, or two colleagues could black out what residents say of them.
+_CONFIRM = (Role.DISPATCHER, Role.INSPECTOR)
+_PROPOSE = (*_CONFIRM, Role.CLERK, Role.COMMITTEE, Role.HOTLINE, Role.ARCHIVIST)
+_OF_CASE = "WHERE case_id = %(case_id)s AND cause <> 'file_removed' ORDER BY at, erasure_id"
+_PROPOSED = "WHERE state = 'proposed' ORDER BY at, erasure_id LIMIT 200"
+
+
+def propose(command: ProposeErasure, uow: UnitOfWork) -> ErasureReceipt:
+    """Record a proposal. Raises: NotFound, Forbidden, Invalid.
+
+    The passage is not looked for: a refusal would tell what stands in an address that the caller cannot read.
+    """
+    case, principal = load_for_command(uow, command.case_id), uow.principal
+    _authorize(principal, case)
+    if command.cause not in CAUSES:
+        raise Invalid(field="cause")
+    erasure = Erasure(
+        erasure_id=command.erasure_id,
+        case_id=case.case_id,
+        cause=ErasureCause(command.cause),
+        at=uow.now,
+        proposed_by=own_account(principal),
+        media_id=command.media,
+        state=ErasureState.PROPOSED,
+        wording=_checked_wording(command, case),
+        copies=tuple(each.case_id for each in copies_of(uow.connection, case) if _reads(principal, each)),
+    )
+    uow.store(ErasureStore).put(erasure.erasure_id, erasure)
+    return ErasureReceipt(erasure_id=erasure.erasure_id, state=erasure.state)
+
+
+def _checked_wording(command: ProposeErasure, case: Case) -> Wording | None:
+    passage = cleaned(command.passage, "passage")
+    if command.media is None and SHORTEST_PASSAGE <= len(passage) <= LONGEST_PASSAGE:
+        return Wording(passages=(passage,), numbers=tuple(numbers_in(passage)))
+    if not passage and any(each.media_id == command.media for each in case.documents):
+        return None
+    raise Invalid("copy 2 to 200 characters of the case, or choose one of its files", field="passage")
+
+
+def decide(command: DecideErasure, uow: UnitOfWork) -> ErasureReceipt:
+    """Queue a proposed erasure, or decline it. Raises: NotFound, Forbidden, Conflict."""
+    erasure, principal = uow.store(ErasureStore).get(command.erasure_id), uow.principal
+    if erasure is None:
+        raise NotFound
+    case = load_for_command(uow, erasure.case_id)
+    _authorize(principal, case)
+    if erasure.state is not ErasureState.PROPOSED:
+        raise Conflict("this has been done already; reload the page")
+    view = _view(erasure, case, principal)
+    if not (view.may_confirm if command.agreed else view.may_decline):
+        raise Forbidden("a dispatcher or an inspector who has not proposed it must decide")
+    decided = replace(erasure, state=ErasureState.QUEUED, decided_by=own_account(principal), at=uow.now)
+    if command.agreed:
+        copies = reads.cases_of(uow.connection, erasure.copies).values()
+        queue(decided, (each for each in copies if _reads(principal, each)), uow)
+    else:
+        decided = replace(decided, state=ErasureState.DECLINED, wording=None)
+        uow.store(ErasureStore).put(decided.erasure_id, decided)
+    return ErasureReceipt(erasure_id=decided.erasure_id, state=decided.state)
+
+
+def erasures_of_case(database: Database, principal: Principal, query: ListErasures) -> Erasures:
+    """Return the erasures of a case; removed files are in its timeline. Raises: NotFound."""
+    with database.reading() as connection:
+        case = reads.case_of(connection, query.case_id)
+        found = ErasureStore.read(connection, _OF_CASE, {"case_id": query.case_id})
+    if case is None or disclosure_for(principal, case) is None:
+        raise NotFound
+    if not (may_read(principal, case) and principal.has(*_PROPOSE)):
+        return Erasures(items=())
+    return Erasures(items=tuple(_view(each, case, principal) for each in found), may_propose=True)
+
+
+def proposed_erasures(database: Database, principal: Principal, _query: ListProposedErasures) -> Erasures:
+    """Return the proposals that the caller may confirm."""
+    with database.reading() as connection:
+        found = ErasureStore.read(connection, _PROPOSED, {})
+        cases = reads.cases_of(connection, (each.case_id for each in found))
+    readable = (each for each in found if _reads(principal, cases[each.case_id]))
+    views = (_view(each, cases[each.case_id], principal) for each in readable)
+    return Erasures(items=tuple(each for each in views if each.may_confirm))
+
+
+def _reads(principal: Principal, case: Case) -> bool:
+    return disclosure_for(principal, case) is not None and may_read(principal, case)
+
+
+def _authorize(principal: Principal, case: Case) -> None:
+    if disclosure_for(principal, case) is None:
+        raise NotFound
+    if not (may_read(principal, case) and principal.has(*_PROPOSE)):
+        raise Forbidden("only staff who may read the report can black out in it; ask the district centre")
+
+
+def _view(erasure: Erasure, case: Case, principal: Principal) -> ErasureView:
+    is_own = erasure.proposed_by == principal.account
+    may_decline = erasure.state is ErasureState.PROPOSED and (is_own or principal.has(*_CONFIRM))
+    return ErasureView(
+        **{name: getattr(erasure, name) for name in ErasureFacts.__struct_fields__},
+        number=case.number,
+        state=erasure.state,
+        passage=erasure.wording.passages[0] if may_decline and erasure.wording else None,
+        may_confirm=may_decline and not is_own,
+        may_decline=may_decline,
+    )
+
+
+COMMANDS = (command(ProposeErasure, propose), command(DecideErasure, decide))
+QUERIES = (answer(ListErasures, erasures_of_case), answer(ListProposedErasures, proposed_erasures))

@@ -1,0 +1,26 @@
+import pytest
+
+from chassis.masking import numbers_in
+from contracts.intake.erasure import Wording
+from services.blackout import blacked_out
+
+
+@pytest.mark.parametrize(
+    "written", ["13912345678", "139-1234-5678", "１３９１２３４５６７８", "幺三九一二三四五六七八"]
+)
+def test_a_number_is_found_and_blacked_out_however_it_is_written(written: str) -> None:
+    text = f"3号楼101，电话{written}。"
+    assert numbers_in(text) == ["13912345678"]
+    assert blacked_out(text, Wording(numbers=("13912345678",))) == text.replace(written, "█" * len(written))
+
+
+@pytest.mark.parametrize(
+    ("passage", "text", "left"),
+    [
+        ("王芳", "找王 芳或王明", "找███或王明"),
+        ("Li", "LI has no light", "██ has no light"),
+        (".*", "灯.*", "灯██"),
+    ],
+)
+def test_a_passage_is_blacked_out_and_nothing_else(passage: str, text: str, left: str) -> None:
+    assert blacked_out(text, Wording(passages=(passage,))) == left
