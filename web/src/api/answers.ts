@@ -145,12 +145,23 @@ type PagedTarget = Target<'get', { [R in Route]: Answer<R> extends Paged ? R : n
 /** Read a list whose address ends with `limit=`, page by page if that is more than the system gives at a time. */
 export const readPages: <T extends PagedTarget>(address: T) => Promise<Answer<T>> = joinPages
 
+const SEARCHES = { '/cases': '/cases/search', '/department/orders': '/department/orders/search' } as const
+const isSearch = (address: string): boolean => /[?&]q=/.test(address)
+
+/** Search words may be a name, and proxies log URLs. So a search is posted to the list's `/search`. */
+function readPage(address: string): Promise<Paged> {
+  if (!isSearch(address)) return call(address)
+  const [path, query] = address.split('?') as [keyof typeof SEARCHES, string]
+  const asked = Object.fromEntries(new URLSearchParams(query))
+  return call(SEARCHES[path], { method: 'POST', body: { ...asked, limit: Number(asked.limit) } })
+}
+
 async function joinPages<Page>(address: string): Promise<Page> {
   const [list, count] = address.split('limit=') as [string, string]
   let all: Paged | undefined
   do {
     const limit = Math.min(Number(count) - (all?.items.length ?? 0), MOST)
-    const page: Paged = await call(
+    const page: Paged = await readPage(
       `${list}limit=${limit}${all ? `&cursor=${encodeURIComponent(all.next_cursor!)}` : ''}`,
     )
     all = { ...page, items: [...(all?.items ?? []), ...page.items], names: { ...all?.names, ...page.names } }
@@ -182,7 +193,7 @@ function readGrowing<Page extends Paged>(
   const current = (): string => toValue(address)
   const reading = readAddress<string, Page>(
     () => `${current()}${current().includes('?') ? '&' : '?'}limit=${limit.value}`,
-    { ask: joinPages, ...options },
+    { ask: joinPages, isPrivate: () => isSearch(current()), ...options },
   )
   let timer: ReturnType<typeof setTimeout> | undefined
   function startOver(): void {

@@ -67,6 +67,7 @@ const LocalOffices = defineAsyncComponent(() => import('../phone/home/LocalOffic
 const DossierButton = defineAsyncComponent(() => import('./dossier/DossierButton.vue'))
 const Earlier = defineAsyncComponent(() => import('./Earlier.vue'))
 const Notes = defineAsyncComponent(() => import('./Notes.vue'))
+const Erasures = defineAsyncComponent(() => import('./erasure/Erasures.vue'))
 const Seal = defineAsyncComponent(() => import('./Seal.vue'))
 const CheckForm = defineAsyncComponent(() => import('./steps/CheckForm.vue'))
 const AskPlace = defineAsyncComponent(() => import('./steps/AskPlace.vue'))
@@ -156,6 +157,8 @@ const isAtTheCase = !props.order && !!account.value?.roles.some(role => !['depar
 const hasNotes = computed(
   () => props.layout !== 'pane' && isAtTheCase && (hasDesk.value || (may('grid_worker') && !!props.view?.danger)),
 )
+const ERASING_ROLES = ['dispatcher', 'inspector', 'clerk', 'committee', 'hotline', 'archivist'] as const
+const hasErasures = props.layout !== 'pane' && !props.order && ERASING_ROLES.some(role => may(role))
 const isCalledOut = computed(() => isDanger.value && may('grid_worker') && !props.view?.mine)
 
 /** While the notice of a danger asks for the dispatcher's answer, the steps do not offer it again. */
@@ -289,6 +292,7 @@ provide(
       <Story v-if="lines.length" :lines="lines" :class="{ card: isPhone }" />
       <Merged v-if="view?.merged_count" :view="view" :files="files.filter(each => isOfMerged(each, view))" :names="names" :class="{ card: isPhone }" />
       <Notes v-if="hasNotes" :of="caseId" :class="{ card: isPhone }" />
+      <Erasures v-if="hasErasures && view && !view.withheld" :of="caseId" :files="files.filter(file => view?.evidence.some(each => each.media_id === file.media_id))" :class="{ card: isPhone }" />
       <Seal v-if="layout === 'desk' && view?.seal && !order" :of="caseId" />
     </div>
     <p class="told unprinted" role="status">{{ notice }}</p>

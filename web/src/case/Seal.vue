@@ -3,6 +3,7 @@ import { ref, watch } from 'vue'
 import { read } from '../api/answers'
 import { url } from '../api/routes'
 import { date } from '../desk/times'
+import AfterSealing from './erasure/AfterSealing.vue'
 import { t } from './words'
 
 /** The seal of an archived case, computed again here, and how anybody else can check it. */
@@ -30,6 +31,7 @@ watch(seal, async found => {
     <p>{{ t.sealed(date(seal.sealed_at), seal.commitments.length) }}</p>
     <p><code>{{ seal.seal }}</code></p>
     <p v-if="holds !== null" :class="holds ? 'right' : 'fault'" role="status">{{ holds ? t.sealHolds : t.sealDiffers }}</p>
+    <AfterSealing :seal="seal" />
     <p class="soft">{{ t.sealHow }}{{ t.sealPublic }}</p>
   </section>
 </template>

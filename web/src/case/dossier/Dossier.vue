@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { nameOf, words } from '../../words/words'
 import { scoreOf } from '../story'
+import AfterSealing from '../erasure/AfterSealing.vue'
 import { t as ofCase } from '../words'
 import { fullMoment, punctuality, type Dossier } from './dossier'
 import { t } from './words'
@@ -80,6 +81,7 @@ const facts = [
     <template v-if="seal">
       <p>{{ ofCase.sealed(fullMoment(seal.sealed_at), seal.commitments.length) }}</p>
       <p><strong>{{ seal.seal }}</strong></p>
+      <AfterSealing :seal="seal" />
       <p>{{ ofCase.sealHow }} {{ ofCase.sealPublic }}</p>
       <p>{{ t.sealedText }}</p>
       <p><code>{{ JSON.stringify({ case_id: seal.case_id, commitments: seal.commitments, number: seal.number }) }}</code></p>

@@ -7,6 +7,7 @@ import DistrictPhones from '../../district/DistrictPhones.vue'
 import { may } from '../../shell/session'
 import Listing from '../../ui/Listing.vue'
 import Cap from '../Cap.vue'
+import WaitingErasures from '../../case/erasure/Waiting.vue'
 import Frame from '../Frame.vue'
 import { useKeys } from '../keys'
 import { readNames } from '../queue/names'
@@ -98,6 +99,7 @@ useKeys([
 <template>
   <Frame :title="t.title">
     <div class="cases">
+      <WaitingErasures v-if="may('dispatcher') || may('inspector')" />
       <div class="line">
         <Words ref="field" v-model="filters" class="words" @keydown.down.prevent="move(1)" />
         <Views v-model="filters" />

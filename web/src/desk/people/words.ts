@@ -126,7 +126,7 @@ const zh = {
     case: '有上报的事没有办结。',
   } as Record<string, string>,
   deletionHow: '先核对本人身份和意愿。同意后，由另一名工作人员复核。',
-  confirmHow: '确认后立即删除，不能恢复。上报的事和投票结果保留，看不出是谁。',
+  confirmHow: '确认后立即删除，不能恢复。上报的事和投票结果保留，上报里的姓名和号码会涂黑。',
   otherConfirms: '您已同意。请另一名工作人员复核。',
   answerThem: '答复本人（可不填）',
   whyNot: '不予删除的原因',
@@ -283,7 +283,8 @@ const en: typeof zh = {
     case: 'Has a report that is not settled.',
   },
   deletionHow: 'Make sure that it is this person, and what they want. Then somebody else has to confirm it.',
-  confirmHow: 'This deletes the data at once and cannot be undone. Reports and votes stay, and name nobody.',
+  confirmHow:
+    'This deletes the data at once and cannot be undone. Reports and votes stay; the name and numbers in reports are blacked out.',
   otherConfirms: 'You have agreed. Somebody else has to confirm it.',
   answerThem: 'Answer to the person (optional)',
   whyNot: 'Why it cannot be deleted',

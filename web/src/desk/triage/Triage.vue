@@ -25,6 +25,7 @@ import Dangers from '../danger/Dangers.vue'
 import { ActionForm } from '../forms/lazyForm'
 import { dangersLeftOut, differences, similarToAll, type Compared, type Difference } from '../forms/merging'
 import { kindsWithDepartments, offeredKinds } from '../forms/work'
+import WaitingErasures from '../../case/erasure/Waiting.vue'
 import Frame from '../Frame.vue'
 import { useKeys } from '../keys'
 import Colleague from '../queue/Colleague.vue'
@@ -309,7 +310,7 @@ useKeys([
   <Frame ref="frame" :title="t.title" :waiting="total">
     <div class="triage">
       <Dangers class="first" :chosen="targets.map(each => each.case_id)" @answered="answered = $event" @asks="isDangerShown = $event" />
-      <div class="ahead"><Behind /></div>
+      <div class="ahead"><Behind /><WaitingErasures /></div>
       <section class="list" :aria-label="t.title">
         <header>
           <h2><span role="status">{{ heading }}</span></h2>

@@ -52,9 +52,9 @@ const zh = {
   deletion: [
     '由两名社区工作人员核对后删除，不能恢复。',
     '姓名、身份证号、电话、住址和消息都会删除。此后您不能再登录，也不在投票名册上。',
-    '上报的事和投票结果保留，但不再与您关联。',
-    '60天后，旧备份中的姓名、身份证号和电话也无法再读取。',
-    '名下有房屋、参加的投票尚在异议期、上报的事没有办结时，暂时不能删除。',
+    '上报的事和投票结果保留，但不再与您关联。上报里的姓名和号码会涂黑。',
+    '60天后，旧备份中登记的姓名、身份证号和电话也无法再读取。',
+    '名下有房屋、参加的投票尚在异议期、上报的事没有办结时，暂时不能删除。保密件不影响删除，但删除后您收不到它的答复。',
   ],
 
   more: '还有',
@@ -118,9 +118,9 @@ const en: typeof zh = {
   deletion: [
     'Two members of staff check it. It cannot be undone.',
     'Your name, identity number, phone, address and messages are deleted. You cannot sign in any more, and are on no roll for votes.',
-    'Your reports and the results of votes stay, but no longer lead to you.',
-    'After 60 days your name and numbers cannot be read from old backups either.',
-    'It has to wait while you own property, a vote of yours can be contested, or one of your reports is not settled.',
+    'Your reports and the results of votes stay, but no longer lead to you. Your name and numbers in reports are blacked out.',
+    'After 60 days your name and numbers cannot be read from the register in old backups either.',
+    'It has to wait while you own property, a vote of yours can be contested, or one of your reports is not settled. A confidential report does not hold it up, but you will not get its answer.',
   ],
 
   more: 'Besides',

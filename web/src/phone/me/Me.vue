@@ -11,6 +11,7 @@ import { t } from './words'
 
 const WindowLimits = defineAsyncComponent(() => import('../../shell/window/WindowLimits.vue'))
 
+const GuestDeletion = defineAsyncComponent(() => import('../../shell/guest/Deletion.vue'))
 const GuestStanding = defineAsyncComponent(() => import('../../shell/guest/Standing.vue'))
 
 const safe = ref(false)
@@ -31,6 +32,7 @@ function end() {
     <h1>{{ account?.display_name }}</h1>
     <WindowLimits v-if="isLimited" />
     <GuestStanding v-if="account?.guest" />
+    <GuestDeletion v-if="account?.guest" />
     <ul>
       <li>
         <div><p class="label">{{ words.elderMode }}</p><p class="soft">{{ t.elderModeHow }}</p></div>

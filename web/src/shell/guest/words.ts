@@ -1,6 +1,11 @@
 import { bilingual } from '../../words/words'
 
 const zh = {
+  deletion: '删除我的信息',
+  deletionHow:
+    '您的手机号和消息会删除，上报里的姓名和号码会涂黑，不能恢复。此后您不能再查看这些上报。还有没办结的上报时，请先撤回或等它办结。',
+  deletedName: '上报里写过的姓名（选填）',
+  deleteForGood: '确认删除',
   whyPhone: '留下手机号，办理人员可以联系您，您也能随时查看进展。不用事先登记。',
   confirm: '确认并提交',
   withoutPhone: '不留手机号，直接提交',
@@ -31,6 +36,11 @@ const zh = {
 }
 
 const en: typeof zh = {
+  deletion: 'Delete my data',
+  deletionHow:
+    'Your phone number and messages are deleted, and your name and numbers are blacked out in your reports. You cannot undo this, or open those reports again. If one is still open, withdraw it or wait until it is settled.',
+  deletedName: 'Your name, if your reports give it',
+  deleteForGood: 'Delete for good',
   whyPhone: 'With your number, those who handle this can ring you, and you can follow it. You need not be registered.',
   confirm: 'Confirm and send',
   withoutPhone: 'Send without a number',

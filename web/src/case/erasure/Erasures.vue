@@ -1,0 +1,119 @@
+<script setup lang="ts">
+import { computed, onScopeDispose, ref, watch } from 'vue'
+import { read, refreshAll } from '../../api/answers'
+import { attempt } from '../../api/attempt'
+import { api } from '../../api/client'
+import { ProposeErasureLimits } from '../../api/lengths'
+import { url } from '../../api/routes'
+import type { ErasureView, EvidenceFile } from '../../api/types'
+import { take } from '../../desk/queue/step'
+import { draft } from '../../outbox/draft'
+import { moment } from '../../words/time'
+import { t as ofCase } from '../words'
+import FileSample from './FileSample.vue'
+import { t } from './words'
+
+/** 涂黑: what was erased in a case, and the two steps by which staff erase more. */
+const props = defineProps<{ of: string; files: EvidenceFile[] }>()
+
+const CAUSES = ['requested', 'third_party', 'mistake'] as const
+const ASK_AGAIN_MS = 1000
+const address = url('/cases/{case_id}/erasures', { case_id: props.of })
+const { answer, refresh } = read(() => address, { isPrivate: true, canWait: true })
+const empty: { passage: string; media: string; cause: (typeof CAUSES)[number] } = {
+  passage: '',
+  media: '',
+  cause: 'requested',
+}
+const form = draft(`erasure ${props.of}`, empty, [])
+const fields = form.fields
+const sending = attempt()
+const section = ref<HTMLElement>()
+const isOpen = ref(!!fields.value.passage)
+
+const fileOf = (id?: string | null) => props.files.find(each => each.media_id === id)
+const chosen = computed(() => fileOf(fields.value.media))
+const nameOf = (id: string) => answer.value?.staff?.[id] ?? ofCase.left
+const factsOf = (each: ErasureView) =>
+  [
+    each.media_id ? t.aFile : t.aPassage,
+    t.causes[each.cause],
+    each.proposed_by && t.proposedBy(nameOf(each.proposed_by)),
+    each.decided_by && t.decidedBy(nameOf(each.decided_by)),
+    moment(each.at),
+  ]
+    .filter(Boolean)
+    .join(' · ')
+
+// An erasure is no step of the case, so no live notice tells of its end.
+let timer: ReturnType<typeof setTimeout> | undefined
+watch(answer, (now, before) => {
+  const done = (found: typeof now) => found?.items.filter(each => each.state === 'done').length
+  clearTimeout(timer)
+  if (now?.items.some(each => each.state === 'queued')) timer = setTimeout(refresh, ASK_AGAIN_MS)
+  if (before && done(now) !== done(before)) refreshAll()
+})
+onScopeDispose(() => clearTimeout(timer))
+
+async function propose() {
+  const [passage, { cause }] = [fields.value.passage.trim(), fields.value]
+  const isOnPage = passage.length > 1 && section.value?.closest('article')?.textContent?.includes(passage)
+  if (!chosen.value && !isOnPage) return void (sending.fault = t.notOnPage)
+  await sending.run(async () => {
+    await api.post(address, {
+      key: form.key(),
+      body: chosen.value ? { cause, media: chosen.value.media_id } : { cause, passage },
+    })
+    form.clear()
+    isOpen.value = false
+    await refresh()
+  })
+}
+
+const decide = ({ erasure_id }: ErasureView, agreed: boolean) =>
+  sending.run(async () => {
+    await take(url('/erasures/{erasure_id}/decision', { erasure_id }), { agreed })
+    await refresh()
+  })
+</script>
+
+<template>
+  <section v-if="answer?.may_propose" ref="section" class="stack">
+    <h2 v-if="answer.items.length">{{ t.title }}</h2>
+    <div v-for="each in answer.items" :key="each.erasure_id" class="stack">
+      <p><strong>{{ t.states[each.state] }}</strong> <span class="soft">{{ factsOf(each) }}</span></p>
+      <template v-if="each.may_decline">
+        <p v-if="each.passage"><mark>{{ each.passage }}</mark></p>
+        <FileSample :file="fileOf(each.media_id)" />
+        <div class="wrap unprinted">
+          <button v-if="each.may_confirm" type="button" class="button" :disabled="sending.busy" @click="decide(each, true)">{{ t.confirm }}</button>
+          <button type="button" class="button plain" :disabled="sending.busy" @click="decide(each, false)">{{ each.may_confirm ? t.decline : t.withdraw }}</button>
+        </div>
+      </template>
+    </div>
+    <p class="unprinted"><button type="button" class="button plain" :aria-expanded="isOpen" @click="isOpen = !isOpen">{{ t.propose }}</button></p>
+    <form v-if="isOpen" class="stack unprinted" novalidate @submit.prevent="propose">
+      <p class="soft">{{ t.how }}</p>
+      <div v-if="files.length" class="field">
+        <label for="erased-what">{{ t.what }}</label>
+        <select id="erased-what" v-model="fields.media" class="input">
+          <option value="">{{ t.aPassage }}</option>
+          <option v-for="(each, at) in files" :key="each.media_id" :value="each.media_id">{{ t.file(at + 1) }} · {{ ofCase.stages[each.stage] }}</option>
+        </select>
+      </div>
+      <FileSample v-if="chosen" :file="chosen" />
+      <div v-else class="field">
+        <label for="erased-passage">{{ t.passage }}</label>
+        <input id="erased-passage" v-model="fields.passage" class="input" autocomplete="off" v-bind="ProposeErasureLimits.passage">
+      </div>
+      <div class="field">
+        <label for="erased-why">{{ t.why }}</label>
+        <select id="erased-why" v-model="fields.cause" class="input">
+          <option v-for="each in CAUSES" :key="each" :value="each">{{ t.causes[each] }}</option>
+        </select>
+      </div>
+      <p><button class="button" :disabled="sending.busy">{{ t.send }}</button></p>
+    </form>
+    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+  </section>
+</template>

@@ -1,0 +1,71 @@
+import { bilingual } from '../../words/words'
+
+const zh = {
+  title: '涂黑记录',
+  propose: '涂黑一段文字或一个文件',
+  how: '须由另一名调度员或督查员复核。分出的案件里相同的内容一并涂黑，不能恢复。',
+  what: '涂黑什么',
+  aPassage: '一段文字',
+  passage: '要涂黑的文字（从本页照抄或粘贴）',
+  notOnPage: '本案中没有找到这段文字，请照抄至少两个字。',
+  file: (n: number): string => `第${n}个文件`,
+  aFile: '一个文件',
+  why: '原因',
+  causes: {
+    requested: '本人要求',
+    third_party: '涉及他人隐私',
+    mistake: '误传或误写',
+    person_deleted: '个人信息已按申请删除',
+    file_removed: '文件已删除',
+  },
+  states: { proposed: '待复核', declined: '未涂黑', queued: '正在涂黑', done: '已涂黑' },
+  send: '提交复核',
+  proposedBy: (name: string): string => `${name}申请`,
+  decidedBy: (name: string): string => `${name}决定`,
+  confirm: '确认涂黑，不能恢复',
+  decline: '不予涂黑',
+  withdraw: '撤回申请',
+  waiting: '涂黑申请待您复核：',
+  afterSealing: '以下记录在封存后被涂黑或删除，封存值不变：',
+  documents: { text: '上报的文字', evidence: '文件', entry: '办理经过' },
+  document: (n: number, kind: string, day: string): string => `第${n}份（${kind}），${day}`,
+}
+
+const en: typeof zh = {
+  title: 'Erasures',
+  propose: 'Black out a passage or a file',
+  how: 'A second person, a dispatcher or an inspector, has to confirm. It also applies to cases split from this report, and cannot be undone.',
+  what: 'What to black out',
+  aPassage: 'A passage',
+  passage: 'The words, copied from this page',
+  notOnPage: 'These words are not in this case. Copy at least two characters exactly.',
+  file: n => `File ${n}`,
+  aFile: 'A file',
+  why: 'Reason',
+  causes: {
+    requested: 'The person asked for it',
+    third_party: 'Somebody else’s privacy',
+    mistake: 'Sent by mistake',
+    person_deleted: 'A person’s data was deleted on request',
+    file_removed: 'The file was removed',
+  },
+  states: {
+    proposed: 'Awaits confirmation',
+    declined: 'Not blacked out',
+    queued: 'Being blacked out',
+    done: 'Blacked out',
+  },
+  send: 'Send for confirmation',
+  proposedBy: name => `proposed by ${name}`,
+  decidedBy: name => `decided by ${name}`,
+  confirm: 'Black out for good',
+  decline: 'Decline',
+  withdraw: 'Withdraw the proposal',
+  waiting: 'Erasures for you to confirm:',
+  afterSealing: 'These records were blacked out or erased after sealing. The seal is unchanged.',
+  documents: { text: 'the report’s text', evidence: 'a file', entry: 'a step' },
+  document: (n, kind, day) => `Record ${n} (${kind}), ${day}`,
+}
+
+/** The texts of blacking out. */
+export const t = bilingual(zh, en)
