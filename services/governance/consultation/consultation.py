@@ -106,6 +106,15 @@ def correct(consultation: Consultation, command: CorrectConsultation, *, now: da
     )
 
 
+def check_same_question(asked: Consultation, corrected: Consultation) -> None:
+    """Refuse any change of an answered question but characters that are visibly covered. Raises: Conflict."""
+    for old, new in ((asked.title, corrected.title), (asked.text, corrected.text)):
+        if len(old) != len(new) or any(
+            now not in (was, "*", "＊") for was, now in zip(old, new, strict=True)
+        ):
+            raise Conflict("households have answered; cover personal data with *, or cancel and ask anew")
+
+
 def cancel(consultation: Consultation, reason: str) -> Consultation:
     """取消: cancel it. Raises: Conflict, TextTooShort, TextTooLong."""
     _refuse_if_cancelled(consultation)

@@ -57,7 +57,10 @@ def enter_door_answer(message: commands.EnterDoorAnswer, uow: UnitOfWork) -> Con
 def correct_consultation(message: commands.CorrectConsultation, uow: UnitOfWork) -> ConsultationReceipt:
     """更正. Raises: NotFound, Forbidden, Conflict, Invalid, TextTooShort, TextTooLong."""
     found, by = _load(message.consultation_id, uow, Role.COMMITTEE)
-    return _save_step(steps.correct(found, message, now=uow.now), uow, step="correct", by=by)
+    corrected = steps.correct(found, message, now=uow.now)
+    if uow.store(Answers).exist_for(found.id):
+        steps.check_same_question(found, corrected)
+    return _save_step(corrected, uow, step="correct", by=by)
 
 
 def cancel_consultation(message: commands.CancelConsultation, uow: UnitOfWork) -> ConsultationReceipt:

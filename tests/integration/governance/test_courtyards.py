@@ -152,3 +152,14 @@ def test_a_name_that_was_published_by_mistake_is_erased_even_after_a_correction(
             list_consultations(database, reads.ListConsultations()),
         )
         assert repr(public).count("王建国") == mentions
+
+
+def test_an_answered_question_can_be_covered_but_not_reworded(database: Database) -> None:
+    consult(database, text="王建国提议")
+    say(database, RESIDENT, "101", 0)
+    same = {"title": "空地做什么用", "text": "王建国提议", "closes_at": now(database), "reason": "更正"}
+    for change in ({"title": "空地不做什么"}, {"text": "王建国反对"}, {"text": ""}):
+        assert send(database, asks.CorrectConsultation, COMMITTEE, **same | change) == "conflict"
+    for change in ({}, {"text": "***提议", "erase_earlier": True}):
+        assert send(database, asks.CorrectConsultation, COMMITTEE, **same | change) == "ok"
+    assert "王建国" not in repr(list_consultations(database, reads.ListConsultations()))

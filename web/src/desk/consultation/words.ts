@@ -16,7 +16,8 @@ const zh = {
   hasNumber: (found: string[]): string => `${found.join('、')}像是电话或身份证号，发布后人人可见。如属个人，请先删去。`,
   needsOptions: '请至少写两个选项，每行一个。',
   needsPlaces: '请选择范围。',
-  fixedOnceAsked: '范围和选项不能更正。选错了，请取消后重新发起。',
+  fixedOnceAsked:
+    '范围和选项不能更正。有人答复后，问题也不能再改，只能把个人信息逐字换成*。确需修改，请取消后重新发起。',
   reason: '原因',
   caseOfWork: (number: string, category: string): string => `查看交办的案件：${category} ${number}`,
   wrongWork: '类别或部门选错了，请区指导中心更正类别，案件会改派。',
@@ -51,7 +52,8 @@ const en: typeof zh = {
   hasNumber: found => `Everybody will see ${found.join(', ')}. Remove any private phone or identity number first.`,
   needsOptions: 'Write at least two options, one to a line.',
   needsPlaces: 'Choose who is concerned.',
-  fixedOnceAsked: 'To change the options or who is asked, cancel this consultation and start another.',
+  fixedOnceAsked:
+    'To change the options, who is asked, or a question that has answers, cancel this consultation and start another. Personal data can always be covered with one * for each character.',
   reason: 'Reason',
   caseOfWork: (number, category) => `Open the case: ${category} ${number}`,
   wrongWork:
