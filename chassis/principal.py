@@ -1,5 +1,6 @@
 """The principal: the identity, roles and scope of a caller. Pure."""
 
+from datetime import datetime
 from uuid import UUID
 
 import msgspec
@@ -12,6 +13,9 @@ SHARED_PHONE = {"phone": "shared"}
 # In the scope of a session that was opened with a window code, which the clerk knew too. Its value lists the
 # cases that this session has reported, separated by spaces.
 WINDOW = "window"
+# In the scope of a resident whose number staff have entered, until somebody outside the community confirms
+# it. Its value is the time of that change.
+UNCONFIRMED = "unconfirmed_since"
 # In the scope of a guest 访客, who is not on the register. Its value says how they signed in.
 GUEST = "guest"
 
@@ -62,6 +66,19 @@ class Principal(msgspec.Struct, frozen=True, kw_only=True):
     def window_reports(self) -> tuple[UUID, ...] | None:
         """With a window code, the only confidential cases that the caller may see; else None."""
         return tuple(map(UUID, self.scope[WINDOW].split())) if WINDOW in self.scope else None
+
+    @property
+    def unconfirmed_since(self) -> datetime | None:
+        """When staff entered the caller's phone number, if that is still unconfirmed."""
+        return datetime.fromisoformat(self.scope[UNCONFIRMED]) if UNCONFIRMED in self.scope else None
+
+    def may_read_secrets_of(self, at: datetime) -> bool:
+        """Return whether the caller's number opens what its person said in confidence at that time."""
+        return self.unconfirmed_since is None or at > self.unconfirmed_since
+
+    def may_alter(self, case_id: UUID) -> bool:
+        """Return False for a window code's session and a case that it has not reported itself."""
+        return self.window_reports is None or case_id in self.window_reports
 
     @property
     def working_community(self) -> str | None:

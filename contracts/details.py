@@ -325,6 +325,27 @@ SENTENCES = {
     "this channel is not set up": "这个渠道还没有设置",
     "link your own account first, at Notifications": "请先在该应用里打开桥头，到“通知”页关联账号",
     "many reports are arriving; try again": "正在提交的人较多，请稍后再试",
+    "a window code cannot change an earlier report; make a new report, or sign in by phone": (
+        "用窗口登录码不能改动以前的上报；有新情况或危险请重新上报，也可以用手机验证码登录后办理"
+    ),
+    "your number is not confirmed yet; ask the guidance centre to confirm it": (
+        "您的手机号尚未核实；请联系区指导中心核实"
+    ),
+    "your number is not confirmed yet; raise the topic without naming a case": (
+        "您的手机号尚未核实；请直接提出议题，不要关联案件"
+    ),
+    "ask an inspector or dispatcher who has no part in this change or this community": (
+        "请由未经手此次变更、也不在该社区任职的督查员或调度员核实"
+    ),
+    "this person has no number that awaits confirmation; reload the page": (
+        "这位居民没有待核实的号码；请刷新页面"
+    ),
+    "another number is on record; check your typing, then ask the community why": (
+        "与登记的号码不一致；请检查输入，确实不符的请向社区查明原因"
+    ),
+    "households have answered; cover personal data with *, or cancel and ask anew": (
+        "已有住户答复，不能再改问题；个人信息可逐字换成*，要改问法请取消后重新发起"
+    ),
     "a window code only lets you report and follow reports; sign in by phone, or ask at the window": (
         "用窗口登录码登录，只能上报和查看办理进展；其他事项请用手机验证码登录，或到社区服务中心办理"
     ),

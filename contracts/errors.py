@@ -528,6 +528,11 @@ CODES: dict[str, Problem] = {
         "Others have your phone too; sign in with the last four characters of your identity number",
         "这个手机号还有别人登记；请登录时填写证件号码后四位，或到窗口办理",
     ),
+    "phone_unconfirmed": Problem(
+        403,
+        "Your number was changed recently; vote on paper, or ask the guidance centre to confirm it",
+        "您的手机号近期有变更，尚未核实；请投纸质票，或请区指导中心核实号码",
+    ),
     "not_on_roll": Problem(
         403,
         "You are not on the roll, or this vote is not yours; ask the residents' committee",

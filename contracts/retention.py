@@ -61,6 +61,12 @@ RETENTION = (
     ),
     Kept(
         database="registry",
+        table="phone_change",
+        holds="who changed a person's number and who confirmed it; the old number until it has been told",
+        why="one member of staff must not be able to sign in as a resident",
+    ),
+    Kept(
+        database="registry",
         table="sign_out",
         holds="when a person was signed out on every device, why, and by whom",
         why="older sessions must stay ended, and the person may ask what happened",

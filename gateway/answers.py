@@ -20,7 +20,8 @@ class Account(msgspec.Struct, frozen=True, kw_only=True):
     `shared_phone` means that the resident signed in by a phone that others share, and must prove their
     identity before voting. `further_grids` are a grid worker's grids besides `grid`. `by_window_code` means
     that the session can only report and follow reports. So can a `guest`, who is not on the register and has
-    signed in by `phone` or by `lookup_code`.
+    signed in by `phone` or by `lookup_code`. `phone_unconfirmed_since` is when staff entered a number that
+    is still unconfirmed; it opens no confidential report from before then.
     """
 
     account_id: str
@@ -33,6 +34,7 @@ class Account(msgspec.Struct, frozen=True, kw_only=True):
     further_grids: tuple[str, ...] = ()
     by_window_code: bool | msgspec.UnsetType = msgspec.UNSET
     guest: str | msgspec.UnsetType = msgspec.UNSET
+    phone_unconfirmed_since: datetime | msgspec.UnsetType = msgspec.UNSET
 
 
 class SessionOpened(msgspec.Struct, frozen=True, kw_only=True):

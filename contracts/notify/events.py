@@ -3,6 +3,7 @@
 Subject and ordering key are the id of the batch, so that each event is the only one about its subject.
 """
 
+from datetime import datetime
 from typing import ClassVar
 from uuid import UUID
 
@@ -18,6 +19,8 @@ class Notice(msgspec.Struct, frozen=True, kw_only=True):
     client. If `mandatory` is true, the next channel is tried after a failure. If `urgent` is true, the
     message is sent on all channels at once, also at night. For an announcement, registry supplies the text.
     `subject_zh` is the place and category of a case; it is empty if only the number may be given.
+    `secret_since` is when the confidential report that it concerns was made; an unconfirmed number that was
+    entered later does not get it.
     """
 
     notice_id: UUID
@@ -32,6 +35,7 @@ class Notice(msgspec.Struct, frozen=True, kw_only=True):
     urgent: bool = False
     announcement_id: UUID | None = None
     subject_zh: str = ""
+    secret_since: datetime | None = None
 
 
 class NoticesDue(msgspec.Struct, frozen=True, kw_only=True):

@@ -15,7 +15,7 @@ from typing import Protocol
 import msgspec
 
 from chassis.local_time import local_day
-from chassis.principal import FURTHER_GRIDS, GUEST, SHARED_PHONE, WINDOW, Principal
+from chassis.principal import FURTHER_GRIDS, GUEST, SHARED_PHONE, UNCONFIRMED, WINDOW, Principal
 from contracts.appointments import Appointment, standing_on
 from contracts.registry.views.sessions import SessionEnd
 from contracts.retention import period_of
@@ -93,6 +93,7 @@ class Session(msgspec.Struct, frozen=True, kw_only=True):
 
     def account(self) -> Account:
         """Return the account of the session."""
+        since = self.scope.get(UNCONFIRMED)
         return Account(
             account_id=self.account_id,
             display_name=self.display_name,
@@ -104,6 +105,7 @@ class Session(msgspec.Struct, frozen=True, kw_only=True):
             further_grids=tuple(self.scope.get(FURTHER_GRIDS, "").split()),
             by_window_code=WINDOW in self.scope or msgspec.UNSET,
             guest=self.scope.get(GUEST, msgspec.UNSET),
+            phone_unconfirmed_since=datetime.fromisoformat(since) if since else msgspec.UNSET,
         )
 
 
@@ -225,6 +227,7 @@ class Sessions:
             scope=_place_to_scope(account)
             | (SHARED_PHONE if account.shared_phone else {})
             | ({WINDOW: ""} if account.by_window_code else {})
+            | _unconfirmed_to_scope(account.phone_unconfirmed_since)
             | ({GUEST: account.guest} if account.guest else {}),
             display_name=account.display_name,
             created_at=now,
@@ -328,9 +331,11 @@ class Sessions:
             self._repository.revoke(session.token_hash, status.end)
             return None
         account = status.account or session.account()
+        scope = _scope_after_move(session, account)
+        scope.pop(UNCONFIRMED, None)
         checked = msgspec.structs.replace(
             session,
-            scope=_scope_after_move(session, account),
+            scope=scope | _unconfirmed_to_scope(account.phone_unconfirmed_since),
             display_name=account.display_name,
             revision=status.revision,
         )
@@ -388,10 +393,14 @@ def _place_to_scope(at: _HasPlace) -> dict[str, str]:
     return {place: code for place, code in places.items() if code is not None}
 
 
+def _unconfirmed_to_scope(since: datetime | msgspec.UnsetType | None) -> dict[str, str]:
+    return {UNCONFIRMED: since.isoformat()} if isinstance(since, datetime) else {}
+
+
 def _scope_after_move(session: Session, to: _HasPlace) -> dict[str, str]:
     """Return a session's scope with its place replaced by `to`."""
     return _place_to_scope(to) | {
-        key: session.scope[key] for key in (*SHARED_PHONE, WINDOW) if key in session.scope
+        key: session.scope[key] for key in (*SHARED_PHONE, WINDOW, UNCONFIRMED) if key in session.scope
     }
 
 

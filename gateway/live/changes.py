@@ -118,7 +118,8 @@ def concerns(principal: Principal, change: News) -> bool:
         or (principal.has(*_COMMUNITY) and scope.get("community") == change.community)
         or (principal.has(Role.GRID_WORKER) and change.grid in principal.grids)
         or (principal.has(Role.DEPARTMENT) and scope.get("department") in _involved_departments(change))
-        or principal.subject == str(change.reporter_id)
+        # A change does not say whether its case is an earlier confidential one.
+        or (principal.subject == str(change.reporter_id) and principal.unconfirmed_since is None)
     )
 
 

@@ -10,7 +10,7 @@ from gateway.auth.access import Access
 from gateway.auth.sessions import PROGRAM
 from gateway.http.headers import ACCOUNT
 from gateway.http.refusals import Unauthenticated
-from gateway.routing import guests, window
+from gateway.routing import guests, unconfirmed, window
 
 COOKIE = "qiaotou_session"
 _SCHEME = "bearer "
@@ -46,6 +46,8 @@ def authorize(access: Access, http_request: Request) -> None:
         raise Unavailable
     if found.principal.window_reports is not None:
         window.limit(http_request)
+    elif found.principal.unconfirmed_since is not None:
+        unconfirmed.limit(http_request)
     if found.principal.is_guest:
         guests.limit(http_request)
 

@@ -10,10 +10,12 @@ from flask import Request, Response, after_this_request
 
 from chassis.refusal import Forbidden
 from contracts.intake.queries import GetCase
-from gateway.app_services import app_services, caller, send_query
+from gateway.app_services import app_services, caller, principal, send_query
 
 _REPORT = "cases.report_case"
 _BEFORE_FOLLOWING = ("cases.support_case", "nearby.matter_following", "nearby.follow_case")
+# These leave the report as it is. Intake takes a yes to a danger from any session, and checks a no itself.
+_ON_ANY_CASE = (*_BEFORE_FOLLOWING, "nearby.unfollow_case", "nearby.urge_case", "danger.state_danger")
 ALLOWED = frozenset(
     {
         "sessions.who_am_i",
@@ -65,6 +67,17 @@ def limit(http_request: Request) -> None:
         )
     if http_request.endpoint == _REPORT:
         after_this_request(_record_report)
+    require_visible_case(http_request)
+    case_id = (http_request.view_args or {}).get("case_id")
+    alters = http_request.method not in {"GET", "HEAD"} and http_request.endpoint not in _ON_ANY_CASE
+    if alters and case_id is not None and not principal().may_alter(case_id):
+        raise Forbidden(
+            "a window code cannot change an earlier report; make a new report, or sign in by phone"
+        )
+
+
+def require_visible_case(http_request: Request) -> None:
+    """Check that the session may see the case in the request's path, if any. Raises: NotFound."""
     case_id = (http_request.view_args or {}).get("case_id")
     # Intake hides confidential cases from these reads, but not from steps. Whoever supports a case cannot
     # read it yet, and no confidential case can be supported.

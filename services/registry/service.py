@@ -34,6 +34,7 @@ from services.registry.accounts.codes import queries as codes
 from services.registry.accounts.codes import wechat
 from services.registry.accounts.codes import window as window_codes
 from services.registry.accounts.sessions import handlers as sessions
+from services.registry.accounts.sessions import phone_handlers, phone_queries
 from services.registry.accounts.sessions import queries as session_queries
 from services.registry.accounts.staffing import handlers as staffing
 from services.registry.care.agreements import handlers as agreements
@@ -100,6 +101,7 @@ COMMANDS = CommandProcessor(
         *callers.COMMANDS,
         *correction_handlers.COMMANDS,
         *sessions.COMMANDS,
+        *phone_handlers.COMMANDS,
         *data_requests.COMMANDS,
         *importing.COMMANDS,
         *imports.COMMANDS,
@@ -138,6 +140,7 @@ QUERIES = QueryProcessor(
         *wechat.QUERIES,
         *trial.QUERIES,
         *session_queries.QUERIES,
+        *phone_queries.QUERIES,
         *organisation.QUERIES,
         *district_queries.QUERIES,
         *departments.QUERIES,
@@ -227,8 +230,9 @@ class RegistryService:
 
     @after_changes(seconds=1.0, eager=True)
     def review_accounts(self) -> None:
-        """Update residents' accounts after changes to the register."""
+        """Update residents' accounts after changes to the register, and tell replaced numbers."""
         sessions.review_accounts(self.database)
+        phone_handlers.tell_old_numbers(self.database)
 
     @every(seconds=3600.0, first_only=True)
     def review_absent(self) -> None:

@@ -1,4 +1,4 @@
-"""Signing in with a window code."""
+"""Signing in with a window code, or with a number that staff have entered."""
 
 import re
 from uuid import uuid4
@@ -8,7 +8,7 @@ from playwright.sync_api import expect
 
 from tests.e2e import http_client
 from tests.e2e.desk import check
-from tests.e2e.district import Person, a_report, a_word
+from tests.e2e.district import Person, a_report, a_word, eventually
 from tests.e2e.neighbours import signed_in
 from tests.e2e.phone import has_no_barriers, report
 from tests.e2e.planting import new_phone
@@ -44,7 +44,12 @@ def test_a_window_code_hides_every_confidential_report_but_those_of_its_own_sess
     assert [at_window.get(f"/cases/{each}").status_code for each in (plain, hidden, own)] == [200, 404, 200]
     assert at_window.post(f"/cases/{hidden}/confidentiality/lifting", {}).status_code == 404
     assert "window_code" in at_home.get("/me/data").text
-    for each in (plain, hidden, own):
+    assert at_window.post(f"/cases/{plain}/withdrawal", {}).status_code == 403
+    assert not at_window.get(f"/cases/{plain}").json()["actions"]
+    assert at_window.post(f"/cases/{own}/withdrawal", {}).status_code == 200
+    for who, case, marks in ((at_home, own, 2), (at_home, plain, 0), (district.person("clerk-c02"), own, 0)):
+        assert who.get(f"/cases/{case}/timeline").text.count("window_code") == marks
+    for each in (plain, hidden):
         at_home.post(f"/cases/{each}/withdrawal", {})
 
 
@@ -69,3 +74,72 @@ def test_somebody_without_a_phone_gets_a_code_at_the_window_and_reports(district
     expect(page.get_by_text("只能上报和查看办理进展")).to_contain_text("这些事项请到窗口办理")
     page.locator('a[href^="/cases/"]').first.click()
     expect(page.get_by_role("button", name="撤回")).to_be_visible()
+
+
+def with_new_number(district, person_id):
+    change = {"phone": new_phone(), "reason": "本人更换号码"}
+    assert (
+        district.person("committee-c02").post(f"/people/{person_id}/corrections", change).status_code == 200
+    )
+    return change["phone"]
+
+
+def test_a_changed_number_opens_earlier_confidential_reports_only_once_it_is_confirmed(district):
+    old, text = new_phone(), f"路灯不亮 {a_word()}"
+    person_id, dispatcher = registered(district, phone=old), district.person("dispatcher")
+
+    def reported(who, **more):
+        return who.post("/cases", a_report(grid=GRID, text=text, category=None, **more)).json()["case_id"]
+
+    before, main = signed_in(district, old), reported(district.person("resident"))
+    plain, hidden, merged = (reported(before, confidential=each) for each in (False, True, True))
+    assert dispatcher.post(f"/cases/{merged}/merge", {"master": main}).status_code == 200
+    eventually(lambda: "case.merged" in before.get("/messages").text, bool)
+    number = with_new_number(district, person_id)
+    after = signed_in(district, number)
+    later = reported(after, confidential=True)
+
+    def known(path):
+        answer = after.get(path).text
+        return {each for each in (plain, hidden, merged, main, later) if each in answer}
+
+    eventually(lambda: later in known("/messages"), bool)
+    for path in ("/cases", "/me/data", "/messages"):
+        assert known(path) == {plain, later}, path
+    assert after.get("/messages").json()["unread"] == 2
+    assert hidden not in after.get("/cases", q=text.split()[1]).text
+    assert hidden not in after.post("/cases/nearby", {"grid": GRID, "text": text}).text
+    for path in (main, hidden, f"{hidden}/timeline", f"{hidden}/orders", f"{hidden}/evidence"):
+        assert after.get(f"/cases/{path}").status_code == 404, path
+    assert after.post(f"/cases/{hidden}/confidentiality/lifting", {}).status_code == 404
+    assert after.get(f"/media/{uuid4()}").status_code == 403
+
+    confirmation = {"person_id": person_id, "phone": number, "checked": "at_centre"}
+    assert district.person("inspector").post("/phones/confirmations", confirmation).status_code == 200
+    eventually(lambda: known("/me/data") >= {hidden, merged, main}, bool)
+    for each in (plain, hidden, later):
+        after.post(f"/cases/{each}/withdrawal", {})
+
+
+@pytest.mark.extended
+def test_an_inspector_finds_a_changed_number_and_confirms_it(district, sit_down):
+    person_id = registered(district, phone=new_phone())
+    number = with_new_number(district, person_id)
+    registered(district, phone=number, household="c02-g03-s21-d5-h502")
+    desk = sit_down("inspector", "/desk/phones#shared")
+    link = desk.locator(f'a[href$="{person_id}"]')
+    expect(link).to_be_visible()
+    desk.screenshot(path="/tmp/id_a.png")
+    desk.get_by_role("button", name="待核实").click()
+    expect(link).to_be_visible()
+    check(desk)
+    desk.screenshot(path="/tmp/id_b.png")
+    link.click()
+    desk.get_by_label("本人报出的手机号").fill(new_phone())
+    desk.keyboard.press("Enter")
+    expect(desk.get_by_role("alert")).to_contain_text("与登记的号码不一致")
+    check(desk)
+    desk.screenshot(path="/tmp/id_c.png")
+    desk.get_by_label("本人报出的手机号").fill(number)
+    desk.keyboard.press("Enter")
+    expect(desk.get_by_text("已核实")).to_be_visible()

@@ -301,11 +301,12 @@ class EntitlementView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Entitlements(msgspec.Struct, frozen=True, kw_only=True):
-    """The caller's entitlements in a vote."""
+    """The caller's entitlements in a vote. With `phone_unconfirmed`, they can only be used on paper."""
 
     vote_id: UUID
     items: tuple[EntitlementView, ...]
     mandates: tuple[OwnMandate, ...] = ()
+    phone_unconfirmed: bool | msgspec.UnsetType = msgspec.UNSET
 
 
 class Audience(StrEnum):

@@ -1,9 +1,11 @@
 """Commands on residents' sessions."""
 
-from typing import ClassVar
+from typing import Annotated, ClassVar
 from uuid import UUID
 
+from contracts.limits import limited
 from contracts.registry.commands.base import RegistryCommand
+from contracts.registry.views.phones import PhoneCheck, PhoneConfirmed
 from contracts.registry.views.sessions import SignedOut
 
 
@@ -16,3 +18,17 @@ class SignOutPerson(RegistryCommand[SignedOut]):
     method: ClassVar[str] = "sign_out_person"
     command_id: UUID
     person_id: UUID
+
+
+class ConfirmPhone(RegistryCommand[PhoneConfirmed]):
+    """Confirm a number that staff have entered, as somebody outside the person's community.
+
+    `phone` is the number that the person has named to you. It must be the one on record.
+    """
+
+    method: ClassVar[str] = "confirm_phone"
+    secrets: ClassVar[tuple[str, ...]] = ("phone",)
+    command_id: UUID
+    person_id: UUID
+    phone: Annotated[str, limited(minLength=1, maxLength=40)]
+    checked: PhoneCheck

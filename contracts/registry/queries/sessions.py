@@ -6,12 +6,14 @@ Passwords and personal data are only sent by RPC, which is not persistent, and a
 from typing import ClassVar
 from uuid import UUID
 
+from contracts.limits import Cursor, PageSize
 from contracts.registry.queries.base import RegistryQuery, RegistryWritingQuery
 from contracts.registry.views.accounts import AccountView
 from contracts.registry.views.people import (
     CodeRequested,
     PhoneHolders,
 )
+from contracts.registry.views.phones import PhoneChanges, SharedPhones
 from contracts.registry.views.sessions import CodeDelivery, SessionStatus, SignOuts, WindowCode
 
 
@@ -87,3 +89,26 @@ class ListSignOuts(RegistryQuery[SignOuts]):
 
     method: ClassVar[str] = "sign_outs"
     person_id: UUID
+
+
+class ListPhoneChanges(RegistryQuery[PhoneChanges]):
+    """The numbers that staff have added, changed or removed on persons who were on record.
+
+    `pending` selects those that await confirmation, `near_vote` those changed shortly before or during a
+    vote. A community's staff can only ask for one of its persons.
+    """
+
+    method: ClassVar[str] = "list_phone_changes"
+    person_id: UUID | None = None
+    pending: bool = False
+    near_vote: bool = False
+    cursor: Cursor | None = None
+    limit: PageSize = 20
+
+
+class ListSharedPhones(RegistryQuery[SharedPhones]):
+    """The numbers that are on record for several households."""
+
+    method: ClassVar[str] = "list_shared_phones"
+    cursor: Cursor | None = None
+    limit: PageSize = 20

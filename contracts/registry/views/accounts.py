@@ -17,7 +17,7 @@ class AccountView(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True)
 
     `shared_phone` means that the resident signed in with a shared phone, without proving their identity.
     `revision` and `last_sign_out` are given when a resident signs in; see `GetSessionStatus`. A guest is not
-    on the register.
+    on the register. `phone_unconfirmed_since` is when staff entered a number that is still unconfirmed.
     """
 
     account_id: UUID
@@ -32,6 +32,7 @@ class AccountView(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True)
     revision: int = 0
     last_sign_out: int = 0
     is_guest: bool = False
+    phone_unconfirmed_since: datetime | None = None
 
 
 class DemoLogin(msgspec.Struct, frozen=True, kw_only=True):

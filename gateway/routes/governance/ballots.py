@@ -21,6 +21,7 @@ routes.command(
         "conflict",
         "not_on_roll",
         "proof_needed",
+        "phone_unconfirmed",
         "vote_not_open",
         "participated",
         "ballot_unfit",

@@ -9,7 +9,7 @@ from flask import Response, request
 
 from contracts.registry.commands import people
 from contracts.registry.commands.people import ImportRows, NoteCaller
-from contracts.registry.commands.sessions import SignOutPerson
+from contracts.registry.commands.sessions import ConfirmPhone, SignOutPerson
 from contracts.registry.queries.people import (
     CheckRows,
     FindCaller,
@@ -28,7 +28,7 @@ from contracts.registry.queries.people import (
     RevealPerson,
     RevealRoll,
 )
-from contracts.registry.queries.sessions import ListSignOuts
+from contracts.registry.queries.sessions import ListPhoneChanges, ListSharedPhones, ListSignOuts
 from contracts.registry.views.people import (
     CallerFound,
     Homes,
@@ -64,6 +64,7 @@ _PERSON = "/people/<uuid:person_id>"
 _EDITORS = only(Role.COMMITTEE, Role.CLERK)
 # The district only sees masked data.
 _READERS = only(Role.COMMITTEE, Role.CLERK, Role.DISPATCHER, Role.INSPECTOR)
+_CENTRE = only(Role.DISPATCHER, Role.INSPECTOR)
 _FOR_CALLERS = only(Role.HOTLINE, Role.CLERK)
 _PAGE = ("not_found", "malformed_cursor")
 _HOUSEHOLDS = ("unknown_household", "household_has_head", "key_reused")
@@ -109,6 +110,19 @@ routes.command(
 routes.query(f"{_PERSON}/corrections", ListCorrections, _READERS, problems=("not_found",))
 routes.command(f"{_PERSON}/sign-outs", SignOutPerson, _EDITORS, problems=("not_found", "key_reused"))
 routes.query(f"{_PERSON}/sign-outs", ListSignOuts, _READERS, problems=("not_found",))
+routes.query("/phones/changes", ListPhoneChanges, _READERS, problems=_PAGE)
+routes.query("/phones/shared", ListSharedPhones, _CENTRE, problems=("malformed_cursor",))
+routes.command(
+    "/phones/confirmations",
+    ConfirmPhone,
+    _CENTRE,
+    problems=("not_found", "conflict", "key_reused"),
+    example={
+        "person_id": "0d4f6c1e-6a53-5d2b-8a70-3f6b7e0c9a11",
+        "phone": "12000000000",
+        "checked": "at_centre",
+    },
+)
 routes.query("/rolls/preview", PreviewRoll, only(Role.COMMITTEE, Role.CLERK))
 routes.query("/rolls/<uuid:roll_id>/changes", ListRollChanges, _READERS, problems=("not_found",))
 routes.query(

@@ -244,6 +244,7 @@ def start_session(found: AccountView, device: str | None, *, by_window_code: boo
         shared_phone=found.shared_phone or by_window_code,
         by_window_code=by_window_code or UNSET,
         guest="phone" if found.is_guest else UNSET,
+        phone_unconfirmed_since=found.phone_unconfirmed_since or UNSET,
     )
     token, session = app_services().sessions.open(
         account=account,

@@ -137,7 +137,12 @@ def _load_for_step(topic_id: UUID, step: Step, uow: UnitOfWork) -> tuple[Topic, 
 
 
 def _may_raise_from_case(case_id: UUID, by: Actor, uow: UnitOfWork) -> bool:
-    """Return whether a case is in the actor's community; a resident must also be its reporter."""
+    """Return whether a case is in the actor's community; a resident must also be its reporter.
+
+    Raises: Forbidden for an unconfirmed number, which would learn who made a confidential report.
+    """
+    if uow.principal.unconfirmed_since is not None:
+        raise Forbidden("your number is not confirmed yet; raise the topic without naming a case")
     case = uow.store(ReportedCases).get(case_id)
     if case is None or case.community != by.community:
         return False

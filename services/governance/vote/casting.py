@@ -13,6 +13,7 @@ from chassis.principal import Principal
 from contracts.governance.commands.votes import CastBallot
 from contracts.governance.views.votes import BallotMode, Standing
 from contracts.registry.events import RollEntry
+from contracts.registry.views.phones import BEFORE_ROLL
 from services.governance.authority import account_of
 from services.governance.vote.ballot import Ballot
 from services.governance.vote.errors import (
@@ -101,6 +102,11 @@ def cast(
         ballot = Ballot(id=command.ballot_id, choice=command.choice, nonce=command.nonce)
         return CastOutcome(Standing.COUNTED, participation, secret=ballot)
     return _cast_open(vote, entry, command, account, used=used, before=before, now=now)
+
+
+def is_number_too_new(since: datetime, *, frozen_at: datetime) -> bool:
+    """Return whether an unconfirmed number was entered too late to vote online on a roll."""
+    return since >= frozen_at - BEFORE_ROLL
 
 
 def _resolves_disagreement(command: CastBallot, account: UUID, before: Sequence[OpenBallot]) -> bool:

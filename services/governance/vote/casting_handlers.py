@@ -19,16 +19,19 @@ from services.governance.vote.ballots import (
     Participations,
 )
 from services.governance.vote.casting import CastOutcome, cast
-from services.governance.vote.errors import BallotExists, UnknownVote
+from services.governance.vote.errors import BallotExists, PhoneUnconfirmed, UnknownVote
 from services.governance.vote.mandate_repository import MandateStore
+from services.governance.vote.reads import is_paper_only
 from services.governance.vote.repository import RunningVotes
 
 
 def cast_ballot(command: CastBallot, uow: UnitOfWork) -> BallotReceipt:
-    """投票: cast a ballot. Raises: UnknownVote, BallotExists, and the refusals of `casting.cast`."""
+    """投票: cast a ballot. Raises: UnknownVote, PhoneUnconfirmed, BallotExists, and as `casting.cast`."""
     vote = uow.store(RunningVotes).get(command.vote_id)
     if vote is None:
         raise UnknownVote
+    if is_paper_only(uow.connection, vote, uow.principal):
+        raise PhoneUnconfirmed
     key = _entitlement_key(command)
     before = uow.store(OpenBallots).get(key) or () if vote.mode is BallotMode.OPEN else ()
     entry = uow.store(Electorate).get(key)

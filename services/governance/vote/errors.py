@@ -93,6 +93,12 @@ class ProofNeeded(Refusal):
     code = "proof_needed"
 
 
+class PhoneUnconfirmed(Refusal):
+    """Staff entered the elector's number around the time of the vote, and nobody has confirmed it."""
+
+    code = "phone_unconfirmed"
+
+
 class NotOnRoll(Refusal):
     """The entitlement is not on the vote's roll, or the caller may not use it."""
 

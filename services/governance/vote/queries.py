@@ -4,6 +4,7 @@ from datetime import datetime
 from uuid import UUID
 
 import sqlalchemy as sa
+from msgspec import UNSET
 
 from chassis.data import direct
 from chassis.data.clock import cell_now
@@ -177,6 +178,7 @@ def entitlements(database: Database, principal: Principal, query: ListEntitlemen
             vote_id=vote.id,
             items=reads.entitlements(connection, vote.id, of=account),
             mandates=own_mandates(connection, vote.id, account) if vote.rule and vote.rule.proxies else (),
+            phone_unconfirmed=reads.is_paper_only(connection, vote, principal) or UNSET,
         )
 
 

@@ -7,6 +7,7 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 
 from chassis.data import direct
+from chassis.principal import Principal
 from contracts.governance.views.votes import (
     About,
     AnsweredObjection,
@@ -18,6 +19,8 @@ from contracts.governance.views.votes import (
     VoteSummary,
 )
 from services.governance.paging import CURSORS, Cursor, page_clause, parameters
+from services.governance.roll.repository import Rolls
+from services.governance.vote.casting import is_number_too_new
 from services.governance.vote.repository import Votes
 from services.governance.vote.results import ObjectionCounts
 from services.governance.vote.vote import Vote
@@ -153,3 +156,12 @@ def entitlements(connection: Connection, vote_id: UUID, *, of: UUID) -> tuple[En
     """Return the entitlements that an account may use in a vote."""
     given = {"vote_id": vote_id, "account": of}
     return tuple(direct.values(connection, EntitlementView, _ENTITLEMENTS, given))
+
+
+def is_paper_only(connection: sa.Connection, of: Vote, principal: Principal) -> bool:
+    """Return whether the caller's unconfirmed number keeps them from voting online."""
+    since = principal.unconfirmed_since
+    if since is None or of.roll_id is None:
+        return False
+    frozen_at = Rolls.find(connection, [of.roll_id])[of.roll_id].frozen_at
+    return frozen_at is not None and is_number_too_new(since, frozen_at=frozen_at)

@@ -25,7 +25,7 @@ from services.intake.case.lifecycle import UNRESOLVED
 from services.intake.case.persistence import load_for_command, save
 from services.intake.case.repository import CaseStore
 from services.intake.case.rescues import danger_in, save_or_merge_back, with_rescuer
-from services.intake.case.steps import danger
+from services.intake.case.steps import danger, window_code
 from services.intake.case.steps.rescue import plan_for
 from services.intake.danger.recogniser import Recogniser
 from services.intake.danger.repository import current_recogniser, recogniser_of
@@ -64,6 +64,7 @@ def dismiss(dismissal: DismissDanger, uow: UnitOfWork) -> CaseReceipt:
 
 def state(statement: StateDanger, uow: UnitOfWork) -> CaseReceipt:
     """答复有无危险: record the reporter's yes or no."""
+    window_code.check_statement(statement, uow.principal)
     outcome = danger.state(load_for_command(uow, statement.case_id), statement, uow.principal, now=uow.now)
     save(outcome, uow)
     return outcome.case.receipt_with_danger()

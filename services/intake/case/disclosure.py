@@ -48,10 +48,11 @@ class Disclosure(NamedTuple):
 OF_OTHER_RESIDENTS = Disclosure(access=Access.PROGRESS)
 
 
-def is_kept_from_window(principal: Principal, case: Case) -> bool:
-    """Return whether a case is hidden from its own reporter, because a clerk may hold this session."""
-    allowed = principal.window_reports
-    return allowed is not None and case.confidential and case.case_id not in allowed
+def is_kept_from_session(principal: Principal, case: Case) -> bool:
+    """Return whether a case is hidden from its own reporter, because staff may hold this session."""
+    return case.confidential and not (
+        principal.may_alter(case.case_id) and principal.may_read_secrets_of(case.reported_at)
+    )
 
 
 def may_read(principal: Principal, case: Case) -> bool:
@@ -62,7 +63,7 @@ def may_read(principal: Principal, case: Case) -> bool:
 
 def disclosure_for(principal: Principal, case: Case) -> Disclosure | None:
     """Return how much of a case its reporter or the staff may see; None for any other caller."""
-    if not visibility_of(principal).sees(case.access_scope) or is_kept_from_window(principal, case):
+    if not visibility_of(principal).sees(case.access_scope) or is_kept_from_session(principal, case):
         return None
     if not _is_reader(principal, case):
         return department_disclosure(principal, case) or OF_OTHER_RESIDENTS

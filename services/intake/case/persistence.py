@@ -22,6 +22,7 @@ from services.intake.case.repository import (
     Timeline,
     WaitStore,
 )
+from services.intake.case.steps import window_code
 from services.intake.case.steps.escalation import with_listening_time
 from services.intake.case.time_limits import has_time_limit, reassigned, wait_of
 from services.intake.reference.repository import district_code, grid_of
@@ -76,7 +77,7 @@ def save(outcome: Outcome, uow: UnitOfWork) -> CaseReceipt:
     uow.store(CaseStore).put(case.case_id, case)
     timeline = uow.store(Timeline)
     for entry in outcome.entries:
-        timeline.append(entry)
+        timeline.append(window_code.marked(entry, uow.context.principal))
         if entry.late:
             uow.after_commit(partial(metrics.count_late, entry.step))
     if outcome.seal is not None:

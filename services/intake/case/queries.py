@@ -53,7 +53,7 @@ from services.intake.case.disclosure import (
     Disclosure,
     department_disclosure,
     disclosure_for,
-    is_kept_from_window,
+    is_kept_from_session,
     merged_disclosure,
     visible_copy,
     with_merged_files,
@@ -65,8 +65,9 @@ from services.intake.case.lists import reads as list_reads
 from services.intake.case.lists.conditions import Listing
 from services.intake.case.lists.department_search import handled_cases
 from services.intake.case.lists.filters import CURSORS, Cursor, Filters, parse_filters
+from services.intake.case.lists.own_reports import joined_in_secret
 from services.intake.case.lists.related import read_meaning, related_cases, scope_of, with_matches
-from services.intake.case.steps import publicity, urging
+from services.intake.case.steps import publicity, urging, window_code
 from services.intake.case.steps.reaching import (
     caller_with_question,
     reporter_in_danger,
@@ -106,6 +107,7 @@ def get_case(database: Database, principal: Principal, query: GetCase) -> CaseVi
     with database.reading() as connection:
         found = _load_visible(connection, principal, query.case_id, to_departments=True)
         view, ticket = _case_view(connection, found, principal), reads.city_ticket_of(connection, found.case)
+    view = window_code.with_allowed_actions(view, principal)
     # With the city's number, another resident could ask the city who has called.
     is_shown = disclosure_for(principal, found.case) or department_disclosure(principal, found.case)
     return view if ticket is None or not is_shown else msgspec.structs.replace(view, city_ticket=ticket)
@@ -370,12 +372,13 @@ def _load_visible(
     A department role grants access only if `to_departments` is true. Raises: NotFound.
     """
     case = reads.case_of(connection, case_id)
-    if case is None or is_kept_from_window(principal, case):
+    if case is None or is_kept_from_session(principal, case):
         raise NotFound
     disclosure = _disclosure_by_role(principal, case) if to_departments else disclosure_for(principal, case)
     if disclosure is not None:
         return VisibleCase(case, disclosure)
-    if reads.support_of(connection, case_id, principal.account).own:
+    supports = reads.support_of(connection, case_id, principal.account).own
+    if supports and case_id not in joined_in_secret(connection, principal):
         return VisibleCase(case, OF_OTHER_RESIDENTS)
     raise NotFound
 

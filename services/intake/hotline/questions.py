@@ -184,7 +184,10 @@ def find_questions(database: Database, principal: Principal, query: FindQuestion
 def own_questions(database: Database, principal: Principal, _query: ListOwnQuestions) -> AnsweredQuestions:
     """Return what the caller has asked."""
     with database.reading() as connection:
-        return _views(Questions.read(connection, _OWN, {"caller": own_account(principal)}))
+        found = Questions.read(connection, _OWN, {"caller": own_account(principal)})
+    return _views(
+        [each for each in found if principal.may_read_secrets_of(each.at) or not asks_for_secrecy(each.text)]
+    )
 
 
 def find_answers(database: Database, principal: Principal, query: FindAnswers) -> KnownAnswers:

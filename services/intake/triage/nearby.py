@@ -17,7 +17,7 @@ from services.intake.case.disclosure import (
     OF_OTHER_RESIDENTS,
     Disclosure,
     disclosure_for,
-    is_kept_from_window,
+    is_kept_from_session,
     visible_copy,
 )
 from services.intake.case.lifecycle import Step, roles_of
@@ -62,7 +62,7 @@ def nearby_cases(database: Database, principal: Principal, query: ListNearbyCase
             for each in reads.open_near(connection, draft, since=now - LATELY, of_any_kind=takes_calls)
             if is_public(each, public) or disclosure_for(principal, each) is not None
             if not each.confidential or each.is_reported_by(principal.account)
-            if not is_kept_from_window(principal, each)
+            if not is_kept_from_session(principal, each)
         )
         # The district's rarity of a word would show whether hidden reports use it.
         found = best_matches(cases, draft, comparer=TextComparer(Rarity()), now=now, most=MOST)

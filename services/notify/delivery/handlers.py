@@ -19,6 +19,7 @@ from services.notify.delivery import repository
 from services.notify.delivery.repository import DueDelivery, Reaches
 from services.notify.message.kinds import KINDS, Kind
 from services.notify.message.repository import subjects_of
+from services.notify.message.secrecy import SecretsSince, secrets_since
 from services.notify.message.timing import channels_for, sent_at
 from services.notify.reference.repository import Category, names
 from services.notify.texts.community import PATHS, CommunityTemplate
@@ -73,7 +74,10 @@ def _process_due(due: list[DueDelivery], uow: UnitOfWork) -> list[Notice]:
     categories = names(uow.connection, sorted({each.category for each in done if each.category}))
     sent = [each for each in done if _channels_to_try(each)]
     subjects = subjects_of(uow.connection, {each.case_id for each in sent if each.number})
-    return list(_build_notices(sent, subjects, categories))
+    secrets = secrets_since(
+        uow.connection, {(each.person, each.case_id, each.number) for each in sent if each.number}
+    )
+    return list(_build_notices(sent, subjects, categories, secrets))
 
 
 def _message_kind(due: DueDelivery) -> Kind:
@@ -88,13 +92,17 @@ def _channels_to_try(due: DueDelivery) -> tuple[DeliveryChannel, ...]:
 
 
 def _build_notices(
-    due: list[DueDelivery], subjects: Mapping[UUID, CaseSubject], categories: Mapping[str, Category]
+    due: list[DueDelivery],
+    subjects: Mapping[UUID, CaseSubject],
+    categories: Mapping[str, Category],
+    secrets: SecretsSince,
 ) -> Iterator[Notice]:
     """Yield a notice for each delivery, combining those that belong in a daily digest."""
     daily: dict[UUID, list[Notice]] = defaultdict(list)
     for each in due:
         kind = _message_kind(each)
         notice = _build_notice(each, kind, subjects.get(each.case_id), categories.get(each.category or ""))
+        notice = replace(notice, secret_since=secrets.get((each.person, each.case_id)))
         if kind is Kind.OPTIONAL and each.preference.daily:
             daily[each.person].append(notice)
         else:
@@ -146,6 +154,7 @@ def _daily_digest(notices: list[Notice]) -> Notice:
         text_zh="\n".join(each.text_zh for each in notices),
         text_en="\n".join(each.text_en for each in notices),
         path="/messages",
+        secret_since=min((each.secret_since for each in notices if each.secret_since), default=None),
     )
 
 

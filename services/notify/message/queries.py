@@ -44,11 +44,14 @@ def list_messages(database: Database, principal: Principal, query: ListMessages)
             about=_requested_kinds(query),
             below=below,
             limit=limit + 1,
+            unconfirmed_since=principal.unconfirmed_since,
         )
         lines, further = CURSORS.page(found, limit, lambda last: Cursor(last.at, last.position))
         categories = names(connection, sorted({line.category for line in lines if line.category}))
         subjects = repository.subjects_of(connection, {line.case_id for line in lines if line.number})
-        unread = repository.count_unread(connection, person, about=_requested_kinds(query))
+        unread = repository.count_unread(
+            connection, person, about=_requested_kinds(query), unconfirmed_since=principal.unconfirmed_since
+        )
     return MessagePage(
         items=tuple(
             view(line, subjects.get(line.case_id), categories.get(line.category or "")) for line in lines

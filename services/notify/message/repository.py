@@ -19,6 +19,7 @@ from contracts.envelope import uuid7
 from services.notify.message.followers import CaseFollowers
 from services.notify.message.kinds import KINDS, Kind
 from services.notify.message.message import Note, Received
+from services.notify.message.secrecy import CONFIDENTIAL_SINCE
 from services.notify.message.timing import PAUSE
 from services.notify.texts.keys import AnyTemplate, template_of
 from services.notify.texts.subject import CaseSubject, SubjectChange
@@ -87,6 +88,7 @@ _PAGE = (
     "FROM message WHERE person = :person{unread}{about}{below} ORDER BY at DESC, position DESC LIMIT :limit"
 )
 _UNREAD, _BELOW = " AND read_at IS NULL", " AND (at, position) < (:at, :position)"
+_NO_EARLIER_SECRET = f" AND ({CONFIDENTIAL_SINCE} <= :unconfirmed_since) IS NOT true"
 _COUNT_UNREAD = "SELECT count(*) FROM message WHERE person = :person AND read_at IS NULL{about}"
 _FORGET = sa.text("""
 WITH planned AS (DELETE FROM planned_delivery WHERE person = ANY(:people)),
@@ -214,25 +216,36 @@ class MessageRow(NamedTuple):
 
 
 def page(
-    connection: Connection, person: UUID, *, unread_only: bool, about: About, below: Cursor | None, limit: int
+    connection: Connection,
+    person: UUID,
+    *,
+    unread_only: bool,
+    about: About,
+    below: Cursor | None,
+    limit: int,
+    unconfirmed_since: datetime | None = None,
 ) -> list[MessageRow]:
     """Return at most `limit` messages of a user, newest first."""
-    given: dict[str, object] = {"person": person, "limit": limit}
+    given: dict[str, object] = {"person": person, "limit": limit, "unconfirmed_since": unconfirmed_since}
     if below is not None:
         given |= below._asdict()
     sql = _PAGE.format(
         unread=_UNREAD if unread_only else "",
-        about=about,
+        about=about + (_NO_EARLIER_SECRET if unconfirmed_since else ""),
         below="" if below is None else _BELOW,
     )
     rows = connection.execute(sa.text(sql), given)
     return [MessageRow(row[0], template_of(row[1]), *row[2:]) for row in rows]
 
 
-def count_unread(connection: Connection, person: UUID, *, about: About) -> int:
+def count_unread(
+    connection: Connection, person: UUID, *, about: About, unconfirmed_since: datetime | None = None
+) -> int:
     """Return the number of unread messages of a user."""
-    sql = _COUNT_UNREAD.format(about=about)
-    return int(connection.scalar(sa.text(sql), {"person": person}) or 0)
+    sql = _COUNT_UNREAD.format(about=about + (_NO_EARLIER_SECRET if unconfirmed_since else ""))
+    return int(
+        connection.scalar(sa.text(sql), {"person": person, "unconfirmed_since": unconfirmed_since}) or 0
+    )
 
 
 def latest_case(connection: Connection) -> tuple[UUID, str, str] | None:

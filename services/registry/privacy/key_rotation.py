@@ -46,6 +46,7 @@ class _EncryptedTable(NamedTuple):
 # Persons have hashes besides, and go through their store.
 _TABLES = (
     _EncryptedTable("person_correction", "correction_id", ("earlier",)),
+    _EncryptedTable("phone_change", "change_id", ("old_number",)),
     _EncryptedTable("noted_caller", "caller_id", ("phone", "name")),
     _EncryptedTable("commitment", "commitment_id", ("about", "reason", "errand", "watch")),
     _EncryptedTable("diary_entry", "entry_id", ("heard", "promise", "withdrawal_reason")),

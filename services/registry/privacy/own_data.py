@@ -57,7 +57,8 @@ def own_record(database: Database, principal: Principal, _query: GetOwnRecord) -
     with database.reading() as connection:
         offers = party_queries.views(connection, party.offers_of(connection, principal.account))
         notes = rounds.notes_of(connection, principal.account, grids=None)
-        seen_by = reads.reveals(connection, principal.account, limit=_ALL, confidential=True)
+        is_confirmed = principal.unconfirmed_since is None
+        seen_by = reads.reveals(connection, principal.account, limit=_ALL, confidential=is_confirmed)
         record = _load_person_record(connection, principal.account)
     return msgspec.structs.replace(record, offers=offers, notes=notes, seen_by=seen_by)
 

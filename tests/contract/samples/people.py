@@ -15,6 +15,7 @@ from contracts.registry.commands.people import (
 from contracts.registry.views import imports, people
 from contracts.registry.views.imports import ImportState
 from contracts.registry.views.people import CallerNoted
+from contracts.registry.views.phones import PhoneCheck
 from contracts.registry.views.sessions import CodeDelivery, WindowCode
 from tests.contract.samples.common import AT, COMMAND, DAY, LATER, PERSON, UNIT, WORKER
 
@@ -30,6 +31,9 @@ COMMANDS = (
         id_number="990303197001010012",
         phone="19900000001",
         address="四矿小区1号楼1单元101",
+    ),
+    sessions.ConfirmPhone(
+        command_id=COMMAND, person_id=PERSON, phone="12000000000", checked=PhoneCheck.AT_HOME
     ),
     sessions.SignOutPerson(command_id=COMMAND, person_id=PERSON),
     MovePerson(

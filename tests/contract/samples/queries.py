@@ -283,6 +283,8 @@ QUERIES = (
     registry.PreviewRoll(places="c02-g01-s01-d1,c02-g02"),
     registry.ListRollEntries(roll_id=ORDER, place="c02-g01", cursor="c02-g01~x", limit=50),
     registry.ListCorrections(person_id=WORKER),
+    sessions.ListPhoneChanges(pending=True),
+    sessions.ListSharedPhones(),
     sessions.ListSignOuts(person_id=WORKER),
     sessions.GetAccountRevision(),
     sessions.GetCodeDelivery(),

@@ -243,3 +243,13 @@ def test_an_operator_reads_every_text_with_the_latest_case(database):
     assert [texts[each].kind for each in ("case.danger", "case.archived")] == ["urgent", None]
     with pytest.raises(Forbidden):
         preview_texts(database, person(REPORTER), PreviewTexts())
+
+
+@pytest.mark.parametrize("confidential", [True, False])
+def test_a_notice_says_when_its_confidential_report_was_made(
+    database: Database, at: Clock, *, confidential: bool
+) -> None:
+    reach(database, REPORTER, SMS)
+    hear(database, ("intake", a_fact(intake.CaseReported, confidential=confidential)), ANSWERED)
+    at("12:02")
+    assert {each.secret_since for each in handed_over(database)} == {AT if confidential else None}

@@ -48,6 +48,7 @@ const FACTS: Record<string, (value: string, source: Source, names: Names) => str
   score: score => scoreOf(Number(score)),
   channel: (code, { who }) => (t.channels[code] === who ? '' : (t.channels[code] ?? code)),
   guest: by => (by === 'phone' ? t.facts.guest : t.facts.guestWithoutPhone),
+  window_code: () => t.facts.windowCode,
   contact_channel: (code, { detail }, names) =>
     code === 'no_answer'
       ? t.facts.notReached((names.moment ?? moment)(detail.contact_at!))

@@ -104,6 +104,7 @@ const DESKS: readonly Desk[] = [
   { name: 'cockpit', to: '/desk/duty-list', roles: [], page: () => import('./danger/DutyList.vue') },
   { name: 'cockpit', to: '/desk/report', roles: [], page: () => import('./report/Moved.vue') },
   { name: 'urging', to: '/desk/urging', roles: ['dispatcher', 'inspector'], page: () => import('./urging/Urging.vue') },
+  { name: 'phones', to: '/desk/phones', roles: ['inspector'], page: () => import('./phones/Phones.vue') },
   // Reached from the triage desk and from the reference data.
   { name: 'reference', to: '/desk/danger-rules', roles: [], page: () => import('./danger/Rules.vue') },
   // Reached from the triage desk.

@@ -16,6 +16,7 @@ const AskPlace = defineAsyncComponent(() => import('../case/steps/AskPlace.vue')
 const DangerQuestion = defineAsyncComponent(() => import('../case/danger/DangerQuestion.vue'))
 const GuestStanding = defineAsyncComponent(() => import('../shell/guest/Standing.vue'))
 const Offices = defineAsyncComponent(() => import('./home/Offices.vue'))
+const Unconfirmed = defineAsyncComponent(() => import('../shell/window/Unconfirmed.vue'))
 const Warning = defineAsyncComponent(() => import('./warning/Warning.vue'))
 const WindowLimits = defineAsyncComponent(() => import('../shell/window/WindowLimits.vue'))
 
@@ -73,6 +74,7 @@ const unsentWords = computed(() =>
       <CaseRows :page="cases.answer.value" own />
     </Listing>
     <GuestStanding v-if="account?.guest" :has-reported="!!latest" />
+    <Unconfirmed v-if="account?.phone_unconfirmed_since" />
     <WindowLimits v-if="account?.by_window_code" />
     <a v-else-if="may('resident') && !account?.guest" class="button plain" href="/earlier">{{ words.earlierReports }}</a>
   </Frame>

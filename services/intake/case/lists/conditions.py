@@ -89,6 +89,12 @@ _TAGGED = ("community", "grid", "category", "lead")
 # The column, and the key, that says whose a case is, by its name in `Visibility`.
 _WHOSE = {"community": "community", "reporter_id": "reporter_id", "department": "lead"}
 _SUPPORTED = "ARRAY(SELECT case_id FROM case_supporter WHERE account_id = %(visibility_reporter_id)s)"
+_IS_EARLIER_SECRET = f"({IS_CONFIDENTIAL} AND c.reported_at <= %(unconfirmed_since)s)"
+# The cases that an account follows because an earlier confidential report was merged into them.
+JOINED_IN_SECRET = f"""
+SELECT s.case_id FROM case_supporter AS s JOIN cases AS c ON c.case_id = s.from_case
+WHERE s.account_id = %(own)s AND {_IS_EARLIER_SECRET}
+"""  # noqa: S608 - our own words
 
 
 class _VisibilityRule(NamedTuple):
@@ -223,6 +229,8 @@ def _confidentiality_conditions(filters: Filters) -> Iterator[str]:
         yield IS_CONFIDENTIAL if filters.confidential else f"NOT {IS_CONFIDENTIAL}"
     if filters.window_reports is not None:
         yield f"(NOT {IS_CONFIDENTIAL} OR c.case_id = ANY(%(window_reports)s::uuid[]))"
+    if filters.unconfirmed_since is not None:
+        yield f"NOT {_IS_EARLIER_SECRET} AND c.case_id NOT IN ({JOINED_IN_SECRET})"
 
 
 def after_cursor(table: str, listing: Listing) -> str:
@@ -365,6 +373,8 @@ def sql_parameters(listing: Listing) -> dict[str, Any]:
         parameters |= {"handed_to": filters.handed_to}
     if filters.window_reports is not None:
         parameters |= {"window_reports": list(filters.window_reports)}
+    if filters.unconfirmed_since is not None:
+        parameters |= {"unconfirmed_since": filters.unconfirmed_since, "own": listing.visibility.reporter_id}
     if filters.callers:
         parameters |= {"callers": list(filters.callers)}
     if filters.ever_in is not None:

@@ -35,6 +35,7 @@ class Filters(msgspec.Struct, frozen=True, kw_only=True):
     yet redacted. `callers` selects what the hotline took from these people. `street` selects the cases of the
     communities that belong to the street office of this name. `window_reports`, unless None, leaves out all
     confidential cases but these. `related` adds related cases after the exact matches of a search.
+    `unconfirmed_since` leaves out confidential reports up to that time.
     """
 
     state: State | None = None
@@ -59,6 +60,7 @@ class Filters(msgspec.Struct, frozen=True, kw_only=True):
     callers: tuple[UUID, ...] = ()
     street: str | None = None
     window_reports: tuple[UUID, ...] | None = None
+    unconfirmed_since: datetime | None = None
     related: bool = False
 
 
@@ -94,6 +96,7 @@ def parse_filters(principal: Principal, request: ListCases | ExportFilters, *, m
         live_danger=isinstance(request, ListCases) and request.live_danger,
         street=_parse_street(request.street) if isinstance(request, ListCases) else None,
         window_reports=principal.window_reports,
+        unconfirmed_since=principal.unconfirmed_since,
         related=isinstance(request, ListCases) and request.related and request.q is not None,
     )
 

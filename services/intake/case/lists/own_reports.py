@@ -4,6 +4,8 @@ from datetime import datetime
 from typing import NamedTuple
 from uuid import UUID
 
+from sqlalchemy import Connection
+
 from chassis.cursors import Cursors
 from chassis.data import direct
 from chassis.data.engine import Database
@@ -12,7 +14,8 @@ from chassis.processing.queries import answer
 from contracts.intake.queries import ListOwnReports
 from contracts.intake.views.cases import JoinedReport, OwnReport, OwnReports
 from services.intake.case.case import Case, Stage
-from services.intake.case.lists.conditions import IS_CONFIDENTIAL
+from services.intake.case.disclosure import is_kept_from_session
+from services.intake.case.lists.conditions import IS_CONFIDENTIAL, JOINED_IN_SECRET
 from services.intake.case.repository import CaseStore
 
 _PAGE = 100
@@ -49,8 +52,21 @@ def own_reports(database: Database, principal: Principal, query: ListOwnReports)
         joined = (
             direct.values(connection, JoinedReport, _JOINED, {"account": account}) if behind is None else ()
         )
+        hidden = joined_in_secret(connection, principal)
     cases, further = _CURSORS.page(found, _PAGE, lambda last: _Cursor(last.reported_at, last.case_id))
-    return OwnReports(items=tuple(map(_own_report_view, cases)), joined=tuple(joined), next_cursor=further)
+    return OwnReports(
+        items=tuple(_own_report_view(each) for each in cases if not is_kept_from_session(principal, each)),
+        joined=tuple(each for each in joined if each.case_id not in hidden),
+        next_cursor=further,
+    )
+
+
+def joined_in_secret(connection: Connection, principal: Principal) -> set[UUID]:
+    """Return the main cases of the reports that are kept from the caller's unconfirmed number."""
+    if principal.unconfirmed_since is None:
+        return set()
+    given = {"own": principal.account, "unconfirmed_since": principal.unconfirmed_since}
+    return {row[0] for row in direct.rows(connection, JOINED_IN_SECRET, given)}
 
 
 def _own_report_view(case: Case) -> OwnReport:

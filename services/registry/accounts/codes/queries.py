@@ -53,6 +53,7 @@ from services.registry.residents.people import reads as reads_people
 from services.registry.residents.people.caller import parse_phone
 from services.registry.residents.people.errors import ProofNeeded, SeveralPersons
 from services.registry.residents.people.person import Person
+from services.registry.residents.people.phone_changes import unconfirmed_since
 from services.registry.residents.people.repository import PersonStore
 from services.registry.residents.people.settings import person_settings
 
@@ -258,7 +259,10 @@ def refresh_account(person: Person, uow: UnitOfWork) -> AccountView:
     if define_account(account, uow) and known is not None:
         uow.store(sessions.ChangedAccounts).append(account.account_id)
     last_sign_out = sessions.last_sign_out(uow.connection, person.person_id)
-    return msgspec.structs.replace(account.view(""), revision=revision, last_sign_out=last_sign_out)
+    since = unconfirmed_since(uow.connection, [person.person_id]).get(person.person_id)
+    return msgspec.structs.replace(
+        account.view(""), revision=revision, last_sign_out=last_sign_out, phone_unconfirmed_since=since
+    )
 
 
 def _hash_code(request_id: UUID, code: str) -> bytes:

@@ -1,5 +1,7 @@
 """Query handlers for the status of a resident's session and their past sign-outs."""
 
+from msgspec.structs import replace
+
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_anyone
@@ -11,6 +13,7 @@ from services.registry.accounts.sessions import repository
 from services.registry.residents.people import reads
 from services.registry.residents.people.authority import may_view
 from services.registry.residents.people.errors import UnknownPerson
+from services.registry.residents.people.phone_changes import unconfirmed_since
 
 MOST = 100
 
@@ -31,15 +34,18 @@ def session_status(database: Database, principal: Principal, query: GetSessionSt
     with database.reading() as connection:
         # Read first: the rest is then at least as new as the revision.
         revision = repository.revision(connection)
+        # Before the sign-outs, so that the removal of a number cannot pass for its confirmation.
+        since = unconfirmed_since(connection, [principal.account]).get(principal.account)
         is_signed_out = repository.last_sign_out(connection, principal.account) > query.last_sign_out
         found = find_by_id(connection, principal.account)
     if found is not None and found.account.closed_at is not None:
         return SessionStatus(revision=revision, end=SessionEnd.CLOSED)
     if is_signed_out or (found is not None and not found.account.roles):
         return SessionStatus(revision=revision, end=SessionEnd.SIGNED_OUT)
-    return SessionStatus(
-        revision=revision, account=None if found is None else found.account.view(found.login)
-    )
+    if found is None:
+        return SessionStatus(revision=revision)
+    account = replace(found.account.view(found.login), phone_unconfirmed_since=since)
+    return SessionStatus(revision=revision, account=account)
 
 
 def list_sign_outs(database: Database, principal: Principal, query: ListSignOuts) -> SignOuts:

@@ -24,6 +24,7 @@ class Template(StrEnum):
     """The templates that registry sends on its own behalf; all others come from notify."""
 
     CODE = "code"  # 验证码
+    PHONE_CHANGED = "phone.changed"  # 号码变更
 
 
 class TextMessage(msgspec.Struct, frozen=True, kw_only=True, tag="sms"):

@@ -25,6 +25,7 @@ from services.registry.messaging.notices.composing import ChannelConfig, compose
 from services.registry.messaging.notices.contacts import contacts_of, record_reach_changes
 from services.registry.places.district.district import signature_of
 from services.registry.places.district.repository import district_of
+from services.registry.residents.people.phone_changes import unconfirmed_since
 from services.registry.residents.people.settings import person_settings
 
 log = structlog.get_logger()
@@ -50,7 +51,7 @@ def send_by_fallback(failed: Sequence[Notice], uow: UnitOfWork, *, unreached: Se
 def _queue_deliveries(notices: Sequence[Notice], uow: UnitOfWork) -> None:
     contacts = contacts_of(uow.connection, {each.person_id for each in notices})
     can, deliveries = channel_config(uow), uow.store(Deliveries)
-    for notice in _with_announcement_texts(notices, uow):
+    for notice in _with_announcement_texts(_without_earlier_secrets(notices, uow), uow):
         messages = compose_all(notice, contacts.get(notice.person_id, {}), can)
         if not messages:
             uow.after_commit(metrics.DELIVERIES.labels("none", "unreachable").inc)
@@ -62,6 +63,18 @@ def _queue_deliveries(notices: Sequence[Notice], uow: UnitOfWork) -> None:
                 notice=each.notice,
             )
             deliveries.append(delivery)
+
+
+def _without_earlier_secrets(notices: Sequence[Notice], uow: UnitOfWork) -> list[Notice]:
+    """Leave out news of confidential reports that are older than their recipient's unconfirmed number."""
+    changed = unconfirmed_since(uow.connection, {each.person_id for each in notices if each.secret_since})
+    return [
+        each
+        for each in notices
+        if each.secret_since is None
+        or each.person_id not in changed
+        or each.secret_since > changed[each.person_id]
+    ]
 
 
 def delivery_ids(notice: Notice) -> list[UUID]:

@@ -32,6 +32,22 @@ corrections = sa.Table(
     sa.Column("earlier", BYTEA, nullable=False),
 )
 
+phone_changes = sa.Table(
+    "phone_change",
+    metadata,
+    sa.Column("change_id", UUID, primary_key=True),
+    sa.Column("position", sa.BigInteger, sa.Identity(always=True), nullable=False, unique=True),
+    sa.Column("person_id", UUID, nullable=False),
+    sa.Column("changed_at", TIMESTAMP(timezone=True), nullable=False),
+    sa.Column("changed_by", UUID),
+    sa.Column("is_removal", sa.Boolean, nullable=False),
+    sa.Column("old_number", BYTEA),
+    sa.Column("old_number_told", sa.Boolean),
+    sa.Column("confirmed_at", TIMESTAMP(timezone=True)),
+    sa.Column("confirmed_by", UUID),
+    sa.Column("checked", sa.Text),
+)
+
 residences = sa.Table(
     "residence",
     metadata,

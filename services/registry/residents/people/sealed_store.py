@@ -14,8 +14,9 @@ V = TypeVar("V")
 
 
 class SealedStore(TableStore[K, V], Generic[K, V]):
-    """A store that encrypts the columns listed in `sealed`; it must be declared with `upsert`.
+    """A store that encrypts the columns listed in `sealed`.
 
+    It must be declared with `upsert`, unless an update only ever empties these columns.
     Encrypted columns that are not text must also be listed in `as_json`.
     """
 

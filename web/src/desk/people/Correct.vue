@@ -70,6 +70,7 @@ async function correct() {
       <IdKind v-if="field === 'id_number'" v-model="kind" />
       <label :for="`new-${field}`">{{ t.fields[field] }}</label>
       <input :id="`new-${field}`" v-model="fields[field]" class="input" :type="type" v-bind="CorrectPersonLimits[field as keyof typeof CorrectPersonLimits]" autocomplete="off" :disabled="removed.includes(field)">
+      <p v-if="field === 'phone' && fields.phone" class="soft">{{ t.newPhoneWaits }}</p>
     </div>
     <template v-if="person.household">
       <div class="field">

@@ -5,6 +5,7 @@ import { url } from '../../api/routes'
 import type { CorrectionPage, DataRequestItem, PersonView, RevealPage, SignOuts } from '../../api/types'
 import { moment } from '../../words/time'
 import { inChinese, nameOf } from '../../words/words'
+import PhoneChanges from '../phones/OfPerson.vue'
 import { dayOf } from '../staff'
 import Answer from './Answer.vue'
 import Ask from './Ask.vue'
@@ -94,6 +95,7 @@ function finish(what: string, isDeleted = false) {
         <button v-if="!person.died_on" type="button" class="button" @click="step = 'signOut'">{{ t.signOut }}</button>
       </template>
     </aside>
+    <PhoneChanges :key="person.person_id" :person="person" />
     <section v-if="corrections.length">
       <h3>{{ t.history }}</h3>
       <ol>

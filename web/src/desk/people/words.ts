@@ -145,6 +145,7 @@ const zh = {
   isNoted: '申请已登记。',
 
   // Signing somebody out
+  newPhoneWaits: '请告知居民：新号码经区指导中心核实前，看不到此前的保密件，近期的表决只能投纸质票。',
   windowCode: '发放窗口登录码',
   windowCodeHow:
     '供收不到短信验证码的居民登录。请先核对本人证件。用它登录只能上报和查看办理进展，不能投票，也看不到个人资料和以前的保密件。发放会留下记录，居民本人可以查到。',
@@ -302,6 +303,8 @@ const en: typeof zh = {
   note: 'Note the request',
   isNoted: 'The request is noted.',
 
+  newPhoneWaits:
+    'Tell the resident: until the guidance centre confirms the new number, it opens no earlier confidential report, and any vote held soon needs a paper ballot.',
   windowCode: 'Hand out a window code',
   windowCodeHow:
     'For a resident who cannot get a code by phone. Check their identity document first. With it they can only report and follow reports: not vote, nor read their data or earlier confidential reports. It is recorded, and the resident can see that.',

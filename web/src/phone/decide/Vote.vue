@@ -10,6 +10,7 @@ import VoteResult from '../../result/VoteResult.vue'
 import { countOf } from '../../result/wording'
 import { id } from '../../shell/router'
 import { account, may, renewing } from '../../shell/session'
+import Unconfirmed from '../../shell/window/Unconfirmed.vue'
 import WindowLimits from '../../shell/window/WindowLimits.vue'
 import Listing from '../../ui/Listing.vue'
 import { dayOf, moment } from '../../words/time'
@@ -35,7 +36,8 @@ const vote = found.answer
 const isOpen = computed(() => ['open', 'extended'].includes(vote.value?.state ?? ''))
 const isPublished = computed(() => !!vote.value?.totals)
 const count = computed(() => countOf(vote.value))
-const isUnproven = computed(() => !!account.value?.shared_phone)
+const isPaperOnly = computed(() => !!mine.answer.value?.phone_unconfirmed)
+const isUnproven = computed(() => !!account.value?.shared_phone || isPaperOnly.value)
 const isKept = (entitlement: string): boolean => !!kept.value?.some(each => each.entitlement === entitlement)
 const coOwnerOf = (entitlement: string) =>
   mine.answer.value?.items.find(each => each.entitlement_id === entitlement)?.co_owner
@@ -102,7 +104,8 @@ onScopeDispose(() => clearInterval(timer))
             <p v-else-if="vote.subject !== 'question' && vote.roll && !vote.opens_at" class="soft">{{ t.electionDay(dayOf(vote.roll.as_of)) }}</p>
           </header>
           <WindowLimits v-if="account?.by_window_code" class="card" />
-          <section v-if="isOpen && unused && isUnproven" class="card">
+          <Unconfirmed v-if="isPaperOnly && (unused || contradictable) && (isOpen || vote.state === 'noticed')" in-vote />
+          <section v-else-if="isOpen && unused && isUnproven" class="card">
             <p>{{ t.proofNeeded }}</p>
             <button type="button" class="button main" @click="renewing = true">{{ t.signInAgain }}</button>
           </section>

@@ -90,7 +90,7 @@ async function send(kept: StoredBallot, isNew: boolean, isSecond: boolean): Prom
   try {
     return await settle(kept, await post(kept, kept.leaf))
   } catch (error) {
-    if (!isFinal(error) || (!isNew && error.code === 'proof_needed')) throw error
+    if (!isFinal(error) || (!isNew && ['proof_needed', 'phone_unconfirmed'].includes(error.code))) throw error
     // It may have arrived before, without an answer.
     if (!isNew || (error.code === 'participated' && !isSecond)) return settle(kept, 'unsure')
     await learn(nameOf(kept), undefined)

@@ -1,0 +1,41 @@
+"""What a window code's session may do to a case, and how that is marked. Pure."""
+
+from msgspec.structs import replace
+
+from chassis.lifecycle import Trigger
+from chassis.principal import Principal
+from chassis.refusal import Forbidden
+from contracts.intake.commands.danger import StateDanger
+from contracts.intake.views.cases import CaseView
+from services.intake.case.case import Entry
+from services.intake.case.lifecycle import Step
+
+MARK = "window_code"
+_ON_ANY_CASE = frozenset({Step.SUPPORT, Step.URGE, Step.STATE_DANGER})
+
+
+def marked(entry: Entry, principal: Principal | None) -> Entry:
+    """Return a timeline entry that says so if its step was taken with a window code."""
+    if principal is None or principal.window_reports is None or entry.kind is not Trigger.COMMAND:
+        return entry
+    return replace(entry, detail=entry.detail | {MARK: "true"})
+
+
+def unmarked(entry: Entry) -> Entry:
+    """Return an entry without the mark, from which the clerk who gave the code could tell the reporter."""
+    return replace(entry, detail={name: value for name, value in entry.detail.items() if name != MARK})
+
+
+def with_allowed_actions(view: CaseView, principal: Principal) -> CaseView:
+    """Return a view without the steps that the gateway refuses to the caller's session."""
+    if principal.may_alter(view.case_id):
+        return view
+    return replace(view, actions=tuple(each for each in view.actions if each.step in _ON_ANY_CASE))
+
+
+def check_statement(statement: StateDanger, principal: Principal) -> None:
+    """Refuse to deny the danger of an earlier report. Raises: Forbidden."""
+    if not (statement.in_danger or principal.may_alter(statement.case_id)):
+        raise Forbidden(
+            "a window code cannot change an earlier report; make a new report, or sign in by phone"
+        )

@@ -1,0 +1,94 @@
+"""Confirms the numbers that staff have entered, and tells the old ones."""
+
+from msgspec.structs import replace
+
+from chassis.context import Context
+from chassis.data.engine import Database
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.principal import the_system
+from chassis.processing.commands import CommandRoute, command
+from chassis.refusal import Conflict, Forbidden, Invalid
+from contracts.envelope import uuid7
+from contracts.notify.events import Notice
+from contracts.procedures import CENTRE
+from contracts.registry.commands.sessions import ConfirmPhone
+from contracts.registry.views.phones import PhoneConfirmed
+from services.registry.accounts.sessions.repository import ChangedAccounts
+from services.registry.messaging.delivery.message import Channel, Delivery, Template
+from services.registry.messaging.delivery.repository import Deliveries
+from services.registry.messaging.notices.composing import ChannelConfig, compose
+from services.registry.messaging.notices.handlers import LIFETIME, channel_config
+from services.registry.residents.people import reads
+from services.registry.residents.people.caller import parse_phone
+from services.registry.residents.people.errors import UnknownPerson
+from services.registry.residents.people.phone_changes import PhoneChange, PhoneChangeStore
+from services.registry.residents.people.repository import PersonStore
+
+_TO_TELL = "WHERE old_number IS NOT NULL ORDER BY position LIMIT 200 FOR UPDATE SKIP LOCKED"
+
+
+def confirm_phone(message: ConfirmPhone, uow: UnitOfWork) -> PhoneConfirmed:
+    """核实号码. Raises: Forbidden, UnknownPerson, Conflict, Invalid."""
+    principal, changes = uow.principal, uow.store(PhoneChangeStore)
+    if not principal.has(*CENTRE):
+        raise Forbidden
+    person = uow.store(PersonStore).get(message.person_id)
+    if person is None:
+        raise UnknownPerson
+    change = changes.latest_of(person.person_id)
+    if change is None or change.is_removal or change.confirmed_at is not None:
+        raise Conflict("this person has no number that awaits confirmation; reload the page")
+    is_local = reads.community_of(uow.connection, person.person_id) in principal.communities
+    if is_local or principal.account == change.changed_by:
+        raise Forbidden("ask an inspector or dispatcher who has no part in this change or this community")
+    if parse_phone(message.phone, demo=True) != person.phone:
+        raise Invalid(
+            "another number is on record; check your typing, then ask the community why", field="phone"
+        )
+    confirmed = replace(change, confirmed_at=uow.now, confirmed_by=principal.account, checked=message.checked)
+    changes.put(change.change_id, confirmed)
+    uow.store(ChangedAccounts).append(person.person_id)
+    return PhoneConfirmed(person_id=person.person_id)
+
+
+def tell_old_numbers(database: Database) -> None:
+    """Queue a message to each number that was replaced or removed, and forget the number."""
+    while True:
+        with database.writing(Context(principal=the_system(), correlation_id=str(uuid7()))) as uow:
+            changes = uow.store(PhoneChangeStore)
+            found = changes.lock_where(_TO_TELL, {})
+            if not found:
+                return
+            config = channel_config(uow)
+            for each in found:
+                if delivery := _delivery_for(each, config):
+                    uow.store(Deliveries).append(delivery)
+                changes.put(each.change_id, replace(each, old_number=None, old_number_told=bool(delivery)))
+
+
+def _delivery_for(change: PhoneChange, config: ChannelConfig) -> Delivery | None:
+    """Return the message to the old number, which may be a stranger's by now; None without a channel."""
+    contacts = {Channel.SMS: change.old_number or "", Channel.WEBHOOK: f"tel:{change.old_number}"}
+    notice = Notice(
+        notice_id=change.change_id,
+        # Under the person's id, a second change or the new holder's preferences would cancel it.
+        person_id=change.change_id,
+        template=Template.PHONE_CHANGED,
+        channels=tuple(contacts),
+        number="",
+        text_zh="本号码在社区居民登记中已被更换或删除。如非本人或家人申请，请联系区指导中心。",
+        text_en="This number was replaced or removed in the register of residents. "
+        "If neither you nor your family asked for that, tell the district's guidance centre.",
+        path="/",
+    )
+    message = compose(notice, contacts, config)
+    if message is None:
+        return None
+    return Delivery(
+        delivery_id=change.change_id, content=message.content, lifetime=LIFETIME, notice=message.notice
+    )
+
+
+COMMANDS: tuple[CommandRoute, ...] = (
+    command(ConfirmPhone, confirm_phone, loads=((PersonStore, lambda message: message.person_id),)),
+)

@@ -1,0 +1,137 @@
+"""The lists of changed and of shared phone numbers, in which inspectors look for abuse."""
+
+from collections.abc import Collection
+from typing import Annotated, NamedTuple
+from uuid import UUID
+
+import msgspec
+import sqlalchemy as sa
+from sqlalchemy import Connection
+
+from chassis.cursors import Cursors
+from chassis.data.engine import Database
+from chassis.principal import Principal
+from chassis.processing.queries import answer
+from chassis.refusal import Forbidden
+from contracts.procedures import CENTRE
+from contracts.registry.queries.sessions import ListPhoneChanges, ListSharedPhones
+from contracts.registry.views.phones import (
+    BEFORE_ROLL,
+    PhoneChanges,
+    PhoneChangeView,
+    PhoneHolderView,
+    SharedPhone,
+    SharedPhones,
+)
+from contracts.vocabulary import Name
+from services.registry.residents.people import masking, reads
+from services.registry.residents.people.authority import may_view
+from services.registry.residents.people.errors import UnknownPerson
+from services.registry.residents.people.phone_changes import IS_PENDING
+from services.registry.residents.people.sealed import decrypt_column
+from services.registry.residents.people.settings import person_settings
+
+_LAST = 2**63 - 1
+# Registry knows when a roll was compiled, but not when it was frozen or its vote ended. The period therefore
+# covers every change that can bar an online ballot, and some more.
+_CHANGES = sa.text(f"""
+SELECT c.change_id, c.position, c.person_id, c.changed_at, c.is_removal, c.old_number_told, c.confirmed_at,
+    c.checked, near.vote_id, {IS_PENDING} AS is_pending,
+    (SELECT display_name FROM account WHERE account_id = c.changed_by) AS changed_by,
+    (SELECT display_name FROM account WHERE account_id = c.confirmed_by) AS confirmed_by
+FROM phone_change c LEFT JOIN LATERAL (
+    SELECT vote_id FROM roll_elector e JOIN roll USING (roll_id) WHERE e.person_id = c.person_id
+    AND c.changed_at BETWEEN answered_at - :before AND greatest(answered_at, as_of) + :lasts
+    ORDER BY answered_at DESC LIMIT 1
+) near ON true
+WHERE c.position < :below AND (CAST(:person_id AS uuid) IS NULL OR c.person_id = :person_id)
+AND (NOT :pending OR {IS_PENDING}) AND (NOT :near_vote OR near.vote_id IS NOT NULL)
+ORDER BY c.position DESC LIMIT :limit
+""")  # noqa: S608 - our own words
+_SHARED = sa.text("""
+WITH shared AS (
+    SELECT count(DISTINCT coalesce(household, p.person_id::text)) AS households,
+        (array_agg(p.person_id ORDER BY household, p.person_id))[1 : 50] AS holders
+    FROM person p LEFT JOIN residence r ON r.person_id = p.person_id AND r.valid_to IS NULL
+    WHERE phone_index IS NOT NULL AND died_on IS NULL AND (household IS NOT NULL
+        OR p.person_id IN (SELECT person_id FROM ownership WHERE valid_to IS NULL))
+    GROUP BY phone_index
+)
+SELECT households, holders, person_id, phone FROM shared JOIN person ON person_id = holders[1]
+WHERE households > 1 AND (households, person_id) < (:households, :person_id)
+ORDER BY households DESC, person_id DESC LIMIT :limit
+""")
+_HOLDERS = sa.text("""
+SELECT p.person_id, p.name, name_zh, name_en FROM person p
+LEFT JOIN residence r ON r.person_id = p.person_id AND r.valid_to IS NULL
+LEFT JOIN place ON code = household WHERE p.person_id = ANY(:ids)
+""")
+
+
+class _ChangeCursor(NamedTuple):
+    position: Annotated[int, msgspec.Meta(ge=0, le=_LAST)]
+
+
+class _SharedCursor(NamedTuple):
+    households: Annotated[int, msgspec.Meta(ge=0, le=_LAST)]
+    person_id: UUID
+
+
+_CHANGE_CURSORS, _SHARED_CURSORS = Cursors(_ChangeCursor), Cursors(_SharedCursor)
+
+
+def list_changes(database: Database, principal: Principal, query: ListPhoneChanges) -> PhoneChanges:
+    """Return a page of changes. Raises: Forbidden, UnknownPerson, MalformedCursor."""
+    if query.person_id is None and not principal.has(*CENTRE):
+        raise Forbidden
+    (below,) = _CHANGE_CURSORS.decode(query.cursor) or (_LAST,)
+    given = {"below": below, "limit": query.limit + 1, "before": BEFORE_ROLL, "lasts": reads.VOTE_LASTS}
+    with database.reading() as connection:
+        if query.person_id and not may_view(principal, reads.community_of(connection, query.person_id)):
+            raise UnknownPerson
+        found = connection.execute(_CHANGES, msgspec.structs.asdict(query) | given).all()
+        rows, further = _CHANGE_CURSORS.page(found, query.limit, lambda last: _ChangeCursor(last.position))
+        persons = _holders(connection, {each.person_id for each in rows})
+    items = (
+        msgspec.convert(each._asdict() | {"person": persons[each.person_id]}, PhoneChangeView)
+        for each in rows
+        if each.person_id in persons
+    )
+    return PhoneChanges(items=tuple(items), next_cursor=further)
+
+
+def list_shared(database: Database, principal: Principal, query: ListSharedPhones) -> SharedPhones:
+    """Return a page of the numbers of several households. Raises: Forbidden, MalformedCursor."""
+    if not principal.has(*CENTRE):
+        raise Forbidden
+    below = _SHARED_CURSORS.decode(query.cursor) or _SharedCursor(_LAST, UUID(int=0))
+    with database.reading() as connection:
+        found = connection.execute(_SHARED, below._asdict() | {"limit": query.limit + 1}).all()
+        rows, further = _SHARED_CURSORS.page(
+            found, query.limit, lambda last: _SharedCursor(last.households, last.person_id)
+        )
+        persons = _holders(connection, {each for row in rows for each in row.holders})
+    vault = person_settings().vault
+    items = (
+        SharedPhone(
+            phone=masking.phone(decrypt_column(row.phone, row.person_id, "phone", vault)) or "",
+            households=row.households,
+            holders=tuple(persons[each] for each in row.holders if each in persons),
+        )
+        for row in rows
+    )
+    return SharedPhones(items=tuple(items), next_cursor=further)
+
+
+def _holders(connection: Connection, person_ids: Collection[UUID]) -> dict[UUID, PhoneHolderView]:
+    return {
+        row.person_id: PhoneHolderView(
+            person_id=row.person_id,
+            name=masking.name(decrypt_column(row.name, row.person_id, "name", person_settings().vault)),
+            home=None if row.name_zh is None else Name(zh=row.name_zh, en=row.name_en),
+        )
+        for row in connection.execute(_HOLDERS, {"ids": list(person_ids)})
+    }
+
+
+QUERIES = (answer(ListPhoneChanges, list_changes), answer(ListSharedPhones, list_shared))
