@@ -6,7 +6,7 @@ from typing import Any, TypeVar
 from uuid import UUID
 
 import msgspec
-from chassis.secrecy import asks_for_secrecy
+from contracts.intake.secrecy import asks_for_secrecy
 
 from chassis.principal import Principal
 from contracts.governance.queries import ListOwnStatements, ListOwnVotes

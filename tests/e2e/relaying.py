@@ -70,6 +70,16 @@ def tap(label: str, shown: str = "") -> Answer:
     return Answer(enter)
 
 
+def select(label: str, shown: str) -> Answer:
+    """Choose from the form's one drop-down list."""
+
+    def enter(_: "Relay", form: Locator, _name: str) -> str:
+        form.locator("select").select_option(label=label)
+        return shown
+
+    return Answer(enter)
+
+
 def pick(name_in_list: str, button: str = "") -> Answer:
     """Find something in a long list."""
 

@@ -9,7 +9,7 @@ from typing import Any
 from playwright.sync_api import Locator
 
 from tests.e2e.district import CLERK, WORKER, a_word
-from tests.e2e.relaying import Answer, Move, Relay, Step, day, implied, pick, tap, value, word
+from tests.e2e.relaying import Answer, Move, Relay, Step, day, implied, pick, select, tap, value, word
 from tests.e2e.walking import DISPATCHER, PHONE, REASON, RESIDENT
 
 LEAD, CO_HANDLER, POWER = "officer-cgj", "officer-zjj", "officer-gds"
@@ -117,6 +117,16 @@ RELAYS: dict[str, tuple[Step, ...]] = {
               "confidential": tap("请为我保密", "保密件"), "anonymous": tap("匿名")},
              DISPATCHER, page=on("/report"), form=REPORT_FORM),
         taken(DISPATCHER, "danger/dismissal"),
+        taken(DISPATCHER, "refusal", reason="not_public", channel="legal_aid"),
+    ),
+    "a complaint about a dispatcher": (
+        Move(RESIDENT, "report_case",
+             {"text": word("#text"), "complaint": tap("投诉工作人员", "对工作人员的投诉"),
+              "accused_role": select("区指导中心调度员", "写转办稿")},
+             "inspector", page=on("/report"), form=REPORT_FORM),
+        Move("inspector", "name_accused",
+             {"accused_role": tap("档案员"), "accused_department": pick(POWER_NAME)},
+             DISPATCHER, "设定回避", line="设定回避"),
         taken(DISPATCHER, "refusal", reason="not_public", channel="legal_aid"),
     ),
     "a call": (

@@ -91,7 +91,7 @@ def expected_of(reader):
     """Yield what the table lets a reader find. The hotline has taken none of these cases."""
     for name, restriction in CASES.items():
         roles = restriction.roles_of({reader}) & STAFF - {Role.HOTLINE}
-        is_own = reader == "reporter" or (reader == "window code" and not restriction.is_complaint)
+        is_own = reader == "reporter" or (reader == "window code" and Role.CLERK in restriction.rules.reads)
         reads = is_own or bool(roles & restriction.rules.reads)
         found = {
             "words": reads or (reader == "lead" and not restriction.is_complaint),

@@ -50,7 +50,8 @@ OF_OTHER_RESIDENTS = Disclosure(access=Access.PROGRESS)
 
 def is_kept_from_session(principal: Principal, case: Case) -> bool:
     """Return whether a case is hidden from its own reporter, because staff may hold this session."""
-    return case.confidential and not (
+    is_secret = case.confidential or Role.CLERK not in case.restriction.rules.reads
+    return is_secret and not (
         principal.may_alter(case.case_id) and principal.may_read_secrets_of(case.reported_at)
     )
 

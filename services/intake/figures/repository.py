@@ -11,8 +11,7 @@ from sqlalchemy import Connection
 
 from chassis.data import bulk
 from services.intake.case.case import Entry
-from services.intake.case.lists.conditions import IS_CONFIDENTIAL
-from services.intake.case.lists.private_matters import IS_COMPLAINT
+from services.intake.case.lists.conditions import IS_COMPLAINT, IS_CONFIDENTIAL
 from services.intake.case.repository import Timeline
 from services.intake.case.timeline_feed import TimelineReader
 from services.intake.figures.models import cases, cursor, months, sums

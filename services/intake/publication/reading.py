@@ -11,7 +11,8 @@ from sqlalchemy import Connection
 from chassis.local_time import SHANGHAI
 from services.intake.archive.log import format_time
 from services.intake.case.case import Entry
-from services.intake.case.lists.private_matters import HIDES_PLACE, IS_COMPLAINT
+from services.intake.case.lists.conditions import IS_COMPLAINT
+from services.intake.case.lists.private_matters import HIDES_PLACE
 from services.intake.figures.reads import Period
 from services.intake.figures.tally import NO_PLACE, Tally
 from services.intake.publication.lines import Line, Origin, case_lines

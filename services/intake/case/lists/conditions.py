@@ -89,7 +89,12 @@ _TAGGED = ("community", "grid", "category", "lead")
 # The column, and the key, that says whose a case is, by its name in `Visibility`.
 _WHOSE = {"community": "community", "reporter_id": "reporter_id", "department": "lead"}
 _SUPPORTED = "ARRAY(SELECT case_id FROM case_supporter WHERE account_id = %(visibility_reporter_id)s)"
-_IS_EARLIER_SECRET = f"({IS_CONFIDENTIAL} AND c.reported_at <= %(unconfirmed_since)s)"
+# As `disclosure.is_kept_from_session` says it.
+_NOT_FOR_CLERKS = ", ".join(
+    f"'{name}'" for name, rules in PROCEDURES.items() if Role.CLERK not in rules.reads
+)
+_IS_SECRET = f"({IS_CONFIDENTIAL} OR {PROCEDURE} IN ({_NOT_FOR_CLERKS}))"
+_IS_EARLIER_SECRET = f"({_IS_SECRET} AND c.reported_at <= %(unconfirmed_since)s)"
 # The cases that an account follows because an earlier confidential report was merged into them.
 JOINED_IN_SECRET = f"""
 SELECT s.case_id FROM case_supporter AS s JOIN cases AS c ON c.case_id = s.from_case
@@ -228,7 +233,7 @@ def _confidentiality_conditions(filters: Filters) -> Iterator[str]:
     if filters.confidential is not None:
         yield IS_CONFIDENTIAL if filters.confidential else f"NOT {IS_CONFIDENTIAL}"
     if filters.window_reports is not None:
-        yield f"(NOT {IS_CONFIDENTIAL} OR c.case_id = ANY(%(window_reports)s::uuid[]))"
+        yield f"(NOT {_IS_SECRET} OR c.case_id = ANY(%(window_reports)s::uuid[]))"
     if filters.unconfirmed_since is not None:
         yield f"NOT {_IS_EARLIER_SECRET} AND c.case_id NOT IN ({JOINED_IN_SECRET})"
 

@@ -82,7 +82,8 @@ def _is_same_matter(new: Case, case: Case) -> bool:
         case.point is not None and distance_m(new.point, case.point) <= SAME_SPOT_M
     )
     is_alike = all(
-        getattr(new, name) == getattr(case, name) for name in ("address", "household", "confidential")
+        getattr(new, name) == getattr(case, name)
+        for name in ("address", "household", "confidential", "accusation")
     )
     # A grid worker may describe the private matters of two households in the same words.
     is_one = case.reported_by is By.RESIDENT or PROCEDURES[case.procedure].public or bool(case.household)
