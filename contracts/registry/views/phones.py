@@ -52,7 +52,7 @@ class PhoneChanges(msgspec.Struct, frozen=True, kw_only=True):
     """A page of changes, newest first."""
 
     items: tuple[PhoneChangeView, ...]
-    next_cursor: str | None = None
+    next_cursor: str | None
 
 
 class SharedPhone(msgspec.Struct, frozen=True, kw_only=True):
@@ -67,7 +67,7 @@ class SharedPhones(msgspec.Struct, frozen=True, kw_only=True):
     """A page of numbers, those of the most households first."""
 
     items: tuple[SharedPhone, ...]
-    next_cursor: str | None = None
+    next_cursor: str | None
 
 
 class PhoneConfirmed(msgspec.Struct, frozen=True, kw_only=True):
