@@ -32,6 +32,7 @@ _REMOVALS = (
     "DELETE FROM party_offer WHERE least(terms, services) < :oldest",
     "DELETE FROM delivery WHERE sealed < :oldest",
     "DELETE FROM contact WHERE sealed < :oldest",
+    "UPDATE phone_change SET old_number = NULL WHERE old_number < :oldest",
     "UPDATE data_request SET text = NULL WHERE text < :oldest",
     "UPDATE data_request SET answer = NULL WHERE answer < :oldest",
     "UPDATE person_to_erase SET wording = NULL WHERE wording < :oldest",
