@@ -243,9 +243,8 @@ def test_history_is_searched_with_the_rights_that_hold_for_cases(intake: Intake)
         ["LS001"],
         [],
     ]
-    assert [found_in_history(intake, each, "柳荫路") for each in (CLERK, OPERATOR)] == [["LS001"], []]
-    assert history.find(intake.database, OPERATOR, asks.FindHistory(q="LS001")).items[0].address == ""
-    for stranger in (RESIDENT, OFFICER):
+    assert found_in_history(intake, CLERK, "柳荫路") == ["LS001"]
+    for stranger in (RESIDENT, OFFICER, OPERATOR):
         with pytest.raises(Forbidden):
             found_in_history(intake, stranger)
 

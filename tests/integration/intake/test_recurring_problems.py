@@ -7,6 +7,7 @@ from uuid import uuid4
 import pytest
 from msgspec.structs import replace
 
+from chassis.refusal import Refusal
 from contracts.desks import Desk
 from contracts.intake.commands.cases import ClassifyCase, MarkConfidential
 from contracts.intake.commands.recurring import DecideProblem, LinkProblemTopic, RejoinProblem, SplitProblem
@@ -115,14 +116,14 @@ def test_a_case_that_turns_confidential_leaves_at_once(intake, problem):
     assert listed(intake) == {problem: before}
 
 
-def test_a_report_of_wrongdoing_stays_out_when_merged_into_an_ordinary_case(intake):
+def test_a_report_of_wrongdoing_stays_out_and_cannot_be_merged_into_an_ordinary_case(intake):
     _, sample = next(categories())
     intake.tell("registry", (f"category:{WRONGDOING}", replace(sample, code=WRONGDOING)))
     main, secret = (reported(intake, WORKER, text=SMOKE, category=each) for each in ("0202", None))
     ordinary = {main.case_id} | report(intake, times=2)
     classifying = ClassifyCase(command_id=uuid4(), case_id=secret.case_id, category=WRONGDOING)
-    for command in (classifying, a_merging(secret, main)):
-        receipt(intake.ask((command, DISPATCHER))[0])
+    receipt(intake.ask((classifying, DISPATCHER))[0])
+    assert isinstance(intake.ask((a_merging(secret, main), DISPATCHER))[0], Refusal)
     group_all(intake.database)
     assert list(listed(intake, COMMITTEE).values()) == [ordinary]
 

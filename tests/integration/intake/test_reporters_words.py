@@ -65,7 +65,7 @@ ANSWER = f"再说一遍，我是{NAME}，电话{PHONE}。"
 SECRETS = {NAME, FLAT, PHONE, IDENTITY, str(PHOTO.media_id)}
 REDACTION = "有居民反映公交站旁的照明损坏。"
 COMMITTEE = somebody("committee", community="c01")
-LOCAL_AND_DEPARTMENTS = (WORKER, CLERK, COMMITTEE, ARCHIVIST, somebody("operator"), OFFICER, FOREIGN_OFFICER)
+LOCAL_AND_DEPARTMENTS = (WORKER, CLERK, COMMITTEE, ARCHIVIST, OFFICER, FOREIGN_OFFICER)
 
 
 def define(intake: Intake, code: str, name: str, kind: Kind) -> None:
@@ -214,7 +214,7 @@ def test_only_reporter_dispatcher_and_inspector_read_a_confidential_report(
     case = dispatched(intake, **how)
     do(intake, AddNote, case, DISPATCHER, text=f"上报人是{NAME}")
     later = reported(intake, evidence=(), category=None)
-    for who in (*LOCAL_AND_DEPARTMENTS, NEIGHBOUR):
+    for who in (*LOCAL_AND_DEPARTMENTS, somebody("operator"), NEIGHBOUR):
         assert read_by(intake, case, who) | read_by(intake, later, who) == set(), who
         assert not any(finds(intake, who, each) for each in (NAME, FLAT)), who
     for who in (RESIDENT, DISPATCHER, INSPECTOR):

@@ -8,7 +8,7 @@ import { t } from './words'
 
 /** The cases of a previous system that a search finds; nothing is shown without any, unless there is a `nothing` to say. */
 const props = defineProps<{ search: string; nothing?: string }>()
-const READERS = ['dispatcher', 'archivist', 'inspector', 'operator', 'hotline', 'clerk', 'committee']
+const READERS = ['dispatcher', 'archivist', 'inspector', 'hotline', 'clerk', 'committee']
 const PAUSE_MS = 300
 const { answer: found, fault } = searching(
   () => (READERS.some(may) ? props.search : ''),

@@ -38,7 +38,7 @@ const record = <T extends Target<'post'>>(path: T, body: Body<NoInfer<T>>, notic
     emit('done', notice)
   })
 
-/** A solved matter is seldom rated so low, and a rating cannot be changed. */
+/** A solved matter is seldom rated so low, and staff cannot change a rating. */
 const DOUBTED_UP_TO = 2
 const satisfied = (score: number) =>
   (score > DOUBTED_UP_TO || confirm(t.lowScoreSure(t.scores[score - 1]!))) &&
