@@ -46,12 +46,21 @@ class SampleCase(NamedTuple):
         return self.building.code.rpartition("-")[0]
 
     def login(self, role: str) -> str:
-        """Return the login of the case's `worker`, `verifier`, `clerk` or `officer`, or else the role."""
+        """Return the login of whoever has a role in this case; district roles are their own login."""
         clerk, department = f"clerk-{self.grid.partition('-')[0]}", self.matter.department
         officer = clerk if department == "COM" else f"officer-{department.lower()}"
         worker = f"worker-{self.grid}"
         verifier = worker if self.matter.rules.on_site else clerk
-        return {"worker": worker, "verifier": verifier, "clerk": clerk, "officer": officer}.get(role, role)
+        # The clerk may not ask about her own work.
+        caller = "dispatcher" if officer == clerk else clerk
+        logins = {
+            "worker": worker,
+            "clerk": clerk,
+            "officer": officer,
+            "verifier": verifier,
+            "caller": caller,
+        }
+        return logins.get(role, role)
 
 
 class Turn(NamedTuple):

@@ -44,9 +44,9 @@ STEPS: dict[str, tuple[str, str, JSON]] = {
     "complete": ("officer", f"{_ORDER}/completion", {}),
     "check": ("verifier", f"{_CASE}/checks", {}),
     "fail": ("verifier", f"{_CASE}/checks/failed", {"reason": texts.CHECK_FAILED[0]}),
-    "satisfied": ("clerk", f"{_CASE}/visits/satisfied", {"resolved": True, "channel": "phone"}),
+    "satisfied": ("caller", f"{_CASE}/visits/satisfied", {"resolved": True, "channel": "phone"}),
     "dissatisfied": (
-        "clerk",
+        "caller",
         f"{_CASE}/visits/dissatisfied",
         {"reason": texts.DISSATISFIED[1], "channel": "phone"},
     ),

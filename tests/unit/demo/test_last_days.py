@@ -37,6 +37,15 @@ def test_the_month_that_the_review_opens_has_an_earlier_one_to_compare(day: int,
     assert any(turn.at.month == month and turn.at.day < 5 for turn in turns if turn.steps[0] in REPORTS)
 
 
+def test_nobody_approves_their_own_work() -> None:
+    approvals = [
+        (turn.case, STEPS[step][0])
+        for turn in last_days(NEW_YEAR, DATA)
+        for step in {"check", "fail", "satisfied"}.intersection(turn.steps)
+    ]
+    assert [case.key for case, role in approvals if case.login(role) == case.login("officer")] == []
+
+
 def test_no_text_is_repeated_or_raises_an_alarm() -> None:
     texts = [turn.case.text for turn in last_days(NEW_YEAR, DATA) if turn.steps[0] in REPORTS]
     assert len(set(texts)) == len(texts) > 50
