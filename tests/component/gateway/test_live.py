@@ -43,6 +43,7 @@ def somebody(role: str, subject: str = "x", **scope: str) -> Principal:
         (somebody("department", department="CGJ"), True),
         (somebody("department", department="ZJJ"), False),
         (somebody("resident", subject=str(REPORTER)), True),
+        (somebody("resident", subject=str(REPORTER), unconfirmed_since="2026-03-03T00:00:00Z"), False),
         (somebody("resident"), False),
     ],
 )

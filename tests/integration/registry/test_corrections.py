@@ -134,10 +134,12 @@ def test_corrections_are_sealed_again_under_a_new_key(
     do(estate, correcting(flower, phone="19900000000"))
     monkeypatch.setenv("QIAOTOU_SEALING_KEYS", f"1:{'1' * 64},2:{'2' * 64}")
     person_settings.cache_clear()
-    assert [reseal(estate), reseal(estate)] == [2, 0]
+    resealed = [reseal(estate), reseal(estate)]
     monkeypatch.setenv("QIAOTOU_SEALING_KEYS", f"2:{'2' * 64}")
     person_settings.cache_clear()
     try:
+        # The person, the correction, and the old number that is still to be told.
+        assert resealed == [3, 0]
         assert earlier(estate, flower) == [{"phone": "199****5678"}]
     finally:
         monkeypatch.undo()

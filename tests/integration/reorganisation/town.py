@@ -254,6 +254,7 @@ class Town:
             "text": "楼前的路灯三天不亮了，请来看看。",
             "occurred_at": first_moment(self.today),
             "channel": Channel.APP,
+            "separate": True,
         }
         return UUID(self.does("resident", ReportCase, case_id=uuid4(), grid=code, **said)["case_id"])
 
