@@ -25,13 +25,11 @@ import Dangers from '../danger/Dangers.vue'
 import { ActionForm } from '../forms/lazyForm'
 import { dangersLeftOut, differences, similarToAll, type Compared, type Difference } from '../forms/merging'
 import { kindsWithDepartments, offeredKinds } from '../forms/work'
-import WaitingErasures from '../../case/erasure/Waiting.vue'
 import Frame from '../Frame.vue'
 import { useKeys } from '../keys'
 import Colleague from '../queue/Colleague.vue'
 import { readNames } from '../queue/names'
 import Ask from './Ask.vue'
-import Asked from './Asked.vue'
 import { decide, hasEndedSince, refusals, resume, stuck, undo, waiting, type Step, type StepBody } from './decisions'
 import { leadsOf } from './leads'
 import List from './List.vue'
@@ -45,6 +43,8 @@ import Similar from './Similar.vue'
 import Steps from './Steps.vue'
 import { t } from './words'
 
+const Asked = defineAsyncComponent(() => import('./Asked.vue'))
+const WaitingErasures = defineAsyncComponent(() => import('../../case/erasure/Waiting.vue'))
 const Automatic = defineAsyncComponent(() => import('../automatic/AtTriage.vue'))
 const Behind = defineAsyncComponent(() => import('../urging/Behind.vue'))
 const Crowd = defineAsyncComponent(() => import('./Crowd.vue'))

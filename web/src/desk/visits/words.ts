@@ -41,7 +41,8 @@ const en: typeof zh = {
   solved: 'If solved, how do they rate it?',
   scores: ['Very bad', 'Bad', 'Fair', 'Good', 'Very good'],
   scoreKey: 'Solved, with this score',
-  lowScoreSure: score => `Solved, but rated “${score}”? This closes the case, and only the reporter can change the rating.`,
+  lowScoreSure: score =>
+    `Solved, but rated “${score}”? This closes the case, and only the reporter can change the rating.`,
   notSolved: 'Not solved',
   nobody: 'Nobody answered',
   unreachable: 'Cannot be reached: close',

@@ -7,7 +7,6 @@ import type { PlaceView } from '../../api/types'
 import { isFinal } from '../../outbox/delivery'
 import { draft } from '../../outbox/draft'
 import Person from '../../phone/care/Person.vue'
-import Nearby from '../../phone/Nearby.vue'
 import { storedHomes } from '../../phone/round/stored'
 import { gridIn, gridOf, nowhere, placeOf, pointOf } from '../../place/place'
 import PlaceField from '../../place/PlaceField.vue'
@@ -22,7 +21,6 @@ import { t as ofForms } from '../forms/words'
 import Frame from '../Frame.vue'
 import Answers from './Answers.vue'
 import FromPaper from './FromPaper.vue'
-import Household from './Household.vue'
 import {
   blank,
   canSettle,
@@ -60,6 +58,8 @@ const onRecord = computed(() =>
   codes.answer.value?.by_phone === false ? ofCalls.onRecordWithoutCodes : ofCalls.onRecord,
 )
 const isResident = computed(() => asksPhone.value && !!resident.value && !caller.value.isOther)
+const Household = defineAsyncComponent(() => import('./Household.vue'))
+const Nearby = defineAsyncComponent(() => import('../../phone/Nearby.vue'))
 const Receipt = defineAsyncComponent(() => import('./Receipt.vue'))
 const DistrictPhones = defineAsyncComponent(() => import('../../district/DistrictPhones.vue'))
 const Found = defineAsyncComponent(() => import('../calls/Found.vue'))
