@@ -185,6 +185,9 @@ _HIDDEN_ROWS = Text(
 )
 
 SENTENCES = {
+    "the reporter has made this a complaint; keep that category, and split off any other matter": (
+        "上报人投诉的是工作人员，请归入“检举控告”，主办部门可以另选；另有别的事要办的，请拆为两件"
+    ),
     "a complaint about staff is merged only with another about the same people": (
         "对工作人员的投诉只能与投诉对象相同的投诉并案"
     ),

@@ -42,9 +42,13 @@ def roles_for(step: Step, state: State, restriction: Restriction, *, reported_by
     The hotline and clerks act for a caller only if their role took the report and may read it.
     """
     roles = roles_of(step, state)
+    readers = () if restriction.confidential else restriction.rules.reads
+    # Nobody overwrites an address that they cannot read.
+    if step is Step.CORRECT_PLACE and By.GRID_WORKER.value not in readers:
+        return roles - {By.GRID_WORKER}
     if step not in REPORTERS_STEPS:
         return roles
-    reads = not restriction.confidential and reported_by.value in restriction.rules.reads
+    reads = reported_by.value in readers
     return roles - (_TAKE_CALLS - {reported_by} if reads else _TAKE_CALLS)
 
 

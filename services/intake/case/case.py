@@ -94,10 +94,14 @@ class Alarm(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Accusation(msgspec.Struct, frozen=True, kw_only=True):
-    """That a report is, or by its words may be, a complaint about staff, and about whom."""
+    """That a report is, or by its words may be, a complaint about staff, and about whom.
+
+    `declared` means that the reporter has said so, and was promised that no local staff would see it.
+    """
 
     role: Role | None = None
     department: str | None = None
+    declared: bool = False
 
 
 class Case(msgspec.Struct, frozen=True, kw_only=True):

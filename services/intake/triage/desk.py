@@ -17,7 +17,8 @@ from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden, Invalid
 from contracts.intake.queries import ListCases, ListNearbyCases, ListTriage
-from contracts.intake.views.cases import CaseSummary, PageOrder, TriageItem, TriagePage
+from contracts.intake.views.cases import CaseSummary, PageOrder, Suggestion, TriageItem, TriagePage
+from contracts.vocabulary import WRONGDOING
 from services.intake.case import reads
 from services.intake.case.authority import location_visibility, visibility_of
 from services.intake.case.case import Case
@@ -30,7 +31,7 @@ from services.intake.case.queries import LIMIT_MAX
 from services.intake.case.repository import WaitStore
 from services.intake.case.time_limits import Wait, current_deadline
 from services.intake.case.views import excerpt_of
-from services.intake.suggestion.suggesting import suggester_of
+from services.intake.suggestion.suggesting import Suggester, suggester_of
 from services.intake.triage.duplicates import find_duplicates
 from services.intake.triage.nearby import nearby_cases
 
@@ -86,7 +87,7 @@ def list_triage(database: Database, principal: Principal, query: ListTriage) -> 
     items = (
         _item_fields(case, principal, waits.get(case.case_id))
         | {
-            "suggestions": suggester.suggestions(case.text, named=case.category),
+            "suggestions": _suggestions(suggester, case),
             "departments": suggester.departments(case.text),
             "similar": similar[case.case_id],
             "city_urgency": urgencies.get(case.case_id) or msgspec.UNSET,
@@ -165,3 +166,11 @@ def _item_fields(case: Case, principal: Principal, wait: Wait | None) -> dict[st
 
 
 QUERIES = (answer(ListTriage, list_triage), answer(ListNearbyCases, nearby_cases))
+
+
+def _suggestions(suggester: Suggester, case: Case) -> tuple[Suggestion, ...]:
+    """Suggest categories; for a complaint only its own, since any other would show it to the community."""
+    if not case.is_complaint:
+        return suggester.suggestions(case.text, named=case.category)
+    found = suggester.suggestions(case.text, named=WRONGDOING)
+    return tuple(each for each in found if each.category == WRONGDOING)

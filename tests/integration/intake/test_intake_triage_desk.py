@@ -59,6 +59,12 @@ def test_the_category_that_a_confidential_report_names_is_suggested_first(intake
     assert (item.confidential, [each.category for each in item.suggestions[:2]]) == (True, ["0301", "0202"])
 
 
+def test_no_suggestion_would_show_a_complaint_to_its_community(intake: Intake) -> None:
+    report(intake, category="0202", text="街口的路灯不亮，网格员收了礼才肯报修。")
+    (item,) = triage(intake)
+    assert {each.category for each in item.suggestions} <= {"0702"}
+
+
 def test_a_report_is_shown_whole_with_a_suggested_category_and_its_department(intake: Intake) -> None:
     case_id = report(intake)
     (item,) = triage(intake)

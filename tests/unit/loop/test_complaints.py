@@ -1,10 +1,12 @@
 """A complaint about staff is held for the centre, never goes to the accused, and holds up no rescue."""
 
+from uuid import uuid4
+
 import pytest
 
-from chassis.refusal import Forbidden, NotFound
-from contracts.intake.commands.cases import ClassifyCase, NameAccused, WithdrawCase
-from contracts.intake.commands.corrections import AddText
+from chassis.refusal import Forbidden, Invalid, NotFound
+from contracts.intake.commands.cases import ClassifyCase, CorrectPlace, NameAccused, SplitCase, WithdrawCase
+from contracts.intake.commands.corrections import AddText, CorrectCategory
 from contracts.intake.views.cases import Channel
 from contracts.vocabulary import Role
 from services.intake.case.disclosure import department_disclosure, disclosure_for, visible_copy
@@ -43,6 +45,26 @@ def test_an_accusation_that_is_added_later_makes_the_case_confidential():
     loop = reported("路灯不亮", CATEGORY)
     send(loop, AddText, REPORTER, text=GIFT)
     assert visible_copy(loop.case, disclosure_for(WORKER, loop.case)).additions == ()
+
+
+def test_no_category_opens_a_declared_complaint_but_a_repair_can_be_split_off():
+    loop, repair = reported(GIFT, "0702", complaint=True), uuid4()
+    send(loop, NameAccused, DISPATCHER, accused_department="ZJJ")
+    with pytest.raises(Invalid, match="made this a complaint"):
+        send(loop, ClassifyCase, DISPATCHER, category=CATEGORY)
+    send(loop, SplitCase, DISPATCHER, second_id=repair, text="楼前的路灯不亮")
+    send(loop, ClassifyCase, DISPATCHER, category="0702")
+    with pytest.raises(Invalid, match="made this a complaint"):
+        send(loop, CorrectCategory, DISPATCHER, category=CATEGORY, reason="不是投诉")
+    loop.case_id = repair
+    assert send(loop, ClassifyCase, DISPATCHER, category=CATEGORY).state == "classified"
+
+
+@pytest.mark.parametrize(("category", "confidential"), [(GAS, True), ("0601", False)])
+def test_a_grid_worker_cannot_overwrite_an_address_that_she_cannot_read(category, confidential):
+    loop = reported("请来看看", category, confidential=confidential, address="11号楼502")
+    with pytest.raises(Forbidden):
+        send(loop, CorrectPlace, WORKER, address="小广场", reason="地点写错了")
 
 
 def test_the_clerk_who_takes_a_complaint_down_cannot_withdraw_it():

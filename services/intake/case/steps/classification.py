@@ -135,7 +135,7 @@ def _apply_correction(
 
 
 def _category_changes(case: Case, category: Category) -> dict[str, object]:
-    """Return the field changes for a category; a former complaint about staff stays confidential."""
+    """Return the field changes for a category; a former complaint stays confidential. Raises: Invalid."""
     changes: dict[str, object] = {
         "category": category.code,
         "kind": category.kind,
@@ -144,6 +144,11 @@ def _category_changes(case: Case, category: Category) -> dict[str, object]:
     if case.is_complaint:
         changes["confidential_by"] = case.confidential_by or By.DISPATCHER
     if procedure_of(category.code, category.kind, category.urgency) is not Procedure.COMPLAINT:
+        if case.accusation and case.accusation.declared:
+            raise Invalid(
+                "the reporter has made this a complaint; keep that category, and split off any other matter",
+                field="category",
+            )
         changes["accusation"] = None
     return changes
 

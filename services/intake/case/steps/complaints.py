@@ -54,7 +54,10 @@ def flag_report(case: Case, command: ReportCase) -> Case:
     # Whoever takes down a complaint for an unnamed visitor must not get a reporter's hold on it.
     if case.is_relayed and not command.caller and case.channel not in {Channel.APP, Channel.WEB}:
         case = replace(case, reporter_id=None)
-    return replace(case, accusation=Accusation(role=command.accused_role or (found.role if found else None)))
+    role = command.accused_role or (found.role if found else None)
+    # A district may have retired the category of complaints, and then has to use another.
+    is_declared = command.complaint is True and case.is_complaint
+    return replace(case, accusation=Accusation(role=role, declared=is_declared))
 
 
 def name_accused(case: Case, command: NameAccused, principal: Principal, *, now: datetime) -> Outcome:
@@ -70,7 +73,7 @@ def name_accused(case: Case, command: NameAccused, principal: Principal, *, now:
         raise DepartmentAccused
     by = By.INSPECTOR if principal.has(Role.INSPECTOR) else By.DISPATCHER
     outcome = record_event(
-        replace(case, accusation=Accusation(role=role, department=department)),
+        replace(case, accusation=replace(case.accusation or Accusation(), role=role, department=department)),
         Actor(by, now, principal.account),
         step=Step.NAME_ACCUSED,
         emits=CaseConfidentialityChanged,

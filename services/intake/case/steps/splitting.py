@@ -4,6 +4,8 @@ from datetime import datetime
 from typing import NamedTuple
 from uuid import UUID
 
+from msgspec.structs import replace
+
 from chassis.principal import Principal
 from contracts.intake.commands.cases import SplitCase
 from contracts.vocabulary import Evidence
@@ -97,7 +99,7 @@ def second_case(case: Case, second: SecondCase) -> Case:
         updated_at=case.reported_at,
         state_since=case.reported_at,
         split_with=(case.case_id,),
-        accusation=case.accusation or (Accusation() if case.is_complaint else None),
+        accusation=replace(case.accusation or Accusation(), declared=False) if case.is_complaint else None,
         confidential_by=case.confidential_by or (By.DISPATCHER if case.confidential else None),
         **{name: getattr(case, name) for name in _SAME},
     )

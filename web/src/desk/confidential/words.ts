@@ -7,7 +7,7 @@ const zh = {
   complaintReaders: '社区、网格员和被投诉的岗位、部门都看不到这件投诉。',
   complaintRedaction: '承办部门看到的转办稿',
   exclude: '设定回避',
-  staysComplaint: '确属投诉的，请归入“检举控告”；归入其他类别后，社区能看到转办稿。',
+  staysComplaint: '确属投诉的，请归入“检举控告”，社区才看不到；主办部门可以另选。',
   withheld: '您看不到原文，只能看区指导中心写的转办稿。',
   redaction: '部门、社区和网格员看到的转办稿',
   noRedaction: '还没有转办稿。区指导中心写好以前，部门看不到内容。',
@@ -31,7 +31,7 @@ const en: typeof zh = {
   complaintRedaction: 'What the investigating department reads',
   exclude: 'Exclude the accused',
   staysComplaint:
-    'If it is one, classify it as a report of wrongdoing. Under any other category the community reads your version.',
+    'If it is one, classify it as a report of wrongdoing, which the community does not see. You can choose the lead.',
   withheld: 'You cannot read the report itself, only the version that the guidance centre writes.',
   redaction: 'What departments, the community and the grid worker read',
   noRedaction: 'Until the guidance centre has written its version, the department cannot read what this is about.',
