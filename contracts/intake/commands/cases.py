@@ -30,9 +30,7 @@ _AccusedRole = Annotated[
     described("Nobody with this role sees the complaint. The staff of communities never do."),
 ]
 _Address = Annotated[str, words(0, LONGEST_PLACE)]
-_PassReason = Annotated[
-    str, words(1, LONGEST_TEXT, more=", shown on the timeline: why the work passes despite an objection")
-]
+_PassReason = Annotated[str, words(1, LONGEST_TEXT, more=", shown on the timeline: why the work passes")]
 _AfarReason = Annotated[
     str, words(1, LONGEST_TEXT, more=", shown on the timeline: why you check from afar or without a position")
 ]

@@ -189,7 +189,7 @@ export const en: typeof zh = {
     classified: 'Accepted, waiting for the department',
     in_progress: 'The department is working on it',
     suspended: 'On hold',
-    answered: 'Work done, to be checked on site',
+    answered: 'Work done, to be checked',
     checked: 'Check passed, waiting to be rated',
     awaiting_conference: 'With the joint conference',
     closed: 'Closed',

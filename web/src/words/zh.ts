@@ -196,7 +196,7 @@ export const zh = {
     classified: '已受理，等待部门签收',
     in_progress: '部门正在处理',
     suspended: '暂停办理',
-    answered: '部门已处理，等待现场核查',
+    answered: '部门已处理，等待核查',
     checked: '核查通过，等待评价',
     awaiting_conference: '联席会议研究中',
     closed: '已结案',

@@ -27,10 +27,16 @@ const isAtWork = computed(() => {
 
 const found = ref<PhoneRevealed>()
 const asking = attempt()
+/** Local staff can find a reporter who has no phone. They must not be asked about one whose number is withheld. */
+const hasNoPhone = ref(false)
 const show = () =>
   asking.run(
     async () => (found.value = await api.post(url('/department/orders/{order_id}/contact', props.order))),
-    error => error instanceof Problem && error.code === 'reporter_unknown' && (asking.fault = t.anonymous),
+    error => {
+      const code = error instanceof Problem ? error.code : ''
+      hasNoPhone.value = code === 'no_phone'
+      if (code === 'reporter_unknown') asking.fault = t.anonymous
+    },
   )
 watch(
   () => props.order.order_id,
@@ -49,7 +55,7 @@ watch(
     <button v-else type="button" class="button" :disabled="asking.busy" @click="show">{{ t.show }}</button>
     <p v-if="asking.fault" role="alert">{{ asking.fault }}</p>
     <p v-else class="soft">{{ t.recorded }}</p>
-    <div v-if="asking.fault" class="stack"><LocalOffices :place="order.grid" /></div>
+    <div v-if="asking.fault && hasNoPhone" class="stack"><LocalOffices :place="order.grid" /></div>
   </div>
 </template>
 

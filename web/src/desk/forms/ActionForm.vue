@@ -67,7 +67,7 @@ const isPass = props.step === 'pass_check'
 /** The object that the page is about is not asked for again. Its other fields are: a step can change them. */
 const visibleFields = computed(() =>
   form.fields.filter(({ name }) =>
-    isPass && name === 'reason' ? isDisputed.value : !(name.endsWith('_id') && name in props.view),
+    isPass && name === 'reason' ? isDisputed.value || isFromDesk : !(name.endsWith('_id') && name in props.view),
   ),
 )
 const filesIn = form.fields.filter(({ kind }) => kind === 'files').map(({ name }) => name)

@@ -71,7 +71,8 @@ defineExpose({ reveal, press })
     <template #now="{ view: shown }">
       <div v-if="person" class="person">
         <p>{{ t.calling(person.name ?? '') }}</p>
-        <a :href="`tel:${person.phone}`">{{ person.phone }}</a>
+        <a v-if="person.phone" :href="`tel:${person.phone}`">{{ person.phone }}</a>
+        <p v-else>{{ t.noPhone }}</p>
       </div>
       <div v-else-if="steps.has('record_attempt')">
         <button type="button" class="button main" :disabled="sending.busy" @click="reveal">{{ t.call }} <Cap of="t" /></button>

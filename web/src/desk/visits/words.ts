@@ -2,12 +2,13 @@ import { bilingual } from '../../words/words'
 
 const zh = {
   title: '回访',
-  nothing: '没有要回访的。核查通过后会出现在这里。',
+  nothing: '没有要您核实或回访的案件。',
   views: { all: '先到期的在前' },
   tried: (n: number): string => `${n}次未接通`,
   call: '查看电话',
   callHow: '查看会留下记录',
   calling: (name: string): string => `请联系${name}`,
+  noPhone: '没有登记电话。请上门回访，或等上报人自己评价。',
   solved: '问题解决了，打几分？',
   scores: ['很不满意', '不满意', '一般', '满意', '很满意'],
   scoreKey: '解决了，记下分数',
@@ -32,12 +33,13 @@ const zh = {
 
 const en: typeof zh = {
   title: 'Return visits',
-  nothing: 'Nobody to call. Cases appear here once their check has passed.',
+  nothing: 'Nothing to verify, and nobody to call.',
   views: { all: 'Due first' },
   tried: n => (n === 1 ? '1 call unanswered' : `${n} calls unanswered`),
   call: 'Show the number',
   callHow: 'This stays on record',
   calling: name => `Call ${name}`,
+  noPhone: 'No phone is on record. Visit the reporter, or wait for their own rating.',
   solved: 'If solved, how do they rate it?',
   scores: ['Very bad', 'Bad', 'Fair', 'Good', 'Very good'],
   scoreKey: 'Solved, with this score',
