@@ -69,13 +69,15 @@ def _requested_kinds(query: ListMessages) -> About:
 
 
 def preview_texts(database: Database, principal: Principal, _query: PreviewTexts) -> TextPreviews:
-    """Return every message text, filled in with the latest case. Raises: Forbidden."""
+    """Return every message text, filled in with the latest case unless confidential. Raises: Forbidden."""
     if not principal.has(Role.OPERATOR):
         raise Forbidden
     with database.reading() as connection:
         case_id, number, code = repository.latest_case(connection) or _NO_CASE
         category = names(connection, [code]).get(code)
         subject = repository.subjects_of(connection, [case_id]).get(case_id)
+    if subject is not None and subject.confidential:
+        number, category, subject = _NO_CASE[1], None, None
     # An operator may not know the exact place of a case.
     subject = subject and replace(subject, building=None)
     items = []
