@@ -14,7 +14,9 @@ OTHER_OPERATIONS = {
     *FOR_PROGRAMS,
     "bulk",  # the steps that are here, for many cases at once
     "write_entry_of_case",  # the diary, which is not for those who handle the case
-    *("find_nearby_cases", "table_page", "table_ids"),  # searches, which keep nothing
+    # Searches, which keep nothing.
+    *("find_cases", "find_nearby_cases", "search_orders", "table_page", "table_ids"),
+    "propose_erasure",  # typed and confirmed in `tests/e2e/test_erasure.py`
     # Typed and found again in the stories of `steering.py`.
     *("add_order_note", "assign_order", "report_progress", "supervise_order"),
     # Typed in `tests/integration/web/test_supervision_pages.py`.

@@ -18,8 +18,8 @@ THEIRS = "c02-g01"
 WORDS = f"楼道的消防栓没有水, 记号 {a_word()}。"
 NOTE = f"住户希望傍晚来, 记号 {a_word()}。"
 # Who may see everything of the district, and who sees nothing of this community and its departments.
-SEES_ALL = ("dispatcher", "inspector", "archivist", "operator")
-OUTSIDERS = ("resident", "worker-c01-g01", "clerk-c01", "committee-c01", "officer-sfj")
+SEES_ALL = ("dispatcher", "inspector", "archivist")
+OUTSIDERS = ("resident", "worker-c01-g01", "clerk-c01", "committee-c01", "officer-sfj", "operator")
 PAGE = {"limit": 100}
 QUERY = {
     "/cases/nearby": {"grid": THEIRS},

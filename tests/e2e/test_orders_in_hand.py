@@ -62,7 +62,7 @@ def test_the_reporter_of_a_danger_can_be_rung_on_record_while_it_lasts(trail: Tr
 
 
 def test_a_department_that_is_complained_about_asks_through_the_case(trail: Trail) -> None:
-    case_id = trail.report(text="我要投诉城管，路灯报了三次都没有修。")
+    case_id = trail.report(text="城管不作为，路灯报了三次都没有修。")
     order_id = trail.signed(case_id)
     assert contact(trail, order_id) == "phone_withheld"
     trail.take(OFFICER, case_id, "department-question", {"question": "是哪一盏？"})

@@ -25,6 +25,7 @@ PLACES = {
     Role.COMMITTEE: f"committee-{COMMUNITY}",
 }
 LOGINS = {role: PLACES.get(role, role.value) for role in sorted(STAFF)}
+BY_NUMBER = ("/open311/v2/requests/<number>", "/open311/v2/tokens/<token>")
 OUTSIDERS = ("accused department", "guest", "flatmate", "public")
 
 
@@ -111,6 +112,10 @@ def scene(district):
 def test_a_reader_finds_what_the_table_allows_and_nothing_else(scene, reader):
     routes = [each for each in reading_routes() if each.access.signed_in or reader == "public"]
     found, expected = Search(scene, reader).run(routes), set(expected_of(reader))
+    if reader == "public":
+        # Open311 answers whoever has a case's number or token, and repeats the number.
+        for planted in [each for each in found if each.endswith(": number")]:
+            assert [each for each in found.pop(planted) if not each.startswith(BY_NUMBER)] == []
     assert {planted: found[planted] for planted in found.keys() - expected} == {}
     assert found.keys() == expected
     if reader in LOGINS:
