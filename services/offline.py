@@ -18,5 +18,5 @@ def counted_at(done_at: datetime | UnsetType | None, *, after: datetime, now: da
     if not isinstance(done_at, datetime):
         return None
     if done_at.tzinfo is None:
-        raise Invalid(field="done_at")
+        raise Invalid("a time needs a time zone", field="done_at")
     return done_at.astimezone(UTC) if after < done_at <= now <= done_at + LONGEST_AGO else None

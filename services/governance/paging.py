@@ -24,7 +24,7 @@ decode = CURSORS.decode
 def checked_limit(limit: int) -> int:
     """Return a page size if it is within the allowed range. Raises: Invalid."""
     if not 1 <= limit <= LARGEST_PAGE:
-        raise Invalid(field="limit")
+        raise Invalid(f"from 1 to {LARGEST_PAGE}", field="limit")
     return limit
 
 

@@ -63,7 +63,7 @@ def add_note(body: dict[str, Any], case_id: UUID) -> Response:
     """
     to = body.get("to")
     if to is not None and all(each.account_id != to for each in _list_colleagues(case_id).items):
-        raise Invalid("choose somebody of GET /cases/{case_id}/colleagues", field="to")
+        raise Invalid("choose a colleague who can read this case", field="to")
     return answer(
         send_command(notes.AddNote(command_id=command_id(principal().subject), case_id=case_id, **body)),
         status=201,

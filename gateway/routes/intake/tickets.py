@@ -179,4 +179,4 @@ def _pairs(form: dict[str, Any], name: str) -> dict[str, str]:
     try:
         return msgspec.json.decode(form[name], type=dict[str, str])
     except msgspec.DecodeError as error:
-        raise Invalid(field=name) from error
+        raise Invalid("a JSON object of strings is expected", field=name) from error

@@ -176,4 +176,4 @@ def diary_file(query: dict[str, Any]) -> Response:
                 "Cache-Control": "private, no-store",
             }
             return Response(file.getvalue().encode("utf-8-sig"), mimetype="text/csv", headers=headers)
-    raise Invalid(field="since")
+    raise Invalid("too many entries for one file; choose a shorter period", field="since")

@@ -78,7 +78,7 @@ def set_duty_phone(command: commands.SetDutyPhone, uow: UnitOfWork) -> commands.
     if not principal.has(Role.DISPATCHER) and unit != (principal.working_community or principal.department):
         raise Forbidden
     if not _UNIT.fullmatch(unit):
-        raise Invalid(field="unit")
+        raise Invalid("not a valid code", field="unit")
     phone = fit_text(normalize("NFKC", command.phone), "phone", 0, commands.LONGEST_PHONE)
     if not _PHONE.fullmatch(phone):
         raise Invalid("write one number in digits, such as 0353-2296000", field="phone")

@@ -149,7 +149,7 @@ def before_due(facts: GuardInput) -> None:
 def days_fit(facts: GuardInput) -> None:
     """An extension is from one day to the length of the original limit. Raises: DaysInvalid, TooManyDays."""
     if facts.days < 1:
-        raise errors.DaysInvalid(field="days")
+        raise errors.DaysInvalid("ask for at least one day", field="days")
     if facts.days > facts.limit_days:
         unit = "working_days" if facts.in_working_days else "calendar_days"
         raise errors.TooManyDays(at_most=facts.limit_days, unit=unit)
@@ -170,7 +170,7 @@ def suspension_requested(facts: GuardInput) -> None:
 def review_date_valid(facts: GuardInput) -> None:
     """The review is between tomorrow and thirty days ahead. Raises: ReviewInvalid, ReviewTooFar."""
     if facts.review_on is None or facts.today is None or facts.review_on <= facts.today:
-        raise errors.ReviewInvalid(field="review_on")
+        raise errors.ReviewInvalid("choose tomorrow or a later day", field="review_on")
     last = facts.today + LONGEST_SUSPENSION
     if facts.review_on > last:
         raise errors.ReviewTooFar(at_most=last.isoformat())

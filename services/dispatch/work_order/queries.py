@@ -197,7 +197,7 @@ def _case_filters(query: ListOrders) -> dict[str, object]:
     given = {name: getattr(query, name) for name in ("case_id", "number", "category", "community")}
     for name, value in given.items():
         if isinstance(value, str) and "\0" in value:
-            raise Invalid(field=name)
+            raise Invalid("contains a null character", field=name)
     return {name: value for name, value in given.items() if value is not None}
 
 

@@ -225,7 +225,7 @@ def dispatch(
     facts = GuardInput(by=by.role, now=now, assembly=assembly, point=point, further=further)
     row = transition(assembly.state, Step.DISPATCH, facts)
     if not 1 <= number <= MOST_ACTIONS:
-        raise Invalid(f"from 1 to {MOST_ACTIONS}", field="actions")
+        raise Invalid(f"from 1 to {MOST_ACTIONS} actions", field="actions")
     return apply_row(
         assembly, row, agenda=_replace_point(assembly, msgspec.structs.replace(point, dispatched=True))
     )

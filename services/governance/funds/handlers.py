@@ -56,7 +56,7 @@ def record_arrival(command: commands.RecordArrival, uow: UnitOfWork) -> LedgerRe
     if command.amount_fen > missing:
         raise Invalid("more than is still to come for this task", field="amount_fen")
     if not local_day(task.proposed_at) <= (command.day or today) <= today:
-        raise Invalid(field="day")
+        raise Invalid("choose a day between the task's proposal and today", field="day")
     if command.amount_fen == missing:
         uow.store(Tasks).put(task.id, replace(task, paused=False))
     parties = {"giver": department_holder(task.department), "taker": task.community}
@@ -71,7 +71,7 @@ def record_spending(command: commands.RecordSpending, uow: UnitOfWork) -> Ledger
     """
     community = _own_community(uow)
     if (command.fund is Fund.TASK) != (command.task_id is not None):
-        raise Invalid(field="task_id")
+        raise Invalid("name a task for task funds, and for no other fund", field="task_id")
     paid = replace(
         _build_transfer(command, EntryKind.SPENDING, uow, giver=community, taker=PAYEES, fund=command.fund),
         task_id=command.task_id and _load_own_task(command.task_id, uow).id,

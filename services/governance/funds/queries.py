@@ -110,7 +110,7 @@ def _load_accounts(database: Database, query: GetAccounts | GetBooks, *, masked:
         today = local_day(cell_now(connection))
         year = query.year or today.year
         if year not in _YEARS:
-            raise Invalid(field="year")
+            raise Invalid(f"from {_YEARS[0]} to {_YEARS[-1]}", field="year")
         given = {"community": query.code, **_year_bounds(year)}
         ((budget, party),) = direct.rows(connection, _BUDGET, given)
         funds = direct.values(connection, FundStatement, _STATEMENT, given)

@@ -128,7 +128,7 @@ def submit_evidence(hearing: Hearing, files: tuple[Evidence, ...], facts: GuardI
     known = {each.media_id for each in hearing.evidence}
     evidence = (*hearing.evidence, *(each for each in files if each.media_id not in known))
     if not files or len(evidence) > MOST_EVIDENCE:
-        raise Invalid(f"from 1 to {MOST_EVIDENCE}", field="evidence")
+        raise Invalid(f"from 1 to {MOST_EVIDENCE} files", field="evidence")
     return apply_row(hearing, row, evidence=evidence)
 
 

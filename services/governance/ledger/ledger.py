@@ -71,7 +71,7 @@ def is_community(holder: str) -> bool:
 def checked_amount(amount_fen: int) -> int:
     """Return an amount if it is within the allowed range. Raises: Invalid."""
     if not 1 <= amount_fen <= MOST_FEN:
-        raise Invalid(field="amount_fen")
+        raise Invalid(f"more than 0 and at most {MOST_FEN // 100} yuan", field="amount_fen")
     return amount_fen
 
 
@@ -84,7 +84,7 @@ def check_day(day: date, today: date) -> None:
 def budget_by_fund(amount_fen: int, party_percent: int) -> dict[Fund, int]:
     """Split a work budget by fund, rounding the Party-building share up. Raises: Invalid."""
     if not PARTY_PERCENT <= party_percent <= 100:  # noqa: PLR2004 - the whole
-        raise Invalid(field="party_percent")
+        raise Invalid(f"from {PARTY_PERCENT} to 100", field="party_percent")
     party = -(-checked_amount(amount_fen) * party_percent // 100)
     return {fund: part for fund, part in {Fund.WORK: amount_fen - party, Fund.PARTY: party}.items() if part}
 

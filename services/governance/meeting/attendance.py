@@ -32,7 +32,7 @@ def take_attendance_of(
     if meeting is None:
         raise UnknownMeeting("there is no such meeting")
     if not 1 <= command.members <= MOST_MEMBERS:
-        raise AttendanceUnfit(f"from 1 to {MOST_MEMBERS}", field="members")
+        raise AttendanceUnfit(f"from 1 to {MOST_MEMBERS} members", field="members")
     if not 0 <= command.present <= command.members:
         raise AttendanceUnfit("more people present than there are members", field="present")
     if len(set(command.departments)) < len(command.departments):

@@ -256,7 +256,7 @@ def _has_decided(meeting: Meeting, uow: UnitOfWork) -> bool:
 
 def _check_communities(codes: Iterable[str], uow: UnitOfWork) -> None:
     if not all(is_active(uow.connection, each) for each in codes):
-        raise Invalid(field="communities")
+        raise Invalid("there is no such community", field="communities")
 
 
 def _save_meeting(meeting: Meeting, news: MeetingNews, uow: UnitOfWork) -> None:

@@ -75,7 +75,7 @@ def propose(command: ProposeTask, *, department: str, by: UUID, now: datetime) -
         raise Invalid("not a valid amount", field="funding_fen")
     funding_on = command.funding_on or None
     if funding_on is not None and funding_on < local_day(now):
-        raise Invalid(field="funding_on")
+        raise Invalid("choose today or a later day", field="funding_on")
     return Task(
         id=command.task_id,
         department=department,

@@ -28,7 +28,7 @@ def seats_valid(facts: GuardInput) -> None:
         if facts.seats is None or not 1 <= facts.seats <= most:
             raise TooManySeats(field="seats", reason="out_of_range", at_most=most)
     elif facts.seats is not None:
-        raise NoElection(field="seats")
+        raise NoElection("only an election has seats", field="seats")
 
 
 def run_off_valid(facts: GuardInput) -> None:

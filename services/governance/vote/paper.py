@@ -264,7 +264,10 @@ def _validated_entry(vote: Vote, command: SlipEntry, principal: Principal) -> En
         raise SlipsNotTaken(state=vote.state.value, life_cycle=VOTE.name, possible=possible)
     named = command.entitlement_id is not None
     if named == (command.number is not None) or named != (vote.mode is BallotMode.OPEN):
-        raise SlipUnfit(field="entitlement_id" if vote.mode is BallotMode.OPEN else "number")
+        raise SlipUnfit(
+            "an open ballot needs its household, a secret one only its number",
+            field="entitlement_id" if vote.mode is BallotMode.OPEN else "number",
+        )
     if command.scan_sha256 and not _SHA256.fullmatch(command.scan_sha256):
         raise SlipUnfit("64 hex digits", field="scan_sha256")
     if command.choice:

@@ -36,9 +36,9 @@ def log_leaves(database: Database, query: ListLogLeaves) -> LogLeaves:
     """Return leaves from index `since` on. Raises: Invalid."""
     since, limit = query.since, query.limit
     if since < 0:
-        raise Invalid(field="since")
+        raise Invalid("must not be negative", field="since")
     if not 1 <= limit <= MOST_LEAVES:
-        raise Invalid(field="limit")
+        raise Invalid(f"from 1 to {MOST_LEAVES}", field="limit")
     with database.reading() as connection:
         rows = connection.execute(_LEAVES, {"since": since, "limit": limit + 1}).all()
     items = tuple(LogLeaf(index=row[0], case_id=row[1], seal=row[2]) for row in rows[:limit])

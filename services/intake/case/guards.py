@@ -198,7 +198,7 @@ def within_addition_limit(facts: GuardInput) -> None:
 def report_file_named(facts: GuardInput) -> None:
     """The file belongs to the report. Raises: Invalid."""
     if not facts.evidence:
-        raise Invalid(field="media")
+        raise Invalid("this file is not, or no longer, attached here; reload the page", field="media")
 
 
 def in_danger(facts: GuardInput) -> bool:
@@ -376,7 +376,7 @@ def since_the_check(facts: GuardInput) -> None:
     """The attempt to reach the reporter was made after the on-site check. Raises: Invalid."""
     begun, at = facts.waits_since, facts.occurred_at
     if begun is None or at is None or at < begun:
-        raise Invalid(field="at")
+        raise Invalid("choose a time after the result was checked", field="at")
 
 
 def enough_attempts(facts: GuardInput) -> None:
@@ -403,7 +403,7 @@ def by_a_resident(facts: GuardInput) -> None:
 def valid_score(facts: GuardInput) -> None:
     """The score is 1 to 5. Raises: Invalid."""
     if not SCORE_MIN <= facts.score <= SCORE_MAX:
-        raise Invalid(field="score")
+        raise Invalid(f"from {SCORE_MIN} to {SCORE_MAX}", field="score")
 
 
 def closed_recently(facts: GuardInput) -> None:

@@ -247,7 +247,7 @@ def list_cases(database: Database, principal: Principal, query: ListCases) -> Ca
     """
     limit = query.limit
     if not 1 <= limit <= LIMIT_MAX:
-        raise Invalid(field="limit")
+        raise Invalid(f"from 1 to {LIMIT_MAX}", field="limit")
     filters = parse_filters(principal, query, mine=query.mine)
     cursor = CURSORS.decode(query.cursor)
     return _page(database, principal, filters, _page_order(query.order, cursor), cursor=cursor, limit=limit)
@@ -330,7 +330,7 @@ def _wider_page(
 def case_excerpts(database: Database, principal: Principal, query: ListExcerpts) -> CaseExcerpts:
     """Return excerpts of the given cases that the caller may see. Raises: Invalid for too many ids."""
     if len(query.case_ids) > LIMIT_MAX:
-        raise Invalid(field="case_ids")
+        raise Invalid(f"at most {LIMIT_MAX} at a time", field="case_ids")
     with database.reading() as connection:
         cases = reads.cases_of(connection, query.case_ids).values()
         supported = reads.supported_by(connection, principal.account, query.case_ids)
@@ -441,7 +441,7 @@ def _page_order(requested: PageOrder | None, cursor: Cursor | None) -> PageOrder
     if cursor is None:
         return requested or PageOrder.NEWEST
     if requested is not None and requested is not cursor.order:
-        raise Invalid(field="order")
+        raise Invalid("use the same order for every page of a list", field="order")
     return cursor.order
 
 

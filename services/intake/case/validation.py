@@ -16,7 +16,7 @@ _SHA256 = pattern(r"[0-9a-f]{64}")
 def cleaned(value: str, field: str) -> str:
     """Return a text stripped of surrounding whitespace. Raises: Invalid if it contains NUL."""
     if "\0" in value:
-        raise Invalid(field=field)
+        raise Invalid("contains a null character", field=field)
     return value.strip()
 
 
@@ -24,7 +24,7 @@ def checked_address(value: str) -> str:
     """Return a stripped address. Raises: Invalid if it is longer than 200 characters."""
     address = cleaned(value, "address")
     if len(address) > LONGEST_PLACE:
-        raise Invalid(field="address")
+        raise Invalid(f"at most {LONGEST_PLACE} characters", field="address")
     return address
 
 
@@ -34,7 +34,7 @@ def checked_instant(value: datetime, field: str, *, now: datetime) -> datetime:
     Raises: Invalid if it has no time zone.
     """
     if value.tzinfo is None:
-        raise Invalid(field=field)
+        raise Invalid("a time needs a time zone", field=field)
     return now if now < value <= now + CLOCK_TOLERANCE else value
 
 
@@ -43,7 +43,7 @@ def checked_point(value: Point | None) -> Point | None:
     if value is None or not (value.longitude_deg or value.latitude_deg):
         return None
     if not (abs(value.longitude_deg) <= 180 and abs(value.latitude_deg) <= 90):  # noqa: PLR2004 - degrees
-        raise Invalid(field="point")
+        raise Invalid("this is no position; choose the place on the map", field="point")
     return value
 
 
@@ -52,7 +52,7 @@ def checked_evidence(files: Iterable[Evidence]) -> tuple[Evidence, ...]:
     evidence = tuple(files)
     ids = {each.media_id for each in evidence}
     if len(evidence) > EVIDENCE_MAX or len(ids) < len(evidence):
-        raise Invalid(field="evidence")
+        raise Invalid(f"at most {EVIDENCE_MAX} files, each only once", field="evidence")
     if not all(_SHA256.fullmatch(each.sha256) for each in evidence):
-        raise Invalid(field="evidence")
+        raise Invalid("a hash is 64 hexadecimal digits", field="evidence")
     return evidence

@@ -49,7 +49,7 @@ def propose(command: ProposeErasure, uow: UnitOfWork) -> ErasureReceipt:
     case, principal = load_for_command(uow, command.case_id), uow.principal
     _authorize(principal, case)
     if command.cause not in CAUSES:
-        raise Invalid(field="cause")
+        raise Invalid("not one of the choices", field="cause")
     erasure = Erasure(
         erasure_id=command.erasure_id,
         case_id=case.case_id,

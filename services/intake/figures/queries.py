@@ -154,9 +154,9 @@ def ranking(database: Database, query: RankCommunities) -> views.Ranking:
     """Return the communities ranked by one rate. Raises: Invalid."""
     figure = _parse_figure(query.figure)
     if figure not in RANKED:
-        raise Invalid(field="figure")
+        raise Invalid("not one of the choices", field="figure")
     if query.minimum_volume < 0:
-        raise Invalid(field="minimum_volume")
+        raise Invalid("must not be negative", field="minimum_volume")
     found = _load_figures(database, Scope.COMMUNITY, query)
     return ranking_of(found, figure, minimum_volume=query.minimum_volume)
 
@@ -190,7 +190,7 @@ def figure_cases(database: Database, principal: Principal, query: ListFigureCase
         raise Forbidden
     group, limit = query.group, query.limit
     if not 1 <= limit <= PAGE_MAX:
-        raise Invalid(field="limit")
+        raise Invalid(f"from 1 to {PAGE_MAX}", field="limit")
     scope, formula = _parse_scope(query.scope), _parse_formula(query.figure)
     after = _CURSORS.decode(query.cursor)
     with database.reading() as connection:
@@ -269,21 +269,21 @@ def _parse_scope(name: str) -> Scope:
     try:
         return Scope(name)
     except ValueError as error:
-        raise Invalid(field="scope") from error
+        raise Invalid("not one of the choices", field="scope") from error
 
 
 def _parse_formula(name: str) -> Formula:
     try:
         return formula_of(name)
     except ValueError as error:
-        raise Invalid(field="figure") from error
+        raise Invalid("not one of the choices", field="figure") from error
 
 
 def _parse_figure(name: str) -> Figure:
     try:
         return Figure(name)
     except ValueError as error:
-        raise Invalid(field="figure") from error
+        raise Invalid("not one of the choices", field="figure") from error
 
 
 def _requested_period(query: GetFigures | RankCommunities | ListFigureCases, *, today: date) -> Period:
@@ -291,7 +291,7 @@ def _requested_period(query: GetFigures | RankCommunities | ListFigureCases, *, 
     end = query.until or today + timedelta(days=1)
     begin = query.since or end - HALF_A_YEAR
     if not timedelta() < end - begin <= LONGEST:
-        raise Invalid(field="until")
+        raise Invalid(f"the period must end after it begins, within {LONGEST.days} days", field="until")
     return Period(begin, end)
 
 

@@ -40,7 +40,7 @@ def review_period(database: Database, principal: Principal, query: ReviewPeriod)
     if not visibility_of(principal).district:
         raise Forbidden
     if not 0 < (query.until - query.since).days <= LONGEST_DAYS:
-        raise Invalid(field="until")
+        raise Invalid(f"the period must end after it begins, within {LONGEST_DAYS} days", field="until")
     period = Period(query.since, query.until)
     with database.reading() as connection:
         now = cell_now(connection)

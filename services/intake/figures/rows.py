@@ -60,7 +60,7 @@ _TOTALS = sa.text(
 def figure_rows(database: Database, query: ListFigureRows) -> FigureRows:
     """Return what each case of a period adds to the figures. Raises: Invalid."""
     if not 0 < (query.until - query.since).days <= LONGEST_DAYS:
-        raise Invalid(field="until")
+        raise Invalid(f"the period must end after it begins, within {LONGEST_DAYS} days", field="until")
     period = Period(query.since, query.until)
     with database.reading() as connection:
         found = connection.execute(_ROWS, {"now": cell_now(connection), **period._asdict()})

@@ -157,9 +157,9 @@ def current_cases(database: Database, principal: Principal, query: ListCurrentCa
     if not visibility_of(principal).district:
         raise Forbidden
     if not 1 <= query.limit <= LIMIT_MAX:
-        raise Invalid(field="limit")
+        raise Invalid(f"from 1 to {LIMIT_MAX}", field="limit")
     if query.due not in (None, "late", "today"):
-        raise Invalid(field="due")
+        raise Invalid("not one of the choices", field="due")
     after = _CURSORS.decode(query.cursor)
     with database.reading() as connection:
         now = cell_now(connection)

@@ -23,7 +23,7 @@ def decide_problem(message: commands.DecideProblem, uow: UnitOfWork) -> ProblemR
     is_resolved = message.step == ProblemStep.RESOLVED
     problem = _load(uow, message.problem_id, (Role.DISPATCHER,) if is_resolved else _DECIDERS)
     if message.step not in commands.DECISIONS:
-        raise Invalid(field="step")
+        raise Invalid("not one of the choices", field="step")
     if is_resolved != (message.result_id is not None):
         raise Invalid("name the resolution's case with `resolved`, and only then", field="result_id")
     return _save(uow, decide(problem, _decision(uow, ProblemStep(message.step), message.result_id)))

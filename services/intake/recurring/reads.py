@@ -62,7 +62,7 @@ def summaries(
 ) -> list[ProblemSummary]:
     """Return a page of problems, and the first of the next page. Raises: Invalid."""
     if query.view not in _VIEWS:
-        raise Invalid(field="view")
+        raise Invalid("not one of the choices", field="view")
     return _read(connection, principal, _VIEWS[query.view], limit=query.limit + 1, offset=query.offset)
 
 

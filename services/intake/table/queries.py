@@ -60,7 +60,7 @@ class _Shown(NamedTuple):
 def table_page(database: Database, principal: Principal, query: GetTablePage) -> TablePage:
     """Return a page of a view, and its totals. Raises: Forbidden, Invalid."""
     if not 1 <= query.limit <= LIMIT_MAX or query.offset < 0:
-        raise Invalid(field="limit")
+        raise Invalid(f"from 1 to {LIMIT_MAX}", field="limit")
     with database.snapshot() as connection:
         selection = selection_of(connection, principal, query, now=cell_now(connection))
         counts = dict(_read(connection, _IDS, selection, limit=query.limit, offset=query.offset))
@@ -95,7 +95,7 @@ def table_ids(database: Database, principal: Principal, query: ListTableIds) -> 
 def exported_cases(database: Database, principal: Principal, query: ListExportedCases) -> ExportedCases:
     """Return those of the given cases that the caller may see, with their whole text. Raises: Invalid."""
     if len(query.case_ids) > EXPORTED_AT_ONCE:
-        raise Invalid(field="case_ids")
+        raise Invalid(f"at most {EXPORTED_AT_ONCE} at a time", field="case_ids")
     with database.reading() as connection:
         shown = list(_shown_cases(connection, principal, query.case_ids))
     return ExportedCases(items=tuple(ExportedCase(**_fields(ExportedCase, each)) for each in shown))

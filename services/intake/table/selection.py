@@ -132,7 +132,7 @@ def _standing_conditions(query: TableQuery[Any]) -> list[str]:
         terms += [OPEN, "c.lead = %(department)s AND c.state = ANY(%(with_department)s)"]
     if query.due is not None:
         if query.due not in _DUE:
-            raise Invalid(field="due")
+            raise Invalid("not one of the choices", field="due")
         terms += [OPEN, _DUE[query.due]]
     return terms
 
@@ -161,7 +161,7 @@ def _figure_query(query: TableQuery[Any], figure: str) -> ListFigureCases:
 def _order(query: TableQuery[Any]) -> str:
     """Return the sort keys; cases that are equal in the chosen column stand newest first."""
     if query.sort is not None and query.sort not in _SORT_KEYS:
-        raise Invalid(field="sort")
+        raise Invalid("not one of the choices", field="sort")
     way = "DESC" if query.descending else "ASC"
     by_time = way if query.sort == "reported" else "DESC"
     keys = [f"{key} {way} NULLS LAST" for key in _SORT_KEYS[query.sort or "reported"]]

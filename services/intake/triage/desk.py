@@ -69,7 +69,7 @@ def list_triage(database: Database, principal: Principal, query: ListTriage) -> 
     if not principal.has(*roles_of(Step.CLASSIFY, State.REPORTED)):
         raise Forbidden
     if not 1 <= query.limit <= LIMIT_MAX:
-        raise Invalid(field="limit")
+        raise Invalid(f"from 1 to {LIMIT_MAX}", field="limit")
     behind = CURSORS.decode(query.cursor)
     order = _page_order(query.order, behind)
     suggester = suggester_of(database)
@@ -100,12 +100,12 @@ def list_triage(database: Database, principal: Principal, query: ListTriage) -> 
 def _page_order(requested: str | None, behind: TriageCursor | None) -> PageOrder:
     """Return the sort order of a page, which must match the cursor's sort order. Raises: Invalid."""
     if requested not in (None, PageOrder.OLDEST, PageOrder.DUE):
-        raise Invalid(field="order")
+        raise Invalid("not one of the choices", field="order")
     if behind is None:
         return PageOrder(requested or PageOrder.OLDEST)
     cursor_order = PageOrder.OLDEST if behind.due_at is None else PageOrder.DUE
     if requested not in (None, cursor_order):
-        raise Invalid(field="order")
+        raise Invalid("use the same order for every page of a list", field="order")
     return cursor_order
 
 

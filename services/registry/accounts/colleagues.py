@@ -66,7 +66,7 @@ def name_colleagues(database: Database, principal: Principal, query: NameColleag
     """Return the names of the given staff accounts, skipping unknown ids. Raises: Forbidden, Invalid."""
     _check_staff(principal)
     if len(query.account_ids) > MOST_NAMED:
-        raise Invalid(field="account_ids")
+        raise Invalid(f"at most {MOST_NAMED} at a time", field="account_ids")
     with database.reading() as connection:
         return _colleagues_view(staff_reads.accounts_of(connection, query.account_ids))
 

@@ -57,7 +57,7 @@ def _address(channel: Channel, typed: str, own: str | None) -> str:
         return own
     if channel is Channel.EMAIL:
         if not is_address(typed.strip()):
-            raise Invalid(field="email")
+            raise Invalid("no e-mail address", field="email")
         return typed.strip()
     phone = parse_phone(typed, demo=True)
     return phone if channel is Channel.SMS else f"tel:{phone}"

@@ -118,7 +118,7 @@ def record_election(command: asks.RecordElection, uow: UnitOfWork) -> Reorganisa
         if not (
             before and after and is_affected(before, units, on) and unit_of(after, on) == command.community
         ):
-            raise Invalid(field="members")
+            raise Invalid("choose staff whom the plan places in this community", field="members")
     return save(recorded, uow)
 
 

@@ -196,7 +196,7 @@ def record_election(
     if before.elected_on is not None and reorganisation.done is not None:
         raise Conflict(field="body")
     if not (reorganisation.consulted_until or date.min) <= command.elected_on <= facts.today:
-        raise Invalid(field="elected_on")
+        raise Invalid("choose a day between the end of the consultation and today", field="elected_on")
     document = fit_text(command.document, "document", _SHORTEST, _LONGEST)
     held = replace(before, elected_on=command.elected_on, document=document)
     elections = tuple(held if each is before else each for each in reorganisation.elections)
@@ -210,12 +210,12 @@ def record_election(
 
 def _members_after_election(reorganisation: Reorganisation, command: asks.RecordElection) -> dict[UUID, str]:
     if bool(command.members) != (command.body is ElectedBody.COMMITTEE):
-        raise Invalid(field="members")
+        raise Invalid("name the members of a committee, and of no other body", field="members")
     if not command.members:
         return reorganisation.members
     others = {key: code for key, code in reorganisation.members.items() if code != command.community}
     if others.keys() & set(command.members):
-        raise Invalid(field="members")
+        raise Invalid("one of them was elected in another community", field="members")
     return others | dict.fromkeys(command.members, command.community)
 
 
@@ -254,7 +254,7 @@ def sign_handover(
     if item is None or (facts.by is not Actor.DISPATCHER and item.heir not in communities):
         raise NotFound
     if not (reorganisation.consulted_until or date.min) <= command.day <= facts.today:
-        raise Invalid(field="day")
+        raise Invalid("choose a day between the end of the consultation and today", field="day")
     signed = replace(
         item,
         giver=fit_text(command.giver, "giver", _SHORTEST, _LONGEST_NAME),

@@ -8,7 +8,7 @@ from zipfile import ZipFile
 import pytest
 
 import gateway.media
-from contracts.details import SENTENCES
+from contracts.translations import SENTENCES
 from tests.component.gateway.cell import Cell
 from tests.component.gateway.pictures import a_photo
 

@@ -73,5 +73,6 @@ def test_an_english_sentence_is_translated_or_replaced_by_what_the_fields_tell()
     assert detail_of("invalid", "many reports are arriving; try again", {"field": "phone"}, chinese=True) == (
         "正在提交的人较多，请稍后再试"
     )
-    assert detail_of("invalid", "from 1 to 7", {"field": "days"}, chinese=True) == "天数：有误"
+    assert detail_of("invalid", "from 1 to 7", {"field": "days"}, chinese=True) == "天数应在1到7之间"
+    assert detail_of("invalid", "as an older version put it", {"field": "days"}, chinese=True) == "天数：有误"
     assert detail_of("invalid", "from 1 to 7", {"field": "days"}, chinese=False) == "from 1 to 7"

@@ -74,7 +74,7 @@ def parse_filters(principal: Principal, request: ListCases | ExportFilters, *, m
     is_handed = isinstance(request, ListCases) and request.handed_over
     since, until = request.since or None, request.until or None
     if since is not None and until is not None and since >= until:
-        raise Invalid(field="until")
+        raise Invalid("the period must end after it begins", field="until")
     return Filters(
         state=_parse_state(request.state),
         community=_parse_code(request.community, "community"),
@@ -107,18 +107,18 @@ def _parse_state(value: str | None) -> State | None:
     try:
         return State(value)
     except ValueError as error:
-        raise Invalid(field="state") from error
+        raise Invalid("not one of the choices", field="state") from error
 
 
 def _parse_street(name: str | None) -> str | None:
     if name is not None and not is_words(name, _LONGEST_STREET):
-        raise Invalid(field="street")
+        raise Invalid("not one of the choices", field="street")
     return name
 
 
 def _parse_code(value: str | None, field: str) -> str | None:
     if value is not None and not is_code(value):
-        raise Invalid(field=field)
+        raise Invalid("not a valid code", field=field)
     return value
 
 

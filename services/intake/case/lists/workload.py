@@ -147,7 +147,7 @@ def condition_of(
     Raises: Invalid.
     """
     if count not in _CONDITIONS:
-        raise Invalid(field="work")
+        raise Invalid("not one of the choices", field="work")
     since, until = _requested_period(query, today=local_day(now))
     begin, end = first_moment(since), first_moment(until)
     if until <= local_day(now):
@@ -183,7 +183,7 @@ def _requested_period(query: GetWorkload, *, today: date) -> tuple[date, date]:
     until = query.until or today + timedelta(days=1)
     since = query.since or until - A_WEEK
     if not timedelta() < until - since <= LONGEST:
-        raise Invalid(field="until")
+        raise Invalid(f"the period must end after it begins, within {LONGEST.days} days", field="until")
     return since, until
 
 

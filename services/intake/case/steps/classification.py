@@ -155,7 +155,7 @@ def _category_changes(case: Case, category: Category) -> dict[str, object]:
 
 def _check_departments(case: Case, category: Category, lead: str, co_handlers: tuple[str, ...]) -> None:
     if lead in co_handlers or len(set(co_handlers)) < len(co_handlers):
-        raise Invalid(field="co_handlers")
+        raise Invalid("name each department once, as the lead or as a co-handler", field="co_handlers")
     restriction = msgspec.structs.replace(case, **_category_changes(case, category)).restriction
     if case.state in UNRESOLVED and any(map(restriction.bars, (lead, *co_handlers))):
         raise DepartmentAccused

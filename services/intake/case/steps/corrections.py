@@ -59,7 +59,7 @@ def _corrected_place(case: Case, command: CorrectPlace, point: Point | None) -> 
     former = "" if case.building is None else case.building.name.zh
     if command.building:
         if not command.found_place:
-            raise Invalid(field="building")
+            raise Invalid("this building is not found; choose it from the list", field="building")
         rest = case.address.removeprefix(former).strip() if typed is None else typed
         return {**placed(command.found_place, rest, point or case.point), "grid": grid}
     address = case.address if typed is None else typed
@@ -169,7 +169,7 @@ def _removable(case: Case, documents: tuple[Document, ...], media_id: UUID) -> D
     own = [each for each in documents if (each.stage, each.cycle) == (Stage.RESULT, case.cycle)]
     wrong = next((each for each in own if each.media_id == media_id), None)
     if wrong is None:
-        raise Invalid(field="media")
+        raise Invalid("this file is not, or no longer, attached here; reload the page", field="media")
     left = {each.kind for each in own if each != wrong}
     if wrong.kind is MediaKind.PHOTO and case.kind in VISIBLE_KINDS and MediaKind.PHOTO not in left:
         raise EvidenceMissing(missing="photo")

@@ -74,7 +74,7 @@ def report(command: ReportCase, principal: Principal, context: ReportContext, *,
     # A caller cannot see whether the box was ticked.
     is_confidential |= by in _FOR_OTHERS and asks_for_secrecy(command.text, command.address)
     if command.channel is Channel.MEETING:
-        raise Invalid(field="channel")
+        raise Invalid("not one of the choices", field="channel")
     evidence = validation.checked_evidence(command.evidence)
     category = context.category
     facts = GuardInput(
@@ -127,7 +127,7 @@ def _reporter_id(command: ReportCase, principal: Principal, by: By) -> UUID:
     if not command.caller:
         return account
     if by not in _FOR_OTHERS:
-        raise Invalid(field="caller")
+        raise Invalid("only the hotline and the window report for somebody else", field="caller")
     return command.caller
 
 

@@ -32,7 +32,7 @@ def set_switch(change: SetAutomaticDispatch, uow: UnitOfWork) -> AutomaticReceip
     if not uow.principal.has(Role.DISPATCHER):
         raise Forbidden
     if change.precision_percent not in PRECISIONS:
-        raise Invalid(field="precision_percent")
+        raise Invalid("not one of the choices", field="precision_percent")
     latest = uow.store(Settings).lock_latest()
     saved = AutomaticSetting(
         version=latest.version + 1 if latest else 1,

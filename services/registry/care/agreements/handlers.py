@@ -33,7 +33,7 @@ def draft(command: asks.DraftAgreement, uow: UnitOfWork) -> AgreementReceipt:
     """
     community = own_community(uow.principal)
     if command.ends_on < max(command.starts_on, local_day(uow.now)):
-        raise Invalid(field="ends_on")
+        raise Invalid("it must not end before it begins, or before today", field="ends_on")
     in_term = all(command.starts_on <= each.due_on <= command.ends_on for each in command.pledges)
     if not in_term or not 1 <= len(command.pledges) <= asks.MOST_PLEDGES:
         raise Invalid("each promise is due within the term", field="pledges")

@@ -27,7 +27,7 @@ def save_listing(command: SaveListing, uow: UnitOfWork) -> ListingReceipt:
     """Add or correct a directory entry. Raises: Forbidden, NotFound, Invalid, TextTooShort, TextTooLong."""
     community = own_community(uow.principal)
     if sum(each is not None for each in (command.facility, command.premises, command.provider)) != 1:
-        raise Invalid(field="facility")
+        raise Invalid("describe one facility, room or provider at a time", field="facility")
     entry = StoredListing(
         listing_id=command.listing_id
         if command.replaces is None
@@ -54,7 +54,7 @@ def _validate_credit_code(typed: str) -> str:
     if -1 in (*values, check) or (sum(value * 3**at for at, value in enumerate(values)) + check) % len(
         _CHARACTERS
     ):
-        raise Invalid(field="credit_code")
+        raise Invalid("compare the 18 characters of the credit code with the licence", field="credit_code")
     return code
 
 

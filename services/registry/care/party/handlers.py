@@ -59,7 +59,7 @@ def save_unit(command: asks.SavePartyUnit, uow: UnitOfWork) -> PartyReceipt:
     tiers = repository.tiers(uow.connection, community, [each for each in places if is_code(each)])
     kinds = set(tiers.values())
     if len(tiers) < len(places) or len(kinds) > 1 or not kinds <= {Tier.GRID, Tier.BUILDING}:
-        raise Invalid(field="places")
+        raise Invalid("choose either grids or buildings of this community", field="places")
     if command.replaces is not None:
         own = (
             repository.units(uow.connection, Tier(each))[community]
@@ -68,7 +68,7 @@ def save_unit(command: asks.SavePartyUnit, uow: UnitOfWork) -> PartyReceipt:
         if all(unit.unit_id != command.replaces for each in own for unit in each):
             raise NotFound
     elif not places:
-        raise Invalid(field="places")
+        raise Invalid("choose either grids or buildings of this community", field="places")
     name = fit_text(command.name, "name", _SHORTEST, 60)
     uow.store(PartyUnits).append(
         PartyUnit(command.replaces or command.unit_id, name, community, places, local_day(uow.now))
@@ -141,7 +141,7 @@ def record_service(command: asks.RecordPartyService, uow: UnitOfWork) -> PartyRe
     """
     offer = _load_offer(command.offer_id, OfferState.ACTIVE, "record", uow)
     if command.day > local_day(uow.now) or not 1 <= command.minutes <= _MINUTES_A_DAY:
-        raise Invalid(field="day")
+        raise Invalid("choose a day up to today, and at most 24 hours", field="day")
     done = PartyService(
         day=command.day, what=fit_text(command.what, "what", _SHORTEST, 100), minutes=command.minutes
     )

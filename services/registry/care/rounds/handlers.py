@@ -84,7 +84,7 @@ def take_errand(command: TakeErrand, uow: UnitOfWork) -> CommitmentReceipt:
     if home.household is None:
         raise UnknownHousehold(household=command.household)
     if command.person_id is not None and residents.home_of(uow.connection, command.person_id) != home:
-        raise Invalid(field="person_id")
+        raise Invalid("this person does not live in this household", field="person_id")
     at = counted_at(command.done_at, after=uow.now - LONGEST_AGO, now=uow.now) or uow.now
     return save(decisions.take_errand(command, home, by=by, now=at), uow)
 

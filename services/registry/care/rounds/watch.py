@@ -44,11 +44,11 @@ def agree(command: AgreeWatch, home: Home, *, kin: Collection[UUID], by: Carer, 
     """
     row = transition(None, Step.AGREE, GuardInput(by=by.role, kind=Kind.WATCH, signed=command.signed))
     if len({*command.neighbours} - {command.person_id}) != _PAIR:
-        raise Invalid(field="neighbours")
+        raise Invalid("choose two neighbours other than the person", field="neighbours")
     if not command.weekdays or not _WEEKDAYS.issuperset(command.weekdays):
-        raise Invalid(field="weekdays")
+        raise Invalid("choose at least one day of the week", field="weekdays")
     if command.hour not in _HOURS:
-        raise Invalid(field="hour")
+        raise Invalid(f"choose an hour from {_HOURS[0]} to {_HOURS[-1]}", field="hour")
     agreed = new_commitment(
         command.commitment_id,
         home,
@@ -96,7 +96,7 @@ def away(commitment: Commitment, *, until: date, by: Carer, at: datetime) -> Com
     """外出: pause a watch while the person is away. Raises: Forbidden, IllegalTransition, Invalid."""
     row, today = row_for(commitment, Step.AWAY, by.role), local_day(at)
     if not today <= until <= today + _LONGEST_AWAY:
-        raise Invalid(field="until")
+        raise Invalid(f"choose a day within the next {_LONGEST_AWAY.days} days", field="until")
     if _is_outdated(commitment, today):
         return commitment
     paused = _schedule_next_sign(commitment, row.target, after=until)

@@ -177,7 +177,7 @@ def record_hours(command: RecordHours, uow: UnitOfWork) -> CommitmentReceipt:
     if by.role is not Role.CLERK and by.account_id != task.organiser:
         raise Forbidden
     if any(each.person_id not in task.helpers for each in command.given):
-        raise Invalid(field="given")
+        raise Invalid("record time only for those who took the task", field="given")
     day = min(task.due_on, local_day(done_at))
     for each in command.given:
         uow.store(Services).append(

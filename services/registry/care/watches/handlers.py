@@ -80,7 +80,7 @@ def _relatives_with_phone(phone: str | None, uow: UnitOfWork) -> Collection[UUID
     indexes = person_settings().vault.person_indexes(parse_phone(phone, demo=True), column="phone")
     found = phone_holders(uow.connection, b"".join(indexes))
     if not found:
-        raise Invalid(field="kin_phone")
+        raise Invalid("nobody is registered with this number; register the relative first", field="kin_phone")
     return found
 
 

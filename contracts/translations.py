@@ -1,0 +1,476 @@
+"""The Chinese for the English sentences of refusals. Pure.
+
+`{}` stands for a number, a code or a list of them, and `{field}` for the name of the refused field.
+"""
+
+import re
+
+SENTENCES = {
+    "3 to 64 of a-z, 0-9, dot, dash and underscore": (
+        "账号应为3到64位，只能用小写字母、数字、点、短横线和下划线"
+    ),
+    "32 random bytes, as 64 hex digits": "随机数应为64位十六进制数",
+    "64 hex digits": "应为64位十六进制数",
+    "a browser's session is used from its own pages alone": "请直接打开本系统的页面再操作",
+    "a candidate cannot hold a mandate": "候选人不能受托投票",
+    "a candidate has to be on the roll": "候选人须在选民名册上",
+    "a candidate's code has lower-case letters, digits and hyphens": "候选人代码只用小写字母、数字和连字符",
+    "a community or a grid has this code already": "已有社区或网格用了这个编码，请核对行政区划代码",
+    "a complaint about staff is merged only with another about the same people": (
+        "对工作人员的投诉只能与投诉对象相同的投诉并案"
+    ),
+    "a department can only list its own orders": "只能查看本部门的工单",
+    "a dispatcher or an inspector who has not proposed it must decide": "须由申请人以外的调度员或督查员复核",
+    "a district's code has six digits, such as 110101": "行政区划代码是6位数字，如110101",
+    "a hash is 64 hexadecimal digits": "文件的校验值应为64位十六进制数",
+    "a JSON object of strings is expected": "应为各项都是字符串的 JSON 对象",
+    "a mandate is written: add its scan": "委托须有书面材料，请附上扫描件",
+    "a name, a phone or an identity number": "请输入姓名、手机号或证件号",
+    "a new one needs this": "新增时必须填写这一项",
+    "a promise has a day": "答应的事和办好的日期要一起填写",
+    "a random UUID, version 4": "选票编号应为随机生成的第4版 UUID",
+    "a reorganisation has ended it; only another one can undo that": (
+        "它已因区划调整撤销，只能通过新的区划调整恢复"
+    ),
+    "a report of wrongdoing is always confidential": "检举控告一律保密，不能取消",
+    "a rescue needs a rescue category; to call it off, dismiss the danger": (
+        "救援案件只能改为其他救援类别；不再需要救援的，请点“不是危险”"
+    ),
+    "a residence cannot begin in the future": "入住日期不能晚于今天",
+    "a resolution needs an account that is responsible for it": "请用本人账号登录后记录决议",
+    "a return needs one, of at most {} characters": "退回须写明职责依据，最多{}个字",
+    "a run-off has the place and the electors of its election": "另行选举的地点和选民须与原选举相同",
+    "a run-off takes over its candidates; name nobody": "另行选举沿用上次的候选人，不用再填写",
+    "a third member of staff has to resolve it": "须由第三名工作人员核定",
+    "a time needs a time zone": "时间须带时区",
+    "a visit is one to a household": "请选择走访的住户",
+    "a window code cannot change an earlier report; make a new report, or sign in by phone": (
+        "用窗口登录码不能改动以前的上报；有新情况或危险请重新上报，也可以用手机验证码登录后办理"
+    ),
+    "a window code only lets you report and follow reports; sign in by phone, or ask at the window": (
+        "用窗口登录码登录，只能上报和查看办理进展；其他事项请用手机验证码登录，或到社区服务中心办理"
+    ),
+    "a word or a number": "请输入楼栋名称或门牌号",
+    "addresses end with the format, xml or json": "地址须以格式结尾：xml 或 json",
+    "already made, or too many": "这条异议已提交过，或异议数量已达上限",
+    "already recorded, or too many": "这条意见已记录过，或意见数量已达上限",
+    "an election has one to nine seats": "选举名额为一至九名",
+    "an emblem is a PNG file of at most 512 by 512 pixels and 512 KB": (
+        "标志须是 PNG 图片，最大512×512像素、512 KB"
+    ),
+    "an Idempotency-Key has 1 to 255 visible ASCII characters": (
+        "Idempotency-Key 应为1到255个可见的 ASCII 字符"
+    ),
+    "an open ballot needs its household, a secret one only its number": (
+        "记名选票请选择住户，无记名选票只填编号"
+    ),
+    "an upload needs a Content-Length": "上传须带 Content-Length",
+    "another file is being imported; try again in a minute": "正在导入另一个文件，请过一分钟再试",
+    "another number is on record; check your typing, then ask the community why": (
+        "与登记的号码不一致；请检查输入，确实不符的请向社区查明原因"
+    ),
+    "another request continues this upload": "这个文件正在别处上传",
+    "ask an inspector or dispatcher who has no part in this change or this community": (
+        "请由未经手此次变更、也不在该社区任职的督查员或调度员核实"
+    ),
+    "ask for at least one day": "至少申请1天",
+    "at least one": "请至少选一项",
+    "at least one role, each once": "请至少选一个角色，不能重复",
+    "at least one; close the account of somebody who has left": "请至少保留一项任职；已离职的请停用账号",
+    "at least {} characters": "至少{}个字",
+    "at most {} at a time": "一次最多{}个",
+    "at most {} characters": "{field}最多{}个字",
+    "at most {} days ahead": "请选择今后{}天以内的日期",
+    "at most {} files": "最多{}个文件",
+    "at most {} files, each only once": "最多{}个文件，不能重复",
+    "at most {} MB": "最大{} MB",
+    "at most {} million pixels": "照片最多{}00万像素",
+    "begin again": "请重新绑定",
+    "choose 1 to {}, each only once": "请选1到{}人，不能重复",
+    "choose a colleague": "请选择一位同事",
+    "choose a colleague who can read this case": "请从能查看此案的同事中选择",
+    "choose a day between the end of the consultation and today": "请选择从征求意见结束到今天之间的日期",
+    "choose a day between the task's proposal and today": "请选择从事项申请当天到今天之间的日期",
+    "choose a day up to today, and at most 24 hours": "日期不能晚于今天，时长应在24小时以内",
+    "choose a day within the next {} days": "请选择从今天起{}天以内的日期",
+    "choose a time after the notice is given": "请把时间定在发出通知以后",
+    "choose a time after the result was checked": "回访时间不能早于核查时间",
+    "choose an end within the next thirty days": "请把截止时间定在今后三十天以内",
+    "choose an hour from {} to {}": "请选择{}点到{}点之间的时间",
+    "choose at least one day of the week": "每周请至少选一天",
+    "choose doorways, buildings or grids of your own community": "请选择本社区的单元、楼栋或网格",
+    "choose either grids or buildings of this community": "请选择本社区的网格或楼栋，两者不能混选",
+    "choose one of the options": "请从选项中选一个",
+    "choose one of the two values that the standard has for status": "status 只能填写标准规定的两个值之一",
+    "choose some of the problem's cases, but not all": "请选择要分出的案件，不能全选",
+    "choose somebody who is registered in this household": "请选择登记在这一户的人",
+    "choose somebody who works in your department today": "请选择本单位在岗的同事",
+    "choose staff whom the plan places in this community": "请选择按方案安排到本社区的工作人员",
+    "choose today or a later day": "请选今天或以后的日期",
+    "choose today or an earlier day of this year or last": "请选今天，或今年、去年已过去的某一天",
+    "choose tomorrow or a later day": "{field}最早是明天",
+    "choose two neighbours other than the person": "请选择两位邻居，不能是本人",
+    "close this place and add another instead": "请停用这个地点，再新增一个",
+    "codes cannot be sent here; please go to the community service centre": (
+        "暂时不能发送验证码，请到社区服务中心领取窗口登录码"
+    ),
+    "comments end by the effective day": "征求意见须在生效日期前结束",
+    "compare the 18 characters of the credit code with the licence": "请对照证照核对18位统一社会信用代码",
+    "contains a null character": "{field}含有无法保存的字符，请删掉后重新输入",
+    "copy 2 to 200 characters of the case, or choose one of its files": (
+        "请照抄案件中的2至200个字，或选择本案的一个文件"
+    ),
+    "describe one facility, room or provider at a time": "设施、用房和服务机构一次只能登记一项",
+    "description and media_url have at most 5,000 characters": "description 和 media_url 合计最多5000字",
+    "each channel once": "通知方式不能重复",
+    "each file only once": "同一个文件不能重复添加",
+    "each once": "{field}不能重复",
+    "each promise is due within the term": "每个事项的期限须在协议期内",
+    "elections and recalls are secret": "选举和罢免须无记名投票",
+    "end_date is after start_date, by at most 90 days": "end_date 须晚于 start_date，相隔最多90天",
+    "everybody who is entitled is counted as present already; correct the numbers": (
+        "实到人数已经达到应到人数，请更正实到或应到人数"
+    ),
+    "exports are for dispatchers, inspectors and clerks": "只有调度员、督查员和社区工作人员可以导出",
+    "files cannot be sent here; name their address in media_url": (
+        "这里不能上传文件，请在 media_url 中填写文件地址"
+    ),
+    "finish or delete some uploads first": "请先完成或删除几个没传完的文件",
+    "for representatives: registry has no roll of them, they decide in an assembly": (
+        "这条规则适用于居民代表，请召开居民代表会议表决"
+    ),
+    "for {}": "这条规则与所选的投票人范围不符",
+    "from today, for a year": "请选择从今天起一年以内的日期",
+    "from {} to {}": "{field}应在{}到{}之间",
+    "from {} to {} actions": "待办事项应有{}到{}项",
+    "from {} to {} files": "请添加{}到{}个文件",
+    "from {} to {} members": "应到人数应在{}到{}之间",
+    "from {} to {} points": "议程应有{}到{}项",
+    "give a plan, or a reorganisation in force to undo": "请填写方案，或选择一项已生效的调整来撤销",
+    "give at least two options, all of them different": "请写至少两个选项，不要重复",
+    "give the envelope back, and name no other household": "请退回信封，不用填写另一户",
+    "hands have been counted; correct the number present together with the hands": (
+        "已经开始表决，实到人数请在“更正票数”中更正"
+    ),
+    "households have answered; cover personal data with *, or cancel and ask anew": (
+        "已有住户答复，不能再改问题；个人信息可逐字换成*，要改问法请取消后重新发起"
+    ),
+    "if another envelope was registered here by mistake, correct that first": (
+        "如果是别人的信封误登记在这里，请先更正那次登记"
+    ),
+    'If-Match is one entity tag such as "v3"': 'If-Match 应为一个版本标记，如 "v3"',
+    "it is settled; if it was misread, finish the count and recount": (
+        "这张票已经录定；如有录错，请完成计票后再重新计票"
+    ),
+    "it must not end before it begins, or before today": "结束日期不能早于开始日期，也不能早于今天",
+    "it takes ten electors on the roll to nominate somebody": "须由名册上十名以上选民联合提名",
+    "lat and long are both needed, in degrees": "lat 和 long 须同时填写，单位为度",
+    "link your own account first, at Notifications": "请先在该应用里打开桥头，到“通知”页关联账号",
+    "longer than the declared length": "文件比事先说明的大，请重新上传",
+    "many files are arriving; try again": "正在上传的文件很多，请稍后再试",
+    "many long requests are arriving; try again": "正在提交的内容很多，请稍后再试",
+    "many reports are arriving; try again": "正在提交的人较多，请稍后再试",
+    "more have signed in by name; take back their sign-ins first": (
+        "按姓名签到的人比这个数多，请先撤销签错的人"
+    ),
+    "more people present than there are members": "实到人数不能多于应到人数",
+    "more than 0 and at most {} yuan": "金额应大于0，最多{}元",
+    "more than is still to come for this task": "超过了这个事项尚未到账的金额",
+    "more than {} days ago": "所选日期已过去{}天以上",
+    "more than {} days ahead": "所选时间在{}天以后",
+    "more votes than people present": "同意、反对和弃权的人数加起来超过了到会人数，请重新清点",
+    "must be another elector on the roll": "受托人须是名册上的另一名选民",
+    "must be between now and the hearing": "报名截止时间应在现在之后、听证会之前",
+    "must not be negative": "不能是负数",
+    "name a task for task funds, and for no other fund": "使用事项经费须选择对应的事项，其他经费不用选",
+    "name each department once, as the lead or as a co-handler": "协办部门不能重复，也不能与主办部门相同",
+    "name more candidates than there are seats": "候选人须多于名额，请增加候选人",
+    "name the household": "请选择住户",
+    "name the members of a committee, and of no other body": "居委会选举须选择当选成员，其他选举不用选",
+    "name the resolution's case with `resolved`, and only then": (
+        "记为已形成决议时须选择对应的案件，其他情况不用选"
+    ),
+    "no e-mail address": "请填写完整的电子邮箱，如 name@example.com",
+    "no live changes now": "实时更新暂不可用，请手动刷新",
+    "no voting time has been announced yet": "投票时间还没有公布",
+    "nobody can link this here": "本区没有开通这种绑定方式",
+    "nobody is asking": "请先登录",
+    "nobody is known by it": "没能识别您的账号，请重新绑定",
+    "nobody is registered with this number; register the relative first": (
+        "这个号码还没有登记，请先登记这位亲属"
+    ),
+    "nobody stands under this code": "没有这位候选人，请刷新后重新选择",
+    "none of these roles has one": "所选角色不用填写{field}",
+    "not a valid amount": "金额为负数或过大，请核对",
+    "not a valid code": "{field}编码的格式不对，请从列表中选择",
+    "not in force": "这条规则目前不生效",
+    "not on this meeting's agenda": "本次会议的议程里没有这一项",
+    "not one of the choices": "{field}不在可选范围内，请重新选择",
+    "one line of 1 to 200 characters": "请写成一行，最多200个字",
+    "one number": "一次只能查一个号码",
+    "one of them was elected in another community": "其中有人已在其他社区当选，请核对",
+    "one of these roles needs one": "所选角色须填写{field}",
+    "one of {}": "请从列出的选项中选一项",
+    "only a certified election adds to the register": "只有已确认结果的居民代表或居委会选举才能登记到名册",
+    "only a department can list the orders of its people": "只有部门可以按经办人查看工单",
+    "only a department can propose a task": "只有部门可以向社区委托事项",
+    "only a department may do this": "这一步由承办部门办理",
+    "only a residents' committee or a service centre keeps personal records": (
+        "居民档案由居委会和社区服务中心管理"
+    ),
+    "only a vote of the owners decides this": "此事项只能由业主表决决定，请从议程中去掉，另行发起业主表决",
+    "only an account may do this": "请用本人账号登录后办理",
+    "only an adult who lives in this community can be chosen; check their entry among the residents": (
+        "只能选择住在本社区的成年居民，请核对其居民档案"
+    ),
+    "only an election has seats": "只有选举需要填写应选名额",
+    "only an operator can administer accounts": "账号由运维人员管理",
+    "only an operator can open accounts": "请联系运维人员开通账号",
+    "only grid workers and the service centre look after households": "入户走访由网格员和社区服务中心办理",
+    "only its electors can see the ballots of an open vote": "记名表决的选票只有本次的投票人可以查看",
+    "only staff can see who their colleagues are": "只有工作人员可以查看同事名单",
+    "only staff who may read the report can black out in it; ask the district centre": (
+        "能看上报原文的工作人员才能涂黑，请联系区指导中心"
+    ),
+    "only the district centre can see the agenda": "只有区指导中心可以查看议程",
+    "only the district centre runs the joint conference": "联席会议由区指导中心组织",
+    "only the hotline and the window report for somebody else": "只有热线和窗口可以代他人上报",
+    "only the lead removes a file of its result": "办理结果的附件只能由主办部门删除",
+    "only the person who raised a topic may withdraw it": "只有提出议题的人可以撤回",
+    "only the reporter can undo a withdrawal": "只有上报人可以恢复已撤回的上报",
+    "only the reporter or an inspector can keep a complaint from the inspectors": (
+        "只有上报人或督查员本人可以让督查员回避"
+    ),
+    "only those who count the paper ballots can see them": "只有计票人员可以查看纸质选票",
+    "open for less than an hour": "投票时间不足一小时",
+    "opens_at, closes_at and extended_until must be in this order": (
+        "截止时间应晚于开始时间，延长后的时间应晚于截止时间"
+    ),
+    "operators delete the replies of the district": "全区通用的常用语由运维人员删除",
+    "operators write the replies of the district": "全区通用的常用语由运维人员添加",
+    "other pictures are being processed; try again": "正在处理其他照片，请稍后再试",
+    "other recordings are being processed; try again": "正在处理其他录音，请稍后再试",
+    "other videos are being processed; try again": "正在处理其他视频，请稍后再试",
+    "outlines hold from today on": "边界导入后立即生效，请不要另选生效日期",
+    "owners decide this with three quarters; choose CN-OWNERS.major": (
+        "此事项须由业主按四分之三多数决定，请选规则 CN-OWNERS.major"
+    ),
+    "owners decide this; change the draft": "此事项须由业主表决，请修改草案",
+    "owners vote openly, weighted by area": "业主表决要计算面积，须记名投票",
+    "raise a topic and hold its hearing, then name the topic in the draft": (
+        "请先提出议题并举行听证，再在草案中注明该议题"
+    ),
+    "ready-made replies are for staff": "常用语只供工作人员使用",
+    "record the attendance first": "请先登记到会",
+    "record time only for those who took the task": "只能为认领了这项任务的志愿者记录时长",
+    "regular visits are to a household": "请选择要定期走访的住户",
+    "regular visits have an interval and a reason": "请填写走访间隔和原因",
+    "say how the reporter was contacted": "请选择联系上报人的方式",
+    "say in a few words what each number is for": "请写明每个电话的用途，如“值班电话”",
+    "say where it is: lat and long, address_string or address_id": (
+        "请注明地点：lat 和 long、address_string 或 address_id"
+    ),
+    "search for 2 to 40 letters, digits or characters": "请输入2至40个字、字母或数字",
+    "send the api_key that the district has issued to your program": "请填写本区发给该程序的 api_key",
+    "send the service_code of one of the services": "请填写服务列表中的 service_code",
+    "send {}": "请用 {} 格式发送",
+    "somebody else has this identity number": "这个证件号已登记在别人名下，请核对",
+    "somebody else has to take over": "请选择另一位同事接手",
+    "somebody like this is already on record": "已有信息相近的居民，请先查找核对",
+    "somebody of this household has signed in already; a household counts once": (
+        "这一户已经有人签到，每户只算一人"
+    ),
+    "somebody who votes for others cannot be a candidate": "受他人委托投票的人不能作候选人",
+    "staff do not rate their own reports": "工作人员不能评价自己的上报，请等待回访",
+    "the ballots have to be recounted first": "请先重新计票",
+    "the body is no JSON": "请求内容不是 JSON",
+    "the contact time needs a time zone and cannot be in the future": "联系时间不能晚于现在，且须带时区",
+    "the context headers cannot be read": "消息头无法读取",
+    "the department has answered; only the category can change": "部门已经答复，现在只能修改类别",
+    "the due date is before the decision": "办完日期不能早于今天",
+    "the due date is before the meeting": "完成期限不能早于会议日期",
+    "the due date is before the request": "完成期限不能早于申请日期",
+    "the file was not encrypted for registry": "文件无法解密，请重新上传；仍不行请联系运维人员",
+    "the format of the video is not supported; record it with the phone's camera": (
+        "不支持视频的编码，请用手机相机重新拍摄"
+    ),
+    "the fund did not hold so much at the end of that year; check the day": (
+        "那一年年底这项经费的余额不足，请核对日期"
+    ),
+    "the meeting has decided already, so more than half of the members must have been present": (
+        "会议已作出决议，实到人数必须过半，请核对人数"
+    ),
+    "the note is too long": "备注太长，请删减",
+    "the notice names this venue already": "地点和公告上的一样，请改好再提交",
+    "the number entitled contradicts the register; use the register's, or give a reason and confirm it": (
+        "应到人数与名册不符。请按名册的人数，或者写明原因并确认"
+    ),
+    "the period must end after it begins": "结束日期应晚于开始日期",
+    "the period must end after it begins, within {} days": "结束日期应晚于开始日期，最多相隔{}天",
+    "the picture is damaged; take it again or choose another": "照片已损坏或不完整，请重新拍摄或另选一张",
+    "the picture took too long to process; try again": "照片处理时间过长，请稍后再试",
+    "the place is for those who work there": "只有在该地工作的人员可以查看",
+    "the places have just changed; try again": "楼栋或网格刚有变动，请再试一次",
+    "the recording cannot be played; record it again or choose another": "录音无法播放，请重录或另选一个",
+    "the recording is longer than five minutes; shorten it": "录音超过5分钟，请剪短后上传",
+    "the register is full; remove former representatives first": "名册已满，请先移出已卸任的代表",
+    "the reporter has asked for confidentiality; only the reporter can lift it": (
+        "保密是上报人要求的，只能由上报人本人取消"
+    ),
+    "the reporter has made this a complaint; keep that category, and split off any other matter": (
+        "上报人投诉的是工作人员，请归入“检举控告”，主办部门可以另选；另有别的事要办的，请拆为两件"
+    ),
+    "the result of that vote stands": "那次表决的结果仍然有效",
+    "the roll has to be compiled again first": "请先重新生成名册",
+    "the roll is still being compiled": "名册还在生成，请稍后再试",
+    "the roll was wrong: the guidance centre voids the vote, and it is repeated": (
+        "名册有误，须由指导中心宣布表决无效后重新表决"
+    ),
+    "the rule compares {}": "还缺这条规则要用到的数字，请补齐",
+    "the rule does not compare {}": "填了这条规则用不到的数字，请删去",
+    "the same candidate is named twice": "候选人重复",
+    "the video cannot be read; record it again or choose another": "视频打不开，请重新拍摄或另选一个",
+    "the video has no picture; record it again": "视频没有画面，请重新拍摄",
+    "the video is incomplete; send it again": "视频不完整，请重新上传",
+    "there is no bundle yet": "计票文件要在公布结果后才有",
+    "there is no query {}": "没有 {} 这个查询",
+    "there is no request with this service_request_id": "没有这个 service_request_id",
+    "there is no request with this token": "没有这个 token",
+    "there is no service with this service_code": "没有这个 service_code",
+    "there is no such command": "没有这个命令",
+    "there is no such community": "没有这个社区，请重新选择",
+    "there is no such mandate": "没有这条任职记录，请刷新后重新选择",
+    "there is no such meeting": "没有这次会议，请从列表重新打开",
+    "there is no such role": "没有这个角色，请重新选择",
+    "there is no such rule": "没有这条规则，请重新选择",
+    "there is no such {}": "{field}不在可选范围内，请重新选择",
+    "they were not in the register at the notice; add them, then correct the number entitled": (
+        "发通知时此人不在居民代表名册中。请先加入名册，再更正应到人数"
+    ),
+    "this assembly has no register; type the number present": "这次会议没有名册，请直接填写实到人数",
+    "this building is not found; choose it from the list": "没有找到这栋楼，请从列表中选择",
+    "this case is not confidential": "这个案件没有设为保密",
+    "this cell has an administrator already": "已经有运维人员了，请联系其开通账号",
+    "this channel is not set up": "这个渠道还没有设置",
+    "this community has ended": "这个社区已撤销，请到调整后的社区办理",
+    "this consultation asks other households; you can follow its result": (
+        "这次议事问的是其他楼院的住户，您可以查看结果"
+    ),
+    "this consultation has ended; tell the residents' committee what you think": (
+        "这次议事已经结束，有意见请告诉居委会"
+    ),
+    "this district has no identity provider": "本区没有开通统一身份认证，请用密码登录",
+    "this entry made no promise; write a new one": "这篇日记里没有答应的事，请另写一篇",
+    "this file is not, or no longer, attached here; reload the page": (
+        "这里没有这个文件，可能已被删除，请刷新页面"
+    ),
+    "this grid is not in this community": "这个网格不属于所选社区",
+    "this has been done already; reload the page": "这一步已经办过，请刷新页面",
+    "this hearing was held; correct its record instead": "听证已经开过，有误请更正记录",
+    "this home is not on record; ask the service centre to enter it": (
+        "没有这一户的居住登记，请到社区服务中心登记"
+    ),
+    "this household has answered by itself, and can change its answer on its phone": (
+        "这一户已经自己答过，要改请住户在手机上改"
+    ),
+    "this household has two ballots now; only the guidance centre can declare the vote void": (
+        "这一户现在有两张选票，只能由区指导中心宣告表决无效"
+    ),
+    "this household is in another grid; its own grid worker enters the answer": (
+        "这一户在别的网格，请由该网格的网格员代录"
+    ),
+    "this is for people on the register; the community service centre can add you": (
+        "此功能只对已登记的居民开放，请到社区服务中心登记"
+    ),
+    "this is no position; choose the place on the map": "位置无效，请在地图上重新选择",
+    "this is the public password of the demo": "这是公开的演示密码，请换一个",
+    "this is the title already": "标题没有改动",
+    "this login is taken": "这个账号已有人使用，请换一个",
+    "this meeting is closed; bring the matter to the next one": "会议已经结束，请提交下次会议",
+    "this opinion was corrected too often; record another": "这条意见更正的次数太多，请另记一条",
+    "this part exists already": "已经分出过了，请刷新页面",
+    "this person does not live in this household": "此人不住在这一户，请重新选择",
+    "this person has died": "此人已登记为去世",
+    "this person has no number that awaits confirmation; reload the page": (
+        "这位居民没有待核实的号码；请刷新页面"
+    ),
+    "this person is already on record": "此人已经登记，请查找后修改原档案",
+    "this person votes for as many others as the law allows": "此人受托的人数已到法定上限",
+    "this place is not found in the district; send its lat and long": (
+        "在本区找不到这个地点，请填写 lat 和 long"
+    ),
+    "this problem is not split from another": "这个问题不是从其他问题分出来的，无法并回",
+    "this rule is for {}": "这条规则适用于其他事项",
+    "this rule is not for that electorate": "这种会议不能由这些人参加，请重新选择",
+    "this server cannot pass connections on": "本服务器不支持实时更新，请手动刷新",
+    "this task is reported as done; reopen it if that is wrong": "这件事已报告办完；如有误，请点“还没办完”",
+    "this task is still open; there is no report to take back": "这件事还在办理中，不需要退回",
+    "this vote belongs to another community": "这是其他社区的表决",
+    "this vote does not allow mandates": "这次表决不能委托投票",
+    "this vote has no candidates": "这次表决不是选举，不设候选人",
+    "this was cancelled; begin a new one": "已经取消，请重新发起",
+    "too many entries for one file; choose a shorter period": "记录太多，请缩短时间范围后再导出",
+    "too many places; ask for those of one parent": "地点太多，请先选择社区或网格",
+    "two candidates have the same name; add what tells them apart": "有候选人同名，请加上楼号等说明来区分",
+    "two members of staff have to enter it first": "须先由两名工作人员录入",
+    "unreadable: no such message": "没有这种消息",
+    "unreadable: {}": "消息无法读取（{}）",
+    "up to 40 letters, digits, hyphens and inner spaces": "名称最多40个字，只用文字、数字、连字符和空格",
+    "use the same order for every page of a list": "排序已改变，请从第一页重新查看",
+    "what exists can only change from today on": "已有的内容只能从今天起变更",
+    "whoever runs the election cannot be a candidate": "主持选举的人不能作候选人",
+    "write a few words": "这一项还没有填，请写几个字",
+    "write a few words, or add a photo": "请写几个字，或添加一张照片",
+    "write a few words, or add a photo and choose a category": "请写几个字，或添加照片并选择类别",
+    "write a phone number in digits, such as 010-12345678": "电话号码请用数字填写，如010-12345678",
+    "write one number in digits, such as 0353-2296000": "请用数字填写一个号码，如 0353-2296000",
+    "write start_date and end_date like 2026-01-01T00:00:00Z": (
+        "start_date 和 end_date 的格式如 2026-01-01T00:00:00Z"
+    ),
+    "write the district's name in one short line": "区名请写在一行以内，最多30个字",
+    "write working hours as 08:30-12:00,14:00-18:00": "工作时间请写成 08:30-12:00,14:00-18:00",
+    "you are on the register; ask for the deletion at My data": (
+        "您是已登记的居民，请在“我的资料”里申请删除"
+    ),
+    "you do not belong to this community": "只有本社区的居民和工作人员可以查看",
+    "you may not do this in this community": "请联系该社区负责此事的工作人员",
+    "you may not take the step {}": "这一步由其他岗位办理",
+    "your account has no {}": "您的账号没有对应的辖区或部门，请联系运维人员",
+    "your community is not invited; ask the district centre to invite it": (
+        "本次会议没有邀请您的社区，如需参加请联系区指导中心"
+    ),
+    "your number is not confirmed yet; ask the guidance centre to confirm it": (
+        "您的手机号尚未核实；请联系区指导中心核实"
+    ),
+    "your number is not confirmed yet; raise the topic without naming a case": (
+        "您的手机号尚未核实；请直接提出议题，不要关联案件"
+    ),
+    "{} has at most {} characters": "{} 最多{}个字符",
+    "{} has Base64": "{} 应使用 Base64 编码",
+    "{} has one value for each key": "{} 的每个键只能有一个值",
+    "{} have come back": "已收回{}张，发出的票数不能比这少",
+    "{} is a number of bytes": "{} 应为字节数",
+    "{} is more than {}": "有一项数字超过了它所属的总数，请核对",
+    "{} is not for {}": "这一步由其他岗位办理",
+    "{} is one of {}": "{} 只支持 {}",
+    "{} to {}": "{field}应在{}到{}之间",
+    "{} to {} characters": "{field}应为{}到{}个字符",
+    "{} to {} printable characters": "{field}应为{}到{}个字，不能含不可见字符",
+}
+
+_VALUE = r"([\w./+-]+(?:, [\w./+-]+)*)"
+_PATTERNS = {
+    re.compile(_VALUE.join(map(re.escape, english.split("{}")))): chinese
+    for english, chinese in SENTENCES.items()
+    if "{}" in english
+}
+
+
+def translate(sentence: str, field: str = "") -> str:
+    """Return a sentence in Chinese, or an empty string if it is unknown."""
+    if sentence in SENTENCES:
+        return SENTENCES[sentence].replace("{field}", field)
+    for pattern, chinese in _PATTERNS.items():
+        if match := pattern.fullmatch(sentence):
+            return chinese.format(*match.groups(), field=field)
+    return ""
