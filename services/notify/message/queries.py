@@ -83,8 +83,8 @@ def preview_texts(database: Database, principal: Principal, _query: PreviewTexts
     items = []
     for each in sorted(TEMPLATES, key=lambda each: [*Kind, None].index(KINDS.get(each))):
         name = name_of_case(each, subject, category, number=number)
-        zh, en = text_of(each, number=number, name=name, figures=defaultdict(int))
-        items.append(TextPreview(template=each.value, kind=KINDS.get(each), text_zh=zh, text_en=en))
+        text = text_of(each, number=number, name=name, figures=defaultdict(int))
+        items.append(TextPreview(template=each.value, kind=KINDS.get(each), text_zh=text.zh, text_en=text.en))
     return TextPreviews(items=tuple(items))
 
 

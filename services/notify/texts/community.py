@@ -2,7 +2,7 @@
 
 from enum import StrEnum
 
-from services.notify.texts.templates import Text
+from contracts.text import Text
 
 
 class CommunityTemplate(StrEnum):
@@ -24,42 +24,42 @@ class CommunityTemplate(StrEnum):
 
 COMMUNITY_TEXTS: dict[CommunityTemplate, Text] = {
     CommunityTemplate.ANNOUNCED: Text(
-        "您住的地方有一条通知。", "There is an announcement for where you live."
+        "There is an announcement for where you live.", "您住的地方有一条通知。"
     ),
-    CommunityTemplate.OVER: Text("之前通知您的事已经结束。", "What we announced is over."),
-    CommunityTemplate.WARNED: Text("紧急：您住的地方有危险。", "Urgent: there is danger where you live."),
-    CommunityTemplate.DANGER_OVER: Text("危险已经解除。", "The danger is over."),
+    CommunityTemplate.OVER: Text("What we announced is over.", "之前通知您的事已经结束。"),
+    CommunityTemplate.WARNED: Text("Urgent: there is danger where you live.", "紧急：您住的地方有危险。"),
+    CommunityTemplate.DANGER_OVER: Text("The danger is over.", "危险已经解除。"),
     CommunityTemplate.WATCH_MISSED: Text(
-        "您守望的邻居今天还没报平安，请去看一看。有危险先打120或110。",
         "Nobody has seen your neighbour today. Please go and look. In danger, call 120 or 110 first.",
+        "您守望的邻居今天还没报平安，请去看一看。有危险先打120或110。",
     ),
     CommunityTemplate.WATCH_WORKER: Text(
-        "一位受守望的居民没有报平安，请马上上门。地址见桥头。",
         "There is no sign of somebody in a neighbour watch. Please go there now; Qiaotou has the address.",
+        "一位受守望的居民没有报平安，请马上上门。地址见桥头。",
     ),
     CommunityTemplate.WATCH_ENDED: Text(
-        "您负责的一户邻里守望已结束，不会再有提醒。请查看原因，必要时上门确认。",
         "A neighbour watch in your care has ended and raises no more alarms. See why, and visit if needed.",
+        "您负责的一户邻里守望已结束，不会再有提醒。请查看原因，必要时上门确认。",
     ),
     CommunityTemplate.WATCH_DELETED: Text(
-        "一位受守望居民的个人信息已删除，守望随之结束，不会再有提醒。",
         "A neighbour watch in your care has ended because the person's data was deleted.",
+        "一位受守望居民的个人信息已删除，守望随之结束，不会再有提醒。",
     ),
     CommunityTemplate.WATCH_ABSENCE: Text(
-        "一位受守望的居民登记了长时间外出，期间不会提醒。请核实。",
         "A long absence was reported in a neighbour watch, which pauses its alarms. Please confirm it.",
+        "一位受守望的居民登记了长时间外出，期间不会提醒。请核实。",
     ),
     CommunityTemplate.WATCH_NEIGHBOUR_LEFT: Text(
-        "一户邻里守望少了一位邻居。请先代为查看，再重新结对。",
         "A neighbour watch has lost a neighbour. Please stand in, and find another.",
+        "一户邻里守望少了一位邻居。请先代为查看，再重新结对。",
     ),
     CommunityTemplate.WATCH_OVER: Text(
-        "您参加的一户邻里守望已结束，不会再有提醒。如有疑问，请联系网格员。",
         "A neighbour watch that you took part in has ended. Ask the grid worker if you did not expect this.",
+        "您参加的一户邻里守望已结束，不会再有提醒。如有疑问，请联系网格员。",
     ),
     CommunityTemplate.WEEK: Text(
-        "上周全区上报{reported}件，结案{closed}件。现在未结{open}件，其中逾期{late}件。",
         "Cases last week: {reported} reported, {closed} closed. Now: {open} open, {late} late.",
+        "上周全区上报{reported}件，结案{closed}件。现在未结{open}件，其中逾期{late}件。",
     ),
 }
 # The page that each kind of message leads to.

@@ -6,7 +6,7 @@ In the app, the gateway puts the title of the matter in front of them.
 from enum import StrEnum
 from uuid import UUID
 
-from services.notify.texts.templates import Text
+from contracts.text import Text
 
 
 class MatterTemplate(StrEnum):
@@ -40,90 +40,90 @@ class MatterTemplate(StrEnum):
 
 MATTER_TEXTS: dict[MatterTemplate, Text] = {
     MatterTemplate.TOPIC_ADMITTED: Text(
-        "居委会已受理您提出或附议的议题。", "The committee has admitted a topic that you raised or supported."
+        "The committee has admitted a topic that you raised or supported.", "居委会已受理您提出或附议的议题。"
     ),
     MatterTemplate.TOPIC_DECLINED: Text(
-        "居委会没有受理您提出或附议的议题，请查看理由。",
         "The committee has declined a topic that you raised or supported. See its reason.",
+        "居委会没有受理您提出或附议的议题，请查看理由。",
     ),
     MatterTemplate.TOPIC_CONSULTED: Text(
-        "您提出或附议的议题正在向相关住户征求意见。",
         "The households concerned are being asked about a topic that you raised or supported.",
+        "您提出或附议的议题正在向相关住户征求意见。",
     ),
     MatterTemplate.TOPIC_HEARING_ANNOUNCED: Text(
-        "您提出或附议的议题要开听证会，请查看时间和地点。",
         "There will be a hearing on a topic that you raised or supported. See when and where.",
+        "您提出或附议的议题要开听证会，请查看时间和地点。",
     ),
     MatterTemplate.TOPIC_HEARING_CANCELLED: Text(
-        "您提出或附议的议题，原定的听证会已取消。",
         "The hearing on a topic that you raised or supported was cancelled.",
+        "您提出或附议的议题，原定的听证会已取消。",
     ),
     MatterTemplate.TOPIC_HEARD: Text(
-        "您提出或附议的议题已开过听证会，结果已公布。",
         "A topic that you raised or supported has had its hearing. The result is published.",
+        "您提出或附议的议题已开过听证会，结果已公布。",
     ),
     MatterTemplate.TOPIC_HANDED_ON: Text(
-        "您提出或附议的议题，听证后已交部门办理。",
         "After its hearing, a topic that you raised or supported was handed on to be carried out.",
+        "您提出或附议的议题，听证后已交部门办理。",
     ),
     MatterTemplate.TOPIC_NO_ACTION: Text(
-        "您提出或附议的议题，听证后决定不作处理，请查看理由。",
         "After its hearing, no action is taken on a topic that you raised or supported. See why.",
+        "您提出或附议的议题，听证后决定不作处理，请查看理由。",
     ),
     MatterTemplate.TOPIC_ADOPTED: Text(
-        "您提出或附议的议题已表决通过。", "A topic that you raised or supported was adopted."
+        "A topic that you raised or supported was adopted.", "您提出或附议的议题已表决通过。"
     ),
     MatterTemplate.TOPIC_REJECTED: Text(
-        "您提出或附议的议题，表决未通过。", "A topic that you raised or supported was not adopted."
+        "A topic that you raised or supported was not adopted.", "您提出或附议的议题，表决未通过。"
     ),
     MatterTemplate.TOPIC_COMPLETED: Text(
-        "您提出或附议的议题，交办的事已全部办结。",
         "All the work on a topic that you raised or supported is completed.",
+        "您提出或附议的议题，交办的事已全部办结。",
     ),
     MatterTemplate.TOPIC_WORK_ENDED: Text(
-        "您提出或附议的议题，交办的事已结束，其中有的未办理或已并入其他案件。",
         "The work on a topic that you raised or supported has ended; some was dropped or merged.",
+        "您提出或附议的议题，交办的事已结束，其中有的未办理或已并入其他案件。",
     ),
     MatterTemplate.COURTYARD_ASKED: Text(
-        "居委会有件事想听听您家的意见，请在截止前答复。",
         "The committee has a question for your household. Please answer before it closes.",
+        "居委会有件事想听听您家的意见，请在截止前答复。",
     ),
     MatterTemplate.COURTYARD_INVITED: Text(
-        "居委会请您参加楼院听证，请查看时间和地点。",
         "The committee invites you to a small hearing with your neighbours. See when and where.",
+        "居委会请您参加楼院听证，请查看时间和地点。",
     ),
     MatterTemplate.COURTYARD_MOVED: Text(
-        "楼院听证的时间、地点或范围有变，请重新查看。",
         "The time or venue of the small hearing has changed, or who is invited.",
+        "楼院听证的时间、地点或范围有变，请重新查看。",
     ),
-    MatterTemplate.COURTYARD_CANCELLED: Text("原定的楼院听证已取消。", "The small hearing was cancelled."),
+    MatterTemplate.COURTYARD_CANCELLED: Text("The small hearing was cancelled.", "原定的楼院听证已取消。"),
     MatterTemplate.TASK_GIVEN: Text(
-        "有部门委托社区办一件事，请查看完成期限。",
         "A department has given your community a task. See when it is due.",
+        "有部门委托社区办一件事，请查看完成期限。",
     ),
     MatterTemplate.TASK_DONE: Text(
-        "社区报告，委托的事项已办完。", "The community reports that the task is done."
+        "The community reports that the task is done.", "社区报告，委托的事项已办完。"
     ),
     MatterTemplate.TASK_REOPENED: Text(
-        "一件委托事项还没办完，请查看原因。", "A task is not done after all. See why."
+        "A task is not done after all. See why.", "一件委托事项还没办完，请查看原因。"
     ),
     MatterTemplate.MEETING_CONVENED: Text(
-        "联席会议邀请您的社区参加，请查看议程并回复。",
         "Your committee is invited to a joint conference. Please see the agenda and reply.",
+        "联席会议邀请您的社区参加，请查看议程并回复。",
     ),
     MatterTemplate.MEETING_CORRECTED: Text(
-        "联席会议的通知有更正，请查看时间和地点。",
         "The notice of a joint conference was corrected. See when and where it meets.",
+        "联席会议的通知有更正，请查看时间和地点。",
     ),
     MatterTemplate.MEETING_REPLIED: Text(
-        "有居委会回复了联席会议的通知。", "A committee has replied to the notice of a joint conference."
+        "A committee has replied to the notice of a joint conference.", "有居委会回复了联席会议的通知。"
     ),
     MatterTemplate.MEETING_CLOSED: Text(
-        "联席会议已闭会，请查看涉及您社区的决议。",
         "The joint conference is closed. See what it decided for your community.",
+        "联席会议已闭会，请查看涉及您社区的决议。",
     ),
     MatterTemplate.MEETING_CALLED_OFF: Text(
-        "原定的联席会议不再召开。", "The joint conference was called off."
+        "The joint conference was called off.", "原定的联席会议不再召开。"
     ),
 }
 _PATHS = {

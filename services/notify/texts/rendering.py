@@ -2,13 +2,14 @@
 
 from collections.abc import Mapping
 
+from contracts.text import Text
 from contracts.vocabulary import WRONGDOING
 from services.notify.reference.repository import Category
 from services.notify.texts.community import COMMUNITY_TEXTS, CommunityTemplate
 from services.notify.texts.keys import AnyTemplate
 from services.notify.texts.matters import MATTER_TEXTS, MatterTemplate
 from services.notify.texts.subject import CaseSubject
-from services.notify.texts.templates import Template, Text
+from services.notify.texts.templates import Template
 from services.notify.texts.variants import moment, render
 from services.notify.texts.votes import VOTE_TEXTS, VoteTemplate
 
@@ -67,15 +68,15 @@ def name_of_case(
         return None
     zh, en = " ".join(each.zh for each in parts), ", ".join(each.en for each in parts)
     if template in _FOR_RESIDENTS:
-        return Text(zh, en)
+        return Text(en, zh)
     end = number[-_LAST_DIGITS:]
-    return Text(f"{zh} 尾号{end}", f"{en}, no. …{end}")
+    return Text(f"{en}, no. …{end}", f"{zh} 尾号{end}")
 
 
 def _where(template: AnyTemplate, subject: CaseSubject) -> Text | None:
     building = None if template in _WITHOUT_BUILDING else subject.building
     name = subject.grid_name if building is None else building.name
-    return None if name is None else Text(name.zh, name.en)
+    return None if name is None else Text(name.en, name.zh)
 
 
 def _what(template: AnyTemplate, subject: CaseSubject, category: Category | None) -> Text | None:
@@ -83,11 +84,11 @@ def _what(template: AnyTemplate, subject: CaseSubject, category: Category | None
         # A district names its rules in one language.
         return Text(subject.danger_kind, subject.danger_kind)
     if category is not None:
-        return Text(category.name_zh, category.name_en)
+        return Text(category.name_en, category.name_zh)
     if subject.reported_at is None:
         return None
     at = moment(subject.reported_at)
-    return Text(f"{at.zh}上报", f"reported {at.en}")
+    return Text(f"reported {at.en}", f"{at.zh}上报")
 
 
 def text_of(
@@ -102,5 +103,5 @@ def text_of(
         return MATTER_TEXTS[template]
     if isinstance(template, VoteTemplate):
         return VOTE_TEXTS[template]
-    subject = Text(number, number) if name is None else Text(f"“{name.zh}”", f"“{name.en}”")
+    subject = Text(number, number) if name is None else Text(f"“{name.en}”", f"“{name.zh}”")
     return render(template, subject, figures or {})

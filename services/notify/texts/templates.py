@@ -4,7 +4,8 @@ The only placeholder is `{subject}`, which names the case without anything that 
 """
 
 from enum import StrEnum
-from typing import NamedTuple
+
+from contracts.text import Text
 
 
 class Template(StrEnum):
@@ -108,376 +109,369 @@ class Template(StrEnum):
     ORDER_OVERDUE_ELSEWHERE = "order.overdue_elsewhere"
 
 
-class Text(NamedTuple):
-    """A text in both languages."""
-
-    zh: str
-    en: str
-
-
 CATALOGUE: dict[Template, Text] = {
-    Template.REPORTED: Text("您反映的问题{subject}已收到。", "We have received your report {subject}."),
+    Template.REPORTED: Text("We have received your report {subject}.", "您反映的问题{subject}已收到。"),
     Template.COMPLAINT: Text(
-        "收到一件对工作人员的投诉{subject}，办结后由您核实。",
         "Case {subject} is a complaint about staff; you will verify its result.",
+        "收到一件对工作人员的投诉{subject}，办结后由您核实。",
     ),
     Template.TO_HEAR: Text(
-        "案件{subject}是语音上报，可能有险情，请尽快收听。",
         "Case {subject} has a recording, which may tell of a danger; please listen to it soon.",
+        "案件{subject}是语音上报，可能有险情，请尽快收听。",
     ),
     Template.TO_HEAR_NOW: Text(
-        "案件{subject}只有语音，无法判断有无险情，请立即收听。",
         "Case {subject} is only a recording, so a danger cannot be ruled out; please listen to it now.",
+        "案件{subject}只有语音，无法判断有无险情，请立即收听。",
     ),
     Template.TO_REDACT: Text(
-        "案件{subject}是保密件，请写转办稿。",
         "Case {subject} is confidential; please write the version for its department.",
+        "案件{subject}是保密件，请写转办稿。",
     ),
     Template.TO_CLASSIFY: Text(
-        "新上报的案件{subject}没有类别，请分类，并留意其他待分类的上报。",
         "New case {subject} has no category; please classify it and any others that are waiting.",
+        "新上报的案件{subject}没有类别，请分类，并留意其他待分类的上报。",
     ),
     Template.REPORTED_DANGER: Text(
-        "如有生命危险，请立即拨打119、120或110，不要等待答复。您的上报{subject}已收到。",
         "If a life is in danger, call 119, 120 or 110 now; do not wait. We have your report {subject}.",
+        "如有生命危险，请立即拨打119、120或110，不要等待答复。您的上报{subject}已收到。",
     ),
     Template.NO_DANGER: Text(
-        "案件{subject}已排除生命危险。",
         "No life is in danger in case {subject} after all.",
+        "案件{subject}已排除生命危险。",
     ),
     Template.DANGER: Text(
-        "紧急：案件{subject}可能危及生命，请立即查看。",
         "Urgent: a life may be in danger in case {subject}. Please look at it now.",
+        "紧急：案件{subject}可能危及生命，请立即查看。",
     ),
     Template.DANGER_ESCALATED: Text(
-        "紧急：险情{subject}至今没有救援单位签收，请立即督促。",
         "Urgent: no rescuer has signed for the danger in case {subject}. Please step in now.",
+        "紧急：险情{subject}至今没有救援单位签收，请立即督促。",
     ),
     Template.STILL_UNHEARD: Text(
-        "案件{subject}的语音已等候10分钟，可能有险情，请立即收听并记下内容。",
         "The recording of case {subject} has waited ten minutes. Please listen now and write it down.",
+        "案件{subject}的语音已等候10分钟，可能有险情，请立即收听并记下内容。",
     ),
     Template.RESCUE_CALLED_OFF: Text(
-        "案件{subject}已排除生命危险，无需救援。",
         "No life is in danger in case {subject}; the rescue is called off.",
+        "案件{subject}已排除生命危险，无需救援。",
     ),
     Template.DANGER_ORDER: Text(
-        "紧急：贵单位主办的案件{subject}可能危及生命，请立即处置。",
         "Urgent: your department leads on case {subject}, in which a life may be in danger.",
+        "紧急：贵单位主办的案件{subject}可能危及生命，请立即处置。",
     ),
     Template.CLASSIFIED: Text(
-        "您反映的问题{subject}已受理。",
         "We have accepted your case {subject}.",
+        "您反映的问题{subject}已受理。",
     ),
     Template.STARTED: Text(
-        "您反映的问题{subject}已由责任部门签收，正在办理。",
         "A department is now working on your case {subject}.",
+        "您反映的问题{subject}已由责任部门签收，正在办理。",
     ),
     Template.STOPPED: Text(
-        "您反映的问题{subject}正在重新安排承办部门。", "Your case {subject} is being reassigned."
+        "Your case {subject} is being reassigned.", "您反映的问题{subject}正在重新安排承办部门。"
     ),
     Template.SUSPENDED: Text(
-        "您反映的问题{subject}暂停办理，到期会复查。",
         "Work on your case {subject} is on hold; we will review it.",
+        "您反映的问题{subject}暂停办理，到期会复查。",
     ),
-    Template.RESUMED: Text("您反映的问题{subject}已恢复办理。", "Work on your case {subject} has resumed."),
+    Template.RESUMED: Text("Work on your case {subject} has resumed.", "您反映的问题{subject}已恢复办理。"),
     Template.ANSWERED: Text(
-        "责任部门已处理您反映的问题{subject}，我们会核查结果。",
         "The department has dealt with your case {subject}; we will check the result.",
+        "责任部门已处理您反映的问题{subject}，我们会核查结果。",
     ),
     Template.TO_CHECK: Text(
-        "案件{subject}已处置，请核查办理结果。",
         "Case {subject} has been dealt with; please check the result.",
+        "案件{subject}已处置，请核查办理结果。",
     ),
     Template.CHECKED: Text(
-        "您反映的问题{subject}已通过核查。请您评价，社区也会回访。",
         "The work on your case {subject} passed its check. "
         "Please rate it; the community will also contact you.",
+        "您反映的问题{subject}已通过核查。请您评价，社区也会回访。",
     ),
     Template.TO_VISIT: Text(
-        "案件{subject}已通过核查，请回访上报人。",
         "Case {subject} passed its check; please contact the reporter.",
+        "案件{subject}已通过核查，请回访上报人。",
     ),
-    Template.REOPENED: Text("您反映的问题{subject}将重新办理。", "Your case {subject} has been reopened."),
+    Template.REOPENED: Text("Your case {subject} has been reopened.", "您反映的问题{subject}将重新办理。"),
     Template.REOPENED_IN_GRID: Text(
-        "本网格案件{subject}将重新办理。",
         "Case {subject} in your grid has been reopened.",
+        "本网格案件{subject}将重新办理。",
     ),
     Template.ESCALATED: Text(
-        "您反映的问题{subject}已提交联席会议研究，有结果会通知您。",
         "Your case {subject} has gone to the joint conference. We will tell you the outcome.",
+        "您反映的问题{subject}已提交联席会议研究，有结果会通知您。",
     ),
     Template.TO_CONFERENCE: Text(
-        "案件{subject}的上报人三次不满意，已提交联席会议，请安排研究。",
         "The reporter of case {subject} was dissatisfied three times. "
         "It has gone to the joint conference; please put it on the agenda.",
+        "案件{subject}的上报人三次不满意，已提交联席会议，请安排研究。",
     ),
     Template.CLOSED: Text(
-        "您反映的问题{subject}已结案。如果问题又出现，请尽快告诉我们。",
         "Your case {subject} is closed. If the problem returns, please tell us soon.",
+        "您反映的问题{subject}已结案。如果问题又出现，请尽快告诉我们。",
     ),
     Template.MOVED_TO_GRID: Text(
-        "案件{subject}更正地点后，归您的网格。",
         "The place of case {subject} was corrected: it is in your grid now.",
+        "案件{subject}更正地点后，归您的网格。",
     ),
-    Template.CLOSED_IN_GRID: Text("本网格案件{subject}已结案。", "Case {subject} in your grid is closed."),
+    Template.CLOSED_IN_GRID: Text("Case {subject} in your grid is closed.", "本网格案件{subject}已结案。"),
     Template.TO_ARCHIVE: Text(
-        "案件{subject}已结案，请归档。",
         "Case {subject} is closed; please archive it.",
+        "案件{subject}已结案，请归档。",
     ),
-    Template.ARCHIVED: Text("您反映的问题{subject}已归档。", "Your case {subject} has been archived."),
+    Template.ARCHIVED: Text("Your case {subject} has been archived.", "您反映的问题{subject}已归档。"),
     Template.ORDER_OFFERED: Text(
-        "新工单：案件{subject}由贵单位主办，请按时签收。",
         "New order: your department leads on case {subject}; please sign for it on time.",
+        "新工单：案件{subject}由贵单位主办，请按时签收。",
     ),
     Template.PART_OFFERED: Text(
-        "新工单：案件{subject}由贵单位协办，请按时办结。",
         "New order: please complete your part of case {subject} on time.",
+        "新工单：案件{subject}由贵单位协办，请按时办结。",
     ),
     Template.ORDER_RETURNED: Text(
-        "案件{subject}的工单被退回，请改派。",
         "The order for case {subject} was returned; please redirect it.",
+        "案件{subject}的工单被退回，请改派。",
     ),
     Template.ORDER_REDIRECTED: Text(
-        "贵单位退回的案件{subject}已改派给其他部门。",
         "Case {subject}, which you returned, has gone to another department.",
+        "贵单位退回的案件{subject}已改派给其他部门。",
     ),
     Template.ORDER_RECALLED: Text(
-        "案件{subject}的工单已收回，请停止办理。",
         "The order for case {subject} was recalled; please stop work.",
+        "案件{subject}的工单已收回，请停止办理。",
     ),
     Template.ASKED: Text(
-        "您反映的问题{subject}需要补充情况，请在2个工作日内答复，否则本次办理将结束。",
         "We need more details about your case {subject}. "
         "Reply within 2 working days, or it will be cancelled.",
+        "您反映的问题{subject}需要补充情况，请在2个工作日内答复，否则本次办理将结束。",
     ),
     Template.ORDER_CORRECTED: Text(
-        "案件{subject}的类别已更正，请留意办理时限。",
         "The category of case {subject} was corrected; please check its time limit.",
+        "案件{subject}的类别已更正，请留意办理时限。",
     ),
     Template.CATEGORY_CORRECTED: Text(
-        "您反映的问题{subject}已调整类别或承办部门。", "Your case {subject} has a new category or department."
+        "Your case {subject} has a new category or department.", "您反映的问题{subject}已调整类别或承办部门。"
     ),
     Template.RESTORED: Text(
-        "您反映的问题{subject}已恢复受理，将重新安排办理。",
         "Your case {subject} was restored and will be dealt with.",
+        "您反映的问题{subject}已恢复受理，将重新安排办理。",
     ),
     Template.BACK_IN_TRIAGE: Text(
-        "案件{subject}已回到待分类，请处理，并留意其他待分类的上报。",
         "Case {subject} is waiting to be classified again; others may be waiting too.",
+        "案件{subject}已回到待分类，请处理，并留意其他待分类的上报。",
     ),
     Template.TEXT_ADDED: Text(
-        "案件{subject}有新的补充说明，请查看。", "Details were added to case {subject}; please read them."
+        "Details were added to case {subject}; please read them.", "案件{subject}有新的补充说明，请查看。"
     ),
     Template.ORDER_TEXT_ADDED: Text(
-        "贵单位主办的案件{subject}有新的补充说明，请查看。",
         "Details were added to your department's case {subject}; please read them.",
+        "贵单位主办的案件{subject}有新的补充说明，请查看。",
     ),
     Template.URGED_BY_INSPECTOR: Text(
-        "案件{subject}已超期，督查员催办，请尽快处理。",
         "An inspector urges the overdue case {subject}; please act on it soon.",
+        "案件{subject}已超期，督查员催办，请尽快处理。",
     ),
     Template.ORDER_URGED_BY_INSPECTOR: Text(
-        "督查员催办案件{subject}，请尽快办理并反馈进展。",
         "An inspector urges case {subject}; please act on it and report your progress.",
+        "督查员催办案件{subject}，请尽快办理并反馈进展。",
     ),
     Template.URGED: Text(
-        "案件{subject}已超期，居民催办，请跟进。",
         "A resident has urged the overdue case {subject}; please follow it up.",
+        "案件{subject}已超期，居民催办，请跟进。",
     ),
     Template.ORDER_URGED: Text(
-        "贵单位的案件{subject}已超期，居民催办，请尽快办结。",
         "A resident has urged your department's overdue case {subject}; please complete it soon.",
+        "贵单位的案件{subject}已超期，居民催办，请尽快办结。",
     ),
     Template.ORDER_URGED_BY_CENTRE: Text(
-        "区指导中心催办案件{subject}，请尽快办理并反馈进展。",
         "The guidance centre urges case {subject}; please act on it and report your progress.",
+        "区指导中心催办案件{subject}，请尽快办理并反馈进展。",
     ),
     Template.ORDER_SUPERVISED: Text(
-        "案件{subject}已列入督办，请查看督办要求和期限。",
         "Case {subject} is under supervision; please read the instruction and its date.",
+        "案件{subject}已列入督办，请查看督办要求和期限。",
     ),
     Template.SUPERVISION_DUE_SOON: Text(
-        "案件{subject}的督办期限快到了，请按期办结。",
         "The supervision date of case {subject} is near; please complete the work by then.",
+        "案件{subject}的督办期限快到了，请按期办结。",
     ),
     Template.SUPERVISION_OVERDUE: Text(
-        "案件{subject}已过督办期限，请尽快办结并反馈进展。",
         "The supervision date of case {subject} has passed; please complete the work and report progress.",
+        "案件{subject}已过督办期限，请尽快办结并反馈进展。",
     ),
     Template.SUPERVISED_CASE_OVERDUE: Text(
-        "您督办的案件{subject}已过督办期限，仍未办结。",
         "The date that you set for case {subject} has passed, and the work is not done.",
+        "您督办的案件{subject}已过督办期限，仍未办结。",
     ),
     Template.CENTRE_SUPERVISED: Text(
-        "案件{subject}已列入督办，还没有承办部门，请查看督办要求。",
         "Case {subject} is under supervision and has no department; please read the instruction.",
+        "案件{subject}已列入督办，还没有承办部门，请查看督办要求。",
     ),
     Template.CENTRE_PROGRESS: Text(
-        "区指导中心已反馈案件{subject}的进展。",
         "The guidance centre has reported its progress on case {subject}.",
+        "区指导中心已反馈案件{subject}的进展。",
     ),
     Template.CENTRE_SUPERVISION_DUE_SOON: Text(
-        "案件{subject}的督办期限快到了，请尽快派遣。",
         "The supervision date of case {subject} is near; please dispatch it.",
+        "案件{subject}的督办期限快到了，请尽快派遣。",
     ),
     Template.CENTRE_SUPERVISION_OVERDUE: Text(
-        "案件{subject}已过督办期限，请尽快派遣并反馈进展。",
         "The supervision date of case {subject} has passed; please dispatch it and report progress.",
+        "案件{subject}已过督办期限，请尽快派遣并反馈进展。",
     ),
     Template.SUPERVISED_CASE_MERGED: Text(
-        "您督办的案件{subject}已并案，督办随之解除；如需继续，请督办主案。",
         "Case {subject} was merged, which ends your supervision; you can supervise the main case.",
+        "您督办的案件{subject}已并案，督办随之解除；如需继续，请督办主案。",
     ),
     Template.SUPERVISED_CASE_DROPPED: Text(
-        "您督办的案件{subject}已撤销或不予受理，督办随之解除。",
         "Case {subject} was cancelled or refused, which ends your supervision.",
+        "您督办的案件{subject}已撤销或不予受理，督办随之解除。",
     ),
     Template.SUPERVISED_CASE_CLOSED: Text(
-        "您督办的案件{subject}已结案，督办随之解除。",
         "Case {subject} is closed, which ends your supervision.",
+        "您督办的案件{subject}已结案，督办随之解除。",
     ),
     Template.ORDER_ASSIGNED: Text(
-        "案件{subject}的工单已指派给您。", "The order of case {subject} is assigned to you."
+        "The order of case {subject} is assigned to you.", "案件{subject}的工单已指派给您。"
     ),
     Template.PROGRESS_REPORTED: Text(
-        "承办部门已反馈案件{subject}的进展。", "The department has reported its progress on case {subject}."
+        "The department has reported its progress on case {subject}.", "承办部门已反馈案件{subject}的进展。"
     ),
     Template.HANDED_OVER: Text(
-        "案件{subject}已交接给您，请看内部备注。",
         "Case {subject} was handed over to you. Please read its internal notes.",
+        "案件{subject}已交接给您，请看内部备注。",
     ),
     Template.REPORTER_ANSWERED: Text(
-        "案件{subject}的上报人已补充情况，请继续分类。",
         "The reporter has added details to case {subject}; please classify it.",
+        "案件{subject}的上报人已补充情况，请继续分类。",
     ),
     Template.ASKED_BY_DEPARTMENT: Text(
-        "承办单位就您反映的问题{subject}有事询问，请打开查看并答复。",
         "Those who are working on your case {subject} have a question. Please open it and reply.",
+        "承办单位就您反映的问题{subject}有事询问，请打开查看并答复。",
     ),
     Template.QUESTION_TO_RELAY: Text(
-        "承办单位有事询问案件{subject}的来电人，请转达并代录答复。",
         "There is a question for the caller in case {subject}; please pass it on and enter the answer.",
+        "承办单位有事询问案件{subject}的来电人，请转达并代录答复。",
     ),
     Template.ANSWER_TO_RELAY: Text(
-        "保密件{subject}的上报人已答复，请把承办单位需要的内容写入转办稿。",
         "The reporter of confidential case {subject} has replied; please update the department's version.",
+        "保密件{subject}的上报人已答复，请把承办单位需要的内容写入转办稿。",
     ),
     Template.QUESTION_ANSWERED: Text(
-        "案件{subject}的上报人已答复，请查看工单。",
         "The reporter of case {subject} has replied; see the order.",
+        "案件{subject}的上报人已答复，请查看工单。",
     ),
     Template.WITHDRAWN: Text(
-        "您反映的问题{subject}已按您的要求撤回。", "Your case {subject} was withdrawn, as you asked."
+        "Your case {subject} was withdrawn, as you asked.", "您反映的问题{subject}已按您的要求撤回。"
     ),
     Template.NOT_ANSWERED: Text(
-        "没有收到您的补充情况，{subject}的办理已结束。您可以随时重新上报。",
         "We did not get your reply, so case {subject} was cancelled. You can report it again.",
+        "没有收到您的补充情况，{subject}的办理已结束。您可以随时重新上报。",
     ),
     Template.MERGED: Text(
-        "您反映的问题{subject}与另一案件是同一件事，已合在一起办理。请打开查看进展。",
         "Your case {subject} was merged with another about the same problem. "
         "Follow the main case for progress.",
+        "您反映的问题{subject}与另一案件是同一件事，已合在一起办理。请打开查看进展。",
     ),
     Template.SUPPORTED_MERGED: Text(
-        "您关注的问题{subject}已与另一件合在一起办理。请打开查看进展。",
         "Case {subject}, which you follow, was merged with another. Follow the main case for progress.",
+        "您关注的问题{subject}已与另一件合在一起办理。请打开查看进展。",
     ),
     Template.REFUSED: Text(
-        "本区不能受理您反映的问题{subject}。原因和应联系的单位，请见案件详情。",
         "We cannot take your case {subject}. Open it to see why and whom to contact.",
+        "本区不能受理您反映的问题{subject}。原因和应联系的单位，请见案件详情。",
     ),
     Template.DUE_SOON: Text(
-        "案件{subject}在等您处理，即将到期，请尽快处理。",
         "Case {subject} is waiting for you and is due soon.",
+        "案件{subject}在等您处理，即将到期，请尽快处理。",
     ),
     Template.OVERDUE: Text(
-        "案件{subject}在等您处理，已经逾期，请立即处理。",
         "Case {subject} is waiting for you and is overdue; please deal with it now.",
+        "案件{subject}在等您处理，已经逾期，请立即处理。",
     ),
     Template.OVERDUE_ELSEWHERE: Text(
-        "案件{subject}的当前环节已逾期，请督办。",
         "The current step of case {subject} is overdue; please follow it up.",
+        "案件{subject}的当前环节已逾期，请督办。",
     ),
     Template.SETTLED: Text(
-        "您当场解决的问题{subject}已登记结案。",
         "Case {subject}, which you settled on the spot, is recorded and closed.",
+        "您当场解决的问题{subject}已登记结案。",
     ),
     Template.REWORKED: Text(
-        "经核查，您反映的问题{subject}还没有办好，已要求部门重新处理。",
         "Our check found that case {subject} is not fixed yet. The department must redo the work.",
+        "经核查，您反映的问题{subject}还没有办好，已要求部门重新处理。",
     ),
     Template.SUPPORTED_REOPENED: Text(
-        "您关注的案件{subject}将重新办理。", "Case {subject}, which you follow, has been reopened."
+        "Case {subject}, which you follow, has been reopened.", "您关注的案件{subject}将重新办理。"
     ),
     Template.SUPPORTED_ANSWERED: Text(
-        "您关注的案件{subject}已处理，正在核查。", "Case {subject}, which you follow, is being checked."
+        "Case {subject}, which you follow, is being checked.", "您关注的案件{subject}已处理，正在核查。"
     ),
     Template.SUPPORTED_ENDED: Text(
-        "您关注的案件{subject}已终止。问题还在，请上报。",
         "Case {subject} has ended. Report it if it goes on.",
+        "您关注的案件{subject}已终止。问题还在，请上报。",
     ),
     Template.SUPPORTED_CLOSED: Text(
-        "您关注的案件{subject}已结案。", "Case {subject}, which you follow, is closed."
+        "Case {subject}, which you follow, is closed.", "您关注的案件{subject}已结案。"
     ),
     Template.ORDER_OFFERED_AGAIN: Text(
-        "催签：案件{subject}的工单超时未签收，请立即签收。",
         "Reminder: the order for case {subject} was not signed in time; please sign for it now.",
+        "催签：案件{subject}的工单超时未签收，请立即签收。",
     ),
     Template.ORDER_NOT_SIGNED: Text(
-        "案件{subject}的工单超时未签收，请联系部门。",
         "The order for case {subject} was not signed in time; please contact the department.",
+        "案件{subject}的工单超时未签收，请联系部门。",
     ),
     Template.EXTENSION_ASKED: Text(
-        "案件{subject}的主办部门申请延期，请审批。",
         "The lead department asks for more time for case {subject}; please decide.",
+        "案件{subject}的主办部门申请延期，请审批。",
     ),
     Template.ORDER_EXTENDED: Text(
-        "案件{subject}准予延期，请按新时限办结。",
         "Case {subject} has been extended; please complete it by the new due time.",
+        "案件{subject}准予延期，请按新时限办结。",
     ),
     Template.EXTENDED: Text(
-        "您反映的问题{subject}还需要一些时间，新的期限请见案件详情。",
         "Your case {subject} needs more time. Open it to see the new due date.",
+        "您反映的问题{subject}还需要一些时间，新的期限请见案件详情。",
     ),
     Template.EXTENSION_DENIED: Text(
-        "案件{subject}不予延期，请按原时限办结。",
         "No extension for case {subject}; the original due time stands.",
+        "案件{subject}不予延期，请按原时限办结。",
     ),
     Template.SUSPENSION_ASKED: Text(
-        "案件{subject}的主办部门申请挂起，请审批。",
         "The lead department asks to suspend case {subject}; please decide.",
+        "案件{subject}的主办部门申请挂起，请审批。",
     ),
     Template.ORDER_SUSPENDED: Text(
-        "案件{subject}准予挂起，计时停止，到期会复查。",
         "Case {subject} is suspended and its clock has stopped; it will be reviewed.",
+        "案件{subject}准予挂起，计时停止，到期会复查。",
     ),
     Template.SUSPENSION_DENIED: Text(
-        "案件{subject}不予挂起，请按时办结。",
         "No suspension for case {subject}; please complete it on time.",
+        "案件{subject}不予挂起，请按时办结。",
     ),
     Template.ORDER_RESUMED: Text(
-        "案件{subject}的工单已恢复计时，请继续办理。",
         "The clock of case {subject} is running again; please resume work.",
+        "案件{subject}的工单已恢复计时，请继续办理。",
     ),
     Template.PART_COMPLETED: Text(
-        "案件{subject}的一个协办部门已办结其事项。",
         "A co-handler has completed its part of case {subject}.",
+        "案件{subject}的一个协办部门已办结其事项。",
     ),
     Template.PART_EXCUSED: Text(
-        "案件{subject}的协办事项已免办，贵单位无须再办。",
         "Your department no longer has to do its part of case {subject}.",
+        "案件{subject}的协办事项已免办，贵单位无须再办。",
     ),
     Template.ORDER_DUE_SOON: Text(
-        "黄牌：案件{subject}的工单即将到期，请尽快办结。",
         "Yellow card: the order for case {subject} is due soon.",
+        "黄牌：案件{subject}的工单即将到期，请尽快办结。",
     ),
     Template.ORDER_OVERDUE: Text(
-        "红牌：案件{subject}的工单已逾期，请立即办结。",
         "Red card: the order for case {subject} is overdue; please complete it now.",
+        "红牌：案件{subject}的工单已逾期，请立即办结。",
     ),
     Template.ORDER_OVERDUE_ELSEWHERE: Text(
-        "红牌：案件{subject}的工单已逾期，请督办。",
         "Red card: the order for case {subject} is overdue; please follow it up.",
+        "红牌：案件{subject}的工单已逾期，请督办。",
     ),
 }

@@ -8,8 +8,9 @@ from datetime import UTC, datetime
 
 from chassis.local_time import SHANGHAI
 from contracts.dispatch import events as dispatch
+from contracts.text import Text
 from contracts.vocabulary import DeadlineReason
-from services.notify.texts.templates import CATALOGUE, Template, Text
+from services.notify.texts.templates import CATALOGUE, Template
 
 _DUE = "due_at_s"
 _MONTHS = ("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")
@@ -17,36 +18,36 @@ _MONTHS = ("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct",
 # By the template and the name of a figure that the message has.
 VARIANTS: dict[tuple[Template, str], Text] = {
     (Template.ORDER_OFFERED, DeadlineReason.REWORK): Text(
-        "返工：案件{subject}核查未通过，由贵单位重新办理。请查看原因，按时签收。",
         "Rework: case {subject} failed its check. Please read why, and sign for the order on time.",
+        "返工：案件{subject}核查未通过，由贵单位重新办理。请查看原因，按时签收。",
     ),
     (Template.PART_OFFERED, DeadlineReason.REWORK): Text(
-        "返工：案件{subject}核查未通过，由贵单位协办。请查看原因，按时办结。",
         "Rework: case {subject} failed its check. Please read why, and complete your part on time.",
+        "返工：案件{subject}核查未通过，由贵单位协办。请查看原因，按时办结。",
     ),
     (Template.ORDER_OFFERED, DeadlineReason.REOPENING): Text(
-        "重新办理：案件{subject}仍未解决，由贵单位主办。请查看原因，按时签收。",
         "Reopened: case {subject} is not solved yet. Please read why, and sign for the order on time.",
+        "重新办理：案件{subject}仍未解决，由贵单位主办。请查看原因，按时签收。",
     ),
     (Template.PART_OFFERED, DeadlineReason.REOPENING): Text(
-        "重新办理：案件{subject}仍未解决，由贵单位协办。请查看原因，按时办结。",
         "Reopened: case {subject} is not solved yet. Please read why, and complete your part on time.",
+        "重新办理：案件{subject}仍未解决，由贵单位协办。请查看原因，按时办结。",
     ),
     (Template.ORDER_EXTENDED, _DUE): Text(
-        "案件{subject}准予延期，请在{due}前办结。",
         "Case {subject} has been extended; please complete it by {due}.",
+        "案件{subject}准予延期，请在{due}前办结。",
     ),
     (Template.EXTENDED, _DUE): Text(
-        "您反映的问题{subject}还需要一些时间，新的期限是{due}。",
         "Your case {subject} needs more time. It is now due by {due}.",
+        "您反映的问题{subject}还需要一些时间，新的期限是{due}。",
     ),
     (Template.ORDER_CORRECTED, _DUE): Text(
-        "案件{subject}的类别已更正，请在{due}前办结。",
         "The category of case {subject} was corrected; please complete it by {due}.",
+        "案件{subject}的类别已更正，请在{due}前办结。",
     ),
     (Template.ORDER_RESUMED, _DUE): Text(
-        "案件{subject}的工单已恢复计时，请在{due}前办结。",
         "The clock of case {subject} is running again; please complete it by {due}.",
+        "案件{subject}的工单已恢复计时，请在{due}前办结。",
     ),
 }
 
@@ -66,7 +67,7 @@ def moment(at: datetime) -> Text:
     """Return a day and a time by the district's clock."""
     local = at.astimezone(SHANGHAI)
     return Text(
-        f"{local.month}月{local.day}日{local:%H:%M}", f"{local.day} {_MONTHS[local.month - 1]} {local:%H:%M}"
+        f"{local.day} {_MONTHS[local.month - 1]} {local:%H:%M}", f"{local.month}月{local.day}日{local:%H:%M}"
     )
 
 
@@ -76,5 +77,5 @@ def render(template: Template, subject: Text, figures: Mapping[str, int]) -> Tex
     text = next(variants, CATALOGUE[template])
     due = moment(datetime.fromtimestamp(figures.get(_DUE, 0), UTC))
     return Text(
-        text.zh.format(subject=subject.zh, due=due.zh), text.en.format(subject=subject.en, due=due.en)
+        text.en.format(subject=subject.en, due=due.en), text.zh.format(subject=subject.zh, due=due.zh)
     )

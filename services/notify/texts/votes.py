@@ -2,7 +2,7 @@
 
 from enum import StrEnum
 
-from services.notify.texts.templates import Text
+from contracts.text import Text
 
 
 class VoteTemplate(StrEnum):
@@ -22,49 +22,49 @@ class VoteTemplate(StrEnum):
 
 VOTE_TEXTS: dict[VoteTemplate, Text] = {
     VoteTemplate.ROLL_OBJECTION_UPHELD: Text(
-        "您对投票名册提出的异议成立，将重新编制名册，或宣告该次投票无效。",
         "Your objection to the roll of the vote was upheld. "
         "A new roll will be made, or the vote declared void.",
+        "您对投票名册提出的异议成立，将重新编制名册，或宣告该次投票无效。",
     ),
     VoteTemplate.ROLL_OBJECTION_DISMISSED: Text(
-        "您对投票名册提出的异议不成立，理由已随该次投票公布。",
         "Your objection to the roll of the vote was not upheld. The reason is published with the vote.",
+        "您对投票名册提出的异议不成立，理由已随该次投票公布。",
     ),
     VoteTemplate.RESULT_OBJECTION_UPHELD: Text(
-        "您对投票结果提出的异议成立，将重新计票，或宣告该次投票无效。",
         "Your objection to the result of the vote was upheld. "
         "The votes will be counted again, or the vote declared void.",
+        "您对投票结果提出的异议成立，将重新计票，或宣告该次投票无效。",
     ),
     VoteTemplate.RESULT_OBJECTION_DISMISSED: Text(
-        "您对投票结果提出的异议不成立，理由已随该次投票公布。",
         "Your objection to the result of the vote was not upheld. The reason is published with the vote.",
+        "您对投票结果提出的异议不成立，理由已随该次投票公布。",
     ),
     VoteTemplate.NOT_COUNTED: Text(
-        "投票已结束一天，还没有开始计票。请开始计票，之后才能公示结果。",
         "The vote ended a day ago, and nobody has begun the count. "
         "Please begin it, so that the result can be published.",
+        "投票已结束一天，还没有开始计票。请开始计票，之后才能公示结果。",
     ),
     VoteTemplate.ANNOUNCED: Text(
-        "投票已公告，您可以参加。请查看起止时间，按时投票。",
         "The vote was announced, and you may take part. Please see when it opens and ends.",
+        "投票已公告，您可以参加。请查看起止时间，按时投票。",
     ),
     VoteTemplate.NOTICE_CORRECTED: Text(
-        "投票公告已更正，请重新查看内容和起止时间。",
         "The notice of the vote was corrected. "
         "Please read again what it is about, and when it opens and ends.",
+        "投票公告已更正，请重新查看内容和起止时间。",
     ),
     VoteTemplate.NOTICE_VOIDED: Text(
-        "因名册需要更正，原投票公告作废。名册编好后会重新公告。",
         "The notice of the vote is void, because its roll has to be corrected. "
         "The vote will be announced again.",
+        "因名册需要更正，原投票公告作废。名册编好后会重新公告。",
     ),
     VoteTemplate.VOIDED: Text(
-        "投票已宣告无效，原因已公布。",
         "The vote was declared void. The reason is published.",
+        "投票已宣告无效，原因已公布。",
     ),
     VoteTemplate.RESULT_PUBLISHED: Text(
-        "投票结果正在公示。如有异议，请在公示期内提出。",
         "The result of the vote is published. "
         "If you object to it, please do so during the days of publication.",
+        "投票结果正在公示。如有异议，请在公示期内提出。",
     ),
 }
