@@ -88,7 +88,7 @@ _KINDS = {
     "extended_until": "ahead",
 }
 # A resolution's action, never a person's.
-_NEVER_SAID = {"meeting"}
+_NEVER_SAID = {"meeting", None}
 # In the order in which people think; the document sorts its fields by name.
 _ORDER = (
     *("registration_id", "opens_at", "closes_at", "extended_until", "studied_on", "place"),

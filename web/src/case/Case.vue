@@ -274,7 +274,8 @@ provide(
         <Added v-slot="addition" :added="addedOf(lines)"><UseAsPlace v-if="view && allows(view, 'correct_place')" :view="view" :text="addition.text" @done="recorded" /></Added>
         <Decided v-if="view?.decision" :decision="view.decision" />
         <Notice v-if="view?.confidential && (view.text || !view.withheld)" :view="view" />
-        <p v-else-if="view?.withheld" class="soft">{{ may('resident') ? t.isOfAnother : t.isNotForRole }}</p>
+        <p v-else-if="view?.withheld && may('resident')" class="soft">{{ t.isOfAnother }}</p>
+        <p v-else-if="view?.withheld" class="soft">{{ t.isNotForRole }}</p>
         <Pictures :files="files.filter(each => !isOfMerged(each, view))" :view="view" :is-lead="isLead" @done="recorded" />
         <Facts :view="view" :about="view ?? about" :names="names" :is-to-do="['offered', 'signed'].includes(order?.state ?? '')" />
         <Speak v-if="isPhone && !order" :text="spoken" />
