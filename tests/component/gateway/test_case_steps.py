@@ -38,6 +38,9 @@ STEPS = [
     Taken(
         "/redaction", "dispatcher", {"text": REASON}, intake.RedactCase, {"text": REASON, "with_place": False}
     ),
+    Taken(
+        "/accused", "inspector", {"accused_role": "hotline"}, intake.NameAccused, {"accused_role": "hotline"}
+    ),
     Taken("/merge", "dispatcher", {"master": str(MASTER)}, intake.MergeCase, {"master_id": MASTER}),
     Taken(
         "/refusal",

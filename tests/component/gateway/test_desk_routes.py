@@ -54,8 +54,8 @@ CERTIFIED = {"grid": "c01-g01", "category": "0204", "text": "在南门外增设�
 @pytest.mark.parametrize(
     ("desk", "role", "said"),
     [
-        ("checks", "grid_worker", {"state": "answered", "grid": "c01-g01"}),
-        ("visits", "clerk", {"state": "checked", "community": "c01", "confidential": False}),
+        ("checks", "grid_worker", {"state": "answered", "grid": "c01-g01", "follow_up": True}),
+        ("visits", "clerk", {"state": "checked", "community": "c01", "follow_up": True}),
         ("archive", "archivist", {"state": "closed", "archivable": True}),
     ],
 )
@@ -154,7 +154,7 @@ def test_who_looks_after_several_grids_sees_the_checks_of_all(cell: Cell) -> Non
     cell.rpc.tell("intake", "list_cases", CasePage(items=(), next_cursor=None))
     assert cell.get("/desks/checks", token=cell.worker_of("c01-g01", "c02-g03")).status_code == 200
     asked = cell.rpc.last()
-    assert asked.said == {"state": "answered", "order": "oldest"}
+    assert asked.said == {"state": "answered", "follow_up": True, "order": "oldest"}
     assert asked.context.required().grids == ("c01-g01", "c02-g03")
 
 

@@ -35,7 +35,7 @@ def test_the_list_has_the_words_of_each_case(cell: Cell) -> None:
     assert listed["excerpt"] == "路灯不亮"
 
 
-def test_an_archivist_reads_who_gave_an_instruction(cell: Cell) -> None:
+def test_an_archivist_reads_who_gave_an_instruction_unless_the_report_is_withheld(cell: Cell) -> None:
     entry = SupervisionEntry(at=THEN, by=CASE_ID, role="inspector", text="今天派遣")
     given = CentreSupervision(
         case_id=CASE_ID, number="1", text="今天派遣", due_on=THEN.date(), at_centre=True, entries=(entry,)
@@ -43,5 +43,8 @@ def test_an_archivist_reads_who_gave_an_instruction(cell: Cell) -> None:
     author = Colleague(account_id=entry.by, name="王芳", roles=())
     cell.rpc.tell("dispatch", "case_supervision", CentreSupervisions(items=(given,)))
     cell.rpc.tell("registry", "name_colleagues", Colleagues(items=(author,)))
+    cell.rpc.tell("intake", "get_case", a_view())
     (found,) = cell.get(f"/cases/{CASE_ID}/supervision", token=cell.token("archivist")).get_json()["items"]
     assert found["entries"][0]["name"] == "王芳"
+    cell.rpc.tell("intake", "get_case", replace(a_view(), withheld=True))
+    assert cell.get(f"/cases/{CASE_ID}/supervision", token=cell.token("archivist")).get_json()["items"] == []

@@ -356,6 +356,7 @@ def _report(loop: Loop) -> Command:
         text=SAID,
         occurred_at=loop.now,
         channel=Channel.APP,
+        separate=True,
     )
 
 

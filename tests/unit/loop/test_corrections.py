@@ -11,6 +11,7 @@ from services.intake.case.case import Case
 from services.intake.case.lifecycle import State
 from services.intake.case.repository import Timeline
 from services.intake.figures.projection import update_tallies
+from services.intake.figures.tally import Attribution
 from tests.unit.loop.loop import CATEGORY, DISPATCHER, NEIGHBOUR, PIPES, REPORT, SLOW, Loop, deed
 
 
@@ -135,7 +136,7 @@ def test_a_missed_limit_stays_with_its_department_when_the_case_is_set_aside_and
     loop.wait(days=7)
     loop.walk(*way, "classify")
     entries = [each for each in loop.services["intake"].journals[Timeline] if each.case_id == loop.case_id]
-    (tally,) = update_tallies(entries, {}, {loop.case_id: ("c01", "c01-g01")}).values()
+    (tally,) = update_tallies(entries, {}, {loop.case_id: Attribution("c01", "c01-g01")}).values()
     assert (tally.misses, due_day(loop)) == (("CGJ",), "06-21")
 
 
