@@ -93,3 +93,26 @@ def test_the_dispatcher_and_not_the_clerk_calls_whoever_made_a_confidential_repo
     desk.get_by_role("link", name=number).wait_for()
     desk.locator("section.heard button").first.click()
     reporter.case_when(case_id, "closed")
+
+
+def test_a_complaint_that_nobody_ticked_reaches_its_investigator_with_a_version(district, phone, sit_down):
+    page = phone.sign_in("resident", "/report")
+    page.set_viewport_size({"width": 375, "height": 667})
+    tick, button = (
+        page.get_by_label("投诉工作人员").bounding_box(),
+        page.locator("form button.main").bounding_box(),
+    )
+    assert tick["y"] + tick["height"] < button["y"] < 667
+    page.screenshot(path="/tmp/form.png")
+
+    trail = Trail(district)
+    case_id = trail.report(category=None, text="小王要了两条鱼才肯盖章。")
+    desk = sit_down("dispatcher", "/desk/triage")
+    choose(desk, case_id)
+    desk.get_by_role("button", name="设为保密").wait_for()
+    desk.keyboard.press("Enter")
+    desk.get_by_role("combobox").fill("收礼")
+    desk.get_by_role("option", name="检举控告").click()
+    write_version(desk)
+    case = trail.case_when(case_id, "classified")
+    assert (case["category"], case["redaction"]["text"]) == ("0702", VERSION)

@@ -184,9 +184,8 @@ CATALOGUE: dict[Template, Text] = {
         "案件{subject}已处置，请核查办理结果。",
     ),
     Template.CHECKED: Text(
-        "The work on your case {subject} passed its check. "
-        "Please rate it; the community will also contact you.",
-        "您反映的问题{subject}已通过核查。请您评价，社区也会回访。",
+        "The work on your case {subject} passed its check. Please rate it; we will also contact you.",
+        "您反映的问题{subject}已通过核查。请您评价，工作人员也会回访。",
     ),
     Template.TO_VISIT: Text(
         "Case {subject} passed its check; please contact the reporter.",

@@ -265,6 +265,7 @@ usePageClass('has-sticky-buttons')
         <p v-if="fault && !lacksPlace" id="fault" class="fault" role="alert">{{ fault }}</p>
         <Warning v-if="!fields.danger" :text="fields.text" @warns="isWarned = $event" />
         <p v-if="asksForSecrecy && fields.confidential && !isSettled" class="soft" role="status">{{ words.keptSecret }}</p>
+        <ComplaintField v-if="!isSettled" v-model="fields.complaint" v-model:accused="fields.accused" class="complaint" :text="fields.text" />
       </div>
 
       <Recorder v-model="shots.sounds!" />
@@ -281,8 +282,6 @@ usePageClass('has-sticky-buttons')
         </div>
         <p v-if="isClosed" class="soft" role="status">{{ words.categoryClosed }}</p>
       </fieldset>
-
-      <ComplaintField v-if="!isSettled" v-model="fields.complaint" v-model:accused="fields.accused" :text="fields.text" />
 
       <div v-if="maySettle" class="field">
         <label class="tick"><input v-model="fields.settled" type="checkbox"><span>{{ words.settled }}<small class="soft">{{ words.settledHow }}</small></span></label>
@@ -324,6 +323,10 @@ usePageClass('has-sticky-buttons')
 </template>
 
 <style scoped>
+/* Voice and photo have to stay above the button of a small phone. */
+.field .complaint {
+  margin-bottom: calc(-1 * var(--gap-4));
+}
 form {
   display: grid;
   gap: var(--gap-6);

@@ -22,8 +22,9 @@ const isExcluding = ref(false)
 const sending = attempt()
 let afterwards: ((version: number) => void) | undefined
 
-/** Open the form; `then` is a decision that has waited for it. */
-function write(then?: (version: number) => void) {
+/** Open the form, which needs the report to be confidential; `then` is a decision that has waited for it. */
+async function write(then?: (version: number) => void) {
+  if (props.view && !props.view.confidential) await mark()
   afterwards = then
   isWriting.value = true
 }

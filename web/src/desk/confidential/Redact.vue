@@ -20,7 +20,7 @@ const view = found.answer
   <Listing :reading="found" :empty="false" nothing="">
     <div v-if="view" class="redact">
       <blockquote>
-        <p v-for="each in [view.text, view.answer].filter(Boolean)" :key="each!">{{ each }}</p>
+        <p v-for="each in [view.text, view.answer, ...(view.additions ?? []).map(({ text }) => text)].filter(Boolean)" :key="each!">{{ each }}</p>
         <p v-if="view.address" class="soft">{{ view.address }}</p>
       </blockquote>
       <Listen v-if="view.evidence.some(({ kind }) => kind === 'sound')" :id="id" />

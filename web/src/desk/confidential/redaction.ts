@@ -43,3 +43,6 @@ export function telltales(text: string, report: Report = {}): string[] {
   const clauses = text.split(CLAUSE_END).map(each => each.trim())
   return clauses.filter(each => ABOUT_REPORTER.test(each) || identifiers.some(known => each.includes(known)))
 }
+
+/** The category of complaints about staff, which makes a report confidential. */
+export const WRONGDOING = '0702'

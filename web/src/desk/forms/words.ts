@@ -149,8 +149,7 @@ const zh = {
     lift_confidentiality: '部门、社区和网格员将能看到原文和照片。',
     name_accused:
       '社区人员一律看不到这件投诉。这里选的岗位和部门也将看不到，且不能承办；选了您自己的岗位，您也看不到。',
-    redact:
-      '部门、社区和网格员只看到这段文字，被反映的人可能就在其中。请写清什么事、在哪里，不要写能认出上报人的内容。',
+    redact: '办理的人只看到这段文字，被反映的人可能就在其中。请写清什么事、在哪里，不要写能认出上报人的内容。',
     merge: '本案的上报人成为主案的附议人，以后在主案办理。',
     split: '另立一件，上报人、时间和佐证相同，两件互相关联。',
     refuse: '上报人会收到原因和应联系的单位。',
@@ -573,7 +572,7 @@ const en: typeof zh = {
     name_accused:
       'No community sees this complaint. The role and department chosen here neither see nor handle it, even if the role is yours.',
     redact:
-      'Departments, the community and the grid worker read only this, and the report may be about one of them. Say what is wrong and where, and nothing that points to the reporter.',
+      'Those who handle the case read only this, and the report may be about one of them. Say what is wrong and where, and nothing that points to the reporter.',
     merge: 'The reporter becomes a supporter of the main case, where the work goes on.',
     split: 'A second case with the same reporter, time and evidence. Each leads to the other.',
     refuse: 'The reporter is told why, and whom to contact.',

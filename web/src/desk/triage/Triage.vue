@@ -19,6 +19,7 @@ import { useFilters } from '../cases/view'
 import { t as ofTable } from '../cases/words'
 import Words from '../cases/Words.vue'
 import AtTriage from '../confidential/AtTriage.vue'
+import { WRONGDOING } from '../confidential/redaction'
 import Waiting from '../confidential/Waiting.vue'
 import { t as ofConfidential } from '../confidential/words'
 import Dangers from '../danger/Dangers.vue'
@@ -200,14 +201,15 @@ function classify(category: string) {
   if (
     selected.size ||
     isGone.value ||
-    !item?.confidential ||
+    !item ||
+    !(item.confidential || category === WRONGDOING) ||
     view.value?.redaction ||
     item.danger ||
     chosen?.urgency === 'U'
   )
     return send()
   dialog.value = null
-  confidentiality.value?.write(version => send([{ ...item, version }]))
+  void confidentiality.value?.write(version => send([{ ...item, version }]))
 }
 
 /** A merge across communities or categories, or one that leaves dangers out, waits for the dispatcher's confirmation. */

@@ -2,13 +2,13 @@ import { bilingual } from '../../words/words'
 
 const zh = {
   arrived: '办理结果已送达',
-  check: '接下来由网格员到现场核查',
+  check: '等待核查',
   lead: '接下来由主办部门办结',
 }
 
 const en: typeof zh = {
   arrived: 'Your result has arrived',
-  check: 'A grid worker checks it next',
+  check: 'It will be checked next',
   lead: 'The lead completes it next',
 }
 
