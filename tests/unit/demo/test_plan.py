@@ -124,3 +124,13 @@ def test_no_report_that_waits_for_the_dispatcher_is_a_danger(plan: Plan) -> None
     texts = {each.body["text"] for each in reports if "category" not in each.body}
     assert texts
     assert [text for text in texts if default_recogniser().recognise(text)] == []
+
+
+def test_no_report_gets_a_rescue_as_a_second_case(plan: Plan) -> None:
+    """It would count as one more report than the plan has."""
+    recogniser, bodies = default_recogniser(), (each.actions[0].body for each in plan.cases)
+    assert [
+        text
+        for text, category in {(each["text"], each.get("category")) for each in bodies}
+        if (found := recogniser.recognise(text)) and not recogniser.is_rescue(category, found)
+    ] == []
