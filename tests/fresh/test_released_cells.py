@@ -93,10 +93,19 @@ def without_additions(path, answer, before):
         added = NEW_CATEGORIES - {each["code"] for each in before["items"]}
         return answer | {"items": [each for each in answer["items"] if each["code"] not in added]}
     if path.startswith("/cases/") and "actions" in answer:
-        return without_new_steps(answer, before)
+        return without_new_limit(without_new_steps(answer, before), before)
+    if path.startswith("/cases?"):
+        pairs = zip(answer["items"], before["items"], strict=True)
+        return answer | {"items": [without_new_limit(*each) for each in pairs]}
     if path.startswith("/department/orders/") and answer["case"] is not None:
         return answer | {"case": without_new_steps(answer["case"], before["case"])}
     return answer
+
+
+def without_new_limit(case, before):
+    """Early releases left a returned case without a time limit; a timer adds one soon after the start."""
+    is_new = (before["state"], before["waits_for"], case["waits_for"]) == ("classified", None, "dispatcher")
+    return case | {"due_at": None, "waits_for": None} if is_new else case
 
 
 def without_new_steps(case, before):
