@@ -154,7 +154,7 @@ class Relay:
         page = self._open(move.by, move.page(self) if move.page else "")
         if move.button:
             # A meeting lists other cases too.
-            number = self.trail.case(self.case_id)["number"] if self.case_id else ""
+            number = self.trail.case(self.case_id)["number"] if self.case_id and move.page else ""
             within = page.locator("article li", has_text=number) if move.page else page
             within.get_by_role("button", name=move.button, exact=True).click()
         form = page.locator(move.form)

@@ -103,7 +103,6 @@ def test_a_complaint_that_nobody_ticked_reaches_its_investigator_with_a_version(
         page.locator("form button.main").bounding_box(),
     )
     assert tick["y"] + tick["height"] < button["y"] < 667
-    page.screenshot(path="/tmp/form.png")
 
     trail = Trail(district)
     case_id = trail.report(category=None, text="小王要了两条鱼才肯盖章。")
