@@ -158,7 +158,12 @@ class Worker(BaseWorker):  # type: ignore[misc]
     def _wait(self, connection: Connection, event: int = _READABLE) -> None:
         """Hand a connection back to the poller until `event` occurs. Does not block."""
         self._waiting[connection.descriptor] = connection
-        self._poller.modify(connection.descriptor, event)
+        try:
+            self._poller.modify(connection.descriptor, event)
+        except OSError:
+            # A thread with an earlier event may have taken the connection and closed it already.
+            if self._waiting.get(connection.descriptor) is connection:
+                raise
 
     def _serve(self) -> None:
         """Handle ready connections one at a time; the main loop of each thread."""

@@ -191,6 +191,22 @@ def test_a_worker_that_stops_finishes_what_has_begun_and_says_that_it_closes() -
         assert heard(idle) == b""
 
 
+def test_a_connection_that_is_closed_while_it_is_woken_does_not_end_the_worker() -> None:
+    class ClosedAtOnce(dict):
+        def __setitem__(self, descriptor, connection):
+            if connection.has_timed_out:
+                worker._close(connection)
+            else:
+                super().__setitem__(descriptor, connection)
+
+    with serving(echo, keepalive=0.1) as (worker, port):
+        worker._waiting = ClosedAtOnce()
+        for _ in range(2):
+            with connected(port) as client:
+                client.sendall(GET % b"one")
+                assert heard(client).endswith(b"/one")
+
+
 def test_idle_connections_leave_room_for_others() -> None:
     with serving(echo, worker_connections=4) as (_, port), ExitStack() as stack:
         for answered in (b"keep-alive", b"keep-alive", b"close", b"close"):
