@@ -130,7 +130,12 @@ class Reporter:
         """Start another gateway of the cell, with a proxied link to the broker."""
         servers = self.target.servers
         with proxied(servers.broker.url("gateway")) as link:
-            gateway = Gateway(folder, database_url=servers.databases.url("gateway"), amqp_uri=link.url)
+            gateway = Gateway(
+                folder,
+                database_url=servers.databases.url("gateway"),
+                amqp_uri=link.url,
+                media_dir=str(self.target.cell.media),
+            )
             try:
                 gateway.wait(seconds=60)
                 assert self.report(uuid4().hex, to=gateway).status == CREATED
