@@ -321,7 +321,7 @@ tests:
           - exp_labels: { severity: page, channel: wechat }
             exp_annotations:
               summary: "wechat has not accepted 2 urgent messages / 紧急消息未发出"
-              description: "The next channel is tried if the recipient has one. Phone the dispatcher, then ./qiaotou doctor"
+              description: "The recipient may have no other channel. Phone the dispatcher, then ./qiaotou doctor"
               runbook_url: docs/runbook/deliveries-fail.md
       - eval_time: 4m
         alertname: UrgentDeliveryFails
