@@ -12,7 +12,7 @@ from contracts.dispatch.commands import NO_ANSWER
 from ops.cell import REPOSITORY
 
 API = REPOSITORY / "docs" / "api" / "openapi.json"
-PATH = REPOSITORY / "web" / "src" / "desk" / "forms" / "forms.json"
+PATH = REPOSITORY / "web" / "src" / "steps" / "forms.json"
 PREFIX = "/api/v1"
 
 Field = dict[str, Any]

@@ -16,7 +16,7 @@ from ops.errors import OperatorError
 WEB = REPOSITORY / "web"
 DIST = WEB / "dist"
 # Scripts of `web/package.json`, quickest first.
-CHECKS = ("format:check", "lint:styles", "test", "lint", "types")
+CHECKS = ("format:check", "lint:styles", "lint:imports", "test", "lint", "types")
 
 
 def build() -> None:

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { OwnContacts } from '../src/api/types'
-import { adviceFor, isReached } from '../src/phone/notifications/advice'
+import { adviceFor, isReached } from '../src/notifications/advice'
 
 const contacts = (given: Partial<OwnContacts>): OwnContacts => ({ items: [], linkable: [], connected: [], ...given })
 

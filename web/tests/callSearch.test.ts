@@ -4,7 +4,7 @@ import Table from '../src/desk/cases/Table.vue'
 import Find from '../src/desk/search/FindCalls.vue'
 import Receipt from '../src/desk/window/Receipt.vue'
 import Window from '../src/desk/window/Window.vue'
-import { account } from '../src/shell/session'
+import { account } from '../src/session/session'
 import { show } from './committeeDesk'
 import { mount } from './pages'
 import { fakeServer, json, refusal } from './server'
@@ -13,7 +13,7 @@ import { waitFor, waitUntil } from './waiting'
 vi.mock('../src/desk/Frame.vue', () => ({
   default: (_: object, { slots }: { slots: { default: () => unknown } }) => slots.default(),
 }))
-vi.mock('../src/desk/print/PrintOut.vue', () => import('../src/desk/Frame.vue'))
+vi.mock('../src/print/PrintOut.vue', () => import('../src/desk/Frame.vue'))
 const OFFICES = { centre: { name: { zh: '段南沟' }, number: '0000-0000102' }, grids: [] }
 
 afterEach(hangUp)

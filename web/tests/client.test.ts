@@ -1,10 +1,10 @@
 import { describe, expect, test, vi } from 'vitest'
+import { attempt } from '../src/api/action'
 import { readPages } from '../src/api/answers'
-import { attempt } from '../src/api/attempt'
 import { callAs, Problem, signedOut, Unreachable } from '../src/api/call'
 import { api } from '../src/api/client'
+import { take } from '../src/api/command'
 import { url } from '../src/api/routes'
-import { take } from '../src/desk/queue/step'
 import { words } from '../src/words/words'
 import { fakeServer, json, offline, refusal } from './server'
 

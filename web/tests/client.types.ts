@@ -4,9 +4,9 @@
  */
 import { read, readList } from '../src/api/answers'
 import { api } from '../src/api/client'
+import { take } from '../src/api/command'
 import { url } from '../src/api/routes'
 import { useStepDialog } from '../src/desk/organisation/stepDialog'
-import { take } from '../src/desk/queue/step'
 import { keep } from '../src/outbox/outbox'
 
 const key = 'key'

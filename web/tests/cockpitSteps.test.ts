@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import Steps from '../src/cockpit/Steps.vue'
+import Steps from '../src/desk/cockpit/Steps.vue'
 import { mount } from './pages'
 
 test('no number of the cockpit is named like the count of the triage tab', () => {

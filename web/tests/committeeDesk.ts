@@ -1,6 +1,6 @@
 import { expect } from 'vitest'
 import { type Component } from 'vue'
-import { account } from '../src/shell/session'
+import { account } from '../src/session/session'
 import { mount } from './pages'
 import { fakeServer, json, refusal } from './server'
 import { waitFor } from './waiting'

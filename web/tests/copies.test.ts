@@ -7,7 +7,7 @@ import { fakeServer, json, offline, refusal, type Received } from './server'
 const HOUR_MS = 3_600_000
 const [CASE, ORDER] = [{ case_id: 'c1' }, { order_id: 'o1' }]
 
-vi.mock('../src/outbox/photo', () => ({ reduce: async (address: string) => `reduced ${address}` }))
+vi.mock('../src/media/photo', () => ({ reduce: async (address: string) => `reduced ${address}` }))
 
 /** A grid with a check, a danger, and two households of which one is due. */
 function district() {
@@ -41,7 +41,7 @@ declare function setImmediate(callback: (value?: unknown) => void): void
 async function openPage() {
   vi.resetModules()
   const { read } = await import('../src/api/answers')
-  const { fact, factsOf } = await import('../src/outbox/store')
+  const { fact, factsOf } = await import('../src/storage/store')
   ;(await import('../src/api/call')).callAs('anna')
   return {
     ...(await import('../src/phone/day')),
@@ -114,7 +114,7 @@ test('a photo that is no longer listed is deleted', async () => {
 test('the diary has the entries of the households that are due without having been opened', async () => {
   district()
   await (await openPage()).keepDay(true)
-  const { storedEntries } = await import('../src/phone/round/stored')
+  const { storedEntries } = await import('../src/place/offlineLedger')
   expect((await storedEntries()).map(({ heard }) => heard)).toEqual(['due words'])
 })
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { mainCases } from '../src/desk/forms/merging'
 import { crowdOf } from '../src/desk/triage/crowd'
+import { mainCases } from '../src/steps/merging'
 
 const NOW = Date.parse('2026-03-05T09:00:00Z')
 const likely = (category: string, share: number) => ({ suggestions: [{ category, lead: 'GSS', share }] })

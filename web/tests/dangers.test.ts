@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest'
 import { nextTick } from 'vue'
 import { refreshAll } from '../src/api/answers'
-import Dangers from '../src/desk/danger/Dangers.vue'
+import Dangers from '../src/case/alarms/Dangers.vue'
 import { mount } from './pages'
 import { fakeServer, json, offline } from './server'
 import { waitFor, waitUntil } from './waiting'

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { markOf } from '../src/desk/election/labels'
+import { percentOf } from '../src/decisions/result/percent'
+import { markOf } from '../src/desk/decisions/election/labels'
+import { repeatTitle } from '../src/desk/decisions/vote/titles'
 import { nameAndAddress } from '../src/desk/naming/typed'
-import { repeatTitle } from '../src/desk/vote/titles'
-import { percentOf } from '../src/result/percent'
 
 test.each([
   ['朱春生 11号楼', { name: '朱春生', address: '11号楼' }],

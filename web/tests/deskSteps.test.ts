@@ -3,8 +3,8 @@ import { createSSRApp } from 'vue'
 import { renderToString } from 'vue/server-renderer'
 import DeskSteps from '../src/case/steps/DeskSteps.vue'
 
-vi.mock('../src/desk/forms/Actions.vue', () => ({ default: () => null }))
-vi.mock('../src/desk/queue/Colleague.vue', () => ({ default: () => null }))
+vi.mock('../src/steps/Actions.vue', () => ({ default: () => null }))
+vi.mock('../src/case/queue/Colleague.vue', () => ({ default: () => null }))
 
 test.each([
   [{ confidential: true }, true],

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { decide, hasEndedSince, send, undo, waiting } from '../src/desk/triage/decisions'
+import { decide, hasEndedSince, send, undo, waiting } from '../src/case/centre/triageDecisions'
 import { fakeServer, json } from './server'
 import { waitFor } from './waiting'
 

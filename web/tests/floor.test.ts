@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { SpeechView } from '../src/api/types'
-import { floorOf } from '../src/desk/hearing/floor'
+import { floorOf } from '../src/desk/decisions/hearing/floor'
 
 const speech = (seat: number, side: SpeechView['side'], more: Partial<SpeechView> = {}) =>
   ({ seat, side, asked_at: `09:0${seat}`, started_at: null, ended_at: null, ...more }) as SpeechView

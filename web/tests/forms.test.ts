@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { Problem } from '../src/api/call'
-import { addressOf, bodyOf, faultsOf, fieldOf, minuteOf, type Form } from '../src/desk/forms/form'
+import { addressOf, bodyOf, faultsOf, fieldOf, minuteOf, type Form } from '../src/steps/form'
 
 const FORM: Form = {
   path: '/orders/{order_id}/parts/{department}/excuse',

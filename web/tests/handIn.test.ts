@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest'
-import HandIn from '../src/desk/papers/HandIn.vue'
+import HandIn from '../src/desk/decisions/papers/HandIn.vue'
 import { show } from './committeeDesk'
 import { fakeServer, json } from './server'
 

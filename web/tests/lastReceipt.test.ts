@@ -7,7 +7,7 @@ const said = { text: '王大爷家漏水', answer: '', where: '2号楼301' }
 async function load(accountId: string) {
   vi.resetModules()
   const { shallowRef } = await import('vue')
-  vi.doMock('../src/shell/session', () => ({ account: shallowRef({ account_id: accountId }) }))
+  vi.doMock('../src/session/session', () => ({ account: shallowRef({ account_id: accountId }) }))
   return (await import('../src/desk/window/matter')).lastTaken
 }
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { fitting } from '../src/cockpit/labels'
+import { fitting } from '../src/desk/cockpit/labels'
 
 const box = (left: number, top = 0) => ({ left, right: left + 10, top, bottom: top + 10 })
 

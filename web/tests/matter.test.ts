@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { obstacle, proposal } from '../src/desk/start/matter'
+import { obstacle, proposal } from '../src/desk/decisions/start/matter'
 
 const matter = (code: string, kind: string, isEverybody: boolean, isHeard = false) => ({
   subject: { code, hearing: kind === 'listed', of_owners: kind === 'owners' },

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { SimilarCase } from '../src/api/types'
-import { classifiedFirst, dangersLeftOut, differences, likeliestMain, similarToAll } from '../src/desk/forms/merging'
+import { classifiedFirst, dangersLeftOut, differences, likeliestMain, similarToAll } from '../src/steps/merging'
 
 const MAIN = { community: 'c01', category: '0204' }
 

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { h } from 'vue'
-import type { PlaceView } from '../src/api/types'
 import { url } from '../src/api/routes'
+import type { PlaceView } from '../src/api/types'
 import { find, wholeRoll } from '../src/desk/decisions/onRoll'
-import { learn } from '../src/outbox/store'
 import PlaceFinder from '../src/place/PlaceFinder.vue'
-import { places } from '../src/shell/session'
+import { places } from '../src/session/session'
+import { learn } from '../src/storage/store'
 import { show } from './committeeDesk'
 
 const grid = { code: 'g', tier: 'grid', parent: 'c02', name_zh: '第一网格' } as PlaceView

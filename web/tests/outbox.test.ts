@@ -2,7 +2,7 @@ import { IDBDatabase, IDBFactory, IDBObjectStore } from 'fake-indexeddb'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { effectScope } from 'vue'
 import { url } from '../src/api/routes'
-import type { Shot } from '../src/outbox/photo'
+import type { Shot } from '../src/storage/store'
 import { fakeServer, json, offline, refusal, type Received } from './server'
 import { waitFor } from './waiting'
 
@@ -16,9 +16,10 @@ async function openPage(account = 'anna') {
   vi.clearAllTimers()
   vi.resetModules()
   const outbox = await import('../src/outbox/outbox')
-  const store = await import('../src/outbox/store')
-  const { draft, reopen } = await import('../src/outbox/draft')
+  const store = await import('../src/storage/store')
+  const { draft, reopen } = await import('../src/forms/draft')
   ;(await import('../src/api/call')).callAs(account)
+  await import('../src/app/offline')
   await outbox.attend(account)
   await outbox.send()
   return {
@@ -324,7 +325,7 @@ test('what was to follow an entry is replaced with it', async () => {
 test('what is typed in the moment of leaving a page is in its draft', async () => {
   fakeServer(accept)
   const page = await openPage()
-  const { draft } = await import('../src/outbox/draft')
+  const { draft } = await import('../src/forms/draft')
   const scope = effectScope()
   const form = scope.run(() => draft('report', { text: '' }, []))!
   await idle()
@@ -339,7 +340,7 @@ test('what is typed in the moment of leaving a page is in its draft', async () =
 test('a draft whose key was refused has its new key after a reload', async () => {
   const page = await openPage()
   const stored = () => page.store.fact<{ key: string }>('draft anna step')
-  const { draft } = await import('../src/outbox/draft')
+  const { draft } = await import('../src/forms/draft')
   const form = effectScope().run(() => draft('step', { text: '' }, []))!
   form.fields.value.text = '已修好'
   const refused = form.key()
@@ -368,7 +369,7 @@ test('what is typed just before a reload is in its draft, though the disk had no
 
 test('what is typed before the disk has been read survives a reload, beside what was stored', async () => {
   async function open() {
-    const { draft } = await import('../src/outbox/draft')
+    const { draft } = await import('../src/forms/draft')
     return effectScope().run(() => draft('step', { text: '', address: '' }, []))!.fields
   }
   await openPage()
@@ -392,12 +393,12 @@ test('a closed account leaves no typed words in the tab, and those of others sta
     const page = await openPage(account)
     // The form is left before its draft has been read.
     const scope = effectScope()
-    const { draft } = await import('../src/outbox/draft')
+    const { draft } = await import('../src/forms/draft')
     scope.run(() => draft('report', { text: '' }, []))!.fields.value.text = `words of ${account}`
     scope.stop()
     await page.send()
   }
-  await (await import('../src/shell/erasure')).eraseAll('anna')
+  await (await import('../src/session/erasure')).eraseAll('anna')
   expect(Object.values(sessionStorage)).toEqual(['{"text":"words of bo"}'])
 })
 
@@ -448,7 +449,7 @@ test.each([
     const { address } = sent
     expect(sent.grid).toBe(grid)
     expect(address).toMatch('address' in said ? /^东门 .*网格为暂填/ : /^未选地点.*网格为暂填/)
-    const { lacksPlace } = await import('../src/phone/danger')
+    const { lacksPlace } = await import('../src/danger/state')
     expect(lacksPlace({ danger: true, step: 1, mine: true, address })).toBe(!('address' in said))
   },
 )

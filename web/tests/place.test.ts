@@ -1,8 +1,8 @@
 import { beforeEach, expect, test, vi } from 'vitest'
 import type { Account, PlaceView } from '../src/api/types'
-import { whereAmI } from '../src/phone/place'
+import { whereAmI } from '../src/place/geolocation'
 import { fieldsOf, nearFirst, nowhere, type Place } from '../src/place/place'
-import { account, places } from '../src/shell/session'
+import { account, places } from '../src/session/session'
 
 const at = (metresNorth: number) => ({ longitude_deg: 113.57, latitude_deg: 37.87 + metresNorth / 111_320 })
 const BEIJING = { longitude_deg: 116.4, latitude_deg: 39.9 }

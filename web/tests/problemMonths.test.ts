@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { byMonth } from '../src/cockpit/recurring/months'
+import { byMonth } from '../src/desk/cockpit/recurring/months'
 
 test('reports are counted by the months of China, up to the present one', () => {
   expect(byMonth(['2025-12-03T00:00:00Z', '2025-12-31T17:00:00Z'], '2026-02-10T00:00:00Z')).toEqual([

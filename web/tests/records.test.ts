@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { entries } from '../src/outbox/outbox'
-import type { Entry } from '../src/outbox/store'
 import Records from '../src/phone/Records.vue'
+import type { Entry } from '../src/storage/store'
 import { mount } from './pages'
 import { fakeServer, json } from './server'
 import { waitFor, waitUntil } from './waiting'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { telltales } from '../src/desk/confidential/redaction'
+import { telltales } from '../src/steps/redaction'
 
 test.each([
   ['我是302的租户李梅，楼顶有人搭了彩钢房。', ['我是302的租户李梅']],

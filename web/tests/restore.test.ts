@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { signedOut } from '../src/api/call'
 import type { Account, RestoreView } from '../src/api/types'
-import { acknowledge, unreadRestore } from '../src/shell/restore/restore'
-import { account } from '../src/shell/session'
+import { acknowledge, unreadRestore } from '../src/session/restore/restore'
+import { account } from '../src/session/session'
 import { fakeServer, json } from './server'
 import { waitFor } from './waiting'
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { createSSRApp } from 'vue'
 import { renderToString } from 'vue/server-renderer'
-import VoteResult from '../src/result/VoteResult.vue'
+import VoteResult from '../src/decisions/result/VoteResult.vue'
 
 test.each([
   [true, null, true],

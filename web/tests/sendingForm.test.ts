@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import ActionForm from '../src/desk/forms/ActionForm.vue'
+import ActionForm from '../src/steps/ActionForm.vue'
 import { show } from './committeeDesk'
 import { fakeServer, refusal } from './server'
 import { waitFor } from './waiting'

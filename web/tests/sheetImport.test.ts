@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest'
 import { useSheet } from '../src/desk/tickets/sheet'
-import { fact } from '../src/outbox/store'
+import { fact } from '../src/storage/store'
 import { waitFor } from './waiting'
 
 const post = vi.hoisted(() => vi.fn())

@@ -1,8 +1,8 @@
 import { expect, test, vi } from 'vitest'
 import { api } from '../src/api/client'
 import type { Account } from '../src/api/types'
-import { fact } from '../src/outbox/store'
-import { account, refreshFacts, signOut } from '../src/shell/session'
+import { account, refreshFacts, signOut } from '../src/session/session'
+import { fact } from '../src/storage/store'
 
 test('an answer that arrives after signing out does not store the account again', async () => {
   account.value = { account_id: 'a1', roles: ['resident'] } as Account

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { now } from '../src/api/time'
-import { since } from '../src/words/time'
+import { now } from '../src/time/clock'
+import { since } from '../src/time/format'
 
 test.each([
   [-90_000, '1分钟前'],

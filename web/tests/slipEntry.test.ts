@@ -2,7 +2,7 @@ import { expect, onTestFinished, test, vi } from 'vitest'
 import { effectScope, shallowRef } from 'vue'
 import type { Reading } from '../src/api/answers'
 import type { Slips, VoteView } from '../src/api/types'
-import { useEntering } from '../src/desk/papers/slipEntry'
+import { useEntering } from '../src/desk/decisions/papers/slipEntry'
 
 vi.mock('../src/api/client', () => ({ api: { post: async () => ({}) } }))
 

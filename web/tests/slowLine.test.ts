@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
+import Household from '../src/care/round/Household.vue'
 import AskPlace from '../src/case/steps/AskPlace.vue'
 import SheetImport from '../src/desk/tickets/SheetImport.vue'
 import { attend } from '../src/outbox/outbox'
-import Household from '../src/phone/round/Household.vue'
 import { show } from './committeeDesk'
 import { fakeServer, json, refusal } from './server'
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { effectScope, h } from 'vue'
 import { readAddress } from '../src/api/answers'
-import ActionForm from '../src/desk/forms/ActionForm.vue'
+import ActionForm from '../src/steps/ActionForm.vue'
 import { mount } from './pages'
 import { fakeServer, json, refusal } from './server'
 import { waitFor, waitUntil } from './waiting'

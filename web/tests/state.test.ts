@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { stateInList } from '../src/case/state'
 import { t } from '../src/case/words'
+import { stateInList } from '../src/steps/caseState'
 import { words } from '../src/words/words'
 
 test('a list does not say of a returned case that a department is to sign it', () => {

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import type { CaseView, EvidenceFile, OrderView, TimelineEntry } from '../src/api/types'
 import { nextStepOf } from '../src/case/nextStep'
 import { groupsOf } from '../src/case/pictures'
+import { withSupervision } from '../src/case/steering/supervision'
 import {
   addedOf,
   addedSinceResult,
@@ -12,7 +13,6 @@ import {
   whoOf,
   type Line,
 } from '../src/case/story'
-import { withSupervision } from '../src/case/steering/supervision'
 import { t } from '../src/case/words'
 import { addedOnSlip, sentBackOnSlip } from '../src/desk/orders/slipNotes'
 

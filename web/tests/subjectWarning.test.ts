@@ -1,7 +1,7 @@
 import { afterEach, expect, test, vi } from 'vitest'
-import Convene from '../src/desk/assembly/Convene.vue'
-import Start from '../src/desk/start/Start.vue'
-import NewVote from '../src/desk/vote/NewVote.vue'
+import Convene from '../src/desk/decisions/assembly/Convene.vue'
+import Start from '../src/desk/decisions/start/Start.vue'
+import NewVote from '../src/desk/decisions/vote/NewVote.vue'
 import { show } from './committeeDesk'
 
 afterEach(() => vi.dynamicImportSettled())

@@ -6,7 +6,7 @@ async function load(session: object) {
   vi.resetModules()
   vi.stubGlobal('sessionStorage', session)
   vi.stubGlobal('addEventListener', tab.addEventListener.bind(tab))
-  const { inThisTab } = await import('../src/desk/start/tab')
+  const { inThisTab } = await import('../src/forms/tab')
   return { title: inThisTab('matter '), leave: () => tab.dispatchEvent(new Event('pagehide')) }
 }
 

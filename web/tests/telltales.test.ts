@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { telltales } from '../src/desk/confidential/redaction'
+import { telltales } from '../src/steps/redaction'
 
 const report = { text: '我叫邵文竹，我住5单元502。楼下302开麻将馆，每晚收1000元。' }
 

@@ -6,7 +6,7 @@ import { mount } from './pages'
 import { fakeServer, json, offline, refusal } from './server'
 import { waitFor, waitUntil } from './waiting'
 
-vi.mock('../src/shell/session', async original => ({
+vi.mock('../src/session/session', async original => ({
   ...(await original()),
   may: (role: string) => role === 'hotline',
 }))

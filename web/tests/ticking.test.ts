@@ -1,7 +1,7 @@
 import { afterEach, expect, test, vi } from 'vitest'
 import { computed, effectScope } from 'vue'
-import { ticking } from '../src/api/ticking'
-import { learnTime } from '../src/api/time'
+import { learnTime } from '../src/time/clock'
+import { ticking } from '../src/time/ticking'
 
 afterEach(() => vi.useRealTimers())
 

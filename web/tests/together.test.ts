@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest'
 import { nextTick, type Component } from 'vue'
+import Group from '../src/case/alarms/Group.vue'
 import UnmergeSeveral from '../src/case/centre/UnmergeSeveral.vue'
-import Group from '../src/desk/danger/Group.vue'
 import MergeSelection from '../src/desk/triage/MergeSelection.vue'
 import { mount } from './pages'
 import { fakeServer, json, refusal } from './server'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import UnmergeSeveral from '../src/case/centre/UnmergeSeveral.vue'
-import { fact } from '../src/outbox/store'
+import { fact } from '../src/storage/store'
 import { mount } from './pages'
 import { waitFor } from './waiting'
 

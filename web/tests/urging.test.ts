@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest'
 import Urging from '../src/desk/urging/Urging.vue'
-import { account } from '../src/shell/session'
+import { account } from '../src/session/session'
 import { mount } from './pages'
 import { fakeServer, json } from './server'
 import { waitFor } from './waiting'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { adviceFor } from '../src/phone/warning/advice'
-import { t } from '../src/phone/warning/words'
+import { adviceFor } from '../src/danger/advice'
+import { t } from '../src/danger/words'
 import { words } from '../src/words/words'
 
 test.each([

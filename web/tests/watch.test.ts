@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
+import Watch from '../src/care/Watch.vue'
 import { entries } from '../src/outbox/outbox'
-import type { Entry } from '../src/outbox/store'
-import Watch from '../src/phone/care/Watch.vue'
+import type { Entry } from '../src/storage/store'
 import { mount } from './pages'
 
 const HOUR_MS = 3_600_000

@@ -1,12 +1,12 @@
 import { expect, test, vi } from 'vitest'
+import Watch from '../src/care/Watch.vue'
 import CallInDanger from '../src/case/centre/CallInDanger.vue'
-import Watch from '../src/phone/care/Watch.vue'
 import { mount } from './pages'
 import { fakeServer, json } from './server'
 import { waitFor, waitUntil } from './waiting'
 
 const user = vi.hoisted(() => ({ role: '' }))
-vi.mock('../src/shell/session', async original => ({
+vi.mock('../src/session/session', async original => ({
   ...(await original<object>()),
   may: (role: string) => role === user.role,
 }))

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import watches from '../../tests/contract/golden/registry.watches.json'
 import { keepCopy } from '../src/api/copies'
-import Watches from '../src/phone/care/Watches.vue'
+import Watches from '../src/care/Watches.vue'
 import { mount } from './pages'
 import { fakeServer, offline } from './server'
 import { waitFor } from './waiting'

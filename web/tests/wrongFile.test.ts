@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { refusalOf } from '../src/phone/files/wrongFile'
+import { refusalOf } from '../src/media/wrongFile/wrongFile'
 
 const file = (head: string) =>
   new File([Uint8Array.from(head, each => each.charCodeAt(0))], 'a.jpg', { type: 'image/jpeg' })

@@ -1,6 +1,6 @@
 import { shallowRef } from 'vue'
+import { learnTime } from '../time/clock'
 import { words } from '../words/words'
-import { learnTime } from './time'
 
 let caller = ''
 /** The session has ended, or another tab has signed somebody else in. What waits is sent once its owner is back. */

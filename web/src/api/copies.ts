@@ -1,5 +1,5 @@
 /** The answers that stay on the device, so that pages open without a network. */
-import { erase, fact, factsOf, learn } from '../outbox/store'
+import { erase, fact, factsOf, learn } from '../storage/store'
 import { callerId, signedOut } from './call'
 
 export interface Copy<Value> {

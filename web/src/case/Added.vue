@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { moment } from '../words/time'
+import { moment } from '../time/format'
 import type { Addition } from './story'
 import { t } from './words'
 

@@ -1,22 +1,23 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, provide, ref } from 'vue'
-import { allows } from '../api/actions'
 import { refreshAll } from '../api/answers'
-import { now } from '../api/time'
+import { allows } from '../api/steps'
 import type { CaseView, DepartmentOrder } from '../api/types'
-import { IS_DISPUTED } from '../desk/forms/disputed'
+import { Origin } from '../care/origin'
+import { isLiveDanger, isPossibleDanger, lacksPlace, needsAdvice } from '../danger/state'
 import { Letterhead } from '../district/lazyLetterhead'
-import { Origin } from '../phone/care/origin'
-import { isLiveDanger, isPossibleDanger, lacksPlace, needsAdvice } from '../phone/danger'
-import { hasDesk } from '../shell/router'
-import { account, categories, may } from '../shell/session'
+import { caseTitle } from '../district/title'
+import { hasDesk } from '../router/router'
+import { account, categories, may } from '../session/session'
+import { awaitsRedirect } from '../steps/caseState'
+import { IS_DISPUTED } from '../steps/disputed'
+import { now } from '../time/clock'
+import { moment } from '../time/format'
 import DangerNotice from '../ui/DangerNotice.vue'
 import Emergency from '../ui/Emergency.vue'
-import { moment } from '../words/time'
-import { caseTitle } from '../words/title'
 import { words } from '../words/words'
-import { LONGEST_HEADING, spanOf, spanOfOrder, titleOf } from './course'
 import Added from './Added.vue'
+import { LONGEST_HEADING, spanOf, spanOfOrder, titleOf } from './course'
 import Due from './Due.vue'
 import Facts from './Facts.vue'
 import Heading from './Heading.vue'
@@ -28,9 +29,8 @@ import Pictures from './Pictures.vue'
 import { useRecord } from './record'
 import { markSeen } from './seen'
 import Standing from './Standing.vue'
-import { awaitsRedirect } from './state'
-import Story from './Story.vue'
 import { addedOf, addedSinceResult, decisiveOf, redirectsIn, storyOf, whoOf, type Line } from './story'
+import Story from './Story.vue'
 import { t } from './words'
 
 /**
@@ -41,7 +41,7 @@ const props = defineProps<{ view: CaseView | null; order?: DepartmentOrder; layo
 const step = defineModel<string>('step', { default: '' })
 defineSlots<{ now?(): unknown; default?(story: { lines: Line[] }): unknown }>()
 
-const Dangers = defineAsyncComponent(() => import('../desk/danger/Dangers.vue'))
+const Dangers = defineAsyncComponent(() => import('./alarms/Dangers.vue'))
 const DangerQuestion = defineAsyncComponent(() => import('./danger/DangerQuestion.vue'))
 const RescuerPhone = defineAsyncComponent(() => import('./danger/RescuerPhone.vue'))
 const CallInDanger = defineAsyncComponent(() => import('./centre/CallInDanger.vue'))
@@ -50,7 +50,7 @@ const Decided = defineAsyncComponent(() => import('./handling/Decided.vue'))
 const Doubts = defineAsyncComponent(() => import('./doubts/Doubts.vue'))
 const Redirected = defineAsyncComponent(() => import('./handling/Redirected.vue'))
 const UseAsPlace = defineAsyncComponent(() => import('./handling/UseAsPlace.vue'))
-const Notice = defineAsyncComponent(() => import('../desk/confidential/Notice.vue'))
+const Notice = defineAsyncComponent(() => import('./confidential/Notice.vue'))
 const AddedSince = defineAsyncComponent(() => import('./steps/AddedSince.vue'))
 const Orders = defineAsyncComponent(() => import('./Orders.vue'))
 const Merged = defineAsyncComponent(() => import('./Merged.vue'))
@@ -63,7 +63,7 @@ const Steer = defineAsyncComponent(() => import('./steering/Steer.vue'))
 // A pane shows none of these.
 const Course = defineAsyncComponent(() => import('./Course.vue'))
 const DeskSteps = defineAsyncComponent(() => import('./steps/DeskSteps.vue'))
-const LocalOffices = defineAsyncComponent(() => import('../phone/home/LocalOffices.vue'))
+const LocalOffices = defineAsyncComponent(() => import('../district/offices/LocalOffices.vue'))
 const DossierButton = defineAsyncComponent(() => import('./dossier/DossierButton.vue'))
 const Earlier = defineAsyncComponent(() => import('./Earlier.vue'))
 const Notes = defineAsyncComponent(() => import('./Notes.vue'))
@@ -71,8 +71,8 @@ const Erasures = defineAsyncComponent(() => import('./erasure/Erasures.vue'))
 const Seal = defineAsyncComponent(() => import('./Seal.vue'))
 const CheckForm = defineAsyncComponent(() => import('./steps/CheckForm.vue'))
 const AskPlace = defineAsyncComponent(() => import('./steps/AskPlace.vue'))
-const Offices = defineAsyncComponent(() => import('../phone/home/Offices.vue'))
-const Speak = defineAsyncComponent(() => import('../ui/Speak.vue'))
+const Offices = defineAsyncComponent(() => import('../district/offices/Offices.vue'))
+const ReadAloud = defineAsyncComponent(() => import('../ui/ReadAloud.vue'))
 const PhoneSteps = defineAsyncComponent(() => import('./steps/PhoneSteps.vue'))
 const ReporterForm = defineAsyncComponent(() => import('./steps/ReporterForm.vue'))
 const isPhone = props.layout === 'phone'
@@ -278,7 +278,7 @@ provide(
         <p v-else-if="view?.withheld" class="soft">{{ t.isNotForRole }}</p>
         <Pictures :files="files.filter(each => !isOfMerged(each, view))" :view="view" :is-lead="isLead" @done="recorded" />
         <Facts :view="view" :about="view ?? about" :names="names" :is-to-do="['offered', 'signed'].includes(order?.state ?? '')" />
-        <Speak v-if="isPhone && !order" :text="spoken" />
+        <ReadAloud v-if="isPhone && !order" :text="spoken" />
       </div>
       <template v-if="isPhone">
         <CheckForm v-if="view && may('grid_worker') && allows(view, 'pass_check')" :case="view" :lines="lines" />

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { CaseView, TimelineEntry } from '../api/types'
+import { clock, date } from '../time/times'
 import { words } from '../words/words'
-import { clock, date } from '../desk/times'
 import { courseOf, isAlarm } from './course'
 import { t } from './words'
 

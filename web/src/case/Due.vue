@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { now } from '../api/time'
 import type { CategoryView } from '../api/types'
+import { now } from '../time/clock'
+import { clock, date, howLong, weekday } from '../time/times'
 import { nameOf } from '../words/words'
-import { clock, date, howLong, weekday } from '../desk/times'
 import type { Span } from './course'
 import { t } from './words'
 

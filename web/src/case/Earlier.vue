@@ -2,9 +2,9 @@
 import { computed } from 'vue'
 import { read } from '../api/answers'
 import { url } from '../api/routes'
-import { caseTitle } from '../words/title'
-import { date } from '../desk/times'
-import { stateInList } from './state'
+import { caseTitle } from '../district/title'
+import { stateInList } from '../steps/caseState'
+import { date } from '../time/times'
 import { t } from './words'
 
 /** What was reported here before and, for those who may know who reports, what the same person reported. */

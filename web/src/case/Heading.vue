@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { isPast } from '../api/time'
 import type { CaseView, OrderView } from '../api/types'
 import { entries } from '../outbox/outbox'
+import { isPast } from '../time/clock'
+import { moment } from '../time/format'
 import Loop from '../ui/Loop.vue'
-import { moment } from '../words/time'
 import { words } from '../words/words'
 import { isAlarm } from './course'
 import { t } from './words'

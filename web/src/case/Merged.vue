@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref, watch } from 'vue'
 import type { CaseView, EvidenceFile, MergedReport } from '../api/types'
-import { may } from '../shell/session'
-import { moment } from '../words/time'
-import { caseTitle } from '../words/title'
+import { caseTitle } from '../district/title'
+import { may } from '../session/session'
+import { moment } from '../time/format'
 import { findMerged, isUnlike } from './centre/merged'
 import { t } from './centre/words'
 import type { Names } from './names'

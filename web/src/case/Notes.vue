@@ -1,14 +1,14 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { attempt } from '../api/action'
 import { read } from '../api/answers'
-import { attempt } from '../api/attempt'
 import { api } from '../api/client'
 import { AddNoteLimits } from '../api/lengths'
 import { url } from '../api/routes'
-import { draft } from '../outbox/draft'
-import PickField from '../desk/forms/PickField.vue'
-import Replies from '../desk/forms/Replies.vue'
-import { clock, date } from '../desk/times'
+import { draft } from '../forms/draft'
+import PickField from '../steps/PickField.vue'
+import Replies from '../steps/Replies.vue'
+import { clock, date } from '../time/times'
 import { t } from './words'
 
 /** 内部备注: what the staff of a case write for each other. With a colleague's name, the case is handed over. */

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { allows } from '../api/actions'
+import { allows } from '../api/steps'
 import type { DeadlineView, OrderView } from '../api/types'
+import Actions from '../steps/Actions.vue'
+import { clock, date } from '../time/times'
 import { words } from '../words/words'
-import Actions from '../desk/forms/Actions.vue'
-import { clock, date } from '../desk/times'
 import CallReporter from './handling/CallReporter.vue'
 import type { Names } from './names'
 import Parts from './Parts.vue'

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent } from 'vue'
-import { allows } from '../api/actions'
-import { isPast } from '../api/time'
+import { allows } from '../api/steps'
 import type { OrderView } from '../api/types'
-import { dayOf } from '../words/time'
+import { isPast } from '../time/clock'
+import { dayOf } from '../time/format'
 import type { Names } from './names'
 import { t } from './words'
 

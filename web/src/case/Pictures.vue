@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref } from 'vue'
-import { allows } from '../api/actions'
+import { allows } from '../api/steps'
 import type { CaseView, EvidenceFile } from '../api/types'
-import { ActionForm } from '../desk/forms/lazyForm'
-import CasePhoto from '../phone/CasePhoto.vue'
+import CasePhoto from '../media/CasePhoto.vue'
+import { ActionForm } from '../steps/lazyForm'
 import { groupsOf } from './pictures'
 import { t } from './words'
 

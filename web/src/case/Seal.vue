@@ -2,7 +2,7 @@
 import { ref, watch } from 'vue'
 import { read } from '../api/answers'
 import { url } from '../api/routes'
-import { date } from '../desk/times'
+import { date } from '../time/times'
 import AfterSealing from './erasure/AfterSealing.vue'
 import { t } from './words'
 

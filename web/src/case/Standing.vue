@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent } from 'vue'
-import { allows } from '../api/actions'
+import { allows } from '../api/steps'
 import type { CaseView } from '../api/types'
-import { t as forms } from '../desk/forms/words'
-import { may } from '../shell/session'
+import { may } from '../session/session'
+import { t as forms } from '../steps/words'
 import { words } from '../words/words'
 import { addedSinceResult, correctionsOfResult, decisiveOf, scoreOf, type Line } from './story'
-import Told from './Told.vue'
+import StoryDetails from './StoryDetails.vue'
 import { t } from './words'
 
 /** Why a case stands where it does: how it ended, why it was sent back, or the result that is to be judged. */
@@ -26,7 +26,7 @@ const ending = computed(() => {
   if (score) return [`${resolved ? words.solved : words.notSolved} · ${scoreOf(score)}`]
   return closure ? [t.closures[closure]] : []
 })
-const TicketEnding = defineAsyncComponent(() => import('../desk/tickets/Ending.vue'))
+const TicketEnding = defineAsyncComponent(() => import('./tickets/Ending.vue'))
 const lacksPhone = computed(() => {
   const { view } = props
   return view.anonymous && !view.confidential && !may('dispatcher') && !ending.value.length && allows(view, 'add_text')
@@ -53,10 +53,10 @@ const whoReads = computed(() => {
   </section>
   <section v-else-if="line" class="standing" :class="{ back: isSentBack }">
     <p><strong>{{ isSentBack ? line.title : words.result }}</strong></p>
-    <Told :line="line" />
+    <StoryDetails :line="line" />
     <template v-for="each in isSentBack ? [] : correctionsOfResult(lines)" :key="each.key">
       <p><strong>{{ each.title }}</strong></p>
-      <Told :line="each" />
+      <StoryDetails :line="each" />
     </template>
     <div v-if="mayObject" class="object unprinted">
       <Objection :of="view.case_id" :to-centre="!!(view.confidential || view.danger || (view.verifier ?? 'grid_worker') !== 'grid_worker')" :label="hasObjected ? t.objectMore : t.objectNow" />

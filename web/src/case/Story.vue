@@ -1,7 +1,7 @@
 <script setup lang="ts">
-import { moment } from '../words/time'
+import { moment } from '../time/format'
 import type { Line } from './story'
-import Told from './Told.vue'
+import StoryDetails from './StoryDetails.vue'
 import { t } from './words'
 
 /** 办理经过: everything that has happened to a case, in order, with what people said. */
@@ -14,7 +14,7 @@ defineProps<{ lines: Line[] }>()
     <ol>
       <li v-for="line in lines" :key="line.key" :class="{ unused: line.isUnused }">
         <p class="deed"><strong>{{ line.title }}<template v-if="line.isUnused"> · {{ t.unused }}</template></strong><time class="soft" :datetime="line.at">{{ moment(line.at) }}</time></p>
-        <Told :line="line" />
+        <StoryDetails :line="line" />
       </li>
     </ol>
   </section>

@@ -1,6 +1,6 @@
 import { read } from '../api/answers'
 import type { DepartmentView } from '../api/types'
-import { categories, places } from '../shell/session'
+import { categories, places } from '../session/session'
 import { nameAt } from '../words/words'
 
 /** Returns the name that a code had at a moment; a code that nobody knows stays as it is. */

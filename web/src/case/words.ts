@@ -233,7 +233,6 @@ const zh = {
   removeFile: (n: number): string => `删除上报时的第${n}张`,
   picture: (stage: string, n: number): string => `${stage}，第${n}张`,
   document: '打开文件',
-  pictureMissing: '照片没能打开，联网后再看',
 
   // Where
   reported: '上报',
@@ -296,8 +295,6 @@ const zh = {
   askTheCentre: '找不到地点时，请联系区指导中心。',
   needsResultPhoto: '请拍一张处理后的照片，或拍下书面材料。',
   needsContact: '请选择怎样联系了上报人。',
-  repeatedPhoto: (place: number, cycle: number): string =>
-    `第${place}张照片在第${cycle}轮已经交过。请删掉它，重新拍一张返工后的照片；照旧提交的，案件上会注明照片重复。`,
   tooFar: '您离标注的位置较远。请到现场再发送，或在上面写明原因。',
   deadlines: '时限',
   reasons: {
@@ -572,7 +569,6 @@ const en: typeof zh = {
 
   picture: (stage, n) => `${stage}, picture ${n}`,
   document: 'Open the document',
-  pictureMissing: 'This photo did not load. Try again with a network',
 
   reported: 'Reported',
   askTheChecker: 'Wrong work, to be done again?',
@@ -636,8 +632,6 @@ const en: typeof zh = {
   askTheCentre: 'If you cannot find the place, ask the guidance centre.',
   needsResultPhoto: 'Take a photo of the finished work, or of the written answer.',
   needsContact: 'Choose how you contacted the reporter.',
-  repeatedPhoto: (place, cycle) =>
-    `Photo ${place} was already handed in for cycle ${cycle}. Remove it and take one of the rework. If you send it anyway, the case marks it as repeated.`,
   tooFar: 'You are far from the marked place. Send it from there, or give a reason above.',
   deadlines: 'Deadlines',
   reasons: {

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { shallowRef } from 'vue'
-import { attempt } from '../api/attempt'
+import { attempt } from '../api/action'
 import { signedOut } from '../api/call'
 import type { DemoLogin } from '../api/types'
-import { go, path } from '../shell/router'
-import { account } from '../shell/session'
+import { go, path } from '../router/router'
+import { account } from '../session/session'
 import { begin, leave, resume, stageOfLastReport, tour } from './progress'
 import RoleList from './RoleList.vue'
 import { offeredLogins, switchTo } from './roles'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { DemoLogin } from '../api/types'
-import { may } from '../shell/session'
+import { may } from '../session/session'
 import { words } from '../words/words'
 import { t } from './words'
 

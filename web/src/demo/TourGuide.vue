@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, onScopeDispose, ref, watch } from 'vue'
-import { attempt } from '../api/attempt'
+import { attempt } from '../api/action'
 import { signedOut } from '../api/call'
-import { path } from '../shell/router'
-import { account } from '../shell/session'
+import { path } from '../router/router'
+import { account } from '../session/session'
 import { words } from '../words/words'
 import { fillExample } from './example'
 import { refreshStage, stage } from './progress'

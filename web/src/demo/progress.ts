@@ -3,7 +3,7 @@ import { Problem, problemOf } from '../api/call'
 import { url } from '../api/routes'
 import type { CaseView, OrderView, SessionOpened } from '../api/types'
 import { entries } from '../outbox/outbox'
-import { may } from '../shell/session'
+import { may } from '../session/session'
 import { demoPassword } from './roles'
 import { FIRST_STAGE, stageOf, type Stage } from './stage'
 

@@ -1,8 +1,8 @@
 import { api } from '../api/client'
 import type { DemoLogin } from '../api/types'
 import { send } from '../outbox/outbox'
-import { deviceName } from '../shell/device'
-import { leaveAccount, may } from '../shell/session'
+import { deviceName } from '../session/device'
+import { leaveAccount, may } from '../session/session'
 
 const PAUSE_MS = 100
 const MOST_PAUSES = 50
@@ -16,7 +16,7 @@ export const demoPassword = async (): Promise<string> => (await offeredLogins())
 async function sendPending(): Promise<void> {
   await send()
   if (!may('dispatcher')) return
-  const decisions = await import('../desk/triage/decisions')
+  const decisions = await import('../case/centre/triageDecisions')
   for (let pauses = 0; decisions.waiting.size && pauses < MOST_PAUSES; pauses++) {
     decisions.send(true)
     await new Promise(done => setTimeout(done, PAUSE_MS))

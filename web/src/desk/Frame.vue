@@ -1,17 +1,17 @@
 <script setup lang="ts">
 import { defineAsyncComponent, onMounted, onUnmounted, ref } from 'vue'
-import Ended from '../shell/Ended.vue'
-import { go, path } from '../shell/router'
-import { account, may } from '../shell/session'
+import { go, path } from '../router/router'
+import { account, may } from '../session/session'
+import SessionEnded from '../session/SessionEnded.vue'
 import Sheet from '../ui/Sheet.vue'
 import './desk.css'
+import { useKeys } from '../ui/keys'
+import MenuButton from '../ui/MenuButton.vue'
 import { desksOfMine } from './desks'
 import Bell from './frame/Bell.vue'
 import { readCounts } from './frame/counts'
-import More from './frame/More.vue'
 import { tabsOf } from './frame/tabs'
 import { t } from './frame/words'
-import { useKeys } from './keys'
 
 /** What surrounds every page of the desk: the tabs, who is signed in, the keys. A page fills the rest of the window. */
 const props = defineProps<{
@@ -22,8 +22,8 @@ const props = defineProps<{
 
 const Keys = defineAsyncComponent(() => import('./Keys.vue'))
 const ManualLink = defineAsyncComponent(() => import('../ui/ManualLink.vue'))
-const PendingDangers = defineAsyncComponent(() => import('./frame/PendingDangers.vue'))
-const Restored = defineAsyncComponent(() => import('../shell/restore/Restored.vue'))
+const PendingDangers = defineAsyncComponent(() => import('../danger/PendingDangers.vue'))
+const Restored = defineAsyncComponent(() => import('../session/restore/Restored.vue'))
 const { tabs, more } = tabsOf(desksOfMine())
 const isOpen = ({ to }: { to: string }) => to === path.value || (to === '/cockpit' && path.value.startsWith(to))
 const counts = readCounts()
@@ -61,7 +61,7 @@ onUnmounted(() => {
 })
 
 // What was decided just before a page was left must not wait until the triage desk is opened again.
-if (may('dispatcher')) void import('./triage/decisions').then(({ resume }) => resume())
+if (may('dispatcher')) void import('../case/centre/triageDecisions').then(({ resume }) => resume())
 </script>
 
 <template>
@@ -72,10 +72,10 @@ if (may('dispatcher')) void import('./triage/decisions').then(({ resume }) => re
         <div class="tabs">
           <a v-for="each in tabs" :key="each.to" :href="each.to" :aria-current="isOpen(each) ? 'page' : undefined">{{ t.desks[each.name] }}<span v-if="countOf(each.name)" class="count" :class="{ late: countOf(each.name)!.late }" :title="t.late(countOf(each.name)!.late)">{{ countOf(each.name)!.waiting }}</span></a>
         </div>
-        <More v-if="more.length" :is-current="more.some(isOpen)">
+        <MenuButton v-if="more.length" :is-current="more.some(isOpen)">
           <template #label>{{ more.some(isOpen) ? t.desks[more.find(isOpen)!.name] : t.more }}<span v-if="waitingUnderMore()" class="count">{{ waitingUnderMore() }}</span></template>
           <a v-for="each in more" :key="each.to" :href="each.to" :aria-current="isOpen(each) ? 'page' : undefined">{{ t.desks[each.name] }}<span v-if="countOf(each.name)" class="count" :class="{ late: countOf(each.name)!.late }" :title="t.late(countOf(each.name)!.late)">{{ countOf(each.name)!.waiting }}</span></a>
-        </More>
+        </MenuButton>
       </nav>
       <button type="button" class="button plain keys" @click="helping = true">{{ t.keys }}</button>
       <ManualLink />
@@ -83,7 +83,7 @@ if (may('dispatcher')) void import('./triage/decisions').then(({ resume }) => re
       <a href="/me" class="who">{{ account?.display_name }}</a>
     </header>
     <div>
-      <Ended />
+      <SessionEnded />
       <Restored />
       <PendingDangers v-if="may('dispatcher')" />
     </div>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import Cap from './Cap.vue'
-import { known } from './keys'
+import KeyCap from '../ui/KeyCap.vue'
+import { known } from '../ui/keys'
 
 /** What each key does on the open page. */
 const inUse = computed(() =>
@@ -12,7 +12,7 @@ const inUse = computed(() =>
 <template>
   <dl>
     <div v-for="each in inUse" :key="each.keys.join()">
-      <dt><Cap :of="each.keys.join('+')" alone /></dt>
+      <dt><KeyCap :of="each.keys.join('+')" alone /></dt>
       <dd>{{ each.name() }}</dd>
     </div>
   </dl>

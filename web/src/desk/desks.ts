@@ -1,5 +1,5 @@
 import type { Component } from 'vue'
-import { may } from '../shell/session'
+import { may } from '../session/session'
 import type { t } from './frame/words'
 
 /** A page with a tab of its own. Without `page`, the tab leaves the desk for a page of the phone. */
@@ -34,7 +34,7 @@ const DESKS: readonly Desk[] = [
   { name: 'checks', to: '/desk/checks', roles: ['grid_worker'], page: () => import('./visits/Checks.vue') },
   { name: 'reporting', to: '/', roles: ['grid_worker'] },
   { name: 'archive', to: '/desk/archive', roles: ['archivist'], page: () => import('./archive/Archive.vue') },
-  { name: 'cockpit', to: '/cockpit', roles: ['inspector'], page: () => import('../cockpit/Page.vue') },
+  { name: 'cockpit', to: '/cockpit', roles: ['inspector'], page: () => import('./cockpit/Page.vue') },
   { name: 'visits', to: '/desk/visits', roles: ['inspector'], page: () => import('./visits/Visits.vue') },
   {
     name: 'conference',
@@ -64,8 +64,8 @@ const DESKS: readonly Desk[] = [
     page: () => import('./people/People.vue'),
   },
   { name: 'tickets', to: '/desk/tickets', roles: ['hotline'], page: () => import('./tickets/Tickets.vue') },
-  { name: 'papers', to: '/desk/papers', roles: ['clerk'], page: () => import('./papers/Papers.vue') },
-  { name: 'accounts', to: '/accounts', roles: ['operator'], page: () => import('./Accounts.vue') },
+  { name: 'papers', to: '/desk/papers', roles: ['clerk'], page: () => import('./decisions/papers/Papers.vue') },
+  { name: 'accounts', to: '/accounts', roles: ['operator'], page: () => import('./accounts/Accounts.vue') },
   {
     name: 'operations',
     to: '/desk/operations',
@@ -98,9 +98,9 @@ const DESKS: readonly Desk[] = [
     roles: ['clerk', 'committee', 'dispatcher', 'inspector', 'department'],
     page: () => import('./organisation/Organisation.vue'),
   },
-  { name: 'cockpit', to: '/cockpit', roles: DISTRICT, page: () => import('../cockpit/Page.vue') },
+  { name: 'cockpit', to: '/cockpit', roles: DISTRICT, page: () => import('./cockpit/Page.vue') },
   { name: 'cockpit', to: '/cockpit/review', roles: [], page: () => import('./report/Report.vue') },
-  { name: 'cockpit', to: '/cockpit/recurring', roles: [], page: () => import('../cockpit/recurring/Problems.vue') },
+  { name: 'cockpit', to: '/cockpit/recurring', roles: [], page: () => import('./cockpit/recurring/Problems.vue') },
   { name: 'cockpit', to: '/desk/duty-list', roles: [], page: () => import('./danger/DutyList.vue') },
   { name: 'cockpit', to: '/desk/report', roles: [], page: () => import('./report/Moved.vue') },
   { name: 'urging', to: '/desk/urging', roles: ['dispatcher', 'inspector'], page: () => import('./urging/Urging.vue') },
@@ -110,17 +110,22 @@ const DESKS: readonly Desk[] = [
   // Reached from the triage desk.
   { name: 'triage', to: '/desk/automatic', roles: [], page: () => import('./automatic/Automatic.vue') },
   // Reached from the decisions.
-  { name: 'decisions', to: '/desk/courtyard', roles: [], page: () => import('./consultation/Courtyards.vue') },
+  {
+    name: 'decisions',
+    to: '/desk/courtyard',
+    roles: [],
+    page: () => import('./decisions/consultation/Courtyards.vue'),
+  },
   // Reached from the imports.
   { name: 'imports', to: '/desk/history', roles: [], page: () => import('./tickets/History.vue') },
   { name: 'window', to: '/desk/calls', roles: [], page: () => import('./calls/Moved.vue') },
   // Reached from the window.
-  { name: 'window', to: '/desk/hearings', roles: [], page: () => import('./hearing/Hearings.vue') },
+  { name: 'window', to: '/desk/hearings', roles: [], page: () => import('./decisions/hearing/Hearings.vue') },
   { name: 'window', to: '/desk/questions', roles: [], page: () => import('./calls/FindQuestions.vue') },
   // On a projector, without tabs.
-  { name: 'decisions', to: '/desk/floor', roles: [], page: () => import('./hearing/Screen.vue') },
+  { name: 'decisions', to: '/desk/floor', roles: [], page: () => import('./decisions/hearing/Screen.vue') },
   // On a wall, without tabs.
-  { name: 'cockpit', to: '/cockpit/wall', roles: [], page: () => import('../cockpit/Wall.vue') },
+  { name: 'cockpit', to: '/cockpit/wall', roles: [], page: () => import('./cockpit/Wall.vue') },
   {
     name: 'cases',
     to: '/desk/cases',
@@ -131,7 +136,7 @@ const DESKS: readonly Desk[] = [
     name: 'recurring',
     to: '/desk/recurring',
     roles: ['committee'],
-    page: () => import('../cockpit/recurring/Problems.vue'),
+    page: () => import('./cockpit/recurring/Problems.vue'),
   },
   {
     name: 'search',

@@ -110,9 +110,7 @@ const zh = {
   // One's own
   setPassword: '设置密码',
   newPassword: '新密码',
-  passwordHow: (least: number) => `至少${least}个字符，可以用一句话`,
   presentPassword: '当前密码',
-  showPassword: '显示密码',
   changePassword: '修改密码',
   passwordChanged: '密码已修改，其他设备上的登录已退出。',
   noInvitation: '链接不完整，请打开邀请中的完整链接。',
@@ -252,9 +250,7 @@ const en: typeof zh = {
 
   setPassword: 'Set your password',
   newPassword: 'New password',
-  passwordHow: least => `At least ${least} characters. A sentence is fine.`,
   presentPassword: 'Current password',
-  showPassword: 'Show password',
   changePassword: 'Change password',
   passwordChanged: 'Your password was changed, and your other devices were signed out.',
   noInvitation: 'This link is incomplete. Open the whole link of your invitation.',

@@ -1,5 +1,5 @@
 import type { Point } from '../api/types'
-import { isInsideWechat } from '../shell/wechat/inside'
+import { isInsideWechat } from '../lib/wechat'
 
 /** Return the address that opens a position in the phone's own map. WeChat follows no `geo:` link. */
 export const mapLink = ({ longitude_deg: east, latitude_deg: north }: Point): string =>

@@ -1,11 +1,11 @@
 import { call, Problem } from '../api/call'
 import { api, getResponse } from '../api/client'
-import { isTimeKnown, now, systemTime } from '../api/time'
+import { uuid } from '../lib/uuid'
+import * as store from '../storage/store'
+import type { Attachment, Entry, Kind, Version } from '../storage/store'
+import { isTimeKnown, now, systemTime } from '../time/clock'
 import { words } from '../words/words'
 import { resume } from './resumable'
-import { uuid } from './ids'
-import * as store from './store'
-import type { Attachment, Entry, Kind, Version } from './store'
 
 const PHOTO_TIMEOUT_S = 300
 /** A larger file is sent in pieces, of which none is sent twice. */
@@ -111,10 +111,16 @@ async function settleEarlierVersion(key: string): Promise<boolean> {
   return false
 }
 
+type PlaceGuesser = (report: Entry['body']) => Promise<{ grid: string; address: string } | null>
+let placeGuesser: PlaceGuesser | undefined
+
+/** Register the function that finds a grid for an emergency report that the server could not place. */
+export const setPlaceGuesser = (guesser: PlaceGuesser): void => void (placeGuesser = guesser)
+
 /** Give a grid to a danger that has none, under a new key: the system remembers its refusal. Return whether it is one. */
 async function guessPlace(key: string): Promise<boolean> {
   const body = (await store.find(key))?.body
-  const place = body && !body.grid && (await (await import('../place/guess')).guessedPlace(body))
+  const place = body && !body.grid && (await placeGuesser?.(body))
   if (!place) return false
   // Its owner may have chosen a place meanwhile.
   await store.amend(key, kept =>

@@ -1,8 +1,8 @@
 import { shallowRef } from 'vue'
 import { refreshAll } from '../api/answers'
 import { Problem } from '../api/call'
+import type { Entry } from '../storage/store'
 import { deliver } from './delivery'
-import type { Entry } from './store'
 
 export type Progress = 'idle' | 'sending' | 'unreachable'
 

@@ -1,13 +1,12 @@
 import { computed, shallowRef } from 'vue'
 import { signedOut } from '../api/call'
 import type { Body, Target, Url } from '../api/routes'
+import { uuid } from '../lib/uuid'
+import type { Shot } from '../storage/store'
+import * as store from '../storage/store'
+import type { Attachment, Entry, Form, Kind } from '../storage/store'
 import { withoutWords } from './delivery'
-import type { Draft } from './draft'
-import { uuid } from './ids'
 import { Lane, type Progress } from './lane'
-import type { Shot } from './photo'
-import * as store from './store'
-import type { Attachment, Entry, Form, Kind } from './store'
 
 /** Everything that this account has made on this device, newest first. */
 export const entries = shallowRef<Entry[]>([])
@@ -32,7 +31,7 @@ interface Request {
   /** Its words stay on this device only until they have arrived. */
   isPrivate?: boolean
   /** The form that it was made with, which begins anew. */
-  draft?: Pick<Draft<object>, 'key' | 'form' | 'clear'>
+  draft?: { key: () => string; form: () => Form; clear: () => void }
   /** What is sent once this has arrived; `{case_id}` in a path stands for the case that this makes. */
   next?: Request[]
 }

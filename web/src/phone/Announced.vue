@@ -3,9 +3,9 @@ import { computed } from 'vue'
 import { read } from '../api/answers'
 import { url } from '../api/routes'
 import type { PublicAnnouncement } from '../api/types'
-import { since } from '../words/time'
+import { t } from '../district/offices/words'
+import { since } from '../time/format'
 import { inWords, words } from '../words/words'
-import { t } from './home/words'
 
 /** What was announced, until it is over: to oneself, or to anybody for a `place`. */
 const props = defineProps<{ place?: string }>()

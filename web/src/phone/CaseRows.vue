@@ -1,13 +1,13 @@
 <script setup lang="ts">
-import { isPast } from '../api/time'
 import type { CasePage } from '../api/types'
-import { stateInList } from '../case/state'
-import { since } from '../words/time'
-import { caseTitle } from '../words/title'
+import { isLiveDanger, isPossibleDanger } from '../danger/state'
+import { t } from '../district/offices/words'
+import { caseTitle } from '../district/title'
+import { stateInList } from '../steps/caseState'
+import { isPast } from '../time/clock'
+import { since } from '../time/format'
+import ListRow from '../ui/ListRow.vue'
 import { named, words } from '../words/words'
-import { isLiveDanger, isPossibleDanger } from './danger'
-import { t } from './home/words'
-import Row from './Row.vue'
 
 /**
  * The cases of a list: what was reported, when, and where it stands; for the staff also in which grid. Among one's `own`,
@@ -23,7 +23,7 @@ const noteOf = ({ grid, category, excerpt, reported_at: reportedAt }: CasePage['
 
 <template>
   <ul>
-    <Row
+    <ListRow
       v-for="each in page?.items"
       :key="each.case_id"
       :href="`/cases/${each.case_id}`"
@@ -35,7 +35,7 @@ const noteOf = ({ grid, category, excerpt, reported_at: reportedAt }: CasePage['
     >
       <p v-if="!own && isLiveDanger(each) && each.address">{{ each.address }}</p>
       <p v-if="own && !each.mine" class="soft">{{ t.followed }}</p>
-    </Row>
+    </ListRow>
   </ul>
 </template>
 

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { isPast } from '../api/time'
 import type { CasePage } from '../api/types'
+import { t } from '../care/round/words'
+import { caseTitle } from '../district/title'
 import { waiting } from '../outbox/outbox'
-import { moment } from '../words/time'
-import { caseTitle } from '../words/title'
+import { isPast } from '../time/clock'
+import { moment } from '../time/format'
+import ListRow from '../ui/ListRow.vue'
 import { named, words } from '../words/words'
-import { t } from './round/words'
-import Row from './Row.vue'
 
 /** The cases that a grid worker has to check, with the time that is left; last, those whose check waits to be sent. */
 const { page } = defineProps<{ page: CasePage | null }>()
@@ -22,7 +22,7 @@ const rows = computed(() =>
 
 <template>
   <ul>
-    <Row
+    <ListRow
       v-for="each in rows"
       :key="each.case_id"
       :href="`/cases/${each.case_id}`"

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent } from 'vue'
 import { connection, entries, refused, release, send, waiting } from '../outbox/outbox'
-import { isAtRisk } from '../outbox/store'
-import { path } from '../shell/router'
-import { account, may, places, renewing } from '../shell/session'
+import { path } from '../router/router'
+import { account, may, places, renewing } from '../session/session'
+import { isAtRisk } from '../storage/store'
 import ManualLink from '../ui/ManualLink.vue'
 import { nameOf, words } from '../words/words'
 import UnreadBadge from './home/UnreadBadge.vue'
@@ -11,7 +11,7 @@ import UnreadBadge from './home/UnreadBadge.vue'
 /** What surrounds every page of the phone: the place, the state of the connection, the tabs. */
 defineProps<{ back?: string }>()
 
-const PendingDangers = defineAsyncComponent(() => import('../desk/frame/PendingDangers.vue'))
+const PendingDangers = defineAsyncComponent(() => import('../danger/PendingDangers.vue'))
 
 /** A visitor's first page is that of the code which they have scanned, if any. */
 const doorway: string = sessionStorage.doorway ?? '/'

@@ -1,13 +1,13 @@
 <script setup lang="ts">
-import { reopen } from '../outbox/draft'
+import { reopen } from '../forms/draft'
 import { connection, discard, hold, release } from '../outbox/outbox'
-import type { Entry } from '../outbox/store'
-import { go } from '../shell/router'
-import { relearn } from '../shell/session'
-import { since } from '../words/time'
-import { words } from '../words/words'
-import Row from './Row.vue'
 import { t } from '../outbox/words'
+import { go } from '../router/router'
+import { relearn } from '../session/session'
+import type { Entry } from '../storage/store'
+import { since } from '../time/format'
+import ListRow from '../ui/ListRow.vue'
+import { words } from '../words/words'
 
 /** What is still on this phone: it waits to be sent or was refused, and can be changed or deleted. */
 defineProps<{ entries: Entry[] }>()
@@ -32,7 +32,7 @@ async function correct(entry: Entry) {
 <template>
   <section v-if="entries.length" :aria-label="t.onThisPhone">
     <ul aria-live="polite">
-      <Row
+      <ListRow
         v-for="entry in entries"
         :key="entry.key"
         :preview="entry.attachments[0]?.preview"
@@ -52,7 +52,7 @@ async function correct(entry: Entry) {
           </div>
           <div v-else-if="entry.body.anonymous" class="actions"><button type="button" class="button" @click="discard(entry)">{{ t.forget }}</button></div>
         </template>
-      </Row>
+      </ListRow>
     </ul>
   </section>
 </template>

@@ -3,21 +3,21 @@ import { computed, defineAsyncComponent, effectScope, ref, shallowRef, watch } f
 import { readList } from '../api/answers'
 import { callerId } from '../api/call'
 import { url } from '../api/routes'
-import { isPast } from '../api/time'
 import type { OrderPage } from '../api/types'
 import { marksOf } from '../case/steering/marks'
 import { t } from '../case/steering/words'
+import { inOneLanguage } from '../district/title'
 import { entries } from '../outbox/outbox'
+import { isPast } from '../time/clock'
+import { moment } from '../time/format'
 import Listing from '../ui/Listing.vue'
+import ListRow from '../ui/ListRow.vue'
 import SearchField from '../ui/SearchField.vue'
-import { inOneLanguage } from '../words/title'
-import { moment } from '../words/time'
 import { named, words } from '../words/words'
-import Frame from './Frame.vue'
 import { keepOrders } from './day'
+import Frame from './Frame.vue'
 import Kept from './Kept.vue'
 import LastCompletion from './orders/LastCompletion.vue'
-import Row from './Row.vue'
 
 /** The orders of a department that somebody has to do something about; words find those of the past too. */
 const Tools = defineAsyncComponent(() => import('../case/steering/Tools.vue'))
@@ -94,7 +94,7 @@ const stateOf = (order: Order) =>
       <section v-for="group in groups" :key="group.name ?? ''" :aria-label="group.name">
         <h2 v-if="group.name">{{ group.name }}</h2>
         <ul>
-          <Row
+          <ListRow
             v-for="order in group.orders"
             :key="order.order_id"
             :href="`/orders/${order.order_id}`"

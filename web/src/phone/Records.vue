@@ -2,23 +2,23 @@
 import { computed, defineAsyncComponent } from 'vue'
 import { readList } from '../api/answers'
 import { url } from '../api/routes'
+import { isLiveDanger, isPossibleDanger, lacksPlace, needsAdvice } from '../danger/state'
 import { connection, entries } from '../outbox/outbox'
-import { account, may } from '../shell/session'
+import { account, may } from '../session/session'
 import Emergency from '../ui/Emergency.vue'
 import Listing from '../ui/Listing.vue'
 import { words } from '../words/words'
 import CaseRows from './CaseRows.vue'
-import { isLiveDanger, isPossibleDanger, lacksPlace, needsAdvice } from './danger'
 import Frame from './Frame.vue'
 import Kept from './Kept.vue'
 
 const AskPlace = defineAsyncComponent(() => import('../case/steps/AskPlace.vue'))
 const DangerQuestion = defineAsyncComponent(() => import('../case/danger/DangerQuestion.vue'))
-const GuestStanding = defineAsyncComponent(() => import('../shell/guest/Standing.vue'))
-const Offices = defineAsyncComponent(() => import('./home/Offices.vue'))
-const Unconfirmed = defineAsyncComponent(() => import('../shell/window/Unconfirmed.vue'))
-const Warning = defineAsyncComponent(() => import('./warning/Warning.vue'))
-const WindowLimits = defineAsyncComponent(() => import('../shell/window/WindowLimits.vue'))
+const GuestStanding = defineAsyncComponent(() => import('../signin/guest/Standing.vue'))
+const Offices = defineAsyncComponent(() => import('../district/offices/Offices.vue'))
+const Unconfirmed = defineAsyncComponent(() => import('../signin/window/Unconfirmed.vue'))
+const Warning = defineAsyncComponent(() => import('../danger/Warning.vue'))
+const WindowLimits = defineAsyncComponent(() => import('../signin/window/WindowLimits.vue'))
 
 const cases = readList(url('/cases', { mine: true }))
 const latest = computed(() => cases.answer.value?.items[0])

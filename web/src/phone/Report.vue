@@ -2,22 +2,22 @@
 import { computed, defineAsyncComponent, nextTick, ref, watch } from 'vue'
 import { CodeRequestLimits, ReportCaseLimits } from '../api/lengths'
 import type { ReportCase } from '../api/types'
-import { draft } from '../outbox/draft'
+import { caseTitle } from '../district/title'
+import { draft } from '../forms/draft'
+import { soon } from '../lib/preload'
+import { unready } from '../media/photo'
+import Photos from '../media/Photos.vue'
 import { entries, keep } from '../outbox/outbox'
-import { unready } from '../outbox/photo'
 import type { HomeDraft } from '../place/ownHome'
 import { fieldsOf, gridIn, nowhere, ownGrids, pointOf, withDoubt, type Home, type Place } from '../place/place'
 import PlaceField from '../place/PlaceField.vue'
-import { prefilled } from '../shell/prefill'
-import { go, id } from '../shell/router'
-import { account, categories, isOffered, may, refreshFacts } from '../shell/session'
+import { prefilled } from '../place/prefill'
+import { go, id } from '../router/router'
+import { account, categories, isOffered, may, refreshFacts } from '../session/session'
 import Emergency from '../ui/Emergency.vue'
 import { usePageClass } from '../ui/pageClass'
-import Photos from '../ui/Photos.vue'
 import Sheet from '../ui/Sheet.vue'
-import { soon } from '../ui/soon'
 import { likelyCategories } from '../words/likely'
-import { caseTitle } from '../words/title'
 import { nameOf, words } from '../words/words'
 import Frame from './Frame.vue'
 import { ERRAND } from './home/errand'
@@ -26,14 +26,14 @@ const OFFERED = 3
 const VISIBLE_KINDS = ['E', 'C']
 
 const Finder = soon(() => import('../ui/Finder.vue'))
-const Warning = soon(() => import('./warning/Warning.vue'))
+const Warning = soon(() => import('../danger/Warning.vue'))
 const ComplaintField = soon(() => import('../case/complaint/ComplaintField.vue'))
-const Recorder = defineAsyncComponent(() => import('./voice/Recorder.vue'))
-const Nearby = defineAsyncComponent(() => import('./Nearby.vue'))
+const Recorder = defineAsyncComponent(() => import('../media/voice/Recorder.vue'))
+const SimilarReports = defineAsyncComponent(() => import('../case/SimilarReports.vue'))
 const OwnHome = defineAsyncComponent(() => import('../place/OwnHome.vue'))
 const PlaceFromWords = defineAsyncComponent(() => import('../place/PlaceFromWords.vue'))
 const Position = defineAsyncComponent(() => import('../place/Position.vue'))
-const Identify = defineAsyncComponent(() => import('../shell/guest/Identify.vue'))
+const Identify = defineAsyncComponent(() => import('../signin/guest/Identify.vue'))
 
 interface Fields extends HomeDraft {
   category: string | null
@@ -74,7 +74,7 @@ const form = draft<Fields>(
 const { fields, shots } = form
 Object.assign(fields.value, prefilled())
 // The last step must open even if the network is gone by then.
-if (!account.value) Promise.all([refreshFacts(), import('../shell/guest/Identify.vue')]).catch(() => {})
+if (!account.value) Promise.all([refreshFacts(), import('../signin/guest/Identify.vue')]).catch(() => {})
 
 /** 长辈模式 asks for a photo and a sentence; the centre finds the rest. */
 const simple = 'elder' in document.documentElement.dataset
@@ -296,7 +296,7 @@ usePageClass('has-sticky-buttons')
         <Emergency v-if="fields.danger" :reason="words.dangerFirst" />
       </div>
 
-      <Nearby v-if="account && !id && !isSettled && !fields.complaint" :category="fields.category" :point="pointOf(place)" :grid="gridIn(place)" :text="fields.text" @joined="joined" />
+      <SimilarReports v-if="account && !id && !isSettled && !fields.complaint" :category="fields.category" :point="pointOf(place)" :grid="gridIn(place)" :text="fields.text" @joined="joined" />
 
       <PlaceField v-model="place" :simple="simple" :hint="placeHint">
         <p v-if="lacksPlace" class="fault" role="alert">{{ fault }}</p>

@@ -3,10 +3,10 @@ import { callerId, Problem } from '../api/call'
 import { api } from '../api/client'
 import { ageOf, copiesAt, copyOf, dropCopy, keepCopy } from '../api/copies'
 import { url, type Answer, type Target } from '../api/routes'
-import { isPast } from '../api/time'
 import type { CasePage, DiaryPage, EvidenceFile, EvidenceFiles, OrderPage, Round } from '../api/types'
-import { keepOnly, keepPicture, keptPicture, worthKeeping } from './keptPictures'
-import { dueIn, lastEntries, storedDiary, storedHomes, storedLedger } from './round/stored'
+import { keepOnly, keepPicture, keptPicture, worthKeeping } from '../media/keptPictures'
+import { dueIn, lastEntries, storedDiary, storedHomes, storedLedger } from '../place/offlineLedger'
+import { isPast } from '../time/clock'
 
 /** What has not changed is fetched again after this time, so that it lasts nearly three days from the last network. */
 const FRESH_MS = 3_600_000

@@ -1,14 +1,13 @@
 <script setup lang="ts">
 import { computed, shallowRef } from 'vue'
-import { attempt, explain } from '../api/attempt'
+import { attempt, explain } from '../api/action'
 import { api } from '../api/client'
 import { url } from '../api/routes'
-import { readHomes } from '../phone/round/stored'
-import { t as ofRound } from '../phone/round/words'
-import { may } from '../shell/session'
+import { may } from '../session/session'
 import Finder from '../ui/Finder.vue'
 import { nameOf, words } from '../words/words'
 import { isAddress } from './address'
+import { readHomes } from './offlineLedger'
 import type { Home } from './place'
 import { t } from './words'
 
@@ -37,6 +36,6 @@ const fault = computed(() => loading.fault || (own?.problem.value ? explain(own.
 </script>
 
 <template>
-  <Finder v-if="homes" :items="items" :label="words.search" :way="{ finds: isAddress, hint: ofRound.findHomeHow }" @chosen="emit('chosen', $event.home)" />
+  <Finder v-if="homes" :items="items" :label="words.search" :way="{ finds: isAddress, hint: t.findHomeHow }" @chosen="emit('chosen', $event.home)" />
   <p v-else class="soft" role="status">{{ fault ? [fault, t.writeTheFlat].join(' ') : words.loading }}</p>
 </template>

@@ -2,9 +2,9 @@
 import { computed, onMounted, ref } from 'vue'
 import type { Point } from '../api/types'
 import { PlaceMap } from '../map/placeMap'
-import { places } from '../shell/session'
+import { places } from '../session/session'
 import { nameOf, words } from '../words/words'
-import { whereAmI } from '../phone/place'
+import { whereAmI } from './geolocation'
 import { fits, gridIn, offeredPlaces, placeOf, pointOf, type Place } from './place'
 
 /** Move the map until its middle is where something is wrong. */

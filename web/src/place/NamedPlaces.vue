@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import type { PlaceView } from '../api/types'
+import { soon } from '../lib/preload'
 import Sheet from '../ui/Sheet.vue'
-import { soon } from '../ui/soon'
 import { nameOf } from '../words/words'
 import { t } from './words'
 

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref } from 'vue'
 import { ReportCaseLimits } from '../api/lengths'
+import { soon } from '../lib/preload'
 import Sheet from '../ui/Sheet.vue'
-import { soon } from '../ui/soon'
 import { nameOf, words } from '../words/words'
 import { fits, offeredPlaces, placeOf, type Home, type Place } from './place'
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { PlaceView, Point } from '../api/types'
-import { relearn } from '../shell/session'
+import { relearn } from '../session/session'
 import Finder from '../ui/Finder.vue'
 import { nameOf, words } from '../words/words'
 import { isBuilding } from './address'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, onMounted, onScopeDispose, ref, watch } from 'vue'
-import { whereAmI } from '../phone/place'
 import { nameOf } from '../words/words'
+import { whereAmI } from './geolocation'
 import { surroundings, type Place } from './place'
 import { t } from './words'
 

@@ -1,5 +1,5 @@
 import { computed, shallowRef } from 'vue'
-import { account } from '../shell/session'
+import { account } from '../session/session'
 
 const stored = shallowRef<string>(localStorage.neighbourhood ?? '')
 

@@ -1,7 +1,7 @@
 /** The system takes no report without a grid, and an emergency must not wait for one. */
 import { Unreachable } from '../api/call'
-import { adviceFor } from '../phone/warning/advice'
-import { places, refreshFacts } from '../shell/session'
+import { adviceFor } from '../danger/advice'
+import { places, refreshFacts } from '../session/session'
 import { neighbourhood } from './chosen'
 import { placesNamed } from './named'
 import { gridOf, nearFirst, offeredPlaces, withDoubt } from './place'

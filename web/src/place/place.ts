@@ -1,9 +1,9 @@
 /** The place of a report as somebody chooses it, and what is sent of it. */
 import { ReportCaseLimits } from '../api/lengths'
 import type { PlaceView, Point } from '../api/types'
-import { offset } from '../phone/place'
-import { account, isOffered, may, places } from '../shell/session'
-import { GUESSED } from '../words/title'
+import { GUESSED } from '../district/title'
+import { account, isOffered, may, places } from '../session/session'
+import { offset } from './geolocation'
 
 export interface Home {
   code: string

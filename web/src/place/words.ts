@@ -15,6 +15,7 @@ const zh = {
   noHousehold: '不在某一户',
   writeTheFlat: '可以把门牌号写在“具体位置”里。',
   homeFilled: '已填上您家的地址。不是这里，请点“清除”。',
+  findHomeHow: '楼号、单元、门牌，如2-3-301',
 }
 
 const en: typeof zh = {
@@ -32,6 +33,7 @@ const en: typeof zh = {
   noHousehold: 'None in particular',
   writeTheFlat: 'You can write the flat under “Exact place”.',
   homeFilled: 'Your home is filled in. If it is elsewhere, tap Clear.',
+  findHomeHow: 'Building, doorway, flat, e.g. 2-3-301',
 }
 
 /** The texts that help to say where a report is. */

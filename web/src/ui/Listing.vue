@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { explain } from '../api/action'
 import type { List, Reading } from '../api/answers'
-import { explain } from '../api/attempt'
 import { Problem } from '../api/call'
-import { moment } from '../words/time'
+import { moment } from '../time/format'
 import { words } from '../words/words'
 
 /** What surrounds a list that is read from the system: loading, old, empty, unreachable, refused. */

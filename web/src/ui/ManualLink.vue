@@ -1,6 +1,6 @@
 <script setup lang="ts">
-import { path } from '../shell/router'
-import { account } from '../shell/session'
+import { path } from '../router/router'
+import { account } from '../session/session'
 import { inChinese, words } from '../words/words'
 
 /** Opens the manual in a tab of its own, so that nothing typed is lost. The gateway knows each screen's section. */

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { ref, watchEffect } from 'vue'
-import { attempt } from '../../api/attempt'
+import { attempt } from '../../api/action'
 import { Problem } from '../../api/call'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { PhoneRevealed, WatchView } from '../../api/types'
-import { WatchContacts } from '../../phone/care/origin'
-import { may } from '../../shell/session'
+import { WatchContacts } from '../../care/origin'
+import { may } from '../../session/session'
 import { t as ofCalls } from '../handling/words'
 import { t } from './words'
 

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { allows } from '../../api/actions'
-import { attempt } from '../../api/attempt'
+import { attempt } from '../../api/action'
 import { Problem } from '../../api/call'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
+import { allows } from '../../api/steps'
 import type { CaseView, PhoneRevealed } from '../../api/types'
-import { may } from '../../shell/session'
+import { may } from '../../session/session'
 import { t as ofCalls } from '../handling/words'
 import { t } from './words'
 

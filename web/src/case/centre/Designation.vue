@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { OrderView } from '../../api/types'
 import DistrictPhones from '../../district/DistrictPhones.vue'
-import { may } from '../../shell/session'
+import { may } from '../../session/session'
 import { t } from './words'
 
 /** Who decides where a returned order goes, and whether its department can return it. */

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { read, refreshAll } from '../../api/answers'
 import { url } from '../../api/routes'
-import ActionForm from '../../desk/forms/ActionForm.vue'
+import ActionForm from '../../steps/ActionForm.vue'
 import Listing from '../../ui/Listing.vue'
 import { t } from './words'
 

@@ -1,12 +1,12 @@
 <script setup lang="ts">
+import { attempt, explain } from '../../api/action'
 import { refreshAll } from '../../api/answers'
-import { attempt, explain } from '../../api/attempt'
 import { api } from '../../api/client'
 import { UnmergeCaseLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { MergedReport } from '../../api/types'
-import { draft } from '../../outbox/draft'
-import { uuid } from '../../outbox/ids'
+import { draft } from '../../forms/draft'
+import { uuid } from '../../lib/uuid'
 import { t } from './words'
 
 /** 撤销并案 of several reports with one reason. One that is refused does not hold up the others. */

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { ref, watch } from 'vue'
+import { attempt } from '../../api/action'
 import { refreshAll } from '../../api/answers'
-import { attempt } from '../../api/attempt'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
-import { uuid } from '../../outbox/ids'
+import { uuid } from '../../lib/uuid'
 import Emergency from '../../ui/Emergency.vue'
 import { t } from './words'
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { nameOf, words } from '../../words/words'
-import { scoreOf } from '../story'
 import AfterSealing from '../erasure/AfterSealing.vue'
+import { scoreOf } from '../story'
 import { t as ofCase } from '../words'
 import { fullMoment, punctuality, type Dossier } from './dossier'
 import { t } from './words'

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { h, ref, render } from 'vue'
-import { attempt } from '../../api/attempt'
-import Dossier from './Dossier.vue'
+import { attempt } from '../../api/action'
 import { gather } from './dossier'
 import style from './dossier.css?inline'
+import Dossier from './Dossier.vue'
 import { t } from './words'
 
 /** Saves a case as one file that any browser opens and prints, without a network or an account. */

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { allows } from '../../api/actions'
+import { allows } from '../../api/steps'
 import type { CaseView, TimelineEntry } from '../../api/types'
-import Actions from '../../desk/forms/Actions.vue'
-import { may } from '../../shell/session'
-import { moment } from '../../words/time'
+import { may } from '../../session/session'
+import Actions from '../../steps/Actions.vue'
+import { moment } from '../../time/format'
 import { t } from './words'
 
 /** What a reader should not take on trust: a photo that was used before, a claimed time, a rating entered by staff. */

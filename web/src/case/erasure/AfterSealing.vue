@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { SealView } from '../../api/types'
-import { date } from '../../desk/times'
+import { date } from '../../time/times'
 import { t } from './words'
 
 /** The records of a seal that were erased later. */

@@ -1,17 +1,17 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref, watch } from 'vue'
-import { attempt } from '../../api/attempt'
+import { attempt } from '../../api/action'
 import { Problem } from '../../api/call'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { OrderView, PhoneRevealed } from '../../api/types'
-import { account, may } from '../../shell/session'
+import { account, may } from '../../session/session'
 import { t } from './words'
 
 /** The reporter's number, for those who are at work on an order. It is fetched on request, and never stored. */
 const props = defineProps<{ order: OrderView; anonymous?: boolean }>()
 
-const LocalOffices = defineAsyncComponent(() => import('../../phone/home/LocalOffices.vue'))
+const LocalOffices = defineAsyncComponent(() => import('../../district/offices/LocalOffices.vue'))
 
 const COMMUNITY = 'COM'
 const department = computed(() => {

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import type { CaseView } from '../../api/types'
-import { ActionForm } from '../../desk/forms/lazyForm'
+import { ActionForm } from '../../steps/lazyForm'
 import Sheet from '../../ui/Sheet.vue'
 import { addressWith } from './address'
 import { t } from './words'

@@ -2,7 +2,7 @@
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { OrderView } from '../../api/types'
-import { moment } from '../../words/time'
+import { moment } from '../../time/format'
 import { t } from './words'
 
 /** A department's notes, where its crew sees them before it sets out. */

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import { attempt } from '../../api/action'
 import { read, refreshAll } from '../../api/answers'
-import { attempt } from '../../api/attempt'
+import { take } from '../../api/command'
 import { SetDutyPhoneLimits } from '../../api/lengths'
-import { take } from '../../desk/queue/step'
 import { t } from './words'
 
 /** 值班电话: the number of a department or a community, which can be put right where it is shown. */

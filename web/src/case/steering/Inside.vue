@@ -1,14 +1,14 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
+import { attempt } from '../../api/action'
 import { read, refreshAll } from '../../api/answers'
-import { attempt } from '../../api/attempt'
 import { callerId } from '../../api/call'
+import { take } from '../../api/command'
 import { AddOrderNoteLimits, AssignOrderLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { OrderView } from '../../api/types'
-import { take } from '../../desk/queue/step'
-import { draft } from '../../outbox/draft'
-import { moment } from '../../words/time'
+import { draft } from '../../forms/draft'
+import { moment } from '../../time/format'
 import { isOpen, ownDepartment } from './marks'
 import { t } from './words'
 

@@ -2,7 +2,7 @@
 import { computed, ref } from 'vue'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
-import { thisMinute } from '../../desk/forms/form'
+import { thisMinute } from '../../steps/form'
 import Listing from '../../ui/Listing.vue'
 import { percent } from '../../words/rate'
 import { ownDepartment } from './marks'

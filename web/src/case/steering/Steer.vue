@@ -1,19 +1,19 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { allows } from '../../api/actions'
+import { attempt } from '../../api/action'
 import { read } from '../../api/answers'
-import { attempt } from '../../api/attempt'
+import { take } from '../../api/command'
 import { SuperviseOrderLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
+import { allows } from '../../api/steps'
 import type { CaseView, OrderView } from '../../api/types'
-import Cap from '../../desk/Cap.vue'
-import { telltales } from '../../desk/confidential/redaction'
-import { t as ofForms } from '../../desk/forms/words'
-import { thisMinute } from '../../desk/forms/form'
-import { useKeys } from '../../desk/keys'
-import { take } from '../../desk/queue/step'
-import { draft } from '../../outbox/draft'
-import { may } from '../../shell/session'
+import { draft } from '../../forms/draft'
+import { may } from '../../session/session'
+import { thisMinute } from '../../steps/form'
+import { telltales } from '../../steps/redaction'
+import { t as ofForms } from '../../steps/words'
+import KeyCap from '../../ui/KeyCap.vue'
+import { useKeys } from '../../ui/keys'
 import type { Names } from '../names'
 import DutyPhone from './DutyPhone.vue'
 import { isOpen, unitOf } from './marks'
@@ -92,7 +92,7 @@ async function supervise() {
       </div>
     </form>
     <div v-else class="wrap">
-      <button v-if="canUrge" type="button" class="button" :disabled="sending.busy" @click="urge">{{ t.urge }} <Cap of="u" /></button>
+      <button v-if="canUrge" type="button" class="button" :disabled="sending.busy" @click="urge">{{ t.urge }} <KeyCap of="u" /></button>
       <button v-if="!isOver" type="button" class="button" @click="write">{{ supervision ? t.change : t.supervise }}</button>
       <button v-if="supervision" type="button" class="button" :disabled="sending.busy" @click="end">{{ t.end }}</button>
     </div>

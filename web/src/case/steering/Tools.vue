@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { defineAsyncComponent, ref } from 'vue'
-import { account, may } from '../../shell/session'
+import { account, may } from '../../session/session'
 import Sheet from '../../ui/Sheet.vue'
 import DutyPhone from './DutyPhone.vue'
 import { ownDepartment, unitOf } from './marks'

@@ -1,5 +1,5 @@
 import type { OrderView } from '../../api/types'
-import { account, may } from '../../shell/session'
+import { account, may } from '../../session/session'
 import { t } from './words'
 
 const COMMUNITY = 'COM'

@@ -1,5 +1,5 @@
 import type { CentreSupervision, OrderView } from '../../api/types'
-import { dayOf } from '../../words/time'
+import { dayOf } from '../../time/format'
 import { words } from '../../words/words'
 import { withName, type Line } from '../story'
 import { t } from '../words'

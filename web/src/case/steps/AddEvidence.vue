@@ -2,11 +2,11 @@
 import { computed } from 'vue'
 import { url } from '../../api/routes'
 import type { CaseView } from '../../api/types'
-import { draft } from '../../outbox/draft'
+import { caseTitle } from '../../district/title'
+import { draft } from '../../forms/draft'
+import { unready } from '../../media/photo'
+import Photos from '../../media/Photos.vue'
 import { keep } from '../../outbox/outbox'
-import { unready } from '../../outbox/photo'
-import Photos from '../../ui/Photos.vue'
-import { caseTitle } from '../../words/title'
 import { words } from '../../words/words'
 
 /** 补充佐证: photos and videos that follow the step that they belong to. */

@@ -3,17 +3,17 @@ import { computed, defineAsyncComponent, ref } from 'vue'
 import { read } from '../../api/answers'
 import { ReportCaseLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
-import { draft } from '../../outbox/draft'
+import { draft } from '../../forms/draft'
+import { unready } from '../../media/photo'
 import { entries, keep } from '../../outbox/outbox'
-import { unready } from '../../outbox/photo'
-import { account, may } from '../../shell/session'
+import { account, may } from '../../session/session'
 import { inChinese, nameOf, words } from '../../words/words'
 import { PLACE_LABELS, t } from '../handling/words'
 
 /** Asks where a danger is, once its report has arrived without an address. A typed answer becomes the address. */
 const props = defineProps<{ of: string; isMissing: boolean }>()
 
-const Recorder = defineAsyncComponent(() => import('../../phone/voice/Recorder.vue'))
+const Recorder = defineAsyncComponent(() => import('../../media/voice/Recorder.vue'))
 
 const isPlace = (text: unknown): boolean => PLACE_LABELS.some(label => String(text).startsWith(label))
 

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { allows } from '../../api/actions'
 import { url } from '../../api/routes'
+import { allows } from '../../api/steps'
 import type { CaseView } from '../../api/types'
+import { caseTitle } from '../../district/title'
 import { entries, keep } from '../../outbox/outbox'
-import { caseTitle } from '../../words/title'
 import { words } from '../../words/words'
 import { t } from './words'
 

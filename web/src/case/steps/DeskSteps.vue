@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { allows } from '../../api/actions'
+import { allows } from '../../api/steps'
 import type { CaseView, OrderView } from '../../api/types'
-import { forStep } from '../../desk/confidential/redaction'
-import { t as ofConfidential } from '../../desk/confidential/words'
-import Actions from '../../desk/forms/Actions.vue'
-import { usualStep } from '../../desk/forms/form'
-import Colleague from '../../desk/queue/Colleague.vue'
-import { may } from '../../shell/session'
+import { may } from '../../session/session'
+import Actions from '../../steps/Actions.vue'
+import { usualStep } from '../../steps/form'
+import { forStep } from '../../steps/redaction'
+import { t as ofConfidential } from '../confidential/words'
+import Colleague from '../queue/Colleague.vue'
 import { t } from '../words'
 
 /** What can be done at a desk: the steps of one's own order, then those of the case. */

@@ -1,18 +1,18 @@
 <script setup lang="ts">
 import { computed, watch } from 'vue'
-import { allows } from '../../api/actions'
 import { url } from '../../api/routes'
+import { allows } from '../../api/steps'
 import type { CaseView, OrderView } from '../../api/types'
-import { forStep } from '../../desk/confidential/redaction'
-import Actions from '../../desk/forms/Actions.vue'
 import { entries, keep } from '../../outbox/outbox'
-import { may } from '../../shell/session'
+import { may } from '../../session/session'
+import Actions from '../../steps/Actions.vue'
+import { forStep } from '../../steps/redaction'
 import { words } from '../../words/words'
+import { t } from '../handling/words'
+import { stateOnDevice } from '../order'
 import AddEvidence from './AddEvidence.vue'
 import CompletionForm from './CompletionForm.vue'
 import Confidentiality from './Confidentiality.vue'
-import { t } from '../handling/words'
-import { stateOnDevice } from '../order'
 
 /** What can be done on a phone. The steps that are taken in the field have forms that work without a network. */
 const props = defineProps<{ view: CaseView | null; order: OrderView | undefined; title: string }>()

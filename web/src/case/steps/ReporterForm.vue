@@ -1,16 +1,16 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, nextTick, ref, watch } from 'vue'
-import { allows } from '../../api/actions'
 import { AnswerQuestionLimits } from '../../api/lengths'
 import { url, type Target } from '../../api/routes'
+import { allows } from '../../api/steps'
 import type { CaseView } from '../../api/types'
-import { draft } from '../../outbox/draft'
+import { caseTitle } from '../../district/title'
+import { draft } from '../../forms/draft'
+import { unready } from '../../media/photo'
+import Photos from '../../media/Photos.vue'
 import { entries, keep, type Submission } from '../../outbox/outbox'
-import { unready } from '../../outbox/photo'
-import Photos from '../../ui/Photos.vue'
-import Speak from '../../ui/Speak.vue'
-import { moment } from '../../words/time'
-import { caseTitle } from '../../words/title'
+import { moment } from '../../time/format'
+import ReadAloud from '../../ui/ReadAloud.vue'
 import { words } from '../../words/words'
 import { t as handling } from '../handling/words'
 import { addedSinceResult, type Line } from '../story'
@@ -21,7 +21,7 @@ import UnsentObjection from './UnsentObjection.vue'
 /** What whoever reported a case can say about it now: answer a question, rate the result, dispute it. */
 const props = defineProps<{ case: CaseView; lines: Line[] }>()
 
-const Recorder = defineAsyncComponent(() => import('../../phone/voice/Recorder.vue'))
+const Recorder = defineAsyncComponent(() => import('../../media/voice/Recorder.vue'))
 
 const form = draft(`reporter ${props.case.case_id}`, { text: '', solved: null as boolean | null, score: 0 }, [
   'evidence',
@@ -102,7 +102,7 @@ function submit() {
       <h2>{{ words.question }}</h2>
       <p>{{ props.case.question }}</p>
       <p v-if="props.case.state === 'awaiting_reporter' && props.case.due_at && !props.case.danger" class="soft">{{ handling.answerBy(moment(props.case.due_at)) }}</p>
-      <Speak :text="props.case.question ?? ''" :label="t.readQuestion" />
+      <ReadAloud :text="props.case.question ?? ''" :label="t.readQuestion" />
       <Recorder v-model="shots.sounds!" @update:model-value="showRest" />
       <Photos v-model="shots.evidence!" />
     </template>

@@ -1,4 +1,4 @@
-import { draft } from '../../outbox/draft'
+import { draft } from '../../forms/draft'
 
 /** Return the reporter's unfinished objection to the result of a case. */
 export const objectionDraft = (caseId: string) =>

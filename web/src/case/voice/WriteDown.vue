@@ -1,14 +1,14 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { allows } from '../../api/actions'
+import { attempt } from '../../api/action'
 import { refreshAll } from '../../api/answers'
-import { attempt } from '../../api/attempt'
 import { api } from '../../api/client'
 import { AddTextLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
+import { allows } from '../../api/steps'
 import type { CaseView } from '../../api/types'
-import { draft } from '../../outbox/draft'
-import { uuid } from '../../outbox/ids'
+import { draft } from '../../forms/draft'
+import { uuid } from '../../lib/uuid'
 import { t } from './words'
 
 /** The line that staff write for a report's recordings, until somebody has. */

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { attempt } from '../../api/attempt'
+import { attempt } from '../../api/action'
+import { take } from '../../api/command'
 import { EndAnnouncementLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { AnnouncementView } from '../../api/types'
-import { moment } from '../../words/time'
+import { moment } from '../../time/format'
 import { inWords } from '../../words/words'
-import { take } from '../queue/step'
 import { t } from './words'
 
 /** One announcement, and while it goes on the form that ends it. */

@@ -1,21 +1,21 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
+import { attempt } from '../../api/action'
 import { read } from '../../api/answers'
-import { attempt } from '../../api/attempt'
+import { take } from '../../api/command'
 import { url, type Body, type Target } from '../../api/routes'
 import Designation from '../../case/centre/Designation.vue'
+import Colleague from '../../case/queue/Colleague.vue'
+import { nameOfCode } from '../../district/names'
+import { inOneLanguage } from '../../district/title'
+import Actions from '../../steps/Actions.vue'
+import { moment } from '../../time/format'
+import KeyCap from '../../ui/KeyCap.vue'
 import Listing from '../../ui/Listing.vue'
-import { moment } from '../../words/time'
-import { inOneLanguage } from '../../words/title'
 import { words } from '../../words/words'
-import Cap from '../Cap.vue'
-import Actions from '../forms/Actions.vue'
 import CaseBrief from '../queue/CaseBrief.vue'
-import Colleague from '../queue/Colleague.vue'
 import { dayOf } from '../queue/days'
 import Facts from '../queue/Facts.vue'
-import { nameOfCode } from '../queue/names'
-import { take } from '../queue/step'
 import TimeLeft from '../queue/TimeLeft.vue'
 import Work from '../queue/Work.vue'
 import Returns from './Returns.vue'
@@ -113,10 +113,10 @@ const finish = () => emit('done', AFTER[last]?.() ?? t.granted)
         <Designation :order="order" />
         <p v-if="isDisputed" class="notice">{{ t.disputed(nameOfCode(suggested)) }}</p>
         <template v-if="!step">
-          <button v-if="canGrant" type="button" class="button main" :disabled="sending.busy" @click="agree">{{ t.grant }} <Cap of="y" /></button>
-          <button v-else-if="canFollow" type="button" class="button main" :disabled="sending.busy" @click="agree">{{ t.redirectTo(nameOfCode(suggested)) }} <Cap of="y" /></button>
-          <button v-if="canGrant" type="button" class="button" :disabled="sending.busy" @click="deny">{{ t.deny }} <Cap of="n" /></button>
-          <button v-if="steps.has('redirect')" type="button" class="button" :class="{ main: !canFollow }" @click="redirect">{{ canFollow ? t.other : t.redirect }} <Cap of="r" /></button>
+          <button v-if="canGrant" type="button" class="button main" :disabled="sending.busy" @click="agree">{{ t.grant }} <KeyCap of="y" /></button>
+          <button v-else-if="canFollow" type="button" class="button main" :disabled="sending.busy" @click="agree">{{ t.redirectTo(nameOfCode(suggested)) }} <KeyCap of="y" /></button>
+          <button v-if="canGrant" type="button" class="button" :disabled="sending.busy" @click="deny">{{ t.deny }} <KeyCap of="n" /></button>
+          <button v-if="steps.has('redirect')" type="button" class="button" :class="{ main: !canFollow }" @click="redirect">{{ canFollow ? t.other : t.redirect }} <KeyCap of="r" /></button>
         </template>
         <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
         <Actions v-if="step || !isDecided" v-model="step" :view="order" :without="step ? [] : ['grant_extension', 'grant_suspension', 'deny_extension', 'deny_suspension', 'redirect']" @done="finish" />

@@ -3,9 +3,9 @@ import { computed, watch } from 'vue'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { OrderView } from '../../api/types'
-import { moment } from '../../words/time'
+import { nameOfCode } from '../../district/names'
+import { moment } from '../../time/format'
 import Facts from '../queue/Facts.vue'
-import { nameOfCode } from '../queue/names'
 import { t } from './words'
 
 /** The departments that returned a case before this order, and why; the latest first. */

@@ -1,16 +1,16 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import { attempt } from '../../api/action'
 import { readList } from '../../api/answers'
-import { attempt } from '../../api/attempt'
+import { take } from '../../api/command'
 import { filteredUrl, type Filter } from '../../api/routes'
-import Cap from '../Cap.vue'
+import KeyCap from '../../ui/KeyCap.vue'
 import { linesOf } from '../queue/cases'
 import CaseWork from '../queue/CaseWork.vue'
 import Facts from '../queue/Facts.vue'
 import Filters from '../queue/Filters.vue'
 import { useQueue } from '../queue/queue'
 import Queue from '../queue/Queue.vue'
-import { take } from '../queue/step'
 import { t } from './words'
 
 /** 归档: what is closed and can be sealed, any number at once. */
@@ -48,11 +48,11 @@ async function archive() {
 <template>
   <Queue :title="t.title" :lines="lines" :queue="queue" :reading="cases" :nothing="t.nothing" can-pick>
     <template #tools><Filters v-model="filter" list="cases" :views="VIEWS" by="community" /></template>
-    <template #bulk><button type="button" class="button main" :disabled="sending.busy" @click="archive">{{ t.archive(picked.length) }} <Cap of="a" /></button></template>
+    <template #bulk><button type="button" class="button main" :disabled="sending.busy" @click="archive">{{ t.archive(picked.length) }} <KeyCap of="a" /></button></template>
     <CaseWork v-if="chosen" :id="chosen" :key="chosen">
       <template #now="{ view }">
         <template v-if="view.actions?.some(({ step }) => step === 'archive') && !picked.length">
-          <button type="button" class="button main" :disabled="sending.busy" @click="archive">{{ t.archiveIt }} <Cap of="a" /></button>
+          <button type="button" class="button main" :disabled="sending.busy" @click="archive">{{ t.archiveIt }} <KeyCap of="a" /></button>
           <p class="soft">{{ t.how }}</p>
         </template>
       </template>

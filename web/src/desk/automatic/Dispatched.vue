@@ -1,15 +1,15 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { allows } from '../../api/actions'
+import { explain } from '../../api/action'
 import { read, refreshAll } from '../../api/answers'
-import { explain } from '../../api/attempt'
 import { url } from '../../api/routes'
+import { allows } from '../../api/steps'
 import Case from '../../case/Case.vue'
+import { ActionForm } from '../../steps/lazyForm'
+import KeyCap from '../../ui/KeyCap.vue'
+import { useKeys } from '../../ui/keys'
 import Sheet from '../../ui/Sheet.vue'
 import { words } from '../../words/words'
-import Cap from '../Cap.vue'
-import { ActionForm } from '../forms/lazyForm'
-import { useKeys } from '../keys'
 import { t } from './words'
 
 /** One case that was dispatched automatically, and its correction. */
@@ -28,7 +28,7 @@ function finish() {
 <template>
   <Case v-if="view" :view="view" layout="pane">
     <template #now>
-      <button v-if="canCorrect" type="button" class="button main" @click="isCorrecting = true">{{ t.correct }} <Cap of="c" /></button>
+      <button v-if="canCorrect" type="button" class="button main" @click="isCorrecting = true">{{ t.correct }} <KeyCap of="c" /></button>
       <a class="button plain" :href="`/cases/${id}`">{{ t.openCase }}</a>
     </template>
   </Case>

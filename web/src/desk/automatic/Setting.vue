@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import { attempt, explain } from '../../api/action'
 import { read } from '../../api/answers'
-import { attempt, explain } from '../../api/attempt'
 import { api } from '../../api/client'
 import type { AutomaticSetting } from '../../api/types'
-import { uuid } from '../../outbox/ids'
-import { moment } from '../../words/time'
+import { uuid } from '../../lib/uuid'
+import { moment } from '../../time/format'
 import { words } from '../../words/words'
 import { t } from './words'
 

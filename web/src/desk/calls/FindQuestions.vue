@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import { t } from '../../case/calls/words'
 import SearchField from '../../ui/SearchField.vue'
 import Frame from '../Frame.vue'
 import Questions from './Questions.vue'
-import { t } from './words'
 
 /** A window finds what it has answered on the spot. The hotline has these in its search. */
 const search = ref('')

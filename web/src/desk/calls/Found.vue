@@ -3,15 +3,15 @@ import { defineAsyncComponent } from 'vue'
 import { read } from '../../api/answers'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
-import { isPast } from '../../api/time'
-import Row from '../../phone/Row.vue'
-import Listing from '../../ui/Listing.vue'
-import { moment } from '../../words/time'
-import { caseTitle } from '../../words/title'
-import { named } from '../../words/words'
 import type { CaseSummary } from '../../api/types'
+import { t } from '../../case/calls/words'
+import { caseTitle } from '../../district/title'
+import { isPast } from '../../time/clock'
+import { moment } from '../../time/format'
+import Listing from '../../ui/Listing.vue'
+import ListRow from '../../ui/ListRow.vue'
+import { named } from '../../words/words'
 import { standingOf } from './standing'
-import { t } from './words'
 
 /** The hotline's calls by number, words or phone, or else the latest. What is typed is in no address, and is not stored. */
 const props = defineProps<{ search: string; nothing: string }>()
@@ -30,7 +30,7 @@ const noteOf = ({ number, reported_at: at, address, grid }: CaseSummary) =>
 <template>
   <Listing :reading="calls" :empty="!!nothing && !calls.answer.value?.items.length" :nothing="nothing">
     <ul class="stack">
-      <Row
+      <ListRow
         v-for="each in calls.answer.value?.items"
         :key="each.case_id"
         :href="`/cases/${each.case_id}`"
@@ -40,7 +40,7 @@ const noteOf = ({ number, reported_at: at, address, grid }: CaseSummary) =>
         :tone="isPast(each.due_at) ? 'late' : 'done'"
       >
         <template v-if="search" #title><Match :found="each" /></template>
-      </Row>
+      </ListRow>
     </ul>
     <p v-if="calls.answer.value?.items.length === MOST_FOUND" class="soft">{{ t.onlySome(MOST_FOUND) }}</p>
     <slot v-if="calls.answer.value?.items.length === 0" name="otherwise" />

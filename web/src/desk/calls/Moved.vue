@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { go } from '../../shell/router'
+import { go } from '../../router/router'
 
 /** Calls are taken on the page of the one window; bookmarks still lead here. */
 go('/desk/window', 'replaceState')

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { api } from '../../api/client'
-import { searching } from './searching'
+import { searching } from '../../api/search'
+import { t } from '../../case/calls/words'
 import { standingOf } from './standing'
-import { t } from './words'
 
 /** How a case stands that the hotline has not taken. */
 const props = defineProps<{ number: string }>()

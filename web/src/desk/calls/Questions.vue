@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { attempt } from '../../api/attempt'
+import { attempt } from '../../api/action'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
-import { uuid } from '../../outbox/ids'
-import { moment } from '../../words/time'
-import CallBack from './CallBack.vue'
-import { searching } from './searching'
-import { t } from './words'
+import { searching } from '../../api/search'
+import CallBack from '../../case/calls/CallBack.vue'
+import { t } from '../../case/calls/words'
+import { uuid } from '../../lib/uuid'
+import { moment } from '../../time/format'
 
 /** Questions that were answered on the spot, by words or phone. A wrong one is marked, and stays on record. */
 const props = defineProps<{ search: string }>()

@@ -2,7 +2,7 @@ import { ref, watch } from 'vue'
 import { Problem } from '../../api/call'
 import { api } from '../../api/client'
 import type { CallerFound } from '../../api/types'
-import { account } from '../../shell/session'
+import { account } from '../../session/session'
 
 /** Whose phone it is, as far as is on record. */
 export type Holder = CallerFound | 'several' | null

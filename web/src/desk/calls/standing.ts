@@ -1,7 +1,7 @@
-import { isPast } from '../../api/time'
 import type { CasePage, CaseSummary } from '../../api/types'
-import { awaitsRedirect, stateInList } from '../../case/state'
-import { moment } from '../../words/time'
+import { awaitsRedirect, stateInList } from '../../steps/caseState'
+import { isPast } from '../../time/clock'
+import { moment } from '../../time/format'
 import { named, words } from '../../words/words'
 
 /** Return what a caller is told: the step, the department and the due time. */

@@ -1,20 +1,20 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef } from 'vue'
-import { attempt, explain } from '../../api/attempt'
+import { attempt, explain } from '../../api/action'
 import { api } from '../../api/client'
+import { each, take } from '../../api/command'
 import { AddNoteLimits } from '../../api/lengths'
 import { url, type Body } from '../../api/routes'
 import type { Colleagues, TableRow } from '../../api/types'
-import { categories, isOffered, may } from '../../shell/session'
+import { departments } from '../../district/names'
+import { caseTitle } from '../../district/title'
+import { categories, isOffered, may } from '../../session/session'
+import { classifiedFirst, differences } from '../../steps/merging'
+import { t as ofForms } from '../../steps/words'
+import KeyCap from '../../ui/KeyCap.vue'
+import { useKeys } from '../../ui/keys'
 import Sheet from '../../ui/Sheet.vue'
-import { caseTitle } from '../../words/title'
 import { nameOf } from '../../words/words'
-import Cap from '../Cap.vue'
-import { classifiedFirst, differences } from '../forms/merging'
-import { t as ofForms } from '../forms/words'
-import { useKeys } from '../keys'
-import { departments } from '../queue/names'
-import { each, take } from '../queue/step'
 import { t } from './words'
 
 /** The same step for all selected cases. Those for which it is refused are named, with the reason. */
@@ -93,7 +93,7 @@ useKeys([
 </script>
 
 <template>
-  <button v-for="[name, key] in offered" :key="name" type="button" class="button" @click="ask(name)">{{ t.steps[name] }} <Cap :of="key" /></button>
+  <button v-for="[name, key] in offered" :key="name" type="button" class="button" @click="ask(name)">{{ t.steps[name] }} <KeyCap :of="key" /></button>
   <Sheet :model-value="!!step" :title="step ? t.steps[step] : ''" @update:model-value="step = undefined">
     <form v-if="step" class="stack" @submit.prevent="send">
       <template v-if="step === 'merge' && main">

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { t as ofCockpit } from '../../cockpit/words'
+import { nameOfCode } from '../../district/names'
 import { words } from '../../words/words'
-import { nameOfCode } from '../queue/names'
+import { t as ofCockpit } from '../cockpit/words'
 import type { GivenFilters, TableFilters } from './address'
 import { changed } from './view'
 import { t } from './words'

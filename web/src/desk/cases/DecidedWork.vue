@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { api } from '../../api/client'
-import { account, may } from '../../shell/session'
-import { searching } from '../calls/searching'
+import { searching } from '../../api/search'
+import { account, may } from '../../session/session'
 import WorkLine from '../decisions/WorkLine.vue'
 import { t } from './words'
 

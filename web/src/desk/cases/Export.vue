@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { onScopeDispose, ref } from 'vue'
-import { attempt } from '../../api/attempt'
-import Cap from '../Cap.vue'
-import { useKeys } from '../keys'
+import { attempt } from '../../api/action'
+import KeyCap from '../../ui/KeyCap.vue'
+import { useKeys } from '../../ui/keys'
 import type { TableFilters } from './address'
 import { t } from './words'
 
@@ -37,7 +37,7 @@ useKeys([{ keys: ['e'], name: () => t.export, does: () => void start() }])
       <button type="button" class="button" @click="stop">{{ t.stop }}</button>
     </template>
     <span role="status">{{ notice }}</span>
-    <button v-if="!working.busy" type="button" class="button" @click="start">{{ selected.length ? t.exportSelected : t.export }} <Cap of="e" /></button>
+    <button v-if="!working.busy" type="button" class="button" @click="start">{{ selected.length ? t.exportSelected : t.export }} <KeyCap of="e" /></button>
   </div>
 </template>
 

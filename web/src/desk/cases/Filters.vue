@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { categories, isOffered, places } from '../../shell/session'
+import { communities, departments, streets } from '../../district/names'
+import { categories, isOffered, places } from '../../session/session'
 import { nameOf, words } from '../../words/words'
-import { communities, departments, streets } from '../queue/names'
 import type { GivenFilters, TableFilters } from './address'
 import { changed, shifted } from './view'
 import { t } from './words'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { CaseSummary } from '../../api/types'
-import { caseTitle } from '../../words/title'
+import { caseTitle } from '../../district/title'
 import { piecesOf } from './highlight'
 import { t } from './words'
 

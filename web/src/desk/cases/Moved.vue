@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { go, path } from '../../shell/router'
+import { go, path } from '../../router/router'
 import { tableAddress } from './address'
 
 /** The former addresses of the search and of what was handed over lead to the table. */

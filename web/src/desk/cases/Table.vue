@@ -3,14 +3,14 @@ import { computed, onMounted, ref, shallowReactive, shallowRef, watch } from 'vu
 import { api } from '../../api/client'
 import type { Body } from '../../api/routes'
 import type { TableRow } from '../../api/types'
-import DistrictPhones from '../../district/DistrictPhones.vue'
-import { may } from '../../shell/session'
-import Listing from '../../ui/Listing.vue'
-import Cap from '../Cap.vue'
 import WaitingErasures from '../../case/erasure/Waiting.vue'
+import DistrictPhones from '../../district/DistrictPhones.vue'
+import { readNames } from '../../district/names'
+import { may } from '../../session/session'
+import KeyCap from '../../ui/KeyCap.vue'
+import { useKeys } from '../../ui/keys'
+import Listing from '../../ui/Listing.vue'
 import Frame from '../Frame.vue'
-import { useKeys } from '../keys'
-import { readNames } from '../queue/names'
 import Historical from '../tickets/Historical.vue'
 import Bulk from './Bulk.vue'
 import Counted from './Counted.vue'
@@ -109,7 +109,7 @@ useKeys([
       <div class="line actions">
         <strong role="status">{{ page && found.isCurrent.value ? (page.related && !page.total ? t.noExactMatch : t.totals(page.total, page.open, page.late)) : '' }}</strong>
         <span v-if="page?.related && found.isCurrent.value" class="soft">{{ t.related(page.related) }}</span>
-        <button v-if="selected.length" type="button" class="button plain" @click="selection.ids.clear()">{{ t.selected(selected.length) }} · {{ t.clear }} <Cap of="escape" /></button>
+        <button v-if="selected.length" type="button" class="button plain" @click="selection.ids.clear()">{{ t.selected(selected.length) }} · {{ t.clear }} <KeyCap of="escape" /></button>
         <Bulk :rows="selected" @done="finish" />
         <span role="status">{{ notice }}</span>
         <Export :filters="filters" :selected="selected.map(row => row.case_id)" />
@@ -122,9 +122,9 @@ useKeys([
         <p>{{ t.elsewhere }} <DistrictPhones /></p>
       </template>
       <nav v-if="listed > PAGE" class="line pages" :aria-label="t.pages">
-        <button type="button" class="button" :disabled="!offset" @click="turn(-1)">{{ t.previousPage }} <Cap of="p" /></button>
+        <button type="button" class="button" :disabled="!offset" @click="turn(-1)">{{ t.previousPage }} <KeyCap of="p" /></button>
         <span>{{ t.pageOf(offset / PAGE + 1, Math.ceil(listed / PAGE)) }}</span>
-        <button type="button" class="button" :disabled="offset + PAGE >= listed" @click="turn(1)">{{ t.nextPage }} <Cap of="n" /></button>
+        <button type="button" class="button" :disabled="offset + PAGE >= listed" @click="turn(1)">{{ t.nextPage }} <KeyCap of="n" /></button>
       </nav>
       <DecidedWork :search="filters.q ?? ''" />
       <Historical :search="filters.q ?? ''" />

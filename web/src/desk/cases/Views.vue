@@ -1,15 +1,15 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import { attempt } from '../../api/action'
 import { read } from '../../api/answers'
-import { attempt } from '../../api/attempt'
 import { api } from '../../api/client'
 import { SavedFilterLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { SavedFilter } from '../../api/types'
-import { may } from '../../shell/session'
+import { may } from '../../session/session'
+import KeyCap from '../../ui/KeyCap.vue'
+import { useKeys } from '../../ui/keys'
 import Sheet from '../../ui/Sheet.vue'
-import Cap from '../Cap.vue'
-import { useKeys } from '../keys'
 import { filtersOf, parametersOf, type TableFilters } from './address'
 import { isSame } from './view'
 import { t } from './words'
@@ -52,7 +52,7 @@ useKeys([{ keys: ['1', '2', '3'], name: () => t.openSaved, does: key => open(Num
   <div class="views" role="group" :aria-label="t.views">
     <button v-for="[label, view] in usual" :key="label" type="button" class="button plain" :aria-pressed="isSame(view, filters)" @click="filters = view">{{ label }}</button>
     <span v-for="(each, index) in own" :key="each.name">
-      <button type="button" class="button plain" :aria-pressed="isSame(viewOf(each), filters)" @click="open(index)">{{ each.name }} <Cap v-if="index < 3" :of="`${index + 1}`" /></button>
+      <button type="button" class="button plain" :aria-pressed="isSame(viewOf(each), filters)" @click="open(index)">{{ each.name }} <KeyCap v-if="index < 3" :of="`${index + 1}`" /></button>
       <button type="button" class="button plain" :aria-label="t.remove(each.name)" @click="remove(each.name)">×</button>
     </span>
     <button v-if="Object.keys(kept).length" type="button" class="button" @click="saving = true">{{ t.save }}</button>

@@ -1,8 +1,8 @@
 import { computed, onScopeDispose, shallowRef, watch, type ComputedRef, type ShallowRef } from 'vue'
 import { readAddress, type Reading } from '../../api/answers'
 import type { Body } from '../../api/routes'
-import { isOffered } from '../../shell/session'
-import { communities } from '../queue/names'
+import { communities } from '../../district/names'
+import { isOffered } from '../../session/session'
 import { addressWith, filtersOf, parametersOf, type GivenFilters, type TableFilters } from './address'
 
 /** The filters of the open page, which its address keeps. */

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { reactive, ref } from 'vue'
-import { attempt } from '../../api/attempt'
+import { attempt } from '../../api/action'
+import { take } from '../../api/command'
 import { FacilityGivenLimits, ProviderGivenLimits, RemoveListingLimits, SaveListingLimits } from '../../api/lengths'
 import { url, type Body, type Target } from '../../api/routes'
 import type { FacilityKind, Listing, PremisesUse, Tenure } from '../../api/types'
+import { t as care } from '../../care/words'
 import { PlaceMap } from '../../map/placeMap'
-import { t as care } from '../../phone/care/words'
 import { words } from '../../words/words'
-import { take } from '../queue/step'
 import { t } from './words'
 
 /** Enters something into the directory, corrects it, or takes it out. */

@@ -1,15 +1,15 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import { attempt } from '../../api/action'
 import { read } from '../../api/answers'
-import { attempt } from '../../api/attempt'
+import { take } from '../../api/command'
 import { SaveOfficeLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { PublicOffice } from '../../api/types'
-import { t as home } from '../../phone/home/words'
-import { may } from '../../shell/session'
+import { t as home } from '../../district/offices/words'
+import { may } from '../../session/session'
 import Sheet from '../../ui/Sheet.vue'
 import { inWords } from '../../words/words'
-import { take } from '../queue/step'
 import { t } from './words'
 
 /** The numbers and hours that residents see on their first page and at their doorway. */

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { defineAsyncComponent, ref } from 'vue'
 import type { AgendaItem } from '../../api/types'
-import { since } from '../../words/time'
-import { caseTitle } from '../../words/title'
-import { dayOf } from '../queue/days'
-import { nameOfCode } from '../queue/names'
+import { nameOfCode } from '../../district/names'
+import { caseTitle } from '../../district/title'
+import { since } from '../../time/format'
 import { words } from '../../words/words'
+import { dayOf } from '../queue/days'
 import { t } from './words'
 
 const CaseBrief = defineAsyncComponent(() => import('../queue/CaseBrief.vue'))

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import type { AgendaItem, MeetingReceipt, ProblemSummary } from '../../api/types'
-import { Referred } from '../../cockpit/recurring/lazyReferred'
-import { may } from '../../shell/session'
-import ActionForm from '../forms/ActionForm.vue'
+import { may } from '../../session/session'
+import ActionForm from '../../steps/ActionForm.vue'
+import { Referred } from '../cockpit/recurring/lazyReferred'
 import Work from '../queue/Work.vue'
 import Agenda from './Agenda.vue'
 import { t } from './words'

@@ -1,5 +1,5 @@
 import type { MeetingView } from '../../api/types'
-import { may } from '../../shell/session'
+import { may } from '../../session/session'
 import { t } from './words'
 
 export const hasReplied = ({ notes = [] }: MeetingView): boolean => notes.some(({ community }) => community)

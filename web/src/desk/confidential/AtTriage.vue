@@ -1,18 +1,18 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { allows } from '../../api/actions'
+import { attempt } from '../../api/action'
 import { refreshAll } from '../../api/answers'
-import { attempt } from '../../api/attempt'
+import { take } from '../../api/command'
 import { url } from '../../api/routes'
+import { allows } from '../../api/steps'
 import type { CaseReceipt, CaseView } from '../../api/types'
+import Notice from '../../case/confidential/Notice.vue'
+import { t } from '../../case/confidential/words'
+import { ActionForm } from '../../steps/lazyForm'
+import { forStep } from '../../steps/redaction'
+import KeyCap from '../../ui/KeyCap.vue'
 import Sheet from '../../ui/Sheet.vue'
-import Cap from '../Cap.vue'
-import { ActionForm } from '../forms/lazyForm'
-import { take } from '../queue/step'
-import Notice from './Notice.vue'
 import Redact from './Redact.vue'
-import { forStep } from './redaction'
-import { t } from './words'
 
 /** The confidentiality of the report that is open at the triage desk. */
 const props = defineProps<{ id: string; view: CaseView | undefined }>()
@@ -48,7 +48,7 @@ defineExpose({ write })
 <template>
   <div class="confidentiality">
     <Notice v-if="view?.confidential" :view="view">
-      <button type="button" class="button" @click="write()">{{ view.redaction ? t.correct : t.write }} <Cap of="w" /></button>
+      <button type="button" class="button" @click="write()">{{ view.redaction ? t.correct : t.write }} <KeyCap of="w" /></button>
       <button v-if="allows(view, 'name_accused')" type="button" class="button" @click="isExcluding = true">{{ t.exclude }}</button>
     </Notice>
     <button v-else-if="view && allows(view, 'mark_confidential')" type="button" class="button plain" @click="mark">{{ t.mark }}</button>

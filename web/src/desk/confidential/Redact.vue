@@ -3,10 +3,10 @@ import { defineAsyncComponent } from 'vue'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { CaseReceipt } from '../../api/types'
+import { ActionForm } from '../../steps/lazyForm'
+import { forStep } from '../../steps/redaction'
+import { t as ofForms } from '../../steps/words'
 import Listing from '../../ui/Listing.vue'
-import { ActionForm } from '../forms/lazyForm'
-import { t as ofForms } from '../forms/words'
-import { forStep } from './redaction'
 
 /** A confidential report, and the form for what others read in its place. */
 const props = defineProps<{ id: string }>()

@@ -2,11 +2,11 @@
 import { computed, defineAsyncComponent, ref } from 'vue'
 import { read, refreshAll } from '../../api/answers'
 import { url } from '../../api/routes'
+import { t } from '../../case/confidential/words'
+import { readNames } from '../../district/names'
+import { caseTitle } from '../../district/title'
 import Sheet from '../../ui/Sheet.vue'
-import { caseTitle } from '../../words/title'
-import { readNames } from '../queue/names'
 import Redact from './Redact.vue'
-import { t } from './words'
 
 /** Cases that have left the triage desk and still need the dispatcher. */
 const Visit = defineAsyncComponent(() => import('../visits/Visit.vue'))

@@ -1,15 +1,15 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import { attempt } from '../../api/action'
 import { read } from '../../api/answers'
-import { attempt } from '../../api/attempt'
 import { api } from '../../api/client'
 import type { DutyLevel } from '../../api/types'
-import { draft } from '../../outbox/draft'
-import { uuid } from '../../outbox/ids'
-import { may } from '../../shell/session'
+import { t } from '../../case/alarms/words'
+import { draft } from '../../forms/draft'
+import { uuid } from '../../lib/uuid'
+import { may } from '../../session/session'
 import Listing from '../../ui/Listing.vue'
 import Frame from '../Frame.vue'
-import { t } from './words'
 
 /** Who is woken, and when, while no rescuer has signed for a danger. */
 const [MOST_LEVELS, LATEST_MIN, STEP_MIN] = [5, 120, 15]

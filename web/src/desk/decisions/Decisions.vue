@@ -2,27 +2,27 @@
 import { computed, defineAsyncComponent, ref, watchEffect } from 'vue'
 import { readList } from '../../api/answers'
 import { url } from '../../api/routes'
-import { now } from '../../api/time'
 import type { HearingReceipt, TopicView } from '../../api/types'
-import { readMatters } from '../../phone/courtyard/matters'
-import { t as ofCourtyards } from '../../phone/courtyard/words'
-import { account, may } from '../../shell/session'
-import { go } from '../../shell/router'
+import { t as ofAssemblies } from '../../decisions/assembly/words'
+import { readMatters } from '../../decisions/courtyard/matters'
+import { t as ofCourtyards } from '../../decisions/courtyard/words'
+import { readNames } from '../../district/names'
+import { useChoice } from '../../router/choice'
+import { go } from '../../router/router'
+import { account, may } from '../../session/session'
+import { now } from '../../time/clock'
+import { date } from '../../time/times'
 import Listing from '../../ui/Listing.vue'
 import SearchField from '../../ui/SearchField.vue'
-import { t as ofAssemblies } from '../assembly/words'
-import { useChoice } from '../choice'
 import Panes from '../Panes.vue'
-import { readNames } from '../queue/names'
 import Rows, { type Row } from '../Rows.vue'
-import type { Procedure } from '../start/matter'
-import { date } from '../times'
+import type { Procedure } from './start/matter'
 import { kindOf, stateOf, t } from './words'
 
-const Assembly = defineAsyncComponent(() => import('../assembly/Assembly.vue'))
-const Representatives = defineAsyncComponent(() => import('../assembly/Representatives.vue'))
-const Start = defineAsyncComponent(() => import('../start/Start.vue'))
-const SmallMatter = defineAsyncComponent(() => import('../consultation/Detail.vue'))
+const Assembly = defineAsyncComponent(() => import('./assembly/Assembly.vue'))
+const Representatives = defineAsyncComponent(() => import('./assembly/Representatives.vue'))
+const Start = defineAsyncComponent(() => import('./start/Start.vue'))
+const SmallMatter = defineAsyncComponent(() => import('./consultation/Detail.vue'))
 const Hearing = defineAsyncComponent(() => import('./Hearing.vue'))
 const Topic = defineAsyncComponent(() => import('./Topic.vue'))
 const Vote = defineAsyncComponent(() => import('./Vote.vue'))

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { DecisionAction } from '../../api/types'
-import { moment } from '../../words/time'
-import ActionForm from '../forms/ActionForm.vue'
-import type { View } from '../forms/form'
-import { t as ofForms } from '../forms/words'
+import ActionForm from '../../steps/ActionForm.vue'
+import type { View } from '../../steps/form'
+import { t as ofForms } from '../../steps/words'
+import { moment } from '../../time/format'
 import Lacks from './Lacks.vue'
 import { t } from './words'
 

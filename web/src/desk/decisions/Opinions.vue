@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import type { HearingView, RegistrationView } from '../../api/types'
-import ActionForm from '../forms/ActionForm.vue'
-import { t as ofForms } from '../forms/words'
-import { t as ofHearings } from '../hearing/words'
+import ActionForm from '../../steps/ActionForm.vue'
+import { t as ofForms } from '../../steps/words'
+import { t as ofHearings } from './hearing/words'
 import { t } from './words'
 
 /** What was said at a hearing, seat by seat, each with its answer. Opinions are recorded, corrected and answered until the report. */

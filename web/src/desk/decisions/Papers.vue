@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
-import Counts from '../papers/Counts.vue'
+import Counts from './papers/Counts.vue'
 import { t } from './words'
 
 /** The paper ballots of a vote, if there are any. */

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { date } from '../times'
+import { date } from '../../time/times'
 import type { Passed } from './path'
 import { t } from './words'
 

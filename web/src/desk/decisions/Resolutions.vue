@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
-import { t } from '../assembly/words'
+import { t } from '../../decisions/assembly/words'
 import { dayOf } from '../queue/days'
 
 /** What an assembly has resolved on one topic. */

@@ -1,14 +1,14 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
+import { attempt } from '../../api/action'
 import { read } from '../../api/answers'
-import { attempt } from '../../api/attempt'
 import { HomeSearchLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { VoteView } from '../../api/types'
-import { may, places } from '../../shell/session'
+import { may, places } from '../../session/session'
+import { date } from '../../time/times'
 import { nameOf, words } from '../../words/words'
 import { buildingOf } from '../people/found'
-import { date } from '../times'
 import { find, inBuilding, isWithin, wholeRoll, type OnRoll } from './onRoll'
 import { t } from './words'
 

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { attempt } from '../../api/attempt'
+import { attempt } from '../../api/action'
+import { take } from '../../api/command'
 import { ObjectToAssemblyLimits, ObjectToVoteLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
-import { draft } from '../../outbox/draft'
-import { t as ofAssemblies } from '../assembly/words'
-import { take } from '../queue/step'
+import { t as ofAssemblies } from '../../decisions/assembly/words'
+import { draft } from '../../forms/draft'
 import { t } from './words'
 
 /** 异议 that a resident makes in person, at the window or to the committee. */

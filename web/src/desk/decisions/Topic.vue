@@ -3,16 +3,16 @@ import { computed, defineAsyncComponent, ref } from 'vue'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { TopicView } from '../../api/types'
-import { may } from '../../shell/session'
-import { moment } from '../../words/time'
-import Actions from '../forms/Actions.vue'
-import type { Procedure } from '../start/matter'
+import { may } from '../../session/session'
+import Actions from '../../steps/Actions.vue'
+import { moment } from '../../time/format'
+import type { Procedure } from './start/matter'
 import './decisions.css'
 import { t } from './words'
 
-const NewHearing = defineAsyncComponent(() => import('../hearing/NewHearing.vue'))
+const NewHearing = defineAsyncComponent(() => import('./hearing/NewHearing.vue'))
 const Course = defineAsyncComponent(() => import('./Course.vue'))
-const Start = defineAsyncComponent(() => import('../start/Start.vue'))
+const Start = defineAsyncComponent(() => import('./start/Start.vue'))
 
 /** A topic: the committee admits it or not, prepares its hearing, and chooses how it is decided. */
 const props = defineProps<{ topic: TopicView }>()

@@ -3,20 +3,20 @@ import { computed, defineAsyncComponent, onScopeDispose, ref } from 'vue'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { DecisionAction } from '../../api/types'
-import Concerns from '../../result/Concerns.vue'
-import Turnout from '../../result/Turnout.vue'
-import { countOf } from '../../result/wording'
-import { dayOf, moment } from '../../words/time'
-import { may } from '../../shell/session'
+import Concerns from '../../decisions/result/Concerns.vue'
+import Turnout from '../../decisions/result/Turnout.vue'
+import { countOf } from '../../decisions/result/wording'
+import { may } from '../../session/session'
+import Actions from '../../steps/Actions.vue'
+import { formOf, type View } from '../../steps/form'
+import { dayOf, moment } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
-import Actions from '../forms/Actions.vue'
-import { formOf, type View } from '../forms/form'
 import './decisions.css'
 import { givenFor, givenToCorrect } from './defaults'
 import Next from './Next.vue'
 import Objections from './Objections.vue'
-import { pathOf } from './path'
 import Papers from './Papers.vue'
+import { pathOf } from './path'
 import Path from './Path.vue'
 import Result from './Result.vue'
 import Roll from './Roll.vue'
@@ -28,11 +28,11 @@ import { isElection, kindOf, stateOf, t } from './words'
 const props = defineProps<{ voteId: string }>()
 const emit = defineEmits<{ changed: [] }>()
 
-const Prints = defineAsyncComponent(() => import('../vote/Prints.vue'))
+const Prints = defineAsyncComponent(() => import('./vote/Prints.vue'))
 // Few votes need it, and it brings the phone's texts along.
-const DoubtedSubjects = defineAsyncComponent(() => import('../../phone/decide/DoubtedSubjects.vue'))
-const Again = defineAsyncComponent(() => import('../vote/Again.vue'))
-const Election = defineAsyncComponent(() => import('../election/Election.vue'))
+const DoubtedSubjects = defineAsyncComponent(() => import('../../decisions/vote/DoubtedSubjects.vue'))
+const Again = defineAsyncComponent(() => import('./vote/Again.vue'))
+const Election = defineAsyncComponent(() => import('./election/Election.vue'))
 
 const found = read(() => url('/votes/{vote_id}', { vote_id: props.voteId }))
 const offered = read(() => url('/votes/{vote_id}/actions', { vote_id: props.voteId }))

@@ -2,9 +2,9 @@
 import { computed } from 'vue'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
+import { t as ofAssemblies } from '../../decisions/assembly/words'
+import { moment } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
-import { moment } from '../../words/time'
-import { t as ofAssemblies } from '../assembly/words'
 import Objections from './Objections.vue'
 import TakeObjection from './TakeObjection.vue'
 

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { WorkView } from '../../api/types'
-import { t } from '../../phone/topics/words'
+import { t } from '../../decisions/topics/words'
 
 /** Work that a decision has led to: its case, and how far that has come. */
 defineProps<{ work: WorkView }>()

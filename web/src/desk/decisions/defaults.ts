@@ -1,7 +1,7 @@
-import { now } from '../../api/time'
 import type { DecisionAction, VoteView } from '../../api/types'
-import { dayIn, USUAL_DAYS } from '../election/begin'
-import { minuteOf, thisMinute, type Answers } from '../forms/form'
+import { minuteOf, thisMinute, type Answers } from '../../steps/form'
+import { now } from '../../time/clock'
+import { dayIn, USUAL_DAYS } from './election/begin'
 import { isElection } from './words'
 
 const DAY_MS = 86_400_000

@@ -1,7 +1,7 @@
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { Homes, HomeView, RollEntryPage, RollEntryView, VoteView } from '../../api/types'
-import { account, isOffered, may, places, relearn } from '../../shell/session'
+import { account, isOffered, may, places, relearn } from '../../session/session'
 import { nameOf } from '../../words/words'
 import { buildingOf } from '../people/found'
 

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { attempt } from '../../api/attempt'
+import { attempt } from '../../api/action'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { DepartmentUse, DepartmentView } from '../../api/types'
-import { uuid } from '../../outbox/ids'
+import { uuid } from '../../lib/uuid'
 import { inChinese, nameOf } from '../../words/words'
 import { t } from './words'
 

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { attempt } from '../../api/attempt'
+import { attempt } from '../../api/action'
 import { api } from '../../api/client'
 import { AddDepartmentLimits } from '../../api/lengths'
 import type { DepartmentView } from '../../api/types'
-import { uuid } from '../../outbox/ids'
+import { uuid } from '../../lib/uuid'
 import { nameOf } from '../../words/words'
 import { today } from '../reference/data'
 import { t } from './words'

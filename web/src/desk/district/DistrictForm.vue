@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed, onScopeDispose, ref, shallowRef } from 'vue'
-import { attempt } from '../../api/attempt'
+import { attempt } from '../../api/action'
 import { api } from '../../api/client'
 import { NameDistrictLimits, PhoneEntryLimits } from '../../api/lengths'
 import type { DistrictPhone } from '../../api/types'
 import { district, emblemOf, readDistrict } from '../../district/district'
-import { uuid } from '../../outbox/ids'
+import { uuid } from '../../lib/uuid'
 import { words } from '../../words/words'
 import { smallPng } from './emblem'
 import { t } from './words'

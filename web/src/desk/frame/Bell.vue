@@ -2,7 +2,7 @@
 import { watch } from 'vue'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
-import { unread } from '../../phone/home/unread'
+import { unread } from '../../notifications/unread'
 import { t } from './words'
 
 /** The way to one's messages, with the number of those that are unread. */

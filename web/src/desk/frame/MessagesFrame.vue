@@ -1,10 +1,10 @@
 <script setup lang="ts">
+import { attempt } from '../../api/action'
 import { refreshAll } from '../../api/answers'
-import { attempt } from '../../api/attempt'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { MessagePage } from '../../api/types'
-import { unread } from '../../phone/home/unread'
+import { unread } from '../../notifications/unread'
 import { words } from '../../words/words'
 import Frame from '../Frame.vue'
 import { t } from './words'

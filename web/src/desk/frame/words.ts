@@ -37,9 +37,6 @@ const zh = {
   more: '更多',
   over: (n: number): string => `${n}+`,
   markAll: '全部标为已读',
-  keyNames: { arrowdown: '↓', arrowup: '↑', enter: 'Enter', escape: 'Esc', ctrl: 'Ctrl' } as Record<string, string>,
-  dangers: (n: number): string => `${n}件生命危险待确认`,
-  answerNow: '立即处理',
   help: '显示快捷键',
   late: (n: number): string => (n ? `${n}件已超期` : ''),
 }
@@ -81,9 +78,6 @@ const en: typeof zh = {
   more: 'More',
   over: n => `${n}+`,
   markAll: 'Mark all as read',
-  keyNames: { arrowdown: '↓', arrowup: '↑', enter: 'Enter', escape: 'Esc', ctrl: 'Ctrl' },
-  dangers: n => (n === 1 ? 'A danger to life is waiting' : `${n} dangers to life are waiting`),
-  answerNow: 'Answer now',
   help: 'Show the keys',
   late: n => (n ? `${n} overdue` : ''),
 }

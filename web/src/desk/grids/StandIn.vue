@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { attempt } from '../../api/attempt'
+import { attempt } from '../../api/action'
 import { api } from '../../api/client'
+import { take } from '../../api/command'
 import { url } from '../../api/routes'
 import type { AppointmentGiven, GridView } from '../../api/types'
+import { nameOfCode } from '../../district/names'
 import { nameOf } from '../../words/words'
-import { nameOfCode } from '../queue/names'
-import { take } from '../queue/step'
 import { t } from './words'
 
 /** 代管: a colleague looks after a grid for some days, beside their own. */

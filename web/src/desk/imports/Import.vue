@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { onUnmounted, ref, watch } from 'vue'
-import { attempt } from '../../api/attempt'
+import { attempt } from '../../api/action'
 import { href, url } from '../../api/routes'
-import { may, relearn } from '../../shell/session'
+import { may, relearn } from '../../session/session'
 import { words } from '../../words/words'
 import { begin, checked, doing, follow, isLost, isUnanswered, job, leave, recall, type ImportFile } from './job'
 import Result from './Result.vue'

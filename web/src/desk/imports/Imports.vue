@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { may } from '../../shell/session'
+import { may } from '../../session/session'
 import Frame from '../Frame.vue'
 import Import from './Import.vue'
 import { t } from './words'

@@ -3,8 +3,8 @@ import { callerId, Problem, Unreachable } from '../../api/call'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { ImportView } from '../../api/types'
-import { uuid } from '../../outbox/ids'
-import { fact, learn } from '../../outbox/store'
+import { uuid } from '../../lib/uuid'
+import { fact, learn } from '../../storage/store'
 import { inChinese } from '../../words/words'
 
 /** A file with what was said of it. Its bytes are kept: what is imported is what was checked. */

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref, useId } from 'vue'
-import { attempt } from '../../api/attempt'
+import { attempt } from '../../api/action'
 import { PersonSearchLimits as limits } from '../../api/lengths'
 import { findResidents, type Resident } from './residents'
 import { nameAndAddress } from './typed'

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef } from 'vue'
-import { explain } from '../../api/attempt'
+import { explain } from '../../api/action'
 import { Problem } from '../../api/call'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { CaseMessages, Handling, Operations, TracedMessage } from '../../api/types'
+import { exactly } from '../../time/times'
 import { named, words } from '../../words/words'
-import { exactly } from '../times'
 import { t, spoken } from './words'
 
 /** The way of one case through the processes: each message, who has handled it, when and in how many tries. */

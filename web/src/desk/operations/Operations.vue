@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import { clock } from '../../time/times'
 import Listing from '../../ui/Listing.vue'
 import Sheet from '../../ui/Sheet.vue'
-import { clock } from '../times'
 import Frame from '../Frame.vue'
 import CaseMessages from './CaseMessages.vue'
 import Parked from './Parked.vue'

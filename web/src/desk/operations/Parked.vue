@@ -1,15 +1,15 @@
 <script setup lang="ts">
 import { computed, onScopeDispose, ref } from 'vue'
+import { attempt } from '../../api/action'
 import { read } from '../../api/answers'
-import { attempt } from '../../api/attempt'
 import { api } from '../../api/client'
 import { ReplayParkedLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { Operations, ParkedView } from '../../api/types'
-import { uuid } from '../../outbox/ids'
+import { uuid } from '../../lib/uuid'
+import { moment } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
 import Sheet from '../../ui/Sheet.vue'
-import { moment } from '../../words/time'
 import { named } from '../../words/words'
 import { t, spoken } from './words'
 

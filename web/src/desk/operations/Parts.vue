@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { Operations, ProcessView } from '../../api/types'
-import { moment } from '../../words/time'
+import { moment } from '../../time/format'
+import { date } from '../../time/times'
 import { inChinese, named } from '../../words/words'
-import { date } from '../times'
 import { t, spoken } from './words'
 
 /** The parts of the system: departments, processes, messages, storage, and everything that is checked. */

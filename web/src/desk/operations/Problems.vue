@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import type { Operations } from '../../api/types'
-import { moment } from '../../words/time'
+import { moment } from '../../time/format'
+import { howLong } from '../../time/times'
 import { named } from '../../words/words'
-import { howLong } from '../times'
 import { t, spoken } from './words'
 
 /** What is wrong, the most urgent first: which part, since when, and what to do. */

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, useId, watch } from 'vue'
+import { attempt } from '../../api/action'
 import { read } from '../../api/answers'
-import { attempt } from '../../api/attempt'
 import { api } from '../../api/client'
 import type { SendTestMessage, VendorAnswer } from '../../api/types'
 import { t } from './words'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { read } from '../../api/answers'
-import { moment } from '../../words/time'
+import { moment } from '../../time/format'
 import { t } from './words'
 
 /** Notifications that did not arrive, with the vendor's own code: it is what their support asks for. */

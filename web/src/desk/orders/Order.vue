@@ -1,15 +1,15 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent } from 'vue'
-import { allows } from '../../api/actions'
 import { read, refreshAll } from '../../api/answers'
 import { url } from '../../api/routes'
+import { allows } from '../../api/steps'
 import type { OrderReceipt } from '../../api/types'
+import Colleague from '../../case/queue/Colleague.vue'
+import { nameOfCode } from '../../district/names'
+import { soon } from '../../lib/preload'
+import Actions from '../../steps/Actions.vue'
+import KeyCap from '../../ui/KeyCap.vue'
 import Listing from '../../ui/Listing.vue'
-import { soon } from '../../ui/soon'
-import Cap from '../Cap.vue'
-import Actions from '../forms/Actions.vue'
-import Colleague from '../queue/Colleague.vue'
-import { nameOfCode } from '../queue/names'
 import { t } from './words'
 
 /** One order beside a department's list: its case, and the keys of the desk. */
@@ -44,10 +44,10 @@ async function finish(receipt: unknown) {
     <Case v-if="order" :view="order.case" :order="order" layout="pane">
       <template #now>
         <Colleague v-if="isOpen" :id="order.case_id" />
-        <button v-if="!step && allows(order, 'sign')" type="button" class="button main" @click="emit('sign')">{{ t.sign }} <Cap of="s" /></button>
+        <button v-if="!step && allows(order, 'sign')" type="button" class="button main" @click="emit('sign')">{{ t.sign }} <KeyCap of="s" /></button>
         <Actions v-model="step" :view="order" :without="['sign']" :keys="{ complete: 'e' }" @done="finish" />
         <Actions v-if="order.case && !order.sandbox" v-model="step" :view="order.case" @done="refreshAll" />
-        <button type="button" class="button plain print" @click="print">{{ t.print }} <Cap of="p" /></button>
+        <button type="button" class="button plain print" @click="print">{{ t.print }} <KeyCap of="p" /></button>
       </template>
       <template #default="{ lines }"><Slip :order="order" :place="place" :lines="lines" /></template>
     </Case>

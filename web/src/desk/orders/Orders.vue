@@ -1,21 +1,21 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref } from 'vue'
+import { explain } from '../../api/action'
 import { read, readList } from '../../api/answers'
-import { explain } from '../../api/attempt'
 import { callerId } from '../../api/call'
+import { each, take } from '../../api/command'
 import { filteredUrl, url, type Filter } from '../../api/routes'
+import { dueOf } from '../../case/queue/due'
 import { marksOf } from '../../case/steering/marks'
 import Tools from '../../case/steering/Tools.vue'
+import { inOneLanguage } from '../../district/title'
+import { since } from '../../time/format'
+import KeyCap from '../../ui/KeyCap.vue'
 import SearchField from '../../ui/SearchField.vue'
-import { inOneLanguage } from '../../words/title'
-import { since } from '../../words/time'
 import { named, words } from '../../words/words'
-import Cap from '../Cap.vue'
-import { dueOf } from '../queue/due'
 import Filters from '../queue/Filters.vue'
 import { useQueue, type Line } from '../queue/queue'
 import Queue from '../queue/Queue.vue'
-import { each, take } from '../queue/step'
 import OrderWork from './Order.vue'
 import { t } from './words'
 
@@ -122,7 +122,7 @@ function done(what: string) {
       <MissingTexts v-if="items.some(order => order.excerpt === null)" :orders="items" :refresh="orders.refresh" />
       <p v-if="lastCompleted" class="soft">{{ t.lastCompleted }} <a :href="`/orders/${lastCompleted}`">{{ t.openIt }}</a></p>
     </template>
-    <template #bulk><button type="button" class="button main" :disabled="!toSign.length" @click="sign">{{ t.signAll(toSign.length) }} <Cap of="s" /></button></template>
+    <template #bulk><button type="button" class="button main" :disabled="!toSign.length" @click="sign">{{ t.signAll(toSign.length) }} <KeyCap of="s" /></button></template>
     <OrderWork v-if="chosen" :id="chosen" :key="chosen" v-model:step="step" @sign="sign" @done="done" />
   </Queue>
 </template>

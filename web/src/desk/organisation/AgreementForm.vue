@@ -1,10 +1,10 @@
 <script setup lang="ts">
-import { attempt } from '../../api/attempt'
-import { localDay } from '../../api/time'
+import { attempt } from '../../api/action'
+import { take } from '../../api/command'
 import { DraftAgreementLimits, PledgeLimits } from '../../api/lengths'
 import type { AgreementView } from '../../api/types'
-import { draft } from '../../outbox/draft'
-import { take } from '../queue/step'
+import { draft } from '../../forms/draft'
+import { localDay } from '../../time/clock'
 import { t } from './words'
 
 /** Drafts an agreement with its promises, or the one that renews another. */

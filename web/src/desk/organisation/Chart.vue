@@ -2,13 +2,13 @@
 import { computed, ref } from 'vue'
 import { read } from '../../api/answers'
 import { api } from '../../api/client'
-import { account, may } from '../../shell/session'
+import { nameOfCode } from '../../district/names'
+import { account, may } from '../../session/session'
+import { dayOf } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
-import { dayOf } from '../../words/time'
 import { inWords } from '../../words/words'
-import { nameOfCode } from '../queue/names'
-import { squareMetres, useStepDialog } from './stepDialog'
 import History from './History.vue'
+import { squareMetres, useStepDialog } from './stepDialog'
 import { t } from './words'
 
 /** 一委一居一中心: every community with its bodies, one's own first. */

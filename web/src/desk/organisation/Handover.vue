@@ -2,9 +2,9 @@
 import { computed } from 'vue'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
-import { localDay } from '../../api/time'
 import type { ElectionRecord, HandoverItem, ReorganisationFile } from '../../api/types'
-import { dayOf } from '../../words/time'
+import { localDay } from '../../time/clock'
+import { dayOf } from '../../time/format'
 import { useStepDialog, type Field } from './stepDialog'
 import { t } from './words'
 

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { shallowRef } from 'vue'
-import { attempt } from '../../api/attempt'
+import { attempt } from '../../api/action'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
-import { localDay } from '../../api/time'
+import { localDay } from '../../time/clock'
 import { words } from '../../words/words'
 import { edited } from './plan'
 import PlanForm from './PlanForm.vue'

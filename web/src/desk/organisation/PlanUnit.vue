@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { Listing, MemberOfStaff, PlaceView } from '../../api/types'
-import { t as care } from '../../phone/care/words'
+import { t as care } from '../../care/words'
+import { departments } from '../../district/names'
 import { nameOf } from '../../words/words'
-import { departments } from '../queue/names'
-import type { Option } from './stepDialog'
 import Fate from './Fate.vue'
 import type { PlanFields } from './plan'
+import type { Option } from './stepDialog'
 import { t } from './words'
 
 /** What becomes of one community or street office, of its grids, its staff and its rooms. */

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { read } from '../../api/answers'
-import { may } from '../../shell/session'
+import { may } from '../../session/session'
+import { dayOf } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
-import { dayOf } from '../../words/time'
 import Plan from './Plan.vue'
 import Reorganisation from './Reorganisation.vue'
 import { t } from './words'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
-import { attempt } from '../../api/attempt'
-import { draft } from '../../outbox/draft'
-import { takeUnchecked } from '../queue/step'
+import { attempt } from '../../api/action'
+import { takeUnchecked } from '../../api/command'
+import { draft } from '../../forms/draft'
 import type { Field, Step } from './stepDialog'
 import { t } from './words'
 

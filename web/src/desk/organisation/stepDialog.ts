@@ -1,8 +1,8 @@
 import { inject, provide, shallowRef, type InjectionKey, type ShallowRef } from 'vue'
+import { attempt } from '../../api/action'
 import { refreshAll } from '../../api/answers'
-import { attempt } from '../../api/attempt'
+import { take } from '../../api/command'
 import type { Answer, Body, Target } from '../../api/routes'
-import { take } from '../queue/step'
 
 export interface Option {
   value: string

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, nextTick, reactive, ref, shallowRef } from 'vue'
-import { attempt } from '../../api/attempt'
+import { attempt } from '../../api/action'
 import { api } from '../../api/client'
 import { href } from '../../api/routes'
 import type { OutlinePreview, PreviewedOutline } from '../../api/types'
+import { uuid } from '../../lib/uuid'
 import type { NamedOutline } from '../../map/OutlineMap.vue'
-import { uuid } from '../../outbox/ids'
 import { nameOf, words } from '../../words/words'
 import { TEMPLATE } from './template'
 import { whereabouts } from './whereabouts'

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { attempt } from '../../api/attempt'
+import { attempt } from '../../api/action'
 import { api } from '../../api/client'
 import { AnswerDataRequestLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { DataRequestItem } from '../../api/types'
-import { uuid } from '../../outbox/ids'
-import { account } from '../../shell/session'
-import { moment } from '../../words/time'
+import { uuid } from '../../lib/uuid'
+import { account } from '../../session/session'
+import { moment } from '../../time/format'
 import { t } from './words'
 
 /** What somebody asks about their data, and the answer. A deletion takes two members of staff. */

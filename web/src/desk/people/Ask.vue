@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { attempt } from '../../api/attempt'
+import { attempt } from '../../api/action'
 import { api } from '../../api/client'
 import { NoteDataRequestLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { DataWish, PersonView } from '../../api/types'
-import { uuid } from '../../outbox/ids'
+import { uuid } from '../../lib/uuid'
 import { t } from './words'
 
 /** Somebody at the window asks to have their data corrected or deleted. */

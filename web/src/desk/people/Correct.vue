@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { attempt } from '../../api/attempt'
+import { attempt } from '../../api/action'
 import { api } from '../../api/client'
 import { CorrectPersonLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { PersonView } from '../../api/types'
-import { uuid } from '../../outbox/ids'
+import { uuid } from '../../lib/uuid'
 import HomeField from './HomeField.vue'
 import IdKind from './IdKind.vue'
 import { t } from './words'

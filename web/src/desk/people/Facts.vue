@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed, nextTick, ref, watch } from 'vue'
-import { attempt } from '../../api/attempt'
+import { attempt } from '../../api/action'
 import { api } from '../../api/client'
 import { RevealLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { PersonRevealed, PersonView } from '../../api/types'
-import { dayOf } from '../staff'
+import { dayOf } from '../accounts/staff'
 import { isKeeper } from './found'
 import { t } from './words'
 

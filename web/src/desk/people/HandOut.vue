@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { attempt } from '../../api/attempt'
+import { attempt } from '../../api/action'
 import { download } from '../../api/client'
 import { HandOutLimits } from '../../api/lengths'
 import { url } from '../../api/routes'

@@ -3,7 +3,7 @@ import { computed, ref, useId, watch } from 'vue'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { PlaceView } from '../../api/types'
-import { account, isOffered, places } from '../../shell/session'
+import { account, isOffered, places } from '../../session/session'
 import { nameOf } from '../../words/words'
 import { t } from './words'
 

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { attempt } from '../../api/attempt'
+import { attempt } from '../../api/action'
+import { take } from '../../api/command'
 import { url } from '../../api/routes'
 import type { PersonView, RegisterPerson } from '../../api/types'
-import { take } from '../queue/step'
 import HomeField from './HomeField.vue'
 import { t } from './words'
 

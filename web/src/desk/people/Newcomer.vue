@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { attempt } from '../../api/attempt'
+import { attempt } from '../../api/action'
+import { take } from '../../api/command'
 import { RegisterPersonLimits } from '../../api/lengths'
 import type { RegisterPerson } from '../../api/types'
-import { take } from '../queue/step'
 import IdKind from './IdKind.vue'
 import { t } from './words'
 

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { PersonView } from '../../api/types'
-import { dayOf } from '../staff'
+import { dayOf } from '../accounts/staff'
 import { t } from './words'
 
 /** Who lives in a household, behind masks. */

@@ -1,8 +1,8 @@
 <script setup lang="ts">
-import { attempt } from '../../api/attempt'
+import { attempt } from '../../api/action'
+import { take } from '../../api/command'
 import { url } from '../../api/routes'
 import type { PersonView } from '../../api/types'
-import { take } from '../queue/step'
 import { t } from './words'
 
 /** Somebody has lost their phone, or another person uses their account. */

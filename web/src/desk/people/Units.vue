@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { UnitView } from '../../api/types'
 import { inChinese } from '../../words/words'
-import { dayOf } from '../staff'
+import { dayOf } from '../accounts/staff'
 import { t } from './words'
 
 /** Flats, shops and parking spaces, each with its area and its owners. */

@@ -1,6 +1,6 @@
 import { api } from '../../api/client'
 import type { Homes, PersonPage, PlaceView } from '../../api/types'
-import { may, places } from '../../shell/session'
+import { may, places } from '../../session/session'
 import { nameOf } from '../../words/words'
 import type { Row } from '../Rows.vue'
 import { t } from './words'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { PhoneChangeView } from '../../api/types'
-import { moment } from '../../words/time'
+import { moment } from '../../time/format'
 import { t } from './words'
 
 /** Who changed a number, and what has become of that. */

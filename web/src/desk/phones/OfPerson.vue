@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { computed, reactive, watch } from 'vue'
+import { attempt } from '../../api/action'
 import { read } from '../../api/answers'
-import { attempt } from '../../api/attempt'
+import { take } from '../../api/command'
 import { ConfirmPhoneLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { PersonView } from '../../api/types'
-import { may } from '../../shell/session'
-import { take } from '../queue/step'
+import { may } from '../../session/session'
 import Change from './Change.vue'
 import { t } from './words'
 

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { useChoice } from '../choice'
+import { useChoice } from '../../router/choice'
 import Frame from '../Frame.vue'
 import Changes from './Changes.vue'
 import Shared from './Shared.vue'

@@ -3,10 +3,10 @@ import { computed } from 'vue'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import Pictures from '../../case/Pictures.vue'
-import { moment } from '../../words/time'
-import { caseTitle } from '../../words/title'
+import { nameOfCode } from '../../district/names'
+import { caseTitle } from '../../district/title'
+import { moment } from '../../time/format'
 import Facts from './Facts.vue'
-import { nameOfCode } from './names'
 import { t } from './words'
 
 /** The case behind something else that is decided. */

@@ -3,8 +3,8 @@ import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { CaseView } from '../../api/types'
 import Case from '../../case/Case.vue'
+import Colleague from '../../case/queue/Colleague.vue'
 import Listing from '../../ui/Listing.vue'
-import Colleague from './Colleague.vue'
 import { t } from './words'
 
 /** A case that waits at a desk, with the steps and whatever else the desk adds. */

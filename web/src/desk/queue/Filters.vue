@@ -1,15 +1,15 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
+import { attempt } from '../../api/action'
 import { afterTheUrgent } from '../../api/answers'
-import { attempt } from '../../api/attempt'
 import { api } from '../../api/client'
 import { SavedFilterLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { SavedFilter } from '../../api/types'
-import { account, categories, isOffered, places } from '../../shell/session'
+import { communities, readNames, streets } from '../../district/names'
+import { account, categories, isOffered, places } from '../../session/session'
 import Sheet from '../../ui/Sheet.vue'
 import { nameOf } from '../../words/words'
-import { communities, readNames, streets } from './names'
 import { t } from './words'
 
 /** What a list shows: one of its views, a place, a category; and what somebody has saved of these. */

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { List, Reading } from '../../api/answers'
+import { readNames } from '../../district/names'
 import Listing from '../../ui/Listing.vue'
 import Panes from '../Panes.vue'
-import { readNames } from './names'
 import type { Line, Queue } from './queue'
 import { t } from './words'
 

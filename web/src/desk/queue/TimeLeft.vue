@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { categories } from '../../shell/session'
-import { moment } from '../../words/time'
-import { dueOf } from './due'
+import { dueOf } from '../../case/queue/due'
+import { categories } from '../../session/session'
+import { moment } from '../../time/format'
 import { t } from './words'
 
 /** How much time is left, until when, and why. */

@@ -1,8 +1,8 @@
 import type { CasePage } from '../../api/types'
-import { since } from '../../words/time'
-import { caseTitle } from '../../words/title'
+import { dueOf } from '../../case/queue/due'
+import { caseTitle } from '../../district/title'
+import { since } from '../../time/format'
 import { named } from '../../words/words'
-import { dueOf } from './due'
 import type { Line } from './queue'
 
 type Case = CasePage['items'][number]

@@ -1,6 +1,6 @@
 import { computed, nextTick, onMounted, ref, watch, type Ref } from 'vue'
-import { useChoice } from '../choice'
-import { useKeys, type Key } from '../keys'
+import { useChoice } from '../../router/choice'
+import { useKeys, type Key } from '../../ui/keys'
 import { t } from './words'
 
 /** One thing that waits: what it is, where, since when, until when. */

@@ -1,9 +1,6 @@
 import { bilingual } from '../../words/words'
 
 const zh = {
-  noCategory: '未分类',
-  dueIn: (left: string): string => `剩${left}`,
-  lateBy: (late: string): string => `超期${late}`,
   stopped: '时限暂停',
   limit: (n: string, unit: string): string =>
     `本类案件限${n}${{ h: '小时', wh: '个工作小时', wd: '个工作日', d: '日' }[unit] ?? unit}办结`,
@@ -25,7 +22,6 @@ const zh = {
   category: '类别',
   openCase: '打开案件',
   now: '现在可以做',
-  heldBy: (name: string): string => `${name}也打开了这一件`,
 
   // Filters
   filters: '筛选',
@@ -43,9 +39,6 @@ const zh = {
 }
 
 const en: typeof zh = {
-  noCategory: 'Not classified',
-  dueIn: left => `${left} left`,
-  lateBy: late => `${late} overdue`,
   stopped: 'clock stopped',
   limit: (n, unit) =>
     `Limit for this category: ${n} ${{ h: 'hours', wh: 'working hours', wd: 'working days', d: 'days' }[unit] ?? unit}`.replace(
@@ -70,7 +63,6 @@ const en: typeof zh = {
   category: 'Category',
   openCase: 'Open the case',
   now: 'What you can do now',
-  heldBy: name => `${name} also has this open`,
 
   filters: 'Filter',
   street: 'Street office',

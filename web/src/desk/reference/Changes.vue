@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { ReferenceChange } from '../../api/types'
 import { nameOf } from '../../words/words'
-import { dayOf, staff } from '../staff'
+import { dayOf, staff } from '../accounts/staff'
 import { nameOfCode } from './data'
 import { t } from './words'
 

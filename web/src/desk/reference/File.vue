@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, onUnmounted, ref, useId } from 'vue'
-import { attempt } from '../../api/attempt'
+import { attempt } from '../../api/action'
 import { href, url } from '../../api/routes'
 import type { ReferenceJobView, ReferenceOutcome } from '../../api/types'
-import { dayOf } from '../staff'
+import { dayOf } from '../accounts/staff'
 import Additions from './Additions.vue'
 import Changes from './Changes.vue'
 import { today, touchedBy } from './data'

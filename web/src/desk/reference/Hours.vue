@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { attempt } from '../../api/attempt'
+import { attempt } from '../../api/action'
 import { api } from '../../api/client'
-import { uuid } from '../../outbox/ids'
-import { dayOf } from '../staff'
+import { uuid } from '../../lib/uuid'
+import { dayOf } from '../accounts/staff'
 import Changes from './Changes.vue'
 import { changes, today, years } from './data'
 import { plainHours } from './days'

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { attempt } from '../../api/attempt'
+import { attempt } from '../../api/action'
 import { nameOf } from '../../words/words'
-import { dayOf } from '../staff'
+import { dayOf } from '../accounts/staff'
 import Changes from './Changes.vue'
 import { changes, today, type Item, type Kind } from './data'
 import { differences, fieldsOf, send } from './form'

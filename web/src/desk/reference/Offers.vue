@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, reactive, ref } from 'vue'
-import { attempt } from '../../api/attempt'
+import { attempt } from '../../api/action'
 import type { CategoryView } from '../../api/types'
 import { nameOf } from '../../words/words'
 import { changes, items, readReference, today, valuesOf } from './data'

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { attempt } from '../../api/attempt'
+import { attempt } from '../../api/action'
 import { Problem } from '../../api/call'
 import { api } from '../../api/client'
+import { take } from '../../api/command'
 import type { PublicCategories } from '../../api/types'
-import { t } from '../../nearby/words'
-import { moment } from '../../words/time'
+import { t } from '../../case/public/words'
+import { moment } from '../../time/format'
 import { nameOf, words } from '../../words/words'
-import { take } from '../queue/step'
 import { itemOf } from './data'
 
 /** 公开类别: the categories whose cases anybody may see. */

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { WriteReplyLimits } from '../../api/lengths'
-import ReplyList from '../forms/ReplyList.vue'
+import ReplyList from '../../steps/ReplyList.vue'
 import { t } from './words'
 
 /** 常用语: the texts that all staff of the district find ready when they write. */

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { attempt } from '../../api/attempt'
+import { attempt } from '../../api/action'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
-import { uuid } from '../../outbox/ids'
+import { uuid } from '../../lib/uuid'
 import { nameOfCode, touchedBy } from './data'
 import { t } from './words'
 

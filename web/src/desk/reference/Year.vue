@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
-import { attempt } from '../../api/attempt'
+import { attempt } from '../../api/action'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { CalendarView } from '../../api/types'
-import { uuid } from '../../outbox/ids'
+import { uuid } from '../../lib/uuid'
 import { monthsOf, isWeekend } from './days'
 import HolidayNotice from './HolidayNotice.vue'
 import Touched from './Touched.vue'

@@ -1,7 +1,6 @@
 import { computed, shallowRef } from 'vue'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
-import { now } from '../../api/time'
 import type {
   Appointment,
   CalendarView,
@@ -11,9 +10,10 @@ import type {
   PlaceView,
   ReferenceChange,
 } from '../../api/types'
-import { isOffered } from '../../shell/session'
+import { isOffered } from '../../session/session'
+import { now } from '../../time/clock'
 import { nameOf } from '../../words/words'
-import { readStaff, staff } from '../staff'
+import { readStaff, staff } from '../accounts/staff'
 
 export type Kind = 'category' | 'department' | 'place'
 export type Value = CategoryView | DepartmentView | PlaceView

@@ -1,6 +1,6 @@
 import { api } from '../../api/client'
 import type { CategoryView, PlaceView, ReferenceChange } from '../../api/types'
-import { uuid } from '../../outbox/ids'
+import { uuid } from '../../lib/uuid'
 import { inChinese } from '../../words/words'
 import type { Item, Kind } from './data'
 import { t } from './words'

@@ -1,8 +1,8 @@
-import { api } from '../../api/client'
 import { Unreachable } from '../../api/call'
+import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { ReferenceJobView } from '../../api/types'
-import { uuid } from '../../outbox/ids'
+import { uuid } from '../../lib/uuid'
 
 const POLL_MS = 400
 const UPLOAD_S = 180

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { PeriodReview } from '../../api/types'
-import { nameOfCode, UNCLASSIFIED } from '../queue/names'
+import { nameOfCode, UNCLASSIFIED } from '../../district/names'
 import { changesOf, groupOf, type Change } from './changes'
 import { casesBehind, countsOf, nameOfDays, rateOf } from './review'
 import { t } from './words'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { PeriodReview, ReviewedGroup } from '../../api/types'
-import { nameOfCode } from '../queue/names'
+import { nameOfCode } from '../../district/names'
 import { groupOf, groupsOf, LEAST_CASES, RATES, type Rate } from './changes'
 import { casesBehind, countsOf, rateOf, type Reviews } from './review'
 import { t } from './words'

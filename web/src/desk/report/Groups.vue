@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { GroupWork } from '../../api/types'
+import { nameOfCode } from '../../district/names'
 import { tableAddress, type TableFilters } from '../cases/address'
-import { nameOfCode } from '../queue/names'
 import { t } from './words'
 
 /** The work of communities or of departments, those with the most late cases first. */

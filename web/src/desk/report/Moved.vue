@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { go } from '../../shell/router'
+import { go } from '../../router/router'
 
 /** The weekly report's address, which messages and bookmarks have. */
 go('/cockpit/review', 'replaceState')

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import LocalOffices from '../../phone/home/LocalOffices.vue'
-import { isOffered } from '../../shell/session'
+import { communities, readNames } from '../../district/names'
+import LocalOffices from '../../district/offices/LocalOffices.vue'
+import { isOffered } from '../../session/session'
 import { nameOf } from '../../words/words'
-import { communities, readNames } from '../queue/names'
 import { t } from './words'
 
 /** Whom to ring about a report that the hotline may not search for: a service centre finds its community's. */

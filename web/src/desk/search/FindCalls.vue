@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { may } from '../../shell/session'
+import { may } from '../../session/session'
 import SearchField from '../../ui/SearchField.vue'
 import Found from '../calls/Found.vue'
 import { wholeNumber } from '../calls/number'

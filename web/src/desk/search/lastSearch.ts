@@ -1,5 +1,5 @@
 import { ref, watch, type Ref } from 'vue'
-import { account } from '../../shell/session'
+import { account } from '../../session/session'
 
 const search = ref('')
 watch(

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { attempt } from '../../api/attempt'
+import { attempt } from '../../api/action'
 import { words } from '../../words/words'
 import { readReference, years } from '../reference/data'
 import Hours from '../reference/Hours.vue'

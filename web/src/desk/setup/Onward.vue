@@ -1,7 +1,7 @@
 <script setup lang="ts">
-import { attempt } from '../../api/attempt'
+import { attempt } from '../../api/action'
 import { api } from '../../api/client'
-import { uuid } from '../../outbox/ids'
+import { uuid } from '../../lib/uuid'
 import { isTickable, type Progress, type Step, type Tickable } from './steps'
 import { t } from './words'
 

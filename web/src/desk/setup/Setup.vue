@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref, watch, type Component } from 'vue'
 import { read } from '../../api/answers'
+import { useChoice } from '../../router/choice'
 import Listing from '../../ui/Listing.vue'
 import { nameOf } from '../../words/words'
-import { useChoice } from '../choice'
 import { readOperations } from '../operations/state'
 import Panes from '../Panes.vue'
 import Rows, { type Row } from '../Rows.vue'

@@ -1,6 +1,6 @@
 import type { Setup } from '../../api/types'
-import { moment } from '../../words/time'
-import { isLocal } from '../staff'
+import { moment } from '../../time/format'
+import { isLocal } from '../accounts/staff'
 import { t } from './words'
 
 export const STEPS = [

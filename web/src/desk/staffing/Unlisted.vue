@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { ListedPerson } from '../../api/types'
-import { periodOf } from '../staff'
+import { periodOf } from '../accounts/staff'
 import { postOf } from './slips'
 import { t } from './words'
 

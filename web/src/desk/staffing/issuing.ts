@@ -1,9 +1,9 @@
 import { computed, ref, watch } from 'vue'
-import { attempt } from '../../api/attempt'
+import { attempt } from '../../api/action'
 import { callerId, signedOut } from '../../api/call'
 import { api } from '../../api/client'
-import { account } from '../../shell/session'
-import { readStaff, slips } from '../staff'
+import { account } from '../../session/session'
+import { readStaff, slips } from '../accounts/staff'
 import { inRequests } from './slips'
 import { t } from './words'
 

@@ -1,5 +1,5 @@
 import type { Appointment, ListedStaff, StaffAccount } from '../../api/types'
-import { placeOf, rolesOf } from '../staff'
+import { placeOf, rolesOf } from '../accounts/staff'
 
 const AT_A_TIME = 50
 

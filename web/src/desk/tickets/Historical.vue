@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { api } from '../../api/client'
+import { searching } from '../../api/search'
 import type { HistoricalCase } from '../../api/types'
-import { may } from '../../shell/session'
-import { searching } from '../calls/searching'
-import { t } from './words'
+import { t } from '../../case/tickets/words'
+import { may } from '../../session/session'
 
 /** The cases of a previous system that a search finds; nothing is shown without any, unless there is a `nothing` to say. */
 const props = defineProps<{ search: string; nothing?: string }>()

@@ -1,17 +1,17 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import { attempt } from '../../api/action'
 import { read } from '../../api/answers'
-import { attempt } from '../../api/attempt'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { HistoryImport } from '../../api/types'
-import { uuid } from '../../outbox/ids'
+import { t } from '../../case/tickets/words'
+import { uuid } from '../../lib/uuid'
+import { dateAndClock } from '../../time/times'
 import SearchField from '../../ui/SearchField.vue'
 import Frame from '../Frame.vue'
-import { dateAndClock } from '../times'
 import Historical from './Historical.vue'
 import SheetImport from './SheetImport.vue'
-import { t } from './words'
 
 /** An operator brings in a previous system's closed cases, and takes a file out again that was read wrongly. */
 const imports = read(() => '/history/imports')

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { SheetReport } from '../../api/types'
-import { t } from './words'
+import { t } from '../../case/tickets/words'
 
 /** The rows in which a life may be in danger, before and after they go in, each with its faulty cells. */
 const props = defineProps<{ report: SheetReport; busy: boolean }>()

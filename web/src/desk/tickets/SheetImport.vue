@@ -1,16 +1,16 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { attempt } from '../../api/attempt'
+import { attempt } from '../../api/action'
 import type { SheetFault } from '../../api/types'
+import { t } from '../../case/tickets/words'
 import { isFinal } from '../../outbox/delivery'
 import { offeredPlaces, placeOf } from '../../place/place'
+import PickField from '../../steps/PickField.vue'
+import { dateAndClock } from '../../time/times'
 import { nameOf } from '../../words/words'
-import PickField from '../forms/PickField.vue'
-import { dateAndClock } from '../times'
 import { placedOtherwise, placedWith } from './placing'
 import { downloadResults, useSheet, type Kind } from './sheet'
 import SheetDangers from './SheetDangers.vue'
-import { t } from './words'
 
 /** A spreadsheet of another system: choose it, see how it is read, import it. For tickets, the same file gets the results. */
 const props = defineProps<{ kind: Kind }>()

@@ -1,18 +1,18 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import { attempt } from '../../api/action'
 import { read } from '../../api/answers'
-import { attempt } from '../../api/attempt'
-import { isPast, localDay } from '../../api/time'
 import type { TicketCase } from '../../api/types'
-import { may } from '../../shell/session'
+import { t } from '../../case/tickets/words'
+import { inOneLanguage } from '../../district/title'
+import { may } from '../../session/session'
+import { isPast, localDay } from '../../time/clock'
+import { moment } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
-import { moment } from '../../words/time'
-import { inOneLanguage } from '../../words/title'
 import { named, words } from '../../words/words'
 import Frame from '../Frame.vue'
 import { downloadResultsOf } from './sheet'
 import SheetImport from './SheetImport.vue'
-import { t } from './words'
 
 /** The city's 12345 platform: its spreadsheet goes in and comes back, and what it still waits for. */
 const open = read(() => '/city-tickets', { isPrivate: true })

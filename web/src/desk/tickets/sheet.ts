@@ -2,9 +2,9 @@ import { reactive, ref, shallowRef } from 'vue'
 import { api, download } from '../../api/client'
 import { url } from '../../api/routes'
 import type { SheetReport } from '../../api/types'
-import { draft } from '../../outbox/draft'
-import { uuid } from '../../outbox/ids'
-import { t } from './words'
+import { t } from '../../case/tickets/words'
+import { draft } from '../../forms/draft'
+import { uuid } from '../../lib/uuid'
 
 export type Kind = 'tickets' | 'history'
 const UPLOAD_S = 180

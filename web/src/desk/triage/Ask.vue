@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { AskReporterLimits } from '../../api/lengths'
-import { draft } from '../../outbox/draft'
-import Cap from '../Cap.vue'
+import { draft } from '../../forms/draft'
+import KeyCap from '../../ui/KeyCap.vue'
 import { t } from './words'
 
 /** A question to the reporter. It stays on this device until it is sent. */
@@ -25,7 +25,7 @@ function send() {
       <textarea id="question" v-model="written.question" class="input" rows="4" v-bind="AskReporterLimits.question" aria-describedby="question-how" autofocus required />
       <p id="question-how" class="soft">{{ t.questionHow }}</p>
     </div>
-    <button class="button main">{{ t.send }} <Cap of="ctrl+enter" /></button>
+    <button class="button main">{{ t.send }} <KeyCap of="ctrl+enter" /></button>
   </form>
 </template>
 

@@ -2,9 +2,9 @@
 import { defineAsyncComponent, ref } from 'vue'
 import { read, refreshAll } from '../../api/answers'
 import { url } from '../../api/routes'
+import { caseTitle } from '../../district/title'
+import { moment } from '../../time/format'
 import Sheet from '../../ui/Sheet.vue'
-import { moment } from '../../words/time'
-import { caseTitle } from '../../words/title'
 import { t } from './words'
 
 const Question = defineAsyncComponent(() => import('./Question.vue'))

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { now } from '../../api/time'
 import type { TriageItem, TriagePage } from '../../api/types'
+import { now } from '../../time/clock'
 import { named } from '../../words/words'
 import { crowdOf } from './crowd'
 import { t } from './words'

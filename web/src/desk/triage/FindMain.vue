@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { onMounted, ref, shallowRef } from 'vue'
 import type { CaseSummary } from '../../api/types'
-import CaseField from '../forms/CaseField.vue'
-import { t as ofForms } from '../forms/words'
+import CaseField from '../../steps/CaseField.vue'
+import { t as ofForms } from '../../steps/words'
 import { t } from './words'
 
 /** Finds a main case that is not among the similar ones. */

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { nextTick, watch } from 'vue'
-import { isPast } from '../../api/time'
 import type { TriageItem, TriagePage } from '../../api/types'
-import { since } from '../../words/time'
-import { caseTitle } from '../../words/title'
+import { refusals } from '../../case/centre/triageDecisions'
+import { t as ofConfidential } from '../../case/confidential/words'
+import { caseTitle } from '../../district/title'
+import { isPast } from '../../time/clock'
+import { since } from '../../time/format'
 import { named } from '../../words/words'
-import { t as ofConfidential } from '../confidential/words'
-import { refusals } from './decisions'
 import { t } from './words'
 
 /** What waits to be decided: danger first, then in the order in which it is due. */

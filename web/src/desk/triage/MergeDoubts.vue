@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import type { TriageItem } from '../../api/types'
-import { caseTitle } from '../../words/title'
-import type { Difference } from '../forms/merging'
-import { t as ofForms } from '../forms/words'
+import { caseTitle } from '../../district/title'
+import type { Difference } from '../../steps/merging'
+import { t as ofForms } from '../../steps/words'
 import { t } from './words'
 
 /** What a dispatcher must know before a merge: which reports it leaves out, and how the `merged` others differ. */

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, ref, shallowRef } from 'vue'
 import type { TriageItem } from '../../api/types'
-import { moment } from '../../words/time'
-import { caseTitle } from '../../words/title'
-import { dangersLeftOut, differences, likeliestMain } from '../forms/merging'
+import { caseTitle } from '../../district/title'
+import { dangersLeftOut, differences, likeliestMain } from '../../steps/merging'
+import { moment } from '../../time/format'
 import MergeDoubts from './MergeDoubts.vue'
 import { t } from './words'
 

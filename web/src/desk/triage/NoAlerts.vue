@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { read } from '../../api/answers'
-import { adviceFor, isReached } from '../../phone/notifications/advice'
-import { t } from '../../phone/notifications/words'
+import { adviceFor, isReached } from '../../notifications/advice'
+import { t } from '../../notifications/words'
 
 /** Warns a dispatcher whom no channel reaches. Changes of cases do not concern it, so it asks once. */
 const ONCE = { canWait: true, isPushed: true }

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { attempt } from '../../api/attempt'
+import { attempt } from '../../api/action'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { CaseView, PlaceView } from '../../api/types'
-import { uuid } from '../../outbox/ids'
+import { uuid } from '../../lib/uuid'
 import { useNamedPlaces } from '../../place/named'
 import NamedPlaces from '../../place/NamedPlaces.vue'
 import { gridOf } from '../../place/place'

@@ -3,8 +3,8 @@ import { computed } from 'vue'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import CallToAsk from '../../case/centre/CallToAsk.vue'
-import { caseTitle } from '../../words/title'
-import Actions from '../forms/Actions.vue'
+import { caseTitle } from '../../district/title'
+import Actions from '../../steps/Actions.vue'
 import { t } from './words'
 
 /** An open question: the dispatcher enters an answer that was given by phone, or goes on without one. */

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import type { RefuseCase } from '../../api/types'
-import Cap from '../Cap.vue'
+import KeyCap from '../../ui/KeyCap.vue'
 import { t } from './words'
 
 /** 不予受理: why, and which office is responsible. A figure chooses the reason, and with it the office that it usually leads to. */
@@ -52,7 +52,7 @@ function press(event: KeyboardEvent) {
       </select>
       <p class="soft">{{ t.refuseHow }}</p>
     </div>
-    <button class="button main">{{ t.refuse }} <Cap of="enter" /></button>
+    <button class="button main">{{ t.refuse }} <KeyCap of="enter" /></button>
   </form>
 </template>
 

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent } from 'vue'
-import { allows } from '../../api/actions'
 import { refreshAll } from '../../api/answers'
+import { allows } from '../../api/steps'
 import type { TriageItem, TriagePage } from '../../api/types'
-import { since, moment } from '../../words/time'
+import { since, moment } from '../../time/format'
 import { named, words } from '../../words/words'
 import type { CaseDetails } from './details'
 import { t } from './words'

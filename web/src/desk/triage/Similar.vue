@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import type { SimilarCase } from '../../api/types'
-import { stateInList } from '../../case/state'
-import { moment } from '../../words/time'
-import { caseTitle } from '../../words/title'
+import { caseTitle } from '../../district/title'
+import { stateInList } from '../../steps/caseState'
+import { moment } from '../../time/format'
+import KeyCap from '../../ui/KeyCap.vue'
 import { words } from '../../words/words'
-import Cap from '../Cap.vue'
 import type { CaseDetails } from './details'
 import { t } from './words'
 
@@ -34,7 +34,7 @@ const pictureOf = (found: CaseDetails | undefined): string | null | undefined =>
             <template v-if="opened.get(each.case_id)">{{ moment(opened.get(each.case_id)!.view.reported_at) }} · {{ stateInList(opened.get(each.case_id)!.view) }}</template>
           </span>
         </button>
-        <button v-if="index === marked" type="button" class="button" @click="emit('merge')">{{ selected > 1 ? t.mergeAllInto(selected) : t.mergeInto }} <Cap v-if="selected < 2" of="m" /></button>
+        <button v-if="index === marked" type="button" class="button" @click="emit('merge')">{{ selected > 1 ? t.mergeAllInto(selected) : t.mergeInto }} <KeyCap v-if="selected < 2" of="m" /></button>
       </li>
     </ul>
   </section>

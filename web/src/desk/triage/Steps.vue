@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { Suggestion, TriagePage } from '../../api/types'
+import KeyCap from '../../ui/KeyCap.vue'
 import { named } from '../../words/words'
-import Cap from '../Cap.vue'
 import { t } from './words'
 
 /** What can be decided about the open report, or about those that are selected. */
@@ -33,20 +33,20 @@ const isLikely = computed(() => (props.suggestions[0]?.share ?? 0) >= LIKELY_SHA
 
 <template>
   <footer>
-    <p v-if="selected" class="chosen" role="status">{{ t.selected(selected) }} <button type="button" class="button plain" @click="emit('clear')">{{ t.clear }} <Cap of="escape" /></button></p>
+    <p v-if="selected" class="chosen" role="status">{{ t.selected(selected) }} <button type="button" class="button plain" @click="emit('clear')">{{ t.clear }} <KeyCap of="escape" /></button></p>
     <div class="likely" role="group" :aria-label="t.suggested">
       <button v-for="(each, index) in suggestions" :key="each.category" type="button" class="button" :class="{ main: isLikely && !index }" :title="t.suggestedHow" @click="emit('classify', each.category)">
-        <span>{{ named(names, each.category) }}<small>{{ t.goesTo(lead || named(names, each.lead)) }}</small></span> <Cap :of="`${index + 1}`" />
+        <span>{{ named(names, each.category) }}<small>{{ t.goesTo(lead || named(names, each.lead)) }}</small></span> <KeyCap :of="`${index + 1}`" />
       </button>
-      <button type="button" class="button" :class="{ main: !isLikely }" @click="emit('choose')">{{ suggestions.length ? t.more : t.choose }} <Cap of="enter" /></button>
+      <button type="button" class="button" :class="{ main: !isLikely }" @click="emit('choose')">{{ suggestions.length ? t.more : t.choose }} <KeyCap of="enter" /></button>
     </div>
     <div class="others">
-      <button type="button" class="button plain" @click="emit('chooseLead')">{{ lead ? t.ledBy(lead) : t.chooseLead }} <Cap of="l" /></button>
-      <button v-if="selected > 1" type="button" class="button plain" @click="emit('merge')">{{ t.mergeSelected }} <Cap of="m" /></button>
+      <button type="button" class="button plain" @click="emit('chooseLead')">{{ lead ? t.ledBy(lead) : t.chooseLead }} <KeyCap of="l" /></button>
+      <button v-if="selected > 1" type="button" class="button plain" @click="emit('merge')">{{ t.mergeSelected }} <KeyCap of="m" /></button>
       <button type="button" class="button plain" @click="emit('findMain')">{{ t.findMain }}</button>
-      <button v-if="canSplit" type="button" class="button plain" @click="emit('split')">{{ t.split }} <Cap of="s" /></button>
-      <button v-if="canAsk" type="button" class="button plain" @click="emit('ask')">{{ t.ask }} <Cap of="a" /></button>
-      <button type="button" class="button plain" @click="emit('refuse')">{{ t.refuse }} <Cap of="r" /></button>
+      <button v-if="canSplit" type="button" class="button plain" @click="emit('split')">{{ t.split }} <KeyCap of="s" /></button>
+      <button v-if="canAsk" type="button" class="button plain" @click="emit('ask')">{{ t.ask }} <KeyCap of="a" /></button>
+      <button type="button" class="button plain" @click="emit('refuse')">{{ t.refuse }} <KeyCap of="r" /></button>
     </div>
   </footer>
 </template>

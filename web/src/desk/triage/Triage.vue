@@ -1,43 +1,53 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, onMounted, ref, shallowRef, watch } from 'vue'
-import { allows } from '../../api/actions'
+import { explain } from '../../api/action'
 import { read, refreshAll } from '../../api/answers'
-import { explain } from '../../api/attempt'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
+import { allows } from '../../api/steps'
 import type { CaseSummary, TriageItem } from '../../api/types'
-import { categories } from '../../shell/session'
-import { go } from '../../shell/router'
+import Dangers from '../../case/alarms/Dangers.vue'
+import {
+  decide,
+  hasEndedSince,
+  refusals,
+  resume,
+  stuck,
+  undo,
+  waiting,
+  type Step,
+  type StepBody,
+} from '../../case/centre/triageDecisions'
+import { t as ofConfidential } from '../../case/confidential/words'
+import Colleague from '../../case/queue/Colleague.vue'
+import { readNames } from '../../district/names'
+import { go } from '../../router/router'
+import { categories } from '../../session/session'
+import { ActionForm } from '../../steps/lazyForm'
+import { dangersLeftOut, differences, similarToAll, type Compared, type Difference } from '../../steps/merging'
+import { WRONGDOING } from '../../steps/redaction'
+import { kindsWithDepartments, offeredKinds } from '../../steps/work'
 import Finder from '../../ui/Finder.vue'
+import KeyCap from '../../ui/KeyCap.vue'
+import { useKeys } from '../../ui/keys'
 import Sheet from '../../ui/Sheet.vue'
 import { likelyCategories } from '../../words/likely'
 import { named, nameOf, words } from '../../words/words'
-import Cap from '../Cap.vue'
 import { tableAddress } from '../cases/address'
 import { useSelection } from '../cases/selection'
 import { useFilters } from '../cases/view'
 import { t as ofTable } from '../cases/words'
 import Words from '../cases/Words.vue'
 import AtTriage from '../confidential/AtTriage.vue'
-import { WRONGDOING } from '../confidential/redaction'
 import Waiting from '../confidential/Waiting.vue'
-import { t as ofConfidential } from '../confidential/words'
-import Dangers from '../danger/Dangers.vue'
-import { ActionForm } from '../forms/lazyForm'
-import { dangersLeftOut, differences, similarToAll, type Compared, type Difference } from '../forms/merging'
-import { kindsWithDepartments, offeredKinds } from '../forms/work'
 import Frame from '../Frame.vue'
-import { useKeys } from '../keys'
-import Colleague from '../queue/Colleague.vue'
-import { readNames } from '../queue/names'
 import Ask from './Ask.vue'
-import { decide, hasEndedSince, refusals, resume, stuck, undo, waiting, type Step, type StepBody } from './decisions'
+import { fetchAhead, opened } from './details'
 import { leadsOf } from './leads'
 import List from './List.vue'
-import { fetchAhead, opened } from './details'
-import { useQueue } from './queue'
 import MergeDoubts from './MergeDoubts.vue'
 import MergeSelection from './MergeSelection.vue'
+import { useQueue } from './queue'
 import Refuse from './Refuse.vue'
 import Report from './Report.vue'
 import Similar from './Similar.vue'
@@ -316,20 +326,20 @@ useKeys([
       <section class="list" :aria-label="t.title">
         <header>
           <h2><span role="status">{{ heading }}</span></h2>
-          <button type="button" class="button plain" :aria-label="t.previous" @click="move(-1)">↑ <Cap of="k" /></button>
-          <button type="button" class="button plain" :aria-label="t.next" @click="move(1)">↓ <Cap of="j" /></button>
+          <button type="button" class="button plain" :aria-label="t.previous" @click="move(-1)">↑ <KeyCap of="k" /></button>
+          <button type="button" class="button plain" :aria-label="t.next" @click="move(1)">↓ <KeyCap of="j" /></button>
         </header>
         <NoAlerts />
         <Automatic />
         <div class="narrowing">
           <Words ref="field" v-model="filters" />
-          <button type="button" class="button plain" :aria-expanded="areFiltersShown" @click="areFiltersShown = !areFiltersShown">{{ filterCount ? t.filtered(filterCount) : t.filter }} <Cap of="q" /></button>
+          <button type="button" class="button plain" :aria-expanded="areFiltersShown" @click="areFiltersShown = !areFiltersShown">{{ filterCount ? t.filtered(filterCount) : t.filter }} <KeyCap of="q" /></button>
           <p v-if="field?.hint" class="whole soft" role="status">{{ field.hint }}</p>
           <Filters v-if="areFiltersShown" v-model="filters" at-triage class="whole" />
           <p v-if="filterCount || selected.size" class="whole">
-            <button type="button" class="button plain" @click="toggleAll">{{ t.selectAll }} <Cap of="*" /></button>
+            <button type="button" class="button plain" @click="toggleAll">{{ t.selectAll }} <KeyCap of="*" /></button>
             <template v-if="filterCount">
-              <a class="button plain" :href="tableAddress(filters)">{{ t.inTable }} <Cap of="t" /></a>
+              <a class="button plain" :href="tableAddress(filters)">{{ t.inTable }} <KeyCap of="t" /></a>
               <button type="button" class="button plain" @click="filters = {}">{{ t.showAll }}</button>
             </template>
           </p>
@@ -377,7 +387,7 @@ useKeys([
       </section>
     </div>
 
-    <p class="told" role="status"><template v-if="stuck.size">{{ t.sendingLater(stuck.size) }}</template><template v-else-if="notice">{{ notice }} {{ waiting.size > 1 ? t.stillSending(waiting.size) : '' }} <a v-if="merged?.notice === notice" :href="`/cases/${merged.into}`">{{ t.openMain }}</a> <button v-if="waiting.size" type="button" @click="takeBack">{{ t.undo }} <Cap of="z" /></button></template><button v-else-if="refusals.size" type="button" @click="choose(items[0]?.case_id)">{{ t.cameBack(refusals.size) }}</button></p>
+    <p class="told" role="status"><template v-if="stuck.size">{{ t.sendingLater(stuck.size) }}</template><template v-else-if="notice">{{ notice }} {{ waiting.size > 1 ? t.stillSending(waiting.size) : '' }} <a v-if="merged?.notice === notice" :href="`/cases/${merged.into}`">{{ t.openMain }}</a> <button v-if="waiting.size" type="button" @click="takeBack">{{ t.undo }} <KeyCap of="z" /></button></template><button v-else-if="refusals.size" type="button" @click="choose(items[0]?.case_id)">{{ t.cameBack(refusals.size) }}</button></p>
 
     <Sheet v-model="choosing" :title="t.choose"><Finder :items="offered" :label="t.category" :likely="typed => likelyCategories(typed, offeredKinds)" @chosen="classify($event.key)" /></Sheet>
     <Sheet v-model="choosingLead" :title="t.chooseLead"><Finder :items="leads" :label="ofTable.columns.department" @chosen="chooseLead" /></Sheet>

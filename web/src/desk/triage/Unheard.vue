@@ -4,8 +4,8 @@ import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { CaseSummary } from '../../api/types'
 import { t } from '../../case/voice/words'
+import { since } from '../../time/format'
 import Sheet from '../../ui/Sheet.vue'
-import { since } from '../../words/time'
 import { named } from '../../words/words'
 
 /** Open cases with a recording that nobody has written down, classified or not: no rule can tell whether it is a danger. */

@@ -3,8 +3,8 @@ import { readAddress, REST_MS, type Reading } from '../../api/answers'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { TriageItem, TriagePage } from '../../api/types'
+import { decided, refusals, waiting } from '../../case/centre/triageDecisions'
 import { parametersOf, type TableFilters } from '../cases/address'
-import { decided, refusals, waiting } from './decisions'
 import { fetchAhead } from './details'
 
 export interface Queue {

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { readList } from '../../api/answers'
 import { url } from '../../api/routes'
-import Actions from '../forms/Actions.vue'
+import Actions from '../../steps/Actions.vue'
 import { linesOf } from '../queue/cases'
 import CaseWork from '../queue/CaseWork.vue'
 import { useQueue } from '../queue/queue'

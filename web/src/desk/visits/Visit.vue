@@ -1,18 +1,18 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref } from 'vue'
+import { attempt } from '../../api/action'
 import { refreshAll } from '../../api/answers'
-import { attempt } from '../../api/attempt'
 import { api } from '../../api/client'
+import { take } from '../../api/command'
 import { url, type Body, type Target } from '../../api/routes'
-import { now } from '../../api/time'
 import type { PersonRevealed, RecordSatisfied } from '../../api/types'
-import Cap from '../Cap.vue'
+import { now } from '../../time/clock'
+import KeyCap from '../../ui/KeyCap.vue'
 import CaseWork from '../queue/CaseWork.vue'
-import { take } from '../queue/step'
 import { t } from './words'
 
 const DeskSteps = defineAsyncComponent(() => import('../../case/steps/DeskSteps.vue'))
-const Actions = defineAsyncComponent(() => import('../forms/Actions.vue'))
+const Actions = defineAsyncComponent(() => import('../../steps/Actions.vue'))
 
 /** One return visit: any check that comes first, the number to call, then what the reporter says. */
 const props = defineProps<{ id: string }>()
@@ -75,7 +75,7 @@ defineExpose({ reveal, press })
         <p v-else>{{ t.noPhone }}</p>
       </div>
       <div v-else-if="steps.has('record_attempt')">
-        <button type="button" class="button main" :disabled="sending.busy" @click="reveal">{{ t.call }} <Cap of="t" /></button>
+        <button type="button" class="button main" :disabled="sending.busy" @click="reveal">{{ t.call }} <KeyCap of="t" /></button>
         <p class="soft how">{{ t.callHow }}</p>
       </div>
       <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
@@ -86,11 +86,11 @@ defineExpose({ reveal, press })
         </fieldset>
         <section class="heard">
           <h3>{{ t.solved }}</h3>
-          <button v-for="score in [5, 4, 3, 2, 1]" :key="score" type="button" class="button" :disabled="sending.busy" @click="isSecondClick($event) || satisfied(score)">{{ t.scores[score - 1] }} <Cap :of="String(score)" /></button>
+          <button v-for="score in [5, 4, 3, 2, 1]" :key="score" type="button" class="button" :disabled="sending.busy" @click="isSecondClick($event) || satisfied(score)">{{ t.scores[score - 1] }} <KeyCap :of="String(score)" /></button>
         </section>
         <div class="heard">
-          <button type="button" class="button" :disabled="sending.busy" @click="step = 'record_dissatisfied'">{{ t.notSolved }} <Cap of="n" /></button>
-          <button type="button" class="button" :disabled="sending.busy" @click="nobody">{{ t.nobody }} <Cap of="0" /></button>
+          <button type="button" class="button" :disabled="sending.busy" @click="step = 'record_dissatisfied'">{{ t.notSolved }} <KeyCap of="n" /></button>
+          <button type="button" class="button" :disabled="sending.busy" @click="nobody">{{ t.nobody }} <KeyCap of="0" /></button>
           <button v-if="steps.has('record_unreachable')" type="button" class="button" :disabled="sending.busy" @click="record(url('/cases/{case_id}/visits/unreachable', { case_id: props.id }), {}, t.unreachable)">{{ t.unreachable }}</button>
         </div>
       </template>

@@ -2,13 +2,13 @@
 import { computed, ref } from 'vue'
 import { readList } from '../../api/answers'
 import { filteredUrl, type Filter } from '../../api/routes'
-import { account } from '../../shell/session'
+import { account } from '../../session/session'
 import { words } from '../../words/words'
 import { linesOf } from '../queue/cases'
 import { useQueue } from '../queue/queue'
 import Queue from '../queue/Queue.vue'
-import { t } from './words'
 import Visit from './Visit.vue'
+import { t } from './words'
 
 /** 回访: the results that a clerk or an inspector checks, and the reporters to ask; each outcome is one key. */
 const own = account.value?.community

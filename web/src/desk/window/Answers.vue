@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { api } from '../../api/client'
 import { FindAnswersLimits } from '../../api/lengths'
-import { searching } from '../calls/searching'
-import { fullDate } from '../times'
+import { searching } from '../../api/search'
+import { fullDate } from '../../time/times'
 import { t } from './words'
 
 /** The district's answers that fit what is being typed. */

@@ -1,7 +1,7 @@
 <script setup lang="ts">
-import { t as care } from '../../phone/care/words'
-import { t as ofRound } from '../../phone/round/words'
-import { mounted } from '../print/sheet'
+import { t as ofRound } from '../../care/round/words'
+import { t as care } from '../../care/words'
+import { mounted } from '../../print/sheet'
 import PaperForms from './PaperForms.vue'
 import { t } from './words'
 

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { read } from '../../api/answers'
-import Watches from '../../phone/care/Watches.vue'
-import Item from '../../phone/decide/Item.vue'
-import { t as ofRound } from '../../phone/round/words'
-import { dayOf } from '../../words/time'
+import { t as ofRound } from '../../care/round/words'
+import Watches from '../../care/Watches.vue'
+import { dayOf } from '../../time/format'
+import LinkCard from '../../ui/LinkCard.vue'
 import { t } from './words'
 
 /** What is open for the household of whoever stands at the window. */
@@ -21,7 +21,7 @@ const open = computed(
     <Watches :of="household ? { household } : {}" />
     <p v-if="!household" class="soft">{{ t.nothingOpen }}</p>
     <ul class="stack">
-      <Item
+      <LinkCard
         v-for="each in open"
         :key="each.commitment_id"
         :href="each.errand ? `/errands/${each.commitment_id}` : `/diary/${each.household}${each.kind === 'promise' ? `#${each.commitment_id}` : ''}`"

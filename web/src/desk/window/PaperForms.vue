@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { t as round } from '../../care/round/words'
+import { t as care } from '../../care/words'
 import { Letterhead } from '../../district/lazyLetterhead'
-import { t as care } from '../../phone/care/words'
-import { t as round } from '../../phone/round/words'
 import { t } from './words'
 
 /** Blank forms, one a page, which ask what the screens ask. */

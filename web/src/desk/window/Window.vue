@@ -1,23 +1,25 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, nextTick, ref, shallowRef } from 'vue'
+import { attempt, explain } from '../../api/action'
 import { read } from '../../api/answers'
-import { attempt, explain } from '../../api/attempt'
 import { NoteCallerLimits, PhoneNumberLimits, RecordQuestionLimits, ReportCaseLimits } from '../../api/lengths'
 import type { PlaceView } from '../../api/types'
+import Person from '../../care/Person.vue'
+import { t as ofCalls } from '../../case/calls/words'
+import ComplaintField from '../../case/complaint/ComplaintField.vue'
+import DangerQuestion from '../../case/danger/DangerQuestion.vue'
+import { draft } from '../../forms/draft'
 import { isFinal } from '../../outbox/delivery'
-import { draft } from '../../outbox/draft'
-import Person from '../../phone/care/Person.vue'
-import { storedHomes } from '../../phone/round/stored'
+import { storedHomes } from '../../place/offlineLedger'
 import { gridIn, gridOf, nowhere, placeOf, pointOf } from '../../place/place'
 import PlaceField from '../../place/PlaceField.vue'
-import { categories, isOffered, may } from '../../shell/session'
+import { categories, isOffered, may } from '../../session/session'
+import PickField from '../../steps/PickField.vue'
+import { t as ofForms } from '../../steps/words'
 import { likelyCategories } from '../../words/likely'
 import { nameOf } from '../../words/words'
 import { caller, callerOf, hangUp, holderOf, type Holder } from '../calls/caller'
 import Questions from '../calls/Questions.vue'
-import { t as ofCalls } from '../calls/words'
-import PickField from '../forms/PickField.vue'
-import { t as ofForms } from '../forms/words'
 import Frame from '../Frame.vue'
 import Answers from './Answers.vue'
 import FromPaper from './FromPaper.vue'
@@ -31,8 +33,6 @@ import {
   lastTaken as taken,
   takeMatter,
 } from './matter'
-import ComplaintField from '../../case/complaint/ComplaintField.vue'
-import DangerQuestion from '../../case/danger/DangerQuestion.vue'
 import { t } from './words'
 
 /** 一口受理: one form for whatever somebody comes or calls with. Their phone is never kept on this device. */
@@ -59,7 +59,7 @@ const onRecord = computed(() =>
 )
 const isResident = computed(() => asksPhone.value && !!resident.value && !caller.value.isOther)
 const Household = defineAsyncComponent(() => import('./Household.vue'))
-const Nearby = defineAsyncComponent(() => import('../../phone/Nearby.vue'))
+const SimilarReports = defineAsyncComponent(() => import('../../case/SimilarReports.vue'))
 const Receipt = defineAsyncComponent(() => import('./Receipt.vue'))
 const DistrictPhones = defineAsyncComponent(() => import('../../district/DistrictPhones.vue'))
 const Found = defineAsyncComponent(() => import('../calls/Found.vue'))
@@ -253,7 +253,7 @@ const submit = () =>
       <aside class="beside">
         <Answers :text="fields.text" @chosen="useAnswer" />
         <template v-if="isReport">
-          <Nearby :category="fields.category[0] ?? null" :point="pointOf(fields.place)" :grid="grid" :text="fields.text" />
+          <SimilarReports :category="fields.category[0] ?? null" :point="pointOf(fields.place)" :grid="grid" :text="fields.text" />
           <p class="soft how">{{ ofCalls.nearbyHow }}</p>
         </template>
         <template v-if="known && asksPhone">

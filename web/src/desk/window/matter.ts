@@ -1,11 +1,11 @@
 import { shallowRef, watch } from 'vue'
 import { api } from '../../api/client'
-import { localDay, now } from '../../api/time'
 import type { CaseReceipt, ReportCase } from '../../api/types'
-import { uuid } from '../../outbox/ids'
+import { uuid } from '../../lib/uuid'
 import { fieldsOf, nowhere, placeOf } from '../../place/place'
-import { goWith } from '../../shell/prefill'
-import { account, may } from '../../shell/session'
+import { goWith } from '../../place/prefill'
+import { account, may } from '../../session/session'
+import { localDay, now } from '../../time/clock'
 import { nameOf } from '../../words/words'
 
 export const blank = () => ({

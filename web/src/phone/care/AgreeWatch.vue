@@ -1,14 +1,14 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { AgreeWatchLimits } from '../../api/lengths'
-import { draft } from '../../outbox/draft'
+import Person from '../../care/Person.vue'
+import { t as ofRound } from '../../care/round/words'
+import { t } from '../../care/words'
+import { draft } from '../../forms/draft'
 import { keep } from '../../outbox/outbox'
-import { go } from '../../shell/router'
+import { readHomes } from '../../place/offlineLedger'
+import { go } from '../../router/router'
 import Frame from '../Frame.vue'
-import { readHomes } from '../round/stored'
-import { t as ofRound } from '../round/words'
-import Person from './Person.vue'
-import { t } from './words'
 
 /** 守望结对: somebody, two neighbours, the days and the hour. */
 const HOURS = Array.from({ length: 16 }, (_, at) => at + 6)

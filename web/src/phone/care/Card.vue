@@ -2,16 +2,16 @@
 import { watch } from 'vue'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
+import { t } from '../../care/words'
+import Offices from '../../district/offices/Offices.vue'
 import { chooseNeighbourhood, neighbourhood } from '../../place/chosen'
-import { goWith } from '../../shell/prefill'
-import { id } from '../../shell/router'
-import { account } from '../../shell/session'
+import { goWith } from '../../place/prefill'
+import { id } from '../../router/router'
+import { account } from '../../session/session'
 import Listing from '../../ui/Listing.vue'
 import { inWords, words } from '../../words/words'
 import Announced from '../Announced.vue'
 import Frame from '../Frame.vue'
-import Offices from '../home/Offices.vue'
-import { t } from './words'
 
 /** Where the code at a doorway leads, for anybody. */
 const code = id.value

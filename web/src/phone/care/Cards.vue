@@ -1,15 +1,15 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { read } from '../../api/answers'
+import { t } from '../../care/words'
 import { Letterhead } from '../../district/lazyLetterhead'
 import { isAddress } from '../../place/address'
-import { may } from '../../shell/session'
+import { may } from '../../session/session'
 import Listing from '../../ui/Listing.vue'
 import QrCode from '../../ui/QrCode.vue'
 import SearchField from '../../ui/SearchField.vue'
 import { inWords, words } from '../../words/words'
 import Frame from '../Frame.vue'
-import { t } from './words'
 
 /** 服务卡, to be printed and cut out. */
 const reading = read(() => '/round/cards')

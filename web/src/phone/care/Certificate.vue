@@ -1,15 +1,15 @@
 <script setup lang="ts">
 import { shallowRef } from 'vue'
-import { attempt } from '../../api/attempt'
+import { attempt } from '../../api/action'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { Certificate } from '../../api/types'
-import { id } from '../../shell/router'
+import { t } from '../../care/words'
 import { Letterhead } from '../../district/lazyLetterhead'
-import { dayOf } from '../../words/time'
+import { id } from '../../router/router'
+import { dayOf } from '../../time/format'
 import { inWords, words } from '../../words/words'
 import Frame from '../Frame.vue'
-import { t } from './words'
 
 /** A volunteer's certificate, for paper. It has a full name, so it is not kept on the device. */
 const found = shallowRef<Certificate>()

@@ -2,13 +2,13 @@
 import { computed, ref } from 'vue'
 import { read } from '../../api/answers'
 import type { Listing as Entry, Point } from '../../api/types'
+import { described } from '../../care/listings'
+import { t } from '../../care/words'
 import OnMap from '../../map/OnMap.vue'
-import { goWith } from '../../shell/prefill'
+import { offset, wayTo, whereAmI } from '../../place/geolocation'
+import { goWith } from '../../place/prefill'
 import Listing from '../../ui/Listing.vue'
 import Frame from '../Frame.vue'
-import { offset, wayTo, whereAmI } from '../place'
-import { described } from './listings'
-import { t } from './words'
 
 /** 便民服务, for anybody. The nearest comes first; where the phone is never leaves it. */
 const HOUSEHOLD_SERVICES = '1106'

@@ -1,16 +1,16 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { attempt } from '../../api/attempt'
+import { attempt } from '../../api/action'
+import { take } from '../../api/command'
 import { OfferTaskLimits } from '../../api/lengths'
 import { url, type Body, type Target } from '../../api/routes'
 import type { HelpView, TeamView } from '../../api/types'
-import { take } from '../../desk/queue/step'
-import { may } from '../../shell/session'
-import { dayOf } from '../../words/time'
+import { nameOfDweller } from '../../care/dwellers'
+import End from '../../care/round/End.vue'
+import { t } from '../../care/words'
+import { may } from '../../session/session'
+import { dayOf } from '../../time/format'
 import { inWords } from '../../words/words'
-import End from '../round/End.vue'
-import { nameOfDweller } from './dwellers'
-import { t } from './words'
 
 /** A request or a task with its next step. Staff sign up the `person` who has asked them to. */
 const { shown, person } = defineProps<{ shown: HelpView; teams: TeamView[]; person: string | null }>()

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { attempt } from '../../api/attempt'
+import { attempt } from '../../api/action'
+import { take } from '../../api/command'
 import { url, type Body, type Target } from '../../api/routes'
 import type { MemberView, TeamView } from '../../api/types'
-import { take } from '../../desk/queue/step'
-import { may } from '../../shell/session'
-import { nameOfDweller } from './dwellers'
-import { t } from './words'
+import { nameOfDweller } from '../../care/dwellers'
+import { t } from '../../care/words'
+import { may } from '../../session/session'
 
 /** A team. Its leader and clerks accept members; staff sign up the `person` who has asked them to. */
 const { team, person } = defineProps<{ team: TeamView; person: string | null }>()

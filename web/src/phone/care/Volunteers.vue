@@ -1,19 +1,19 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import { attempt } from '../../api/action'
 import { read } from '../../api/answers'
-import { attempt } from '../../api/attempt'
-import type { Body, Target } from '../../api/routes'
-import { localDay } from '../../api/time'
+import { take } from '../../api/command'
 import { AskForHelpLimits, FoundTeamLimits } from '../../api/lengths'
-import { take } from '../../desk/queue/step'
-import { draft } from '../../outbox/draft'
-import { account, may } from '../../shell/session'
+import type { Body, Target } from '../../api/routes'
+import Person from '../../care/Person.vue'
+import { t } from '../../care/words'
+import { draft } from '../../forms/draft'
+import { account, may } from '../../session/session'
+import { localDay } from '../../time/clock'
 import Listing from '../../ui/Listing.vue'
 import Frame from '../Frame.vue'
-import Person from './Person.vue'
 import Task from './Task.vue'
 import Team from './Team.vue'
-import { t } from './words'
 
 /** 志愿服务: residents ask, join and sign up; staff organise, and do the same for whoever comes to them. */
 const isCarer = may('grid_worker') || may('clerk')

@@ -1,7 +1,7 @@
 <script setup lang="ts">
+import Watches from '../../care/Watches.vue'
+import { t } from '../../care/words'
 import Frame from '../Frame.vue'
-import Watches from './Watches.vue'
-import { t } from './words'
 </script>
 
 <template>

@@ -2,12 +2,12 @@
 import { defineAsyncComponent } from 'vue'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
-import { may } from '../../shell/session'
+import Answer from '../../decisions/courtyard/Answer.vue'
+import Summary from '../../decisions/courtyard/Summary.vue'
+import { may } from '../../session/session'
 import Listing from '../../ui/Listing.vue'
-import Answer from './Answer.vue'
-import Summary from './Summary.vue'
 
-const Door = defineAsyncComponent(() => import('./Door.vue'))
+const Door = defineAsyncComponent(() => import('../../decisions/courtyard/Door.vue'))
 
 /** One consultation: the question, the way to answer, and the result so far. */
 const props = defineProps<{ id: string }>()

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { computed, watchEffect } from 'vue'
-import { id } from '../../shell/router'
+import { readMatters } from '../../decisions/courtyard/matters'
+import Summary from '../../decisions/courtyard/Summary.vue'
+import { t } from '../../decisions/courtyard/words'
+import { id } from '../../router/router'
+import LinkCard from '../../ui/LinkCard.vue'
 import Listing from '../../ui/Listing.vue'
-import Item from '../decide/Item.vue'
 import Frame from '../Frame.vue'
 import Consultation from './Consultation.vue'
-import { readMatters } from './matters'
-import Summary from './Summary.vue'
-import { t } from './words'
 
 /** The consultations and small hearings of a community at `/courtyard/all`, and one of them by its id. */
 const { matters, reading } = readMatters()
@@ -22,7 +22,7 @@ watchEffect(() => void (id.value !== 'all' && !chosen.value && reading.hasMore()
     <Summary v-else-if="chosen" :matter="chosen" />
     <Listing v-else :reading="reading" :empty="!matters.length" :nothing="t.nothing">
       <ul class="stack">
-        <Item v-for="each in matters" :key="each.id" :href="`/courtyard/${each.id}`" :title="each.view.title" :note="each.kind" :state="t.states[each.view.state]" :waits="each.view.state === 'open'" />
+        <LinkCard v-for="each in matters" :key="each.id" :href="`/courtyard/${each.id}`" :title="each.view.title" :note="each.kind" :state="t.states[each.view.state]" :waits="each.view.state === 'open'" />
       </ul>
     </Listing>
   </Frame>

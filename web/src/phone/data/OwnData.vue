@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { attempt } from '../../api/attempt'
+import { attempt } from '../../api/action'
 import { api, download } from '../../api/client'
 import type { OwnData } from '../../api/types'
-import { dayOf, moment } from '../../words/time'
+import { dayOf, moment } from '../../time/format'
 import { inChinese, words } from '../../words/words'
 import Frame from '../Frame.vue'
 import Requests from './Requests.vue'

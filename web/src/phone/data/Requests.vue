@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { attempt } from '../../api/attempt'
+import { attempt } from '../../api/action'
 import { api } from '../../api/client'
 import { AskAboutOwnDataLimits } from '../../api/lengths'
 import type { DataRequestView, DataWish } from '../../api/types'
-import { uuid } from '../../outbox/ids'
-import { moment } from '../../words/time'
+import { uuid } from '../../lib/uuid'
+import { moment } from '../../time/format'
 import { t } from './words'
 
 /** What I have asked about my data, and what became of it. I can ask for a correction, or for the deletion. */

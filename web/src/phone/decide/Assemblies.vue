@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { readList } from '../../api/answers'
 import { url } from '../../api/routes'
-import { t } from '../../desk/assembly/words'
-import { account, may } from '../../shell/session'
-import { moment } from '../../words/time'
+import { t } from '../../decisions/assembly/words'
+import { account, may } from '../../session/session'
+import { moment } from '../../time/format'
+import LinkCard from '../../ui/LinkCard.vue'
 import AssemblyObjection from './AssemblyObjection.vue'
-import Item from './Item.vue'
 
 /** The assemblies of one's community; a published result can be objected to. */
 const assemblies = readList(url('/assemblies', { community: account.value?.community })).answer
@@ -16,7 +16,7 @@ const assemblies = readList(url('/assemblies', { community: account.value?.commu
     <h2>{{ t.kind }}</h2>
     <ul>
       <template v-for="each in assemblies.items" :key="each.assembly_id">
-        <Item :href="`/public/assemblies/${each.assembly_id}`" :title="each.title" :note="`${moment(each.opened_at ?? each.held_at)} · ${each.venue}`" :state="t.states[each.state]" />
+        <LinkCard :href="`/public/assemblies/${each.assembly_id}`" :title="each.title" :note="`${moment(each.opened_at ?? each.held_at)} · ${each.venue}`" :state="t.states[each.state]" />
         <li v-if="each.state === 'published' && may('resident')"><AssemblyObjection :assembly-id="each.assembly_id" /></li>
       </template>
     </ul>

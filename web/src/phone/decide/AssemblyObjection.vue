@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { url } from '../../api/routes'
-import { t as ofAssemblies } from '../../desk/assembly/words'
-import { draft } from '../../outbox/draft'
-import { useSteps } from '../topics/steps'
-import { t } from './words'
+import { t as ofAssemblies } from '../../decisions/assembly/words'
+import { t } from '../../decisions/vote/words'
+import { draft } from '../../forms/draft'
+import { useSteps } from '../../forms/steps'
 
 /** 异议 to the published result of an assembly. */
 const props = defineProps<{ assemblyId: string }>()

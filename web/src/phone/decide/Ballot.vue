@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { computed, nextTick, ref } from 'vue'
-import { attempt } from '../../api/attempt'
+import { attempt } from '../../api/action'
 import { Problem } from '../../api/call'
 import type { EntitlementView, VoteView } from '../../api/types'
-import Turnout from '../../result/Turnout.vue'
-import { moment, since } from '../../words/time'
+import Turnout from '../../decisions/result/Turnout.vue'
+import DoubtedSubjects from '../../decisions/vote/DoubtedSubjects.vue'
+import { t } from '../../decisions/vote/words'
+import { moment, since } from '../../time/format'
 import { cast, NotKept, type StoredBallot } from './ballots'
-import DoubtedSubjects from './DoubtedSubjects.vue'
-import { t } from './words'
 
 /** One question: read and choose, look at it once more, cast it. */
 const props = defineProps<{ vote: VoteView; entitlement: EntitlementView }>()

@@ -3,19 +3,19 @@ import { computed, watch } from 'vue'
 import { readList } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { TopicView, VoteSummary } from '../../api/types'
+import { t as courtyard } from '../../decisions/courtyard/words'
+import { t as meetings } from '../../decisions/topics/words'
+import { t } from '../../decisions/vote/words'
 import { entries } from '../../outbox/outbox'
-import { account, may } from '../../shell/session'
+import { account, may } from '../../session/session'
+import { moment, since } from '../../time/format'
+import LinkCard from '../../ui/LinkCard.vue'
 import Listing from '../../ui/Listing.vue'
-import { moment, since } from '../../words/time'
 import { words } from '../../words/words'
 import Frame from '../Frame.vue'
 import Kept from '../Kept.vue'
-import { t as meetings } from '../topics/words'
 import Assemblies from './Assemblies.vue'
-import Item from './Item.vue'
 import { isOpen, votesOfMine } from './open'
-import { t as courtyard } from '../courtyard/words'
-import { t } from './words'
 
 /** What the community decides, and what one can do about it now. */
 const { votes, waiting } = votesOfMine()
@@ -52,7 +52,7 @@ const stateOf = ({ state, hearing_required: needsOne, hearing_id: hearing }: Top
       <section v-if="shown.length">
         <h2>{{ t.votes }}</h2>
         <ul>
-          <Item
+          <LinkCard
             v-for="vote in shown"
             :key="vote.vote_id"
             :href="`/votes/${vote.vote_id}`"
@@ -66,7 +66,7 @@ const stateOf = ({ state, hearing_required: needsOne, hearing_id: hearing }: Top
       <section v-if="hearings.answer.value?.items.length">
         <h2>{{ meetings.hearings }}</h2>
         <ul>
-          <Item
+          <LinkCard
             v-for="each in hearings.answer.value.items"
             :key="each.hearing_id"
             :href="`/hearings/${each.hearing_id}`"
@@ -81,7 +81,7 @@ const stateOf = ({ state, hearing_required: needsOne, hearing_id: hearing }: Top
         <h2>{{ meetings.topics }}</h2>
         <Kept :entries="kept" />
         <ul>
-          <Item
+          <LinkCard
             v-for="each in topics.answer.value?.items"
             :key="each.topic_id"
             :href="`/topics/${each.topic_id}`"

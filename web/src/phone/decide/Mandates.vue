@@ -2,8 +2,8 @@
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { OwnMandate, VoteView } from '../../api/types'
-import { useSteps } from '../topics/steps'
-import { t } from './words'
+import { t } from '../../decisions/vote/words'
+import { useSteps } from '../../forms/steps'
 
 /** 委托投票: who votes for whom. The list is public; any adult of a household can take its `own` mandate back. */
 const props = defineProps<{ vote: VoteView; own: OwnMandate[] }>()

@@ -4,10 +4,10 @@ import { read } from '../../api/answers'
 import { ObjectToVoteLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { VoteView } from '../../api/types'
-import { draft } from '../../outbox/draft'
-import { moment } from '../../words/time'
-import { useSteps } from '../topics/steps'
-import { t } from './words'
+import { t } from '../../decisions/vote/words'
+import { draft } from '../../forms/draft'
+import { useSteps } from '../../forms/steps'
+import { moment } from '../../time/format'
 
 /** 异议 to the roll or to the result, and what was answered to one's own. */
 const props = defineProps<{ vote: VoteView }>()

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { attempt } from '../../api/attempt'
+import { attempt } from '../../api/action'
+import type { Answer } from '../../decisions/vote/check'
+import { t } from '../../decisions/vote/words'
 import type { StoredBallot } from './ballots'
-import type { Answer } from './check'
-import { t } from './words'
 
 /** What became of a ballot that was cast on this device. */
 const props = defineProps<{ kept: StoredBallot; published: boolean; contested?: boolean }>()
@@ -15,7 +15,8 @@ const checking = attempt()
 
 const check = () =>
   checking.run(
-    async () => (answer.value = await (await import('./check')).check(props.kept.vote, props.kept.receipt)),
+    async () =>
+      (answer.value = await (await import('../../decisions/vote/check')).check(props.kept.vote, props.kept.receipt)),
     () => (answer.value = 'unknown'),
   )
 </script>

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import type { VoteSummary } from '../../api/types'
-import { moment, since } from '../../words/time'
+import { t } from '../../decisions/vote/words'
+import { moment, since } from '../../time/format'
 import { votesOfMine } from './open'
-import { t } from './words'
 
 /** On the first page: what one can vote on now. */
 const { waiting } = votesOfMine()

@@ -2,11 +2,11 @@ import { callerId } from '../../api/call'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { EntitlementView, Standing, VoteView } from '../../api/types'
+import { hex, leafHash } from '../../decisions/recount/hashes'
+import { uuid } from '../../lib/uuid'
 import { isFinal } from '../../outbox/delivery'
-import { uuid } from '../../outbox/ids'
-import { claim } from '../../outbox/storage'
-import { fact, factsOf, learn } from '../../outbox/store'
-import { hex, leafHash } from '../../recount/hashes'
+import { claim } from '../../storage/database'
+import { fact, factsOf, learn } from '../../storage/store'
 
 /** What is stored of a ballot and later published; an open one also names the entitlement and its area. */
 type Leaf = { ballot_id: string; choice: string[]; nonce: string; entitlement_id?: string; area_hundredths_m2?: number }

@@ -3,7 +3,7 @@ import { readList, type List } from '../../api/answers'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { Entitlements, VotePage, VoteSummary } from '../../api/types'
-import { account, may } from '../../shell/session'
+import { account, may } from '../../session/session'
 import { keptBallots, sendKept } from './ballots'
 
 export const isOpen = ({ state }: VoteSummary): boolean => ['open', 'extended'].includes(state)

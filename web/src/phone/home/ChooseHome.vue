@@ -2,11 +2,11 @@
 import { computed } from 'vue'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
+import { t } from '../../district/offices/words'
 import { chooseNeighbourhood } from '../../place/chosen'
 import PlaceFinder from '../../place/PlaceFinder.vue'
-import { isOffered, places } from '../../shell/session'
+import { isOffered, places } from '../../session/session'
 import Sheet from '../../ui/Sheet.vue'
-import { t } from './words'
 
 /** Whoever is on no register says where they live; only this phone keeps it. */
 const isOpen = defineModel<boolean>({ required: true })

@@ -1,19 +1,19 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref } from 'vue'
+import Offices from '../../district/offices/Offices.vue'
+import { t } from '../../district/offices/words'
 import { neighbourhood } from '../../place/chosen'
-import { goWith } from '../../shell/prefill'
-import { account, categories, isOffered, places } from '../../shell/session'
+import { goWith } from '../../place/prefill'
+import { account, categories, isOffered, places } from '../../session/session'
 import { words } from '../../words/words'
 import Announced from '../Announced.vue'
 import Frame from '../Frame.vue'
 import { ERRAND } from './errand'
-import Offices from './Offices.vue'
 import Questions from './Questions.vue'
-import { t } from './words'
 
 /** A resident's first page, also for those who are on no register. */
 const Waiting = defineAsyncComponent(() => import('../decide/Waiting.vue'))
-const Watches = defineAsyncComponent(() => import('../care/Watches.vue'))
+const Watches = defineAsyncComponent(() => import('../../care/Watches.vue'))
 const ChooseHome = defineAsyncComponent(() => import('./ChooseHome.vue'))
 
 const isRegistered = computed(() => !!account.value?.community)

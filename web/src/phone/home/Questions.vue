@@ -2,8 +2,8 @@
 import { computed } from 'vue'
 import { readList } from '../../api/answers'
 import { url } from '../../api/routes'
-import { caseTitle } from '../../words/title'
-import { t } from './words'
+import { t } from '../../district/offices/words'
+import { caseTitle } from '../../district/title'
 
 /** One's own reports that wait for an answer or a rating. */
 const LOOKED_AT = 100

@@ -2,8 +2,8 @@
 import { watch } from 'vue'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
+import { unread } from '../../notifications/unread'
 import { words } from '../../words/words'
-import { unread } from './unread'
 
 /** The number on the tab of messages. */
 const MOST = 99

@@ -1,18 +1,18 @@
 <script setup lang="ts">
 import { defineAsyncComponent, ref } from 'vue'
 import { waiting } from '../../outbox/outbox'
-import { isElder, setElder } from '../../shell/elder'
-import { account, may, signOut } from '../../shell/session'
+import { account, may, signOut } from '../../session/session'
+import { isElder, setElder } from '../../ui/elder'
 import Switch from '../../ui/Switch.vue'
 import { inChinese, speak, words } from '../../words/words'
 import Frame from '../Frame.vue'
 import Sessions from './Sessions.vue'
 import { t } from './words'
 
-const WindowLimits = defineAsyncComponent(() => import('../../shell/window/WindowLimits.vue'))
+const WindowLimits = defineAsyncComponent(() => import('../../signin/window/WindowLimits.vue'))
 
-const GuestDeletion = defineAsyncComponent(() => import('../../shell/guest/Deletion.vue'))
-const GuestStanding = defineAsyncComponent(() => import('../../shell/guest/Standing.vue'))
+const GuestDeletion = defineAsyncComponent(() => import('../../signin/guest/Deletion.vue'))
+const GuestStanding = defineAsyncComponent(() => import('../../signin/guest/Standing.vue'))
 
 const safe = ref(false)
 const isStaff = !may('resident')

@@ -2,7 +2,7 @@
 import { read } from '../../api/answers'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
-import { since } from '../../words/time'
+import { since } from '../../time/format'
 import { words } from '../../words/words'
 import { t } from './words'
 

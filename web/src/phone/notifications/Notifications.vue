@@ -1,18 +1,18 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import { attempt, explain } from '../../api/action'
 import { read } from '../../api/answers'
-import { attempt, explain } from '../../api/attempt'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { NotificationSettings } from '../../api/types'
-import { uuid } from '../../outbox/ids'
-import { id } from '../../shell/router'
-import { may } from '../../shell/session'
+import { uuid } from '../../lib/uuid'
+import { adviceFor } from '../../notifications/advice'
+import { t } from '../../notifications/words'
+import { id } from '../../router/router'
+import { may } from '../../session/session'
 import Switch from '../../ui/Switch.vue'
 import { words } from '../../words/words'
 import Frame from '../Frame.vue'
-import { adviceFor } from './advice'
-import { t } from './words'
 
 type Channel = NotificationSettings['channels'][number]
 

@@ -2,8 +2,8 @@
 import { computed } from 'vue'
 import type { OrderView } from '../../api/types'
 import { entries } from '../../outbox/outbox'
-import { since } from '../../words/time'
-import Row from '../Row.vue'
+import { since } from '../../time/format'
+import ListRow from '../../ui/ListRow.vue'
 import { t } from './words'
 
 /** The order that was last completed on this phone: it has left the list, so this says that its result has arrived. */
@@ -23,7 +23,7 @@ const hasComeBack = computed(() =>
 
 <template>
   <ul v-if="last && !hasComeBack">
-    <Row :href="pageOf(last.path)" :title="last.title" :note="`${t.arrived} · ${since(last.keptAt)}`" :state="last.path.endsWith('/parts') ? t.lead : t.check" />
+    <ListRow :href="pageOf(last.path)" :title="last.title" :note="`${t.arrived} · ${since(last.keptAt)}`" :state="last.path.endsWith('/parts') ? t.lead : t.check" />
   </ul>
 </template>
 

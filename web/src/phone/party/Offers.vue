@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import { attempt } from '../../api/action'
 import { read } from '../../api/answers'
-import { attempt } from '../../api/attempt'
+import { take } from '../../api/command'
 import { MakeOfferLimits } from '../../api/lengths'
 import { url, type Body, type Target } from '../../api/routes'
-import { nameOfCode, readNames } from '../../desk/queue/names'
-import { take } from '../../desk/queue/step'
+import { nameOfCode, readNames } from '../../district/names'
+import { dayOf } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
-import { dayOf } from '../../words/time'
 import Frame from '../Frame.vue'
 import { t } from './words'
 

@@ -1,9 +1,9 @@
 <script setup lang="ts">
+import { t } from '../../care/round/words'
 import { Letterhead } from '../../district/lazyLetterhead'
-import { dayOf } from '../../words/time'
+import { dayOf } from '../../time/format'
 import { words } from '../../words/words'
 import { linesOf, type Terms } from './errand'
-import { t } from './words'
 
 /** 授权委托书, as it is printed. */
 defineProps<{ terms: Terms; agent: string; address: string }>()

@@ -1,6 +1,6 @@
 <script setup lang="ts" generic="Value extends string | number">
 import { useId } from 'vue'
-import { t } from './words'
+import { t } from '../../care/round/words'
 
 /** One of a few, or none: a stray tap can be taken back. */
 defineProps<{ values: readonly Value[]; names: Record<Value, string> }>()

@@ -1,17 +1,17 @@
 <script setup lang="ts">
 import { ref, watch } from 'vue'
-import { attempt } from '../../api/attempt'
+import { attempt } from '../../api/action'
+import { take } from '../../api/command'
 import { CorrectEntryLimits } from '../../api/lengths'
 import { isOffline } from '../../api/network'
 import { url } from '../../api/routes'
-import { localDay } from '../../api/time'
 import type { DiaryEntryView } from '../../api/types'
-import { take } from '../../desk/queue/step'
-import { draft } from '../../outbox/draft'
+import Household from '../../care/round/Household.vue'
+import { MET, t } from '../../care/round/words'
+import { draft } from '../../forms/draft'
+import { localDay } from '../../time/clock'
 import Choices from './Choices.vue'
-import Household from './Household.vue'
 import Speaker from './Speaker.vue'
-import { MET, t } from './words'
 
 /** 更正: the household and the text of an entry, what came of the visit, who spoke, its promise, and whether it is confidential. */
 const { entry } = defineProps<{ entry: DiaryEntryView }>()

@@ -1,21 +1,21 @@
 <script setup lang="ts">
 import { shallowRef, watch } from 'vue'
+import { attempt } from '../../api/action'
 import { readList } from '../../api/answers'
-import { attempt } from '../../api/attempt'
 import { Unreachable } from '../../api/call'
 import { download } from '../../api/client'
 import { url } from '../../api/routes'
-import { localDay } from '../../api/time'
 import type { DiaryEntryView } from '../../api/types'
+import Entries from '../../care/round/Entries.vue'
+import { t } from '../../care/round/words'
 import { entries } from '../../outbox/outbox'
+import { storedDiary, storedEntries } from '../../place/offlineLedger'
+import { localDay } from '../../time/clock'
 import Listing from '../../ui/Listing.vue'
 import Frame from '../Frame.vue'
 import Kept from '../Kept.vue'
 import Correction from './Correction.vue'
-import Entries from './Entries.vue'
-import { storedDiary, storedEntries } from './stored'
 import Withdrawal from './Withdrawal.vue'
-import { t } from './words'
 
 const diary = readList('/diary', undefined, { stored: storedDiary })
 const sending = attempt()

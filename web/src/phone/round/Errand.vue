@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { id } from '../../shell/router'
+import { id } from '../../router/router'
 import Frame from '../Frame.vue'
 import ErrandForm from './ErrandForm.vue'
 import TakenErrand from './TakenErrand.vue'

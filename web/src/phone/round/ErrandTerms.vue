@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import type { ErrandVersionView } from '../../api/types'
-import { dayOf } from '../../words/time'
-import { nameOfDweller } from '../care/dwellers'
+import { nameOfDweller } from '../../care/dwellers'
+import { t } from '../../care/round/words'
+import { dayOf } from '../../time/format'
 import type { Known } from './errand'
-import { t } from './words'
 
 /** Who has authorised what, and the papers that were received. */
 defineProps<{ of: Known | ErrandVersionView }>()

@@ -2,15 +2,15 @@
 import { ref } from 'vue'
 import { readList } from '../../api/answers'
 import { url } from '../../api/routes'
+import Household from '../../care/round/Household.vue'
+import { t } from '../../care/round/words'
 import { entries } from '../../outbox/outbox'
+import LinkCard from '../../ui/LinkCard.vue'
 import Listing from '../../ui/Listing.vue'
 import { inWords } from '../../words/words'
-import Item from '../decide/Item.vue'
 import Frame from '../Frame.vue'
 import Kept from '../Kept.vue'
 import { stateOf } from './errand'
-import Household from './Household.vue'
-import { t } from './words'
 
 /** All errands of the last year, with the finished ones; they do not stay on the device. */
 const household = ref<string | null>(null)
@@ -25,7 +25,7 @@ const errands = readList(() => url('/round/errands', { household: household.valu
     <Household v-model="household" :none="t.allHomes" />
     <Listing :reading="errands" :empty="!errands.answer.value?.items.length" :nothing="t.noErrands">
       <ul>
-        <Item
+        <LinkCard
           v-for="each in errands.answer.value?.items"
           :key="each.commitment_id"
           :href="`/errands/${each.commitment_id}`"

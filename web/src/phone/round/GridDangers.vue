@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { readList } from '../../api/answers'
 import { url } from '../../api/routes'
+import { t } from '../../care/round/words'
 import DangerBar from '../../ui/DangerBar.vue'
-import { t } from './words'
 
 /** Leads from a grid worker's first page to the dangers in the grid. */
 const dangers = readList(url('/cases', { live_danger: true })).answer

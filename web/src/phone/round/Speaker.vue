@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed, useId } from 'vue'
 import type { Dweller } from '../../api/types'
-import { nameOfDweller, readDwellers } from '../care/dwellers'
-import { t } from './words'
+import { nameOfDweller, readDwellers } from '../../care/dwellers'
+import { t } from '../../care/round/words'
 
 /** Who spoke at a household. Nobody is chosen in advance: whoever is named can read the entry. `named` may have left since. */
 const { household, named } = defineProps<{

@@ -1,21 +1,21 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import { explain } from '../../api/action'
 import { read } from '../../api/answers'
-import { explain } from '../../api/attempt'
-import { isTooShort } from '../../api/limits'
 import { HandInErrandLimits } from '../../api/lengths'
+import { isTooShort } from '../../api/limits'
 import { url } from '../../api/routes'
-import { draft } from '../../outbox/draft'
+import End from '../../care/round/End.vue'
+import { t } from '../../care/round/words'
+import { draft } from '../../forms/draft'
 import { keep, waiting } from '../../outbox/outbox'
-import { go } from '../../shell/router'
-import { moment } from '../../words/time'
+import { go } from '../../router/router'
+import { moment } from '../../time/format'
 import { inWords, words } from '../../words/words'
 import Authorisation from './Authorisation.vue'
-import End from './End.vue'
 import { stateOf, termsOf, unsentStep, type Known } from './errand'
 import ErrandForm from './ErrandForm.vue'
 import ErrandTerms from './ErrandTerms.vue'
-import { t } from './words'
 
 /** An errand with its next steps, or the record of a finished one. Without a network it is as the day's list has it. */
 const { id } = defineProps<{ id: string }>()

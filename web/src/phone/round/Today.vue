@@ -4,26 +4,26 @@ import { read, readList } from '../../api/answers'
 import { copyOf } from '../../api/copies'
 import { url } from '../../api/routes'
 import type { CommitmentView, Doorsteps } from '../../api/types'
-import { localDay } from '../../api/time'
+import { t } from '../../care/round/words'
+import Watches from '../../care/Watches.vue'
+import { t as care } from '../../care/words'
+import { t as courtyard } from '../../decisions/courtyard/words'
 import { entries, waiting } from '../../outbox/outbox'
-import Restored from '../../shell/restore/Restored.vue'
-import { wide } from '../../shell/router'
-import { may } from '../../shell/session'
+import { wide } from '../../router/router'
+import Restored from '../../session/restore/Restored.vue'
+import { may } from '../../session/session'
+import { localDay } from '../../time/clock'
+import { dayOf } from '../../time/format'
+import LinkCard from '../../ui/LinkCard.vue'
 import Listing from '../../ui/Listing.vue'
-import { dayOf } from '../../words/time'
+import ListRow from '../../ui/ListRow.vue'
 import { inWords, nameOf, words } from '../../words/words'
-import Watches from '../care/Watches.vue'
-import { t as care } from '../care/words'
 import CaseRows from '../CaseRows.vue'
 import CheckRows from '../CheckRows.vue'
 import { keepCases, keepHouseholds } from '../day'
-import Item from '../decide/Item.vue'
 import Frame from '../Frame.vue'
 import Kept from '../Kept.vue'
-import Row from '../Row.vue'
 import { stateOf, unsentStep } from './errand'
-import { t as courtyard } from '../courtyard/words'
-import { t } from './words'
 
 /** What a grid worker has to do today: places to check, households to visit, promises to keep. */
 const checks = may('grid_worker') ? readList(url('/desks/checks', { order: 'due' })) : null
@@ -121,12 +121,12 @@ const addressOf = ({ kind, commitment_id: id, household }: CommitmentView) =>
     <section>
       <h2>{{ t.due }}</h2>
       <ul v-if="promised.length">
-        <Row v-for="each in promised" :key="each.key" :title="each.about" :note="each.note" :state="dayNamed(each.by)" tone="waits" />
+        <ListRow v-for="each in promised" :key="each.key" :title="each.about" :note="each.note" :state="dayNamed(each.by)" tone="waits" />
       </ul>
       <p v-if="promised.length" class="soft">{{ t.opensOnceSent }}</p>
       <Listing :reading="round" :empty="!due.length && !promised.length" :nothing="t.nothingDue">
         <ul>
-          <Item
+          <LinkCard
             v-for="each in due"
             :key="each.commitment_id"
             :href="addressOf(each)"
@@ -142,8 +142,8 @@ const addressOf = ({ kind, commitment_id: id, household }: CommitmentView) =>
     <section v-if="errands.length || taken.length">
       <h2>{{ t.errands }}</h2>
       <ul>
-        <Row v-for="each in taken" :key="each.key" :title="each.about" :note="each.note" :state="each.until" tone="waits" />
-        <Item
+        <ListRow v-for="each in taken" :key="each.key" :title="each.about" :note="each.note" :state="each.until" tone="waits" />
+        <LinkCard
           v-for="each in errands"
           :key="each.commitment_id"
           :href="`/errands/${each.commitment_id}`"

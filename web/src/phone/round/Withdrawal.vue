@@ -1,14 +1,14 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { attempt } from '../../api/attempt'
+import { attempt } from '../../api/action'
+import { take } from '../../api/command'
 import { WithdrawEntryLimits } from '../../api/lengths'
 import { isTooShort } from '../../api/limits'
 import { isOffline } from '../../api/network'
 import { url } from '../../api/routes'
 import type { DiaryEntryView } from '../../api/types'
-import { take } from '../../desk/queue/step'
-import { draft } from '../../outbox/draft'
-import { t } from './words'
+import { t } from '../../care/round/words'
+import { draft } from '../../forms/draft'
 
 /** 撤回: says what follows from withdrawing an entry, and asks for the reason. */
 const { entry } = defineProps<{ entry: DiaryEntryView }>()

@@ -1,10 +1,10 @@
-import { isTooShort } from '../../api/limits'
 import { TakeErrandLimits } from '../../api/lengths'
-import { localDay } from '../../api/time'
+import { isTooShort } from '../../api/limits'
 import type { ErrandView } from '../../api/types'
-import type { Entry } from '../../outbox/store'
-import { dayOf, moment } from '../../words/time'
-import { t } from './words'
+import { t } from '../../care/round/words'
+import type { Entry } from '../../storage/store'
+import { localDay } from '../../time/clock'
+import { dayOf, moment } from '../../time/format'
 
 /** An authorisation as it is typed; papers stand one to a line. */
 export interface Terms {

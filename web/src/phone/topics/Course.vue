@@ -2,8 +2,8 @@
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
 import type { Proceeding, WorkView } from '../../api/types'
-import { dayOf } from '../../words/time'
-import { t } from './words'
+import { t } from '../../decisions/topics/words'
+import { dayOf } from '../../time/format'
 
 /** What has become of a topic: where it was discussed and decided, and how far its work has come. */
 const { topic } = defineProps<{ topic: string }>()

@@ -4,14 +4,14 @@ import { read } from '../../api/answers'
 import { api } from '../../api/client'
 import { url, type Url } from '../../api/routes'
 import type { HearingView } from '../../api/types'
-import { id } from '../../shell/router'
-import { may } from '../../shell/session'
+import { t } from '../../decisions/topics/words'
+import { id } from '../../router/router'
+import { may } from '../../session/session'
+import { moment } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
-import { moment } from '../../words/time'
 import Frame from '../Frame.vue'
 import Opinions from './Opinions.vue'
 import Part from './Part.vue'
-import { t } from './words'
 
 /** One hearing: when and where, what I can do now, what was answered. */
 const of = id.value

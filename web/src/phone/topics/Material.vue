@@ -2,12 +2,12 @@
 import { computed } from 'vue'
 import { url } from '../../api/routes'
 import type { HearingView } from '../../api/types'
-import { draft } from '../../outbox/draft'
+import { t } from '../../decisions/topics/words'
+import { draft } from '../../forms/draft'
+import { unready } from '../../media/photo'
+import Photos from '../../media/Photos.vue'
 import { entries, keep } from '../../outbox/outbox'
-import { unready } from '../../outbox/photo'
-import Photos from '../../ui/Photos.vue'
 import { words } from '../../words/words'
-import { t } from './words'
 
 /** 提交材料: photos of a written statement or of documents. They are kept and sent like those of a report. */
 const props = defineProps<{ hearing: HearingView }>()

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import type { OpinionView } from '../../api/types'
-import { t } from './words'
+import { t } from '../../decisions/topics/words'
 
 /** Every opinion with its answer; one's own is marked. */
 defineProps<{ opinions: OpinionView[]; seat: number | null }>()

@@ -3,9 +3,9 @@ import { computed, ref } from 'vue'
 import { SignMinutesLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { HearingView, RegisterForHearing, Registrations, RegistrationView } from '../../api/types'
-import { useSteps } from './steps'
+import { t } from '../../decisions/topics/words'
+import { useSteps } from '../../forms/steps'
 import Material from './Material.vue'
-import { t } from './words'
 
 /** What a resident can do at a hearing now: sign up, come, speak, hand something in, sign. */
 const props = defineProps<{

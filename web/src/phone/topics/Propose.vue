@@ -1,13 +1,13 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { isTooShort } from '../../api/limits'
 import { RaiseTopicLimits } from '../../api/lengths'
+import { isTooShort } from '../../api/limits'
 import type { SubjectView } from '../../api/types'
-import { draft } from '../../outbox/draft'
+import { t } from '../../decisions/topics/words'
+import { draft } from '../../forms/draft'
 import { keep } from '../../outbox/outbox'
-import { go } from '../../shell/router'
+import { go } from '../../router/router'
 import { nameOf } from '../../words/words'
-import { t } from './words'
 
 /** A resident proposes what the community should decide. It is kept and sent like a report. */
 defineProps<{ subjects: SubjectView[] }>()

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { read } from '../../api/answers'
 import { url } from '../../api/routes'
-import { t } from './words'
+import { t } from '../../decisions/topics/words'
 
 /** The button that withdraws a topic. Only whoever raised the topic sees it. */
 const props = defineProps<{ topicId: string; busy: boolean }>()

@@ -1,0 +1,26 @@
+/** Connects the offline features that depend on pages: downloading the day's work, and placing emergencies. */
+import { watch } from 'vue'
+import { eraseExpiredCopies } from '../api/copies'
+import { setPlaceGuesser } from '../outbox/delivery'
+import { wide } from '../router/router'
+import { account, may } from '../session/session'
+
+/** Lets the open page load first. */
+const DOWNLOAD_DELAY_MS = 3000
+
+/** Download the day's work to the phone of field staff, whichever page they open. */
+function downloadDaysWork(): void {
+  if (may('grid_worker') || (may('department') && !wide.matches))
+    import('../phone/day').then(({ keepDay }) => keepDay(may('grid_worker'))).catch(() => {})
+}
+
+const scheduleDownload = () => setTimeout(downloadDaysWork, DOWNLOAD_DELAY_MS)
+
+watch(account, scheduleDownload)
+addEventListener('online', scheduleDownload)
+// A phone's page stays open for days.
+document.addEventListener('visibilitychange', () => {
+  if (document.visibilityState === 'visible') void eraseExpiredCopies().then(downloadDaysWork)
+})
+
+setPlaceGuesser(async report => (await import('../place/guess')).guessedPlace(report))

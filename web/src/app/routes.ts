@@ -1,0 +1,93 @@
+import { computed, type Component } from 'vue'
+import { hasDesk, lazyPage, parts, wide, type Page } from '../router/router'
+
+/** The addresses of the phone; `:id` stands for one thing's id. A page's code is fetched when it is first opened. */
+const PHONE: Record<string, Page> = {
+  '/': () => import('../pages/Home.vue'),
+  '/report': () => import('../phone/Report.vue'),
+  '/reports/:id': () => import('../phone/Report.vue'),
+  '/records': () => import('../phone/Records.vue'),
+  '/cases': () => import('../pages/Cases.vue'),
+  '/cases/:id': () => import('../pages/CasePage.vue'),
+  '/checks': () => import('../phone/Checks.vue'),
+  '/today': () => import('../phone/round/Today.vue'),
+  '/diary': () => import('../phone/round/Diary.vue'),
+  '/diary/:id': () => import('../phone/round/Entry.vue'),
+  '/errands': () => import('../phone/round/Errands.vue'),
+  '/errands/:id': () => import('../phone/round/Errand.vue'),
+  '/watches': () => import('../phone/care/WatchPage.vue'),
+  '/watches/:id': () => import('../phone/care/AgreeWatch.vue'),
+  '/orders': () => import('../phone/Orders.vue'),
+  '/orders/:id': () => import('../pages/OrderPage.vue'),
+  '/messages': () => import('../pages/Messages.vue'),
+  '/decide': () => import('../phone/decide/Decide.vue'),
+  '/votes/:id': () => import('../phone/decide/Vote.vue'),
+  '/topics/:id': () => import('../phone/topics/Topic.vue'),
+  '/hearings/:id': () => import('../phone/topics/Hearing.vue'),
+  '/me': () => import('../phone/me/Me.vue'),
+  '/notifications': () => import('../phone/notifications/Notifications.vue'),
+  '/notifications/:id': () => import('../phone/notifications/Notifications.vue'),
+  '/data': () => import('../phone/data/OwnData.vue'),
+}
+/** One page that knows the addresses of all desks, so that no phone loads their names. */
+const desk: Page = () => import('../pages/Desk.vue')
+const nearby: Page = () => import('../phone/nearby/Page.vue')
+const PAGES: Record<string, Page> = {
+  ...PHONE,
+  '/volunteers': () => import('../phone/care/Volunteers.vue'),
+  '/certificate/:id': () => import('../phone/care/Certificate.vue'),
+  '/courtyard/:id': () => import('../phone/courtyard/Courtyard.vue'),
+  '/party': () => import('../phone/party/Offers.vue'),
+  '/earlier': () => import('../pages/Earlier.vue'),
+  '/follow': () => import('../pages/Follow.vue'),
+  '/near': () => import('../phone/care/Near.vue'),
+  '/nearby': nearby,
+  '/nearby/:id': nearby,
+  '/cards': () => import('../phone/care/Cards.vue'),
+  '/card/:id': () => import('../phone/care/Card.vue'),
+  '/desk': desk,
+  '/desk/:id': desk,
+  '/people': desk,
+  '/reference': desk,
+  '/accounts': desk,
+  '/cockpit': desk,
+  '/cockpit/:id': desk,
+  '/security': () => import('../desk/accounts/Security.vue'),
+  '/invitation': () => import('../desk/accounts/Invitation.vue'),
+  '/second-factor': () => import('../desk/accounts/SecondFactor.vue'),
+  '/signed-in': () => import('../desk/accounts/SignedIn.vue'),
+  '/recount': () => import('../decisions/recount/Recount.vue'),
+  '/recount/:id': () => import('../decisions/recount/Recount.vue'),
+}
+/** What staff with a desk see at the phone's addresses if the window is wide enough. */
+const WIDE: Record<string, Page> = { '/': desk }
+/** What somebody opens who cannot sign in yet, or does not have to. */
+const FOR_ANYBODY = [
+  'invitation',
+  'second-factor',
+  'signed-in',
+  'recount',
+  'near',
+  'nearby',
+  'card',
+  'follow',
+  'earlier',
+]
+
+const components = new Map<Page, Component>()
+
+/** The component of the address; an unknown address is the first page. */
+export const page = computed(() => {
+  const known = parts.value.length > 2 ? `/${parts.value[1]}/:id` : `/${parts.value[1] ?? ''}`
+  const name = PAGES[known] ? known : '/'
+  const load = (hasDesk.value && wide.matches && WIDE[name]) || PAGES[name]!
+  if (!components.has(load)) components.set(load, lazyPage(load))
+  return components.get(load)!
+})
+
+export const isForAnybody = computed(() => FOR_ANYBODY.includes(parts.value[1] ?? ''))
+
+/** Fetch the code of the phone's pages soon, where no service worker keeps it for the time without a network. */
+export function loadAll(): void {
+  setTimeout(() => Object.values(PHONE).forEach(load => void load().catch(() => {})), 2000)
+}

@@ -1,0 +1,50 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { isAddress } from '../../place/address'
+import { readHomes } from '../../place/offlineLedger'
+import Finder from '../../ui/Finder.vue'
+import Sheet from '../../ui/Sheet.vue'
+import { nameOf, words } from '../../words/words'
+import { t } from './words'
+
+/** One of the households that somebody looks after; all are at hand without a network. `none` names the choice of none. */
+const props = defineProps<{ none?: string; label?: string }>()
+const household = defineModel<string | null>({ required: true })
+
+const homes = readHomes()
+const isChoosing = ref(false)
+const home = computed(() => homes.answer.value?.items.find(({ code }) => code === household.value))
+const items = computed(() => [
+  ...(props.none ? [{ key: '', name: props.none, hint: '' }] : []),
+  ...(homes.answer.value?.items ?? []).map(each => ({ key: each.code, name: nameOf(each), hint: '' })),
+])
+
+function choose({ key }: { key: string }) {
+  household.value = key || null
+  isChoosing.value = false
+}
+</script>
+
+<template>
+  <div v-if="homes.answer.value?.items.length" class="field">
+    <p class="label">{{ label ?? t.home }}</p>
+    <button type="button" class="button" @click="isChoosing = true">{{ nameOf(home) || t.chooseHome }}</button>
+    <Sheet v-model="isChoosing" :title="t.chooseHome"><Finder :items="items" :label="words.search" :way="{ finds: isAddress, hint: t.findHomeHow }" @chosen="choose" /></Sheet>
+  </div>
+  <p v-else-if="homes.answer.value || homes.problem.value" class="card" role="status">{{ homes.answer.value ? t.noHomes : t.homesLater }}</p>
+  <div v-else class="field">
+    <p class="label">{{ label ?? t.home }}</p>
+    <p class="soft">{{ words.loading }}</p>
+  </div>
+</template>
+
+<style scoped>
+.field > .button {
+  justify-content: space-between;
+  width: 100%;
+  font-weight: 400;
+}
+.field > .button::after {
+  content: '›';
+}
+</style>

@@ -1,0 +1,303 @@
+<script setup lang="ts">
+import { computed, defineAsyncComponent, ref, shallowReactive, shallowRef, watch } from 'vue'
+import { attempt } from '../../api/action'
+import { read, refreshAll } from '../../api/answers'
+import { api } from '../../api/client'
+import { url } from '../../api/routes'
+import type { OpenDanger } from '../../api/types'
+import { inOneLanguage } from '../../district/title'
+import { uuid } from '../../lib/uuid'
+import { isFinal } from '../../outbox/delivery'
+import { wide } from '../../router/router'
+import { since } from '../../time/format'
+import { ticking } from '../../time/ticking'
+import KeyCap from '../../ui/KeyCap.vue'
+import { useKeys } from '../../ui/keys'
+import Sheet from '../../ui/Sheet.vue'
+import { named } from '../../words/words'
+import RescuerPhone from '../danger/RescuerPhone.vue'
+import { usePause } from './pause'
+import { t } from './words'
+
+/**
+ * The dangers that no dispatcher has answered, one at a time, and first that of a case which is `chosen` on the page.
+ * The others are quoted below it. With `only`, that of one case, and without keys.
+ */
+const props = defineProps<{ only?: string; chosen?: string[] }>()
+const emit = defineEmits<{ answered: [caseId: string]; asks: [isAsking: boolean] }>()
+
+const Flood = defineAsyncComponent(() => import('./Flood.vue'))
+const Group = defineAsyncComponent(() => import('./Group.vue'))
+const CallInDanger = defineAsyncComponent(() => import('../centre/CallInDanger.vue'))
+
+const NOTICE_MS = 15_000
+const QUOTED = 30
+const UNCLASSIFIED = ['reported', 'awaiting_reporter']
+
+const reading = read(() => '/desks/dangers', { isPrivate: true })
+const answered = shallowReactive(new Map<string, number>())
+const unanswered = computed(() =>
+  (reading.answer.value?.items ?? []).filter(
+    each => each.version > (answered.get(each.case_id) ?? 0) && (props.only ?? each.case_id) === each.case_id,
+  ),
+)
+const flood = computed(() => unanswered.value.filter(each => each.beyond_limit && !props.only))
+const open = computed(() => unanswered.value.filter(each => !flood.value.includes(each)))
+/** The one to which the dispatcher has leafed, until another case is chosen. */
+const leafedTo = ref('')
+watch(
+  () => props.chosen?.join(),
+  () => (leafedTo.value = ''),
+)
+/** A danger that arrives never takes the place of one that is being read. */
+const first = computed<(typeof open.value)[number] | undefined>(
+  shown =>
+    open.value.find(each => each.case_id === leafedTo.value) ??
+    open.value.find(each => props.chosen?.includes(each.case_id)) ??
+    open.value.find(each => each.case_id === shown?.case_id) ??
+    open.value[0],
+)
+const leaf = () => (leafedTo.value = open.value[(open.value.indexOf(first.value!) + 1) % open.value.length]!.case_id)
+/** With which answer each was first listed: added words can make a new danger of an old report. */
+const arrivals = shallowRef(new Map<string, number>())
+let listings = 0
+watch(reading.answer, answer => {
+  listings += 1
+  arrivals.value = new Map(answer?.items.map(({ case_id: id }) => [id, arrivals.value.get(id) ?? listings]))
+})
+const arrivalOf = (danger: OpenDanger): number => arrivals.value.get(danger.case_id) ?? 0
+const newestFirst = (one: OpenDanger, other: OpenDanger): number =>
+  arrivalOf(other) - arrivalOf(one) || Date.parse(other.reported_at) - Date.parse(one.reported_at)
+const certainFirst = (one: OpenDanger, other: OpenDanger): number =>
+  Number(!!other.certain) - Number(!!one.certain) || newestFirst(one, other)
+const others = computed(() => open.value.filter(each => each !== first.value).sort(certainFirst))
+const rescuerOf = ({ moves_to: movesTo, lead }: OpenDanger): string => movesTo ?? lead ?? ''
+const titleOf = ({ certain, status }: OpenDanger): string =>
+  certain === false ? t.possible : status === 'suspected' ? t.suspected : t.title
+const alike = computed(() =>
+  open.value.filter(
+    each => each.words && each.words === first.value?.words && each.community === first.value.community,
+  ),
+)
+/** Those that were alike when the dialog opened: one that arrives later must not be answered unread. */
+const group = shallowRef<OpenDanger[]>()
+const isOfAnother = computed(() => !!props.chosen?.length && !props.chosen.includes(first.value?.case_id ?? ''))
+/** A dismissal that may be a slip of the finger, or meant for the chosen case, waits to be repeated. A confirmation is never asked about. */
+const isDoubted = ref(false)
+watch([() => first.value?.case_id, () => props.chosen?.join()], () => (isDoubted.value = false))
+const quote = ({ text }: OpenDanger): string => (text.length > QUOTED ? `${text.slice(0, QUOTED)}…` : text || t.noWords)
+/** Answered dangers stay in their group's list, and later answers no longer name their places. */
+const names = shallowRef(reading.answer.value?.names)
+watch(reading.answer, answer => (names.value = { ...names.value, ...answer?.names }))
+const nameOf = (code: string): string => named(names.value, code)
+
+const { isPaused, pause } = usePause()
+watch(
+  () => first.value?.case_id,
+  id => {
+    pause()
+    emit('asks', !!id)
+  },
+  { immediate: true },
+)
+
+// On a phone the box is taller than what is left of it on the screen: no danger's buttons may show without its text.
+const box = ref<HTMLElement>()
+watch(
+  () => first.value?.case_id,
+  id => {
+    if (!box.value) return
+    const { top, bottom } = box.value.getBoundingClientRect()
+    if (top < 0 && (bottom > 0 || id === leafedTo.value)) box.value.scrollIntoView()
+  },
+  { flush: 'post' },
+)
+
+const clock = ticking()
+
+const standing = computed(() => {
+  const { status, state, lead, moves_to: movesTo, confirms_at: at, rescue_id: rescue } = first.value!
+  if (lead && !movesTo && (rescue || !UNCLASSIFIED.includes(state))) return t.isWith(nameOf(lead))
+  const leftS = at ? Math.max(0, Math.round((Date.parse(at) - clock.value) / 1000)) : null
+  const next = movesTo ? t.movesTo(nameOf(movesTo)) : lead ? t.goesTo(nameOf(lead)) : t.needsCategory
+  return [
+    status === 'alerted' && t.workerKnows,
+    next,
+    leftS !== null && t.confirmsIn(Math.floor(leftS / 60), leftS % 60),
+  ]
+    .filter(Boolean)
+    .join(' ')
+})
+
+/** The text, split around the words by which it was recognised. */
+const pieces = computed(() => {
+  const [text, words] = [inOneLanguage(first.value!.text), first.value!.words]
+  const at = words ? text.indexOf(words) : -1
+  return at < 0 ? [text, '', ''] : [text.slice(0, at), words!, text.slice(at + words!.length)]
+})
+
+const sending = attempt()
+const isHeld = computed(() => sending.busy || isPaused.value)
+const lastDecision = shallowRef<{ danger: OpenDanger; isConfirmed: boolean; isChange: boolean }>()
+// After a failure the line stays: it has the only button with which to try again.
+watch([lastDecision, () => sending.fault || sending.busy], ([, isUnsettled], _before, onCleanup) => {
+  if (isUnsettled) return
+  const timer = setTimeout(() => (lastDecision.value = undefined), NOTICE_MS)
+  onCleanup(() => clearTimeout(timer))
+})
+
+function markAnswered(danger: OpenDanger) {
+  answered.set(danger.case_id, danger.version)
+  emit('answered', danger.case_id)
+}
+
+function adviseCalling(error: unknown) {
+  if (!isFinal(error)) sending.fault += ` ${t.callInstead}`
+}
+
+function answer(danger: OpenDanger, isConfirmed: boolean, isChange = false) {
+  void sending.run(async () => {
+    try {
+      await api.post(url(`/cases/{case_id}/danger/${isConfirmed ? 'confirmation' : 'dismissal'}`, danger), {
+        key: uuid(),
+        body: {},
+      })
+      markAnswered(danger)
+      lastDecision.value = { danger, isConfirmed, isChange }
+    } finally {
+      refreshAll()
+    }
+  }, adviseCalling)
+}
+
+const confirm = () => answer(first.value!, true)
+
+function dismiss() {
+  if (!(isOfAnother.value || props.only || !wide.matches) || isDoubted.value) return answer(first.value!, false)
+  isDoubted.value = true
+  pause()
+}
+
+const byKey = (does: () => void) => () => first.value && !isPaused.value && does()
+if (!props.only) {
+  useKeys([
+    { keys: ['y'], name: () => t.confirm, does: byKey(confirm) },
+    { keys: ['f'], name: () => t.dismiss, does: byKey(dismiss) },
+  ])
+}
+</script>
+
+<template>
+  <div class="dangers">
+    <section v-if="first" ref="box" :aria-label="t.title" :data-danger="first.case_id">
+      <div class="about">
+        <div role="status"><h2>{{ titleOf(first) }}<template v-if="first.rule"> · {{ first.rule }}</template><small v-if="open.length > 1">{{ t.more(open.length - 1) }}</small></h2></div>
+        <template v-if="!only">
+          <p class="text" tabindex="0">{{ pieces[0] }}<mark v-if="pieces[1]">{{ pieces[1] }}</mark>{{ pieces[2] }}<template v-if="!first.text">{{ t.noWords }}</template></p>
+          <p>{{ [first.number, nameOf(first.community), nameOf(first.grid), first.address, since(Date.parse(first.reported_at))].filter(Boolean).join(' · ') }} · <a :href="`/cases/${first.case_id}`">{{ t.openCase }}</a></p>
+        </template>
+        <p><b v-if="first.denied">{{ t.denied }}</b> {{ standing }} <RescuerPhone v-if="rescuerOf(first)" :department="rescuerOf(first)" :community="first.community" :name="nameOf(rescuerOf(first))" /> <b v-if="first.withheld">{{ t.withheld }}</b></p>
+        <CallInDanger v-if="!only" :key="first.case_id" :of="first.case_id" :anonymous="!!first.anonymous" />
+      </div>
+      <div class="answers">
+        <button type="button" class="button main" :disabled="isHeld" @click="confirm">{{ t.confirm }} <KeyCap v-if="!only" of="y" /></button>
+        <button type="button" class="button" :disabled="isHeld || isDoubted" @click="dismiss">{{ t.dismiss }} <KeyCap v-if="!only" of="f" /></button>
+        <button v-if="alike.length > 1" type="button" class="button" @click="group = alike">{{ t.together(alike.length) }}</button>
+        <button v-if="open.length > 1" type="button" class="button plain" @click="leaf">{{ t.next }}</button>
+      </div>
+      <p v-if="isDoubted" class="which" role="alert">
+        {{ isOfAnother ? t.whichOne(quote(first)) : t.areYouSure }}
+        <button type="button" class="button" :disabled="isHeld" @click="dismiss">{{ t.thisOne }} <KeyCap v-if="!only" of="f" /></button>
+        <button type="button" class="button plain" @click="isDoubted = false">{{ t.leaveIt }}</button>
+      </p>
+      <p v-else-if="chosen?.length" class="which">{{ isOfAnother ? t.ofAnother : t.ofChosen }}</p>
+    </section>
+    <!-- The key scrolls the list back to its top when a new one arrives. -->
+    <div v-if="first && others.length" :key="others[0]!.case_id" class="other-dangers" role="group" :aria-label="t.more(others.length)">
+      <p v-for="each in others" :key="each.case_id">
+        <span :id="`danger-${each.case_id}`"><mark v-if="certainFirst(each, first) < 0">{{ t.newer }}</mark> {{ [quote(each), each.certain === false && t.possible, each.rule, nameOf(each.grid), since(Date.parse(each.reported_at))].filter(Boolean).join(' · ') }}</span>
+        <button type="button" class="button plain" :aria-describedby="`danger-${each.case_id}`" @click="leafedTo = each.case_id">{{ t.showThis }}</button>
+      </p>
+    </div>
+    <Sheet v-if="!only && (first || group)" :model-value="!!group" :title="t.together(group?.length ?? 0)" @update:model-value="group = undefined">
+      <Group v-if="group" :dangers="group" :open="open" :name-of="nameOf" @answered="markAnswered" />
+    </Sheet>
+    <div v-if="flood.length"><Flood :dangers="flood" :name-of="nameOf" /></div>
+    <p v-if="sending.fault" class="fault line" role="alert">{{ sending.fault }}</p>
+    <p v-if="lastDecision" class="line" role="status">
+      {{ (lastDecision.isConfirmed ? t.confirmed : t.dismissed)(lastDecision.danger.number) }}
+      <a v-if="!only" :href="`/cases/${lastDecision.danger.case_id}`">{{ t.quoted(quote(lastDecision.danger)) }}</a>
+      <RescuerPhone v-if="!only && lastDecision.isConfirmed && rescuerOf(lastDecision.danger)" :department="rescuerOf(lastDecision.danger)" :community="lastDecision.danger.community" :name="nameOf(rescuerOf(lastDecision.danger))" />
+      <a v-if="lastDecision.isChange || (!lastDecision.isConfirmed && !UNCLASSIFIED.includes(lastDecision.danger.state))" :href="`/cases/${lastDecision.danger.case_id}`">{{ t.checkDepartment }}</a>
+      <button v-if="!lastDecision.isChange" type="button" class="button plain" :disabled="isPaused" @click="answer(lastDecision.danger, !lastDecision.isConfirmed, true)">{{ lastDecision.isConfirmed ? t.dismissInstead : t.confirmInstead }}</button>
+    </p>
+  </div>
+</template>
+
+<style scoped>
+.dangers:empty {
+  display: none;
+}
+.dangers > section {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: var(--gap-3) var(--gap-6);
+  padding: var(--gap-3) var(--gap-4);
+  border-left: 6px solid var(--seal);
+  background: var(--seal-pale);
+}
+.other-dangers {
+  max-height: 7rem;
+  padding-inline: var(--gap-4);
+  overflow: auto;
+  border-top: 1px solid var(--seal);
+  border-left: 6px solid var(--seal);
+  background: var(--seal-pale);
+  overflow-wrap: anywhere;
+}
+.about {
+  display: grid;
+  flex: 1 1 16rem;
+  gap: var(--gap-1);
+  min-width: 0;
+}
+h2 {
+  color: var(--seal);
+}
+h2 small {
+  margin-left: var(--gap-3);
+  font-size: var(--size-s);
+}
+.text {
+  max-height: 4.8em;
+  overflow: auto;
+  font-size: var(--size-l);
+  overflow-wrap: anywhere;
+}
+mark {
+  background: var(--seal);
+  color: var(--paper);
+}
+a {
+  text-decoration: underline;
+}
+.answers {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--gap-2);
+}
+.which {
+  flex-basis: 100%;
+  color: var(--seal);
+  font-weight: 650;
+}
+.line a,
+.which .button {
+  margin-left: var(--gap-2);
+}
+.line {
+  padding: var(--gap-1) var(--gap-4);
+  border-bottom: 1px solid var(--line);
+}
+</style>

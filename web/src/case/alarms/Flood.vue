@@ -1,0 +1,91 @@
+<script setup lang="ts">
+import { computed, ref, watch } from 'vue'
+import { attempt } from '../../api/action'
+import { refreshAll } from '../../api/answers'
+import { api } from '../../api/client'
+import { url } from '../../api/routes'
+import type { OpenDanger } from '../../api/types'
+import { uuid } from '../../lib/uuid'
+import { usePause } from './pause'
+import { t } from './words'
+
+/** The dangers that guests have sent beyond the day's limit, with those of the same words and grid in one line. */
+const props = defineProps<{ dangers: OpenDanger[]; nameOf: (code: string) => string }>()
+
+const groups = computed(() => {
+  const alike = new Map<string, OpenDanger[]>()
+  for (const each of props.dangers) {
+    const key = [each.grid, each.text.replace(/\d+/g, '')].join()
+    alike.set(key, [...(alike.get(key) ?? []), each])
+  }
+  // What stands alone is likeliest to be real.
+  return [...alike.values()].sort((a, b) => a.length - b.length)
+})
+const sending = attempt()
+const dismissed = ref(0)
+const { isPaused, pause } = usePause()
+// The next line moves up to where the answered one stood.
+watch(
+  () => props.dangers.length,
+  (now, before) => now < before && pause(),
+)
+
+const answer = (dangers: OpenDanger[], step: 'confirmation' | 'dismissal') =>
+  sending.run(async () => {
+    dismissed.value = 0
+    try {
+      for (const each of dangers) {
+        await api.post(url(`/cases/{case_id}/danger/${step}`, each), { key: uuid(), body: {} })
+        if (step === 'dismissal') dismissed.value += 1
+      }
+    } finally {
+      refreshAll()
+    }
+  })
+</script>
+
+<template>
+  <section class="flood" :aria-label="t.flood">
+    <h2>{{ t.flood }} · {{ dangers.length }}</h2>
+    <p>{{ t.floodHow }}</p>
+    <ul>
+      <li v-for="group in groups" :key="group[0]!.case_id">
+        <a :href="`/cases/${group[0]!.case_id}`">{{ group[0]!.text || t.noWords }}</a>
+        <span>{{ nameOf(group[0]!.grid) }} {{ group[0]!.address }} · {{ t.reports(group.length) }}</span>
+        <button type="button" class="button" :disabled="sending.busy || isPaused" @click="answer(group.slice(0, 1), 'confirmation')">{{ t.confirm }}</button>
+        <button type="button" class="button" :disabled="sending.busy || isPaused" @click="answer(group, 'dismissal')">{{ t.dismiss }}</button>
+      </li>
+    </ul>
+    <button v-if="groups.length > 1" type="button" class="button" :disabled="sending.busy || isPaused" @click="answer(dangers, 'dismissal')">{{ t.dismissAll }}</button>
+    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-else-if="dismissed" role="status">{{ t.dismissedSome(dismissed) }}</p>
+  </section>
+</template>
+
+<style scoped>
+.flood {
+  display: grid;
+  justify-items: start;
+  gap: var(--gap-2);
+  padding: var(--gap-3) var(--gap-4);
+  border-left: 6px solid var(--lantern);
+  background: var(--lantern-pale);
+}
+ul {
+  width: 100%;
+  max-height: 12rem;
+  overflow: auto;
+}
+li {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: var(--gap-2);
+  padding-block: var(--gap-1);
+}
+a {
+  flex: 1 1 12rem;
+  overflow-wrap: anywhere;
+  text-decoration: underline;
+}
+</style>

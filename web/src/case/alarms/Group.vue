@@ -1,0 +1,99 @@
+<script setup lang="ts">
+import { computed, ref, shallowReactive } from 'vue'
+import { attempt, explain } from '../../api/action'
+import { refreshAll } from '../../api/answers'
+import { api } from '../../api/client'
+import { url } from '../../api/routes'
+import type { OpenDanger } from '../../api/types'
+import { uuid } from '../../lib/uuid'
+import { isFinal } from '../../outbox/delivery'
+import { t } from './words'
+
+/** Dangers that are read and answered together. One that has left `open` was answered elsewhere, and that answer stands. */
+const props = defineProps<{ dangers: OpenDanger[]; open: OpenDanger[]; nameOf: (code: string) => string }>()
+const emit = defineEmits<{ answered: [danger: OpenDanger] }>()
+
+// Where the grid worker has been alerted, it is more than a suspicion: the dispatcher has to tick it herself.
+const ticked = ref(props.dangers.filter(each => each.status === 'suspected').map(each => each.case_id))
+/** Whether each that was answered here is confirmed. */
+const answers = shallowReactive(new Map<string, boolean>())
+const waits = ({ case_id: id }: OpenDanger): boolean => !answers.has(id) && props.open.some(each => each.case_id === id)
+const isOurs = (danger: OpenDanger): boolean => waits(danger) || answers.has(danger.case_id)
+const chosen = computed(() => props.dangers.filter(each => waits(each) && ticked.value.includes(each.case_id)))
+const sending = attempt()
+const faults = shallowReactive(new Map<string, string>())
+const left = computed(() => props.dangers.filter(waits).length)
+/** The dialog covers these, and some may have come since it opened. */
+const unlisted = computed(
+  () => props.open.filter(({ case_id: id }) => !props.dangers.some(each => each.case_id === id)).length,
+)
+
+/** Send one answer, and return whether its outcome is known. */
+async function send(danger: OpenDanger, isConfirmed: boolean, key: string): Promise<boolean> {
+  const step = isConfirmed ? 'confirmation' : 'dismissal'
+  try {
+    await api.post(url(`/cases/{case_id}/danger/${step}`, danger), { key, body: {} })
+    faults.delete(danger.case_id)
+    answers.set(danger.case_id, isConfirmed)
+    emit('answered', danger)
+    return true
+  } catch (error) {
+    faults.set(danger.case_id, explain(error))
+    return isFinal(error)
+  }
+}
+
+const answer = (dangers: OpenDanger[], isConfirmed: boolean) =>
+  sending.run(async () => {
+    const unsure = new Map<OpenDanger, string>()
+    for (const each of dangers) {
+      const key = uuid()
+      if (isOurs(each) && !(await send(each, isConfirmed, key))) unsure.set(each, key)
+    }
+    // Only now, so that one slow case does not hold up the others twice.
+    for (const [each, key] of unsure) if (isOurs(each)) await send(each, isConfirmed, key)
+    refreshAll()
+  })
+</script>
+
+<template>
+  <div class="stack">
+    <p>{{ t.togetherHow }}</p>
+    <ul>
+      <li v-for="each in dangers" :key="each.case_id">
+        <label>
+          <input v-if="waits(each)" v-model="ticked" type="checkbox" :value="each.case_id">
+          <span>
+            {{ each.text }}
+            <small class="soft">{{ nameOf(each.grid) }} {{ each.address }} <b v-if="each.status === 'alerted'">{{ t.workerKnows }}</b> <b v-if="each.withheld">{{ t.withheld }}</b></small>
+            <b v-if="answers.has(each.case_id)" role="status">{{ (answers.get(each.case_id) ? t.confirmed : t.dismissed)(each.number) }}</b>
+            <a v-else-if="!waits(each)" :href="`/cases/${each.case_id}`">{{ t.answeredElsewhere }}</a>
+            <small v-if="faults.has(each.case_id)" class="fault" role="alert">{{ t.notThrough(faults.get(each.case_id)!) }}</small>
+          </span>
+        </label>
+        <button v-if="answers.has(each.case_id)" type="button" class="button plain" :disabled="sending.busy" @click="answer([each], !answers.get(each.case_id))">{{ answers.get(each.case_id) ? t.dismissInstead : t.confirmInstead }}</button>
+      </li>
+    </ul>
+    <p v-if="left && !sending.busy && (answers.size || faults.size)" class="fault" role="status">{{ t.stillWaiting(left) }}</p>
+    <p v-if="unlisted" class="fault" role="status">{{ t.notListed(unlisted) }}</p>
+    <template v-if="chosen.length">
+      <button type="button" class="button main" :disabled="sending.busy" @click="answer(chosen, true)">{{ t.confirm }} · {{ t.reports(chosen.length) }}</button>
+      <button type="button" class="button" :disabled="sending.busy" @click="answer(chosen, false)">{{ t.dismiss }} · {{ t.reports(chosen.length) }}</button>
+    </template>
+  </div>
+</template>
+
+<style scoped>
+li,
+label {
+  display: flex;
+  flex: 1;
+  align-items: center;
+  gap: var(--gap-2);
+  padding-block: var(--gap-1);
+  overflow-wrap: anywhere;
+}
+small {
+  display: block;
+}
+</style>

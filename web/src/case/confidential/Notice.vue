@@ -1,0 +1,39 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { allows } from '../../api/steps'
+import type { CaseView } from '../../api/types'
+import { t } from './words'
+
+/** That a case is confidential, and what others read in place of its report. */
+const props = defineProps<{ view: CaseView }>()
+const isComplaint = computed(() => props.view.restriction?.procedure === 'complaint')
+</script>
+
+<template>
+  <section class="confidential" :aria-label="t.confidential">
+    <p><strong>{{ isComplaint ? t.complaint : t.confidential }}</strong> {{ view.withheld ? t.withheld : isComplaint ? t.complaintReaders : t.readers }}</p>
+    <p v-if="isComplaint && allows(view, 'classify')">{{ t.staysComplaint }}</p>
+    <div v-if="view.redaction">
+      <p class="soft">{{ isComplaint ? t.complaintRedaction : t.redaction }}</p>
+      <p class="redaction">{{ view.redaction.text }}</p>
+      <p class="soft">{{ t.passedOn(!!view.redaction.place, view.redaction.files?.length ?? 0) }}</p>
+    </div>
+    <p v-else-if="!view.withheld">{{ t.noRedaction }}</p>
+    <slot />
+  </section>
+</template>
+
+<style scoped>
+.confidential {
+  display: grid;
+  justify-items: start;
+  gap: var(--gap-2);
+  padding: var(--gap-3) var(--gap-4);
+  border-radius: var(--round);
+  background: var(--river-pale);
+}
+.redaction {
+  overflow-wrap: anywhere;
+  white-space: pre-wrap;
+}
+</style>

@@ -1,0 +1,18 @@
+<script setup lang="ts">
+import { computed, ref, watch } from 'vue'
+import Emergency from '../ui/Emergency.vue'
+import { adviceFor } from './advice'
+import { t } from './words'
+
+/** What to do and whom to ring, as soon as the text of an unsent report names a danger. */
+const props = defineProps<{ text: string }>()
+const advice = computed(() => adviceFor(props.text))
+const emit = defineEmits<{ warns: [isShown: boolean] }>()
+watch(advice, given => emit('warns', !!given), { immediate: true })
+const box = ref<HTMLElement>()
+watch(box, shown => shown?.scrollIntoView({ block: 'nearest' }), { flush: 'post' })
+</script>
+
+<template>
+  <div v-if="advice" ref="box"><Emergency :advice="advice" :reason="t.callFirst" /></div>
+</template>

@@ -1,0 +1,56 @@
+<script setup lang="ts">
+import { computed, ref, shallowRef, watchEffect } from 'vue'
+import { read } from '../../api/answers'
+import { url } from '../../api/routes'
+import type { ConsultationView } from '../../api/types'
+import { useSteps } from '../../forms/steps'
+import Households from '../../place/Households.vue'
+import type { Home } from '../../place/place'
+import { nameOf } from '../../words/words'
+import { readOwnPlaces } from './buildings'
+import { t } from './words'
+
+/** Staff enter what a household has said at its door. */
+const props = defineProps<{ consultation: ConsultationView }>()
+const emit = defineEmits<{ entered: [] }>()
+const { buildings } = readOwnPlaces()
+const answers = read(() => url('/consultations/{consultation_id}/answers', props.consultation), { isPrivate: true })
+const building = ref('')
+const home = shallowRef<Home | null>(null)
+const { act, sending } = useSteps(() => void answers.refresh().then(() => emit('entered')))
+
+watchEffect(() => {
+  const codes = props.consultation.places.flatMap(({ code, successors = [] }) => [code, ...successors])
+  building.value ||= buildings.value.find(each => codes.includes(each.code) || codes.includes(each.parent!))?.code ?? ''
+})
+const earlier = computed(() => answers.answer.value?.items.find(({ household }) => household === home.value?.code))
+const enter = (option: number | null) =>
+  act(url('/consultations/{consultation_id}/door-answers', props.consultation), { household: home.value!.code, option })
+
+function next() {
+  home.value = null
+  sending.fault = ''
+}
+</script>
+
+<template>
+  <section class="card" :aria-label="t.door">
+    <h3>{{ t.door }}</h3>
+    <template v-if="home">
+      <p><strong>{{ nameOf(home) }}</strong></p>
+      <p v-if="earlier" role="status">{{ earlier.at_door ? t.entered(consultation.options[earlier.option!]!.text) : t.itself }}</p>
+      <template v-if="!earlier || earlier.at_door">
+        <button v-for="(each, at) in consultation.options" :key="at" type="button" class="button" :disabled="sending.busy" @click="enter(at)">{{ each.text }}</button>
+        <button v-if="earlier" type="button" class="button plain" :disabled="sending.busy" @click="enter(null)">{{ t.takeBack }}</button>
+      </template>
+      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <button type="button" class="button main" @click="next">{{ t.next }}</button>
+    </template>
+    <template v-else>
+      <label class="field"><span class="label">{{ t.building }}</span>
+        <select v-model="building" class="input"><option v-for="each in buildings" :key="each.code" :value="each.code">{{ nameOf(each) }}</option></select>
+      </label>
+      <Households v-if="building" :key="building" :building="building" @chosen="home = $event" />
+    </template>
+  </section>
+</template>

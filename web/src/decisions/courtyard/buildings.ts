@@ -1,0 +1,16 @@
+import { computed } from 'vue'
+import { read } from '../../api/answers'
+import { url } from '../../api/routes'
+import { account, isOffered, places } from '../../session/session'
+
+/** Read the grids and buildings of one's own community. */
+export function readOwnPlaces() {
+  const all = read(() => url('/reference/places', { tier: 'building' }))
+  const grids = computed(() =>
+    places.value.filter(each => each.tier === 'grid' && each.parent === account.value?.community && isOffered(each)),
+  )
+  const buildings = computed(
+    () => all.answer.value?.items.filter(({ parent }) => grids.value.some(({ code }) => code === parent)) ?? [],
+  )
+  return { grids, buildings }
+}

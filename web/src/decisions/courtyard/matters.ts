@@ -1,0 +1,39 @@
+import { computed } from 'vue'
+import { readList } from '../../api/answers'
+import { url } from '../../api/routes'
+import type { ConsultationView, SmallHearingView } from '../../api/types'
+import { account } from '../../session/session'
+import { t } from './words'
+
+/** Read the consultations and small hearings of one's community as one list, newest first. */
+export function readMatters() {
+  const community = account.value?.community
+  const consultations = readList(url('/consultations', { community }))
+  const hearings = readList(url('/small-hearings', { community }))
+  const both = [consultations, hearings]
+  const matters = computed(() =>
+    [
+      ...(consultations.answer.value?.items ?? []).map(view => ({
+        id: view.consultation_id,
+        at: view.asked_at,
+        kind: t.consultation,
+        view,
+      })),
+      ...(hearings.answer.value?.items ?? []).map(view => ({
+        id: view.small_hearing_id,
+        at: view.announced_at,
+        kind: t.hearing,
+        view,
+      })),
+    ].sort((one, other) => other.at.localeCompare(one.at)),
+  )
+  const reading = {
+    ...consultations,
+    hasMore: (): boolean => both.some(each => each.hasMore()),
+    more: (): void => both.forEach(each => each.hasMore() && each.more()),
+  }
+  return { matters, reading, refresh: () => Promise.all(both.map(each => each.refresh())) }
+}
+
+export const isConsultation = (matter: ConsultationView | SmallHearingView): matter is ConsultationView =>
+  'options' in matter

@@ -1,0 +1,11 @@
+<script setup lang="ts">
+import type { VoteView } from '../../api/types'
+import { supportNeeded, turnoutNeeded } from './wording'
+
+/** How many must take part and agree, until a vote has its result. */
+defineProps<{ vote: VoteView }>()
+</script>
+
+<template>
+  <p v-if="vote.rule_data && !vote.outcome && !vote.void_reason">{{ turnoutNeeded(vote.rule_data, vote.roll_kind, vote.roll?.count) }} {{ supportNeeded(vote.rule_data, vote.roll_kind) }}</p>
+</template>

@@ -1,0 +1,80 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import type { VoteView } from '../../api/types'
+import { countOf, lines, sentences, sequel, verdict, type Count } from './wording'
+import { t } from './words'
+
+/** A vote's count in words and bars, and the counts that it has replaced. A count without effect has no bars. */
+const props = defineProps<{ vote: VoteView; count: Count }>()
+const hasEffect = computed(() => props.count.outcome.valid && !props.vote.void_reason)
+const replaced = computed(() =>
+  (props.vote.corrections ?? []).flatMap(({ count, reason }) => {
+    const then = countOf(count)
+    return then ? { reason, sentence: t.before(lines(props.vote, then), verdict(props.vote, then)) } : []
+  }),
+)
+</script>
+
+<template>
+  <div class="result">
+    <p v-if="vote.void_reason" class="fault">{{ t.isVoid }} {{ vote.void_reason }}</p>
+    <p class="verdict">{{ verdict(vote, count) }}</p>
+    <p v-for="each in sentences(vote, count)" :key="each">{{ each }}</p>
+    <p v-if="!count.outcome.valid">{{ vote.candidates.length ? t.electsNobody : t.decidesNothing }}</p>
+    <ul>
+      <li v-for="({ name, ballots, mark }, at) in lines(vote, count)" :key="at" :class="{ ruled: !hasEffect }">
+        <span>{{ name }} <b v-if="mark">{{ mark }}</b></span>
+        <strong>{{ t.ballots(ballots) }}</strong>
+        <progress v-if="hasEffect" :value="ballots" :max="count.totals.ballots || 1" aria-hidden="true" />
+      </li>
+    </ul>
+    <p v-if="sequel(vote)">{{ sequel(vote) }}</p>
+    <p v-for="({ sentence, reason }, at) in replaced" :key="at" class="soft">{{ sentence }} {{ reason }}</p>
+  </div>
+</template>
+
+<style scoped>
+.result,
+ul {
+  display: grid;
+  gap: var(--gap-2);
+  overflow-wrap: anywhere;
+}
+.verdict {
+  font-size: 1.3em;
+  font-weight: 700;
+}
+li {
+  display: grid;
+  gap: 0 var(--gap-3);
+  grid-template-columns: 1fr auto;
+  break-inside: avoid;
+}
+.ruled {
+  border-bottom: 1px solid var(--line);
+}
+b {
+  color: var(--river);
+}
+progress {
+  width: 100%;
+  grid-column: 1 / -1;
+  accent-color: var(--river);
+}
+@media print {
+  .result,
+  ul {
+    gap: 1mm;
+    line-height: 1.3;
+  }
+  .verdict {
+    font-size: 1.1em;
+  }
+  ul {
+    font-size: 12pt;
+  }
+  progress {
+    height: 2mm;
+  }
+}
+</style>

@@ -1,0 +1,189 @@
+<script setup lang="ts">
+import { computed, ref, watch } from 'vue'
+import { api } from '../../api/client'
+import { url } from '../../api/routes'
+import type { AccountEntry, StaffAccount } from '../../api/types'
+import { moment } from '../../time/format'
+import Sheet from '../../ui/Sheet.vue'
+import { words } from '../../words/words'
+import { t } from '../words'
+import AccountEmail from './AccountEmail.vue'
+import Appoint from './Appoint.vue'
+import CloseAccount from './CloseAccount.vue'
+import Reset from './Reset.vue'
+import { periodOf, placeOf, rolesOf, staff } from './staff'
+
+/** One person's account: where they work, what was done, and what can be done now. */
+const props = defineProps<{ account: StaffAccount }>()
+const emit = defineEmits<{ changed: [] }>()
+
+const SHEETS = {
+  change: () => t.change,
+  email: () => t.alertEmail,
+  reset: () => (isInvited.value ? t.inviteAgain : t.resetPassword),
+  close: () => t.closeAccount,
+}
+const open = ref<keyof typeof SHEETS | ''>('')
+const entries = ref<AccountEntry[]>([])
+const isInvited = computed(() => props.account.state === 'invited')
+const nameOf = (id: string | null | undefined) =>
+  id === 'system' ? t.system : (staff.value?.find(each => each.account_id === id)?.display_name ?? '')
+
+watch(
+  () => props.account,
+  async ({ account_id: id }) => {
+    const history = await api.get(url('/accounts/{account_id}/history', { account_id: id })).catch(() => null)
+    if (history) entries.value = history.items
+  },
+  { immediate: true },
+)
+
+function done() {
+  open.value = ''
+  emit('changed')
+}
+</script>
+
+<template>
+  <article>
+    <header>
+      <h2>{{ account.display_name }}</h2>
+      <p class="soft">{{ account.login }} · <span :class="account.state">{{ t.states[account.state] }}</span></p>
+      <p v-if="account.state !== 'closed'" class="soft">
+        {{ account.second_factor ? t.withSecondFactor : t.withoutSecondFactor }}<template v-if="!isInvited && !account.signed_in"> · {{ t.neverSignedIn }}</template>
+      </p>
+      <p v-if="isInvited" class="mail" :class="account.mail">
+        {{ account.mail ? t.mail[account.mail] : t.handedOver }}
+        <button v-if="account.mail" type="button" class="button plain" @click="open = 'reset'">{{ t.inviteAgain }}</button>
+      </p>
+    </header>
+
+    <section v-if="account.state !== 'closed'" class="now">
+      <button type="button" class="button" @click="open = 'change'">{{ t.change }}</button>
+      <button type="button" class="button" @click="open = 'email'">{{ t.alertEmail }}</button>
+      <button type="button" class="button" @click="open = 'reset'">{{ isInvited ? t.inviteAgain : t.resetPassword }}</button>
+      <button type="button" class="button end" @click="open = 'close'">{{ t.closeAccount }}</button>
+    </section>
+
+    <section class="facts">
+      <h3>{{ t.appointments }}</h3>
+      <ul>
+        <li v-for="(each, index) in account.appointments" :key="index">
+          <strong>{{ rolesOf(each.roles) }}</strong>
+          <span>{{ placeOf(each) || t.district }}</span>
+          <span class="soft">{{ periodOf(each) }}</span>
+        </li>
+      </ul>
+      <template v-if="entries.length">
+        <h3>{{ t.history }}</h3>
+        <ol>
+          <li v-for="(each, index) in entries" :key="index">
+            <span>{{ t.actions[each.action] }}<template v-if="nameOf(each.other)">{{ words.colon }}{{ nameOf(each.other) }}</template></span>
+            <span class="soft">{{ nameOf(each.by) }}</span>
+            <time class="soft" :datetime="each.at">{{ moment(each.at) }}</time>
+          </li>
+        </ol>
+      </template>
+    </section>
+
+    <Sheet :model-value="!!open" :title="open ? SHEETS[open]() : ''" @update:model-value="open = ''">
+      <Appoint v-if="open === 'change'" :account="account" @done="done" />
+      <AccountEmail v-else-if="open === 'email'" :account="account" @done="done" />
+      <Reset v-else-if="open === 'reset'" :account="account" @changed="emit('changed')" @done="open = ''" />
+      <CloseAccount v-else-if="open === 'close'" :account="account" @done="done" />
+    </Sheet>
+    <span class="unseen">{{ words.qiaotou }}</span>
+  </article>
+</template>
+
+<style scoped>
+article {
+  display: grid;
+  gap: var(--gap-6);
+  padding: 0 var(--gap-4) var(--gap-8);
+}
+h2 {
+  font-size: var(--size-xl);
+}
+h3 {
+  margin: 0 0 var(--gap-2);
+  font-size: var(--size-m);
+}
+.invited {
+  color: var(--lantern);
+  font-weight: 600;
+}
+.mail {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  justify-content: space-between;
+  margin-top: var(--gap-3);
+  padding: var(--gap-2) var(--gap-4);
+  border-radius: var(--round);
+  background: var(--sunk);
+}
+.mail.failed,
+.mail.unknown {
+  background: var(--lantern-pale);
+  color: var(--lantern);
+}
+.mail .button {
+  padding: 0;
+}
+.now {
+  display: grid;
+  gap: var(--gap-2);
+}
+.end {
+  color: var(--seal);
+}
+.facts ul,
+.facts ol {
+  margin-bottom: var(--gap-6);
+  border-bottom: 1px solid var(--line);
+}
+.facts li {
+  display: grid;
+  align-items: baseline;
+  padding: var(--gap-3) 0;
+  border-top: 1px solid var(--line);
+  gap: 0 var(--gap-4);
+  grid-template-columns: 1fr auto;
+}
+.facts ul .soft {
+  grid-column: 1 / -1;
+}
+.facts time {
+  grid-column: 1 / -1;
+  font-variant-numeric: tabular-nums;
+}
+@media (min-width: 60rem) {
+  article {
+    max-width: 62rem;
+    margin: 0 auto;
+    padding: var(--gap-8);
+    gap: var(--gap-6) var(--gap-12);
+    grid-template-columns: 1fr 14rem;
+  }
+  header {
+    grid-column: 1 / -1;
+  }
+  .now {
+    align-content: start;
+    grid-column: 2;
+    grid-row: 2;
+  }
+  .facts {
+    grid-column: 1;
+    grid-row: 2;
+  }
+  .facts li {
+    grid-template-columns: 12rem 1fr auto;
+  }
+  .facts ul .soft,
+  .facts time {
+    grid-column: auto;
+  }
+}
+</style>

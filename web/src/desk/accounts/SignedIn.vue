@@ -1,0 +1,57 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { attempt } from '../../api/action'
+import { Problem } from '../../api/call'
+import { api } from '../../api/client'
+import { ProviderAnswerLimits } from '../../api/lengths'
+import { go, path } from '../../router/router'
+import { deviceName } from '../../session/device'
+import { enter } from '../../session/session'
+import { words } from '../../words/words'
+import { t } from '../words'
+import StandalonePage from './StandalonePage.vue'
+
+/** The identity provider leads back here. Its answer counts once, so it does not stay in the address. */
+const query = new URLSearchParams(location.search)
+const answer = { authorization_code: query.get('code') ?? '', state: query.get('state') ?? '' }
+history.replaceState(null, '', location.pathname)
+
+const code = ref('')
+const needsCode = ref(false)
+const sending = attempt()
+
+async function finish() {
+  await sending.run(
+    async () => {
+      const body = { ...answer, code: code.value || null, device: deviceName() }
+      await enter((await api.post('/sessions/provider/accept', { body })).account)
+      if (path.value === '/signed-in') go('/')
+    },
+    error => {
+      const refused = error instanceof Problem ? error.code : ''
+      if (refused === 'second_factor_needed') go('/second-factor')
+      else if (refused === 'code_needed') needsCode.value = true
+      else return
+      sending.fault = ''
+    },
+  )
+}
+if (answer.authorization_code) void finish()
+else sending.fault = t.notSignedIn
+</script>
+
+<template>
+  <StandalonePage :title="words.signIn">
+    <form v-if="needsCode" @submit.prevent="finish">
+      <div class="field">
+        <label for="code">{{ t.enterCode }}</label>
+        <input id="code" v-model="code" class="input" autocomplete="one-time-code" autocapitalize="characters" v-bind="ProviderAnswerLimits.code" required autofocus>
+      </div>
+      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <button class="button main" :disabled="sending.busy">{{ words.signIn }}</button>
+    </form>
+    <p v-else-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <p v-else role="status">{{ t.signingIn }}</p>
+    <a v-if="sending.fault || needsCode" href="/">{{ t.backToSignIn }}</a>
+  </StandalonePage>
+</template>

@@ -1,0 +1,160 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { readNames } from '../../district/names'
+import { wide } from '../../router/router'
+import { may } from '../../session/session'
+import Listing from '../../ui/Listing.vue'
+import { dark } from '../../ui/theme'
+import Frame from '../Frame.vue'
+import { plus } from '../report/period'
+import Dangers from './Dangers.vue'
+import Days from './Days.vue'
+import District from './District.vue'
+import Grids from './Grids.vue'
+import GridTable from './GridTable.vue'
+import Months from './Months.vue'
+import Moved from './Moved.vue'
+import Needs from './Needs.vue'
+import { clock, dayOf, most, readMap, readOverview } from './overview'
+import Rates from './Rates.vue'
+import Steps from './Steps.vue'
+import Views from './Views.vue'
+import { t } from './words'
+
+/** 驾驶舱: how the district stands now. Every number opens its cases and says how it is counted. */
+const ROWS = 5
+const HOLDERS = 5
+const { reading, overview, steps, late, today } = readOverview()
+const { outlines, isInvented, hasNone } = readMap()
+const hasDutyList = may('inspector') || may('operator') || may('dispatcher')
+void readNames()
+
+const busiest = computed(() => most(overview.value?.communities ?? [], 'open', ROWS).map(({ group }) => group))
+</script>
+
+<template>
+  <Frame :title="t.title">
+    <div class="cockpit">
+      <header>
+        <Views />
+        <p v-if="overview" class="soft" role="status">{{ t.asOf(clock(overview.at)) }}</p>
+        <div class="ways">
+          <button type="button" class="button plain" :aria-pressed="dark" @click="dark = !dark">{{ t.night }}</button>
+          <a v-if="hasDutyList" href="/desk/duty-list" class="button plain">{{ t.dutyList }}</a>
+          <a href="/cockpit/wall" class="button">{{ t.wall }}</a>
+        </div>
+      </header>
+      <Listing :reading="reading" :empty="false" nothing="">
+        <template v-if="overview">
+          <Dangers v-if="overview.dangers?.length" :dangers="overview.dangers" class="whole" />
+          <Steps :steps="steps" class="card whole" />
+          <div class="side">
+            <Needs :overview="overview" :late="late" :today="today" :most="HOLDERS" class="card" />
+            <Days :days="overview.days" class="card" />
+          </div>
+          <section v-if="hasNone" class="card wide">
+            <h2>{{ t.grids }}</h2>
+            <Grids :overview="overview" :communities="busiest" />
+            <p class="soft">{{ t.busiest }} · {{ t.gridsHow }} · {{ t.completionHow }}</p>
+          </section>
+          <section v-else class="card wide map">
+            <h2>{{ t.grids }}</h2>
+            <District v-if="outlines" :overview="overview" :outlines="outlines" />
+            <details :open="wide.matches">
+              <summary>{{ t.asTable }}</summary>
+              <div><GridTable :overview="overview" /></div>
+            </details>
+            <p class="soft">{{ wide.matches ? t.mapHow : t.gridsHow }}<template v-if="isInvented"> · {{ t.invented }}</template></p>
+          </section>
+          <Rates :overview="overview" of="communities" class="card half" />
+          <Rates :overview="overview" of="departments" class="card half" />
+          <p class="soft whole">{{ t.ratesHow(dayOf(overview.since), dayOf(plus(overview.until, -1))) }}</p>
+          <section class="card half"><Months :months="overview.months" /></section>
+          <section class="card half"><h2>{{ t.moved }}</h2><Moved :moved="overview.moved" /></section>
+        </template>
+      </Listing>
+    </div>
+  </Frame>
+</template>
+
+<style scoped>
+.cockpit {
+  display: grid;
+  gap: var(--gap-4);
+  max-width: 90rem;
+  margin: 0 auto;
+  padding: var(--gap-4) var(--gap-4) var(--gap-12);
+  grid-template-columns: minmax(0, 1fr);
+}
+.card {
+  align-content: start;
+}
+.side {
+  display: grid;
+  gap: var(--gap-4);
+  grid-template-rows: auto 1fr;
+}
+header {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: baseline;
+  gap: var(--gap-4);
+}
+.ways {
+  display: flex;
+  flex-wrap: wrap;
+  margin-left: auto;
+}
+[aria-pressed='true'] {
+  background: var(--river-pale);
+}
+.map h2 {
+  margin: 0;
+}
+summary {
+  padding: var(--gap-2) 0;
+  color: var(--river);
+  cursor: pointer;
+}
+@media (min-width: 60rem) {
+  .cockpit {
+    grid-template-columns: repeat(6, minmax(0, 1fr));
+  }
+  header,
+  .whole {
+    grid-column: 1 / -1;
+  }
+  .side {
+    grid-column: span 2;
+  }
+  .card.wide {
+    grid-column: span 4;
+  }
+  .card.half {
+    grid-column: span 3;
+  }
+  .card.whole {
+    grid-column: 1 / -1;
+  }
+  .map {
+    gap: var(--gap-2) var(--gap-6);
+    grid-template-columns: minmax(0, 1fr) 17rem;
+  }
+  .map > h2,
+  .map > p {
+    grid-column: 1 / -1;
+  }
+  /* The table is as high as the map, and scrolls. */
+  .map > details {
+    position: relative;
+  }
+  .map > details > div {
+    position: absolute;
+    overflow-y: auto;
+    inset: 0;
+  }
+  .map summary {
+    display: none;
+  }
+}
+</style>

@@ -1,0 +1,68 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { read } from '../../../api/answers'
+import { url } from '../../../api/routes'
+import { readNames } from '../../../district/names'
+import { useChoice } from '../../../router/choice'
+import { may } from '../../../session/session'
+import Listing from '../../../ui/Listing.vue'
+import Panes from '../../Panes.vue'
+import Rows, { type Row } from '../../Rows.vue'
+import Views from '../Views.vue'
+import Problem from './Problem.vue'
+import { countsOf, nameOfProblem } from './summary'
+import { t } from './words'
+
+/** 反复出现的问题: groups of cases about one matter at one place. */
+const PAGE = 20
+const { chosen, choose } = useChoice()
+const view = ref<keyof typeof t.views>('largest')
+const offset = ref(0)
+// Counting all problems is too costly to repeat whenever a case changes.
+const found = read(() => url('/recurring-problems', { view: view.value, limit: PAGE, offset: offset.value }), {
+  isPrivate: true,
+  isPushed: true,
+})
+void readNames()
+
+const rows = computed<Row[]>(() =>
+  (found.answer.value?.items ?? []).map(each => ({
+    key: each.problem_id,
+    name: nameOfProblem(each),
+    hint: countsOf(each),
+    state: each.status ? t.steps[each.status] : '',
+    waits: each.status === 'referred',
+  })),
+)
+
+function changed(id: string) {
+  choose(id)
+  void found.refresh()
+}
+</script>
+
+<template>
+  <Panes :title="t.title" :chosen="!!chosen" @back="choose('')">
+    <template #list>
+      <div class="head">
+        <Views v-if="!may('committee')" />
+        <select v-model="view" class="input" :aria-label="t.show" @change="offset = 0">
+          <option v-for="(name, key) in t.views" :key="key" :value="key">{{ name }}</option>
+        </select>
+      </div>
+      <Listing :reading="found" :empty="!rows.length" :nothing="t.none"><Rows :rows="rows" :chosen="chosen" @choose="choose" /></Listing>
+      <button v-if="offset" type="button" class="button plain" @click="offset -= PAGE">{{ t.previous }}</button>
+      <button v-if="found.answer.value?.more" type="button" class="button plain" @click="offset += PAGE">{{ t.next }}</button>
+    </template>
+    <Problem v-if="chosen" :id="chosen" :key="chosen" @changed="changed" />
+    <p v-else class="aside">{{ t.how }}</p>
+  </Panes>
+</template>
+
+<style scoped>
+.head {
+  display: grid;
+  gap: var(--gap-3);
+  padding: var(--gap-4);
+}
+</style>

@@ -1,0 +1,14 @@
+<script setup lang="ts">
+import { t } from '../../../decisions/assembly/words'
+import Register from './Register.vue'
+
+/** The register of representatives on a page of its own. */
+</script>
+
+<template>
+  <article class="stack">
+    <h2>{{ t.register }}</h2>
+    <p class="soft">{{ t.registerHow }}</p>
+    <Register />
+  </article>
+</template>

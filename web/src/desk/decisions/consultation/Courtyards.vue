@@ -1,0 +1,52 @@
+<script setup lang="ts">
+import { computed, watchEffect } from 'vue'
+import { readMatters } from '../../../decisions/courtyard/matters'
+import { t as shared } from '../../../decisions/courtyard/words'
+import { useChoice } from '../../../router/choice'
+import { date } from '../../../time/times'
+import Listing from '../../../ui/Listing.vue'
+import Panes from '../../Panes.vue'
+import Rows from '../../Rows.vue'
+import Begin from './Begin.vue'
+import Detail from './Detail.vue'
+import { t } from './words'
+
+/** The committee's consultations and small hearings. */
+const { chosen, choose } = useChoice()
+const { matters, reading, refresh } = readMatters()
+const rows = computed(() =>
+  matters.value.map(({ id, at, kind, view }) => ({
+    key: id,
+    name: view.title,
+    hint: `${kind} · ${date(at)}`,
+    state: shared.states[view.state],
+    waits: view.state === 'announced',
+  })),
+)
+const isNew = computed(() => ['ask', 'announce'].includes(chosen.value))
+const matter = computed(() => matters.value.find(({ id }) => id === chosen.value))
+watchEffect(() => void (chosen.value && !isNew.value && !matter.value && reading.hasMore() && reading.more()))
+</script>
+
+<template>
+  <Panes :title="shared.title" :chosen="!!chosen" @back="choose('')">
+    <template #list>
+      <div class="tools">
+        <button type="button" class="button" @click="choose('ask')">{{ t.ask }}</button>
+        <button type="button" class="button" @click="choose('announce')">{{ t.announce }}</button>
+      </div>
+      <Listing :reading="reading" :empty="!rows.length" :nothing="shared.nothing"><Rows v-if="rows.length" :rows="rows" :chosen="chosen" @choose="choose" /></Listing>
+    </template>
+    <Begin v-if="isNew" :key="`new ${chosen}`" class="courtyard" :is-hearing="chosen === 'announce'" @done="id => refresh().then(() => choose(id))" />
+    <Detail v-else-if="matter" :id="matter.id" :key="matter.id" class="courtyard" :matter="matter.view" @changed="refresh" />
+    <p v-else class="aside">{{ t.choose }}</p>
+  </Panes>
+</template>
+
+<style scoped>
+.courtyard {
+  max-width: 44rem;
+  margin: 0 auto;
+  padding: var(--gap-6);
+}
+</style>

@@ -1,0 +1,80 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import type { ConsultationView, SmallHearingView } from '../../../api/types'
+import Door from '../../../decisions/courtyard/Door.vue'
+import { isConsultation } from '../../../decisions/courtyard/matters'
+import Summary from '../../../decisions/courtyard/Summary.vue'
+import { t as shared } from '../../../decisions/courtyard/words'
+import DistrictPhones from '../../../district/DistrictPhones.vue'
+import Letterhead from '../../../district/Letterhead.vue'
+import Closing from '../../../print/Closing.vue'
+import PrintOut from '../../../print/PrintOut.vue'
+import { categories } from '../../../session/session'
+import { nameOf } from '../../../words/words'
+import Correct from './Correct.vue'
+import Record from './Record.vue'
+import { t } from './words'
+
+/** A consultation or a small hearing as its committee sees it: the link, the print-outs, and what can be done. */
+const props = defineProps<{ id: string; matter: ConsultationView | SmallHearingView }>()
+const emit = defineEmits<{ changed: [] }>()
+type Step = 'record' | 'door' | 'correct' | 'end' | 'cancel'
+const step = ref<Step | ''>('')
+const steps = computed(
+  (): Partial<{ [Name in Step]: string }> =>
+    ({
+      open: { door: shared.door, correct: t.correct, end: t.end, cancel: t.cancel },
+      closed: { correct: t.correct, cancel: t.cancel },
+      announced: { record: t.record, correct: t.correctNotice, cancel: t.cancel },
+      recorded: { record: t.correctRecord, correct: t.correctNotice },
+      cancelled: {},
+    })[props.matter.state],
+)
+/** A passer-by reads the public page without signing in; only an answer needs an account. */
+const page = computed(() => `/public/${isConsultation(props.matter) ? 'consultations' : 'small-hearings'}/${props.id}`)
+const path = computed(() => (isConsultation(props.matter) ? `/courtyard/${props.id}` : page.value))
+const link = computed(() => location.origin + path.value)
+const sheets = computed(() => [
+  ...(['open', 'announced'].includes(props.matter.state) ? [{ label: t.printNotice, isPoster: true }] : []),
+  ...(props.matter.state === 'announced' ? [] : [{ label: t.printResult, isPoster: false }]),
+])
+
+const categoryOf = (code: string): string => nameOf(categories.value.find(each => each.code === code))
+
+function finish() {
+  step.value = ''
+  emit('changed')
+}
+</script>
+
+<template>
+  <article class="stack">
+    <Summary :matter="matter" />
+    <section v-if="!isConsultation(matter) && matter.work.length" class="stack">
+      <p v-for="each in matter.work" :key="each.case_id"><a :href="`/cases/${each.case_id}`">{{ t.caseOfWork(each.number ?? '', categoryOf(each.category)) }}</a></p>
+      <p class="soft">{{ t.wrongWork }} <DistrictPhones /></p>
+    </section>
+    <label class="field"><span class="label">{{ t.link }}</span><input class="input" readonly :value="link" @focus="($event.target as HTMLInputElement).select()"></label>
+    <div class="buttons">
+      <PrintOut v-for="{ label, isPoster } in sheets" :key="label" :label="label" :numbered="!isPoster">
+        <section>
+          <Letterhead />
+          <Summary :matter="matter" :is-poster="isPoster" />
+          <Closing :to="isPoster ? path : page" :community="matter.community">{{ isPoster && isConsultation(matter) ? t.scan : t.follow }}</Closing>
+        </section>
+      </PrintOut>
+      <button v-for="(name, each) in steps" :key="each" type="button" class="button" :aria-expanded="step === each" @click="step = step === each ? '' : each">{{ name }}</button>
+    </div>
+    <Record v-if="step === 'record' && !isConsultation(matter)" :hearing="matter" @done="finish" />
+    <Door v-else-if="step === 'door' && isConsultation(matter)" :consultation="matter" @entered="emit('changed')" />
+    <Correct v-else-if="step === 'correct' || step === 'end' || step === 'cancel'" :key="step" :matter="matter" :step="step" @done="finish" />
+  </article>
+</template>
+
+<style scoped>
+.buttons {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--gap-2);
+}
+</style>

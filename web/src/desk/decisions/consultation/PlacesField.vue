@@ -1,0 +1,24 @@
+<script setup lang="ts">
+import { computed, useId } from 'vue'
+import type { SmallHearingView } from '../../../api/types'
+import { readOwnPlaces } from '../../../decisions/courtyard/buildings'
+import { t } from '../../../decisions/courtyard/words'
+import { account, places } from '../../../session/session'
+import PickField from '../../../steps/PickField.vue'
+import { nameOf } from '../../../words/words'
+
+/** Whom a small matter concerns. `earlier` may hold doorways, which are not offered otherwise. */
+const props = defineProps<{ earlier?: SmallHearingView['places'] }>()
+const chosen = defineModel<string[]>({ required: true })
+const id = useId()
+const { grids, buildings } = readOwnPlaces()
+const offered = computed(() => {
+  const community = places.value.filter(({ code }) => code === account.value?.community)
+  const all = [...(props.earlier ?? []), ...buildings.value, ...grids.value, ...community]
+  return [...new Map(all.map(each => [each.code, { key: each.code, name: nameOf(each), hint: '' }])).values()]
+})
+</script>
+
+<template>
+  <div class="field"><label :for="id">{{ t.concerned }}</label><PickField :id="id" v-model="chosen" :items="offered" :label="t.concerned" several /></div>
+</template>

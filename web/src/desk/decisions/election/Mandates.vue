@@ -1,0 +1,100 @@
+<script setup lang="ts">
+import { computed, reactive, ref } from 'vue'
+import { attempt } from '../../../api/action'
+import { read } from '../../../api/answers'
+import { url } from '../../../api/routes'
+import type { VoteView } from '../../../api/types'
+import Letterhead from '../../../district/Letterhead.vue'
+import PrintOut from '../../../print/PrintOut.vue'
+import { hashOf } from '../papers/scans'
+import './election.css'
+import { take } from '../../../api/command'
+import ElectorField from './ElectorField.vue'
+import type { Elector } from './electors'
+import { takesMandates } from './mandates'
+import { t } from './words'
+
+/** 委托投票: the list, and the forms that record a written mandate and take one back. */
+const props = defineProps<{ vote: VoteView }>()
+const emit = defineEmits<{ changed: [] }>()
+
+const SIDES = ['giver', 'holder'] as const
+const found = read(() => url('/votes/{vote_id}/mandates', { vote_id: props.vote.vote_id }))
+const mayGive = computed(() => takesMandates(props.vote))
+const picked = reactive<Record<(typeof SIDES)[number], Elector | null>>({ giver: null, holder: null })
+const scan = ref<HTMLInputElement>()
+const sending = attempt()
+
+async function changed() {
+  await found.refresh()
+  emit('changed')
+}
+
+function give() {
+  const { giver, holder } = picked
+  if (!giver || !holder) return void (sending.fault = t.pickBoth)
+  void sending.run(async () => {
+    const file = scan.value!.files?.[0]
+    await take(url('/votes/{vote_id}/mandates', props.vote), {
+      giver: giver.account,
+      holder: holder.account,
+      giver_name: giver.name,
+      holder_name: holder.name,
+      ...(file && { sha256: await hashOf(file) }),
+    })
+    ;[picked.giver, picked.holder, scan.value!.value] = [null, null, '']
+    await changed()
+  })
+}
+
+const revoke = ({ account, name }: Elector) =>
+  confirm(t.reallyRevoke(name)) &&
+  sending.run(async () => {
+    await take(url('/votes/{vote_id}/mandates/revocations', props.vote), { giver: account })
+    await changed()
+  })
+</script>
+
+<template>
+  <section class="election" :aria-label="t.mandates">
+    <ul v-if="found.answer.value?.items.length" class="people">
+      <li v-for="({ giver, holder }, place) in found.answer.value.items" :key="place">{{ t.mandate(giver, holder) }}</li>
+    </ul>
+    <p v-else class="soft">{{ t.noMandates }}</p>
+    <form v-if="mayGive" class="election" novalidate @submit.prevent="give">
+      <p class="soft">{{ t.mandateHow }}</p>
+      <template v-for="side in SIDES" :key="side">
+        <p v-if="picked[side]" class="beside">
+          <span>{{ t.sides[side] }}</span><strong>{{ picked[side].name }}</strong><span class="soft">{{ picked[side].home }}</span>
+          <button type="button" class="button plain last" @click="picked[side] = null">{{ t.pickAgain }}</button>
+        </p>
+        <ElectorField v-else :roll-id="vote.roll!.roll_id" :label="t.sides[side]" :reason="t.reasons.mandate" @pick="picked[side] = $event" />
+      </template>
+      <label class="asked">{{ t.scan }}<input ref="scan" type="file"></label>
+      <div class="beside">
+        <button class="button" :disabled="sending.busy">{{ t.give }}</button>
+        <PrintOut :label="t.printMandate">
+          <section>
+            <Letterhead />
+            <h1>{{ t.mandateForm }}</h1>
+            <p>{{ t.mandateText(vote.title) }}</p>
+            <table>
+              <thead><tr><td /><th v-for="each in t.mandateColumns" :key="each">{{ each }}</th></tr></thead>
+              <tbody><tr v-for="side in SIDES" :key="side" class="signed"><th>{{ t.sides[side] }}</th><td>{{ picked[side]?.name }}</td><td>{{ picked[side]?.home }}</td><td /></tr></tbody>
+            </table>
+            <p>{{ t.mandateRules }}</p>
+          </section>
+        </PrintOut>
+      </div>
+    </form>
+    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <ElectorField v-if="found.answer.value?.items.length" :roll-id="vote.roll!.roll_id" :label="t.revoke" :reason="t.reasons.mandate" @pick="revoke" />
+  </section>
+</template>
+
+<style scoped>
+.signed td {
+  width: 28%;
+  height: 20mm;
+}
+</style>

@@ -1,0 +1,42 @@
+<script setup lang="ts">
+import { defineAsyncComponent, ref } from 'vue'
+import { attempt } from '../../../api/action'
+import { api } from '../../../api/client'
+import { url } from '../../../api/routes'
+import type { VoteView } from '../../../api/types'
+import { may } from '../../../session/session'
+import { t } from './words'
+
+const AddElected = defineAsyncComponent(() => import('../assembly/AddElected.vue'))
+
+/** 当选名单: those whom an election has elected, after those of the rounds before it. */
+const props = defineProps<{ vote: VoteView }>()
+const members = ref<{ name: string; ballots: number; withdrawn: boolean }[]>([])
+const loading = attempt()
+
+const electedIn = ({ elected, candidates, totals }: VoteView) =>
+  (elected?.elected ?? []).map(code => {
+    const { name, withdrawn } = candidates.find(each => each.code === code)!
+    return { name, ballots: totals?.options[code] ?? 0, withdrawn: !!withdrawn }
+  })
+
+void loading.run(async () => {
+  const rounds = [props.vote]
+  while (rounds[0]!.run_off_of)
+    rounds.unshift(await api.get(url('/votes/{vote_id}', { vote_id: rounds[0]!.run_off_of })))
+  members.value = rounds.flatMap(electedIn)
+})
+</script>
+
+<template>
+  <p v-if="loading.fault" class="fault" role="alert">{{ loading.fault }}</p>
+  <section v-else-if="members.length" class="election" :aria-label="t.members">
+    <h3>{{ t.members }}</h3>
+    <ol class="people">
+      <li v-for="(each, place) in members" :key="place">
+        <div class="beside"><strong>{{ each.name }}</strong><span v-if="each.withdrawn" class="soft">{{ t.withdrawn }}</span><span class="last">{{ t.ballots(each.ballots) }}</span></div>
+      </li>
+    </ol>
+    <AddElected v-if="vote.office && may('committee')" :is-committee="vote.office === 'committee'" :vote-id="vote.vote_id" />
+  </section>
+</template>

@@ -1,0 +1,130 @@
+<script setup lang="ts">
+import { computed, onMounted, onUnmounted } from 'vue'
+import { useChoice } from '../../../router/choice'
+import { clock } from '../../../time/times'
+import { words } from '../../../words/words'
+import { t as ofHearings } from '../words'
+import { minutesAndSeconds } from './floor'
+import { followHearing } from './liveHearing'
+import { t } from './words'
+
+/** For a projector, read from ten metres: who speaks, how long is left, who is next. Nothing to touch. */
+const { chosen } = useChoice()
+const { reading, floor, left } = followHearing(() => chosen.value)
+const hearing = reading.answer
+const next = computed(() => floor.value.waiting[0])
+const then = computed(() => floor.value.waiting.slice(1, 4).map(({ seat }) => t.seat(seat)))
+const time = computed(() => (left.value > 0 ? minutesAndSeconds(left.value) : t.timeUp))
+
+/** A screen that goes dark in the middle of a speech helps nobody. */
+let lock: WakeLockSentinel | undefined
+const keepAwake = async () => {
+  if (!document.hidden) lock = await navigator.wakeLock?.request('screen').catch(() => undefined)
+}
+onMounted(() => {
+  void keepAwake()
+  document.addEventListener('visibilitychange', keepAwake)
+})
+onUnmounted(() => {
+  document.removeEventListener('visibilitychange', keepAwake)
+  void lock?.release()
+})
+</script>
+
+<template>
+  <main v-if="hearing" class="screen">
+    <header>
+      <h1>{{ hearing.title }}</h1>
+      <p v-if="reading.problem.value" class="stale" role="status">{{ t.noNetwork(clock(new Date(reading.at.value).toISOString())) }}</p>
+    </header>
+    <section v-if="floor.speaking" class="speaking" :class="{ over: left <= 0 }">
+      <p class="who"><strong>{{ t.seat(floor.speaking.seat) }}</strong> {{ t.sides[floor.speaking.side] }} <span v-if="floor.speaking.paused_at" class="paused">{{ t.paused }}</span></p>
+      <p class="time" role="timer">{{ time }}</p>
+    </section>
+    <section v-else class="speaking">
+      <p class="free">{{ hearing.state === 'open' ? t.free : ofHearings.hearingStates[hearing.state] }}</p>
+      <p class="who">{{ t.present(hearing.present, hearing.panel) }}</p>
+    </section>
+    <footer v-if="next">
+      <p><span>{{ t.nextUp }}</span> <strong>{{ t.seat(next.seat) }}</strong></p>
+      <p v-if="then.length" class="then"><span>{{ t.thenCome }}</span> {{ then.join(' · ') }}</p>
+    </footer>
+  </main>
+  <main v-else class="screen"><p class="who" role="status">{{ reading.problem.value ? words.unreachable : words.loading }}</p></main>
+</template>
+
+<style scoped>
+/* Measured by the window: at 10 m from a picture 2 m wide, nothing is lower than 5 cm. */
+.screen {
+  display: grid;
+  height: 100vh;
+  padding: 3vh 4vw;
+  overflow: hidden;
+  font-size: min(3.2vw, 6vh);
+  line-height: 1.2;
+  grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr);
+}
+header {
+  display: flex;
+  flex-wrap: wrap;
+  justify-content: space-between;
+  gap: 0 4vw;
+}
+h1 {
+  overflow: hidden;
+  color: var(--ink-soft);
+  font-size: 1em;
+  text-overflow: ellipsis;
+  white-space: nowrap;
+}
+.stale {
+  color: var(--lantern);
+  font-weight: 650;
+}
+.speaking {
+  display: grid;
+  align-content: center;
+  justify-items: center;
+  text-align: center;
+}
+.who {
+  font-size: min(6.5vw, 13vh);
+}
+.time,
+.free {
+  font-size: min(23vw, 44vh);
+  font-weight: 700;
+  font-variant-numeric: tabular-nums;
+  line-height: 1.05;
+}
+.free {
+  font-size: min(10vw, 20vh);
+}
+.over .time {
+  color: var(--seal);
+  font-size: min(17vw, 34vh);
+}
+.paused {
+  padding: 0 0.5em;
+  border-radius: 0.2em;
+  background: var(--lantern-pale);
+  color: var(--lantern);
+  font-weight: 700;
+}
+footer {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: baseline;
+  justify-content: space-between;
+  gap: 0 4vw;
+  padding-top: 2vh;
+  border-top: 0.2vh solid var(--line);
+  font-size: min(5.5vw, 11vh);
+}
+footer span {
+  color: var(--ink-soft);
+}
+.then {
+  font-size: min(3.4vw, 7vh);
+}
+</style>

@@ -1,0 +1,90 @@
+<script setup lang="ts">
+import { computed, onScopeDispose, shallowRef, watch } from 'vue'
+import { attempt } from '../../../api/action'
+import { read } from '../../../api/answers'
+import { url } from '../../../api/routes'
+import Listing from '../../../ui/Listing.vue'
+import { takesMandates } from '../election/mandates'
+import Mandates from '../election/Mandates.vue'
+import { t as ofElections } from '../election/words'
+import Counts from './Counts.vue'
+import Entry from './Entry.vue'
+import { envelopesOf, type Envelope } from './envelopes'
+import HandIn from './HandIn.vue'
+import { eraseUnsent } from './unsent'
+import { t } from './words'
+
+/** The paper ballots of one vote: envelopes are registered while it is open, slips are entered afterwards. */
+const props = defineProps<{ voteId: string }>()
+const found = read(() => url('/votes/{vote_id}', { vote_id: props.voteId }))
+const slips = read(() => url('/votes/{vote_id}/slips', { vote_id: props.voteId }))
+const vote = found.answer
+const isOpen = computed(() => ['open', 'extended'].includes(vote.value!.state))
+const isEntering = computed(() => ['closed', 'counting'].includes(vote.value?.state ?? ''))
+watch(
+  () => !!vote.value?.outcome && !isEntering.value && !found.problem.value,
+  isCounted => isCounted && eraseUnsent(vote.value!),
+)
+
+/** The named slips of an open vote, with the entitlements for which they were looked up. */
+const named = shallowRef<{ ids: string; envelopes: Envelope[] }>()
+const naming = attempt()
+watch([vote, slips.answer], () => {
+  const ids = slips.answer.value?.envelopes
+  if (!ids || !isEntering.value || vote.value!.mode !== 'open' || named.value?.ids === ids.join()) return
+  void naming.run(async () => {
+    named.value = { ids: ids.join(), envelopes: await envelopesOf(vote.value!.roll!.roll_id, ids) }
+  })
+})
+
+/** Colleagues enter slips too. */
+const POLL_MS = 5000
+const polling = setInterval(() => document.hidden || void Promise.all([found.refresh(), slips.refresh()]), POLL_MS)
+onScopeDispose(() => clearInterval(polling))
+</script>
+
+<template>
+  <Listing v-if="!vote || !slips.answer.value" :reading="vote ? slips : found" :empty="false" nothing="" />
+  <article v-else-if="takesMandates(vote)" class="paper">
+    <header>
+      <p class="soft">{{ ofElections.mandates }}</p>
+      <h2>{{ vote.title }}</h2>
+    </header>
+    <Mandates :vote="vote" />
+  </article>
+  <article v-else class="paper">
+    <header>
+      <p class="soft">{{ t.states[vote.state] }}</p>
+      <h2>{{ vote.title }}</h2>
+    </header>
+    <Counts :slips="slips.answer.value" @recorded="slips.refresh" />
+    <HandIn v-if="isOpen" :vote="vote" @registered="slips.refresh" />
+    <p v-else-if="!isEntering" class="soft">{{ t.counted }}</p>
+    <Entry v-else-if="vote.mode === 'secret' || named" :key="named?.ids ?? ''" :vote="vote" :slips="slips" :envelopes="named?.envelopes" />
+    <p v-if="naming.fault" class="fault" role="alert">{{ naming.fault }}</p>
+    <details v-if="isOpen && vote.subject !== 'question'">
+      <summary>{{ ofElections.mandates }}</summary>
+      <Mandates :vote="vote" />
+    </details>
+  </article>
+</template>
+
+<style scoped>
+.paper {
+  display: grid;
+  align-content: start;
+  gap: var(--gap-6);
+  max-width: 76rem;
+  margin: 0 auto;
+  padding: var(--gap-6) var(--gap-4);
+  grid-template-columns: minmax(0, 1fr);
+}
+@media (min-width: 60rem) {
+  .paper {
+    padding: var(--gap-6) var(--gap-8);
+  }
+}
+h2 {
+  font-size: var(--size-xl);
+}
+</style>

@@ -1,0 +1,40 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { readList } from '../../../api/answers'
+import { url } from '../../../api/routes'
+import { useChoice } from '../../../router/choice'
+import { account } from '../../../session/session'
+import { date } from '../../../time/times'
+import Listing from '../../../ui/Listing.vue'
+import Panes from '../../Panes.vue'
+import Rows, { type Row } from '../../Rows.vue'
+import { takesMandates } from '../election/mandates'
+import { t as ofElections } from '../election/words'
+import Paper from './Paper.vue'
+import { t } from './words'
+
+/** 纸质选票: the votes of a community whose envelopes are handed in, or whose slips are entered. */
+const { chosen, choose } = useChoice()
+const votes = readList(url('/votes', { community: account.value?.community }), 100)
+const rows = computed<Row[]>(() =>
+  (votes.answer.value?.items ?? [])
+    .filter(each => each.state in t.states || takesMandates(each))
+    .map(({ vote_id, title, closes_at, state }) => ({
+      key: vote_id,
+      name: title,
+      hint: closes_at ? t.until(date(closes_at)) : '',
+      state: t.states[state] ?? ofElections.mandates,
+      waits: ['closed', 'counting'].includes(state),
+    })),
+)
+</script>
+
+<template>
+  <Panes :title="t.title" :chosen="!!chosen" @back="choose('')">
+    <template #list>
+      <Listing :reading="votes" :empty="!rows.length" :nothing="t.nothing"><Rows v-if="rows.length" :rows="rows" :chosen="chosen" @choose="choose" /></Listing>
+    </template>
+    <Paper v-if="chosen" :key="chosen" :vote-id="chosen" />
+    <p v-else class="aside">{{ t.choose }}</p>
+  </Panes>
+</template>

@@ -1,0 +1,58 @@
+import type { SubjectView } from '../../../api/types'
+
+/** What is to be decided, and the places whose people it concerns. The community alone means everybody. */
+export interface Matter {
+  title: string
+  text: string
+  subject: string
+  places: string[]
+  topic_id?: string
+}
+
+export const PROCEDURES = [
+  'consultation',
+  'small_hearing',
+  'hearing',
+  'vote',
+  'assembly',
+  'election',
+  'topic',
+  'draft',
+] as const
+export type Procedure = (typeof PROCEDURES)[number]
+
+/** Chosen among the subjects, though it is none of a topic. */
+export const ELECTION = 'election'
+/** Listed subjects that the neighbours of one courtyard can settle by agreement. */
+const AMONG_NEIGHBOURS = ['animals', 'public_space', 'parking']
+
+interface Circumstances {
+  subject: Pick<SubjectView, 'code' | 'hearing' | 'of_owners'>
+  isEverybody: boolean
+  isHeard: boolean
+}
+
+export function proposal({ subject, isEverybody, isHeard }: Circumstances): Procedure {
+  if (subject.code === ELECTION) return 'election'
+  if (subject.hearing && !isHeard)
+    return !isEverybody && AMONG_NEIGHBOURS.includes(subject.code) ? 'small_hearing' : 'hearing'
+  if (subject.of_owners) return 'vote'
+  if (isEverybody) return 'assembly'
+  return subject.hearing || subject.code === 'pact' ? 'vote' : 'consultation'
+}
+
+/** Return why a procedure is not open to a matter, or nothing if it is. */
+export function obstacle(
+  procedure: Procedure,
+  { subject, isHeard }: Circumstances,
+): 'hearingFirst' | 'ownersOnly' | 'noHearing' | 'notElection' | undefined {
+  if (subject.code === ELECTION) return procedure === 'election' ? undefined : 'notElection'
+  if (procedure === 'hearing' && (!subject.hearing || isHeard)) return 'noHearing'
+  if (procedure === 'assembly' && subject.of_owners) return 'ownersOnly'
+  if (['vote', 'assembly'].includes(procedure) && subject.hearing && !isHeard) return 'hearingFirst'
+  return undefined
+}
+
+/** Return a question followed by its background, for a ballot or an agenda item, which have only one text. */
+export const withBackground = (question: string, background = ''): string =>
+  [...new Set([question.trim(), background.trim()])].filter(Boolean).join('\n')

@@ -1,0 +1,33 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import type { VoteView } from '../../../api/types'
+import NewVote from './NewVote.vue'
+import { repeatTitle } from './titles'
+import { t } from './words'
+
+/** Says what can follow a vote in which too few took part, and holds it again. */
+const props = defineProps<{ vote: VoteView }>()
+const emit = defineEmits<{ begun: [] }>()
+const { title, text, topic_subject, topic_id, place, places } = props.vote
+const matter = {
+  title: repeatTitle(title),
+  text,
+  subject: topic_subject ?? '',
+  places: places?.length ? places : [place],
+  ...(topic_id && { topic_id }),
+}
+const isOpen = ref(false)
+
+function begun(id: string) {
+  emit('begun')
+  location.hash = id
+}
+</script>
+
+<template>
+  <section v-if="!vote.followed_by || isOpen" class="stack">
+    <p>{{ t.decidedNothing }}</p>
+    <NewVote v-if="isOpen" :matter="matter" :repeats="vote" @done="begun" />
+    <div v-else><button type="button" class="button main" @click="isOpen = true">{{ t.again }}</button></div>
+  </section>
+</template>

@@ -1,0 +1,98 @@
+<script setup lang="ts">
+import { computed, shallowRef } from 'vue'
+import type { VoteView } from '../../../api/types'
+import Concerns from '../../../decisions/result/Concerns.vue'
+import Turnout from '../../../decisions/result/Turnout.vue'
+import Letterhead from '../../../district/Letterhead.vue'
+import Issuer from '../../../print/Issuer.vue'
+import PrintOut from '../../../print/PrintOut.vue'
+import { clock, date } from '../../../time/times'
+import { wholeRoll, type OnRoll } from '../onRoll'
+import { optionName } from '../papers/choices'
+import SheetFoot from './SheetFoot.vue'
+import { t } from './words'
+
+/** What a vote needs on paper: notice, roll and ballots. Named ballots are printed for each entry of the roll. */
+const props = defineProps<{ vote: VoteView }>()
+const IN_ONE_COLUMN = 10
+const roll = shallowRef<OnRoll[]>([])
+const readRoll = async () => void (roll.value = await wholeRoll(props.vote))
+const isNamed = computed(() => props.vote.mode === 'open')
+const ballots = computed(() => (isNamed.value ? roll.value : [null]))
+const when = (at: string): string => `${date(at)} ${clock(at)}`
+const period = computed(() => t.period(when(props.vote.opens_at!), when(props.vote.closes_at!)))
+</script>
+
+<template>
+  <div class="prints">
+    <PrintOut v-if="vote.opens_at" :label="t.printNotice">
+      <section>
+        <Letterhead />
+        <h1>{{ t.noticeOf(vote.title) }}</h1>
+        <p v-if="vote.text !== vote.title">{{ vote.text }}</p>
+        <Concerns :vote="vote" />
+        <p v-if="vote.candidates.length && vote.subject !== 'recall'">{{ t.seats(vote.seats) }}</p>
+        <p v-if="vote.candidates.length">{{ t.candidates(vote.candidates.filter(each => !each.withdrawn).map(each => each.name)) }}</p>
+        <p>{{ period }}</p>
+        <p>{{ t.onRoll(vote.roll!.count ?? 0) }} {{ isNamed ? t.isNamed : t.isSecret }}</p>
+        <Turnout :vote="vote" />
+        <SheetFoot :vote="vote">{{ t.howToVote }}</SheetFoot>
+      </section>
+    </PrintOut>
+    <PrintOut :label="t.printRoll" :prepare="readRoll">
+      <section>
+        <Letterhead />
+        <h1>{{ t.rollOf(vote.title) }}</h1>
+        <p>{{ t.asOf(date(vote.roll!.as_of)) }} {{ t.onRoll(roll.length) }}</p>
+        <p v-if="vote.roll_objections_until">{{ t.mayObject(when(vote.roll_objections_until)) }}</p>
+        <table class="names">
+          <thead><tr><th>{{ t.number }}</th><th>{{ t.flat }}</th><th>{{ t.electors }}</th></tr></thead>
+          <tbody><tr v-for="(each, at) in roll" :key="each.id"><td>{{ at + 1 }}</td><td>{{ each.name }}</td><td>{{ each.electors }}</td></tr></tbody>
+        </table>
+        <Issuer :community="vote.community" />
+      </section>
+    </PrintOut>
+    <PrintOut v-if="vote.opens_at" :label="t.printBallots" :prepare="isNamed ? readRoll : undefined">
+      <section v-for="each in ballots" :key="each?.id ?? ''">
+        <Letterhead />
+        <h1>{{ t.ballotOf(vote.title) }}</h1>
+        <p v-if="each"><strong>{{ each.name }}</strong></p>
+        <p v-if="vote.text !== vote.title">{{ vote.text }}</p>
+        <p>{{ t.tick(Math.max(1, vote.seats)) }}</p>
+        <ol class="boxes" :class="{ many: vote.options.length > IN_ONE_COLUMN }">
+          <li v-for="(option, at) in vote.options" :key="option">{{ t.box(at + 1, optionName(vote, option)) }}</li>
+        </ol>
+        <p v-if="each">{{ t.namedHow }}</p>
+        <p>{{ each ? t.signHere : t.doNotSign }}</p>
+        <p>{{ period }}</p>
+      </section>
+    </PrintOut>
+  </div>
+</template>
+
+<style scoped>
+.prints {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--gap-2);
+}
+.boxes li {
+  padding: 2mm 0;
+  break-inside: avoid;
+}
+.many {
+  font-size: 12pt;
+  line-height: 1.2;
+  columns: 3;
+}
+.many li {
+  padding: 1.2mm 0;
+}
+.names th:nth-child(2) {
+  width: 45%;
+}
+.names td {
+  padding-block: 1mm;
+  line-height: 1.3;
+}
+</style>

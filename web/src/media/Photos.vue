@@ -1,0 +1,130 @@
+<script setup lang="ts">
+import { computed, nextTick, ref } from 'vue'
+import { type Shot } from '../storage/store'
+import { words } from '../words/words'
+import { prepare } from './photo'
+
+/** The camera, and what has been taken with it. */
+const props = defineProps<{ label?: string; video?: boolean; compact?: boolean }>()
+const shots = defineModel<Shot[]>({ required: true })
+
+const MOST = 6
+const preparing = ref(false)
+const refusals = ref<string[]>([])
+const kinds = computed(() => (props.video ? 'image/*,video/*' : 'image/*'))
+
+async function add(event: Event) {
+  const input = event.target as HTMLInputElement
+  const files = [...(input.files ?? [])]
+  preparing.value = true
+  refusals.value = []
+  try {
+    // One after the other: two photos of 50 megapixels at once are too much for a cheap phone.
+    for (const [index, file] of files.entries()) {
+      if (shots.value.length >= MOST) return void refusals.value.push(words.tooManyFiles(MOST, files.length - index))
+      const shot = await prepare(file)
+      if (typeof shot === 'string') refusals.value.push(shot)
+      else shots.value = [...shots.value, shot]
+      // The model has the shot once the form has been drawn again.
+      await nextTick()
+    }
+  } finally {
+    preparing.value = false
+    input.value = ''
+  }
+}
+
+const remove = (key: string) => (shots.value = shots.value.filter(shot => shot.key !== key))
+</script>
+
+<template>
+  <div class="shots">
+    <label v-if="shots.length < MOST" class="camera" :class="{ wide: !shots.length, compact: compact && !shots.length }">
+      <svg viewBox="0 0 24 24" width="28" height="28" aria-hidden="true">
+        <path d="M4 8h3l2-3h6l2 3h3v11H4Z" /><circle cx="12" cy="13" r="3.5" />
+      </svg>
+      {{ preparing ? words.preparing : (label ?? words.takePhoto) }}
+      <input class="unseen" type="file" :accept="kinds" multiple :disabled="preparing" @change="add">
+    </label>
+    <div v-for="(shot, index) in shots" :key="shot.key" class="shot">
+      <img v-if="shot.preview" :src="shot.preview" :alt="words.photoOf(index + 1)">
+      <span v-else class="none">{{ words.photoOf(index + 1) }}</span>
+      <button type="button" :aria-label="words.removePhoto(index + 1)" @click="remove(shot.key)">×</button>
+    </div>
+    <p v-for="each in refusals" :key="each" class="fault" role="alert">{{ each }}</p>
+  </div>
+</template>
+
+<style scoped>
+.shots {
+  display: grid;
+  gap: var(--gap-2);
+  grid-template-columns: repeat(3, 1fr);
+}
+.fault {
+  grid-column: 1 / -1;
+  overflow-wrap: anywhere;
+}
+.camera {
+  display: grid;
+  gap: var(--gap-1);
+  align-content: center;
+  min-height: 6.5rem;
+  border-radius: var(--rounder);
+  background: var(--river-pale);
+  color: var(--river-deep);
+  font-weight: 600;
+  text-align: center;
+  cursor: pointer;
+  justify-items: center;
+}
+.camera.wide {
+  grid-column: 1 / -1;
+  min-height: 8.5rem;
+}
+.camera.compact {
+  display: flex;
+  align-items: center;
+  justify-content: center;
+  gap: var(--gap-2);
+  min-height: var(--touch);
+  border-radius: var(--round);
+}
+.camera:focus-within {
+  outline: 3px solid var(--river);
+  outline-offset: 2px;
+}
+.camera svg {
+  fill: none;
+  stroke: currentColor;
+  stroke-linejoin: round;
+  stroke-width: 1.75;
+}
+.shot {
+  position: relative;
+}
+.shot img,
+.none {
+  width: 100%;
+  height: 6.5rem;
+  border-radius: var(--rounder);
+  object-fit: cover;
+}
+.none {
+  display: grid;
+  background: var(--sunk);
+  place-items: center;
+}
+.shot button {
+  position: absolute;
+  top: 0;
+  right: 0;
+  width: 3rem;
+  height: 3rem;
+  border: 0;
+  background: radial-gradient(circle, rgb(20 33 30 / 75%) 45%, transparent 47%);
+  color: #fff;
+  font-size: 1.25rem;
+  line-height: 1;
+}
+</style>

@@ -1,0 +1,119 @@
+import { onScopeDispose, ref, watch, type Ref } from 'vue'
+import { uuid } from '../../lib/uuid'
+import { type Shot } from '../../storage/store'
+import { unready } from '../photo'
+import { t } from './words'
+
+const LONGEST_S = 60
+const SHORTEST_MS = 700
+/** A minute is 240 KB. */
+const BITS_PER_S = 32_000
+/** What the system takes: `gateway/media/inspection.py` and `sound.py` have the last word. */
+const TAKEN = /^(.{4}ftyp|ID3|\xff[\xe2\xe3\xf0-\xf3\xf8-\xfb]|RIFF.{4}WAVE|OggS|#!AMR|fLaC|.E\xdf\xa3)/s
+const [LARGEST_FILE, LONGEST_FILE_S] = [60 * 1024 * 1024, 301]
+const PATIENCE_MS = 3000
+
+/** A browser records only over TLS, or on the machine itself. */
+export const canRecord = (): boolean => !!navigator.mediaDevices?.getUserMedia && 'MediaRecorder' in window
+
+const shotOf = async (sound: Blob): Promise<Shot> => ({
+  key: uuid(),
+  // Some browsers call any WebM or 3GP a video, which would be sent only after its report.
+  type: sound.type.replace(/^video/, 'audio') || 'audio/mp4',
+  size: sound.size,
+  bytes: await sound.arrayBuffer(),
+  preview: '',
+})
+
+/** Make a sound file ready to be kept and sent. Of one that the system would refuse, return the reason instead. */
+export async function prepareSound(file: File): Promise<Shot | string> {
+  unready.value++
+  try {
+    const head = String.fromCharCode(...new Uint8Array(await file.slice(0, 16).arrayBuffer()))
+    if (!TAKEN.test(head)) return t.noSound(file.name)
+    if (file.size > LARGEST_FILE || (await secondsOf(file)) > LONGEST_FILE_S) return t.tooLong(file.name)
+    return await shotOf(file)
+  } finally {
+    unready.value--
+  }
+}
+
+/** Return how long a file plays; 0 if this device cannot tell. */
+async function secondsOf(file: File): Promise<number> {
+  const sound = new Audio(URL.createObjectURL(file))
+  await new Promise(resolve => {
+    sound.onloadedmetadata = sound.onerror = resolve
+    setTimeout(resolve, PATIENCE_MS)
+  })
+  URL.revokeObjectURL(sound.src)
+  return Number.isFinite(sound.duration) ? sound.duration : 0
+}
+
+export interface Microphone {
+  /** While it is `opening`, the browser may be asking for permission. */
+  state: Ref<'idle' | 'opening' | 'recording'>
+  leftS: Ref<number>
+  fault: Ref<string>
+  start: () => Promise<void>
+  stop: () => void
+}
+
+/** Record up to a minute at a time. The microphone is open only meanwhile, and the form is not sent meanwhile. */
+export function useMicrophone(onRecorded: (shot: Shot) => void): Microphone {
+  const state: Microphone['state'] = ref('idle')
+  const [leftS, fault] = [ref(LONGEST_S), ref('')]
+  let recorder: MediaRecorder | undefined
+  let isGone = false
+
+  async function start(): Promise<void> {
+    if (state.value !== 'idle') return
+    ;[state.value, fault.value, leftS.value] = ['opening', '', LONGEST_S]
+    let stream: MediaStream | undefined
+    try {
+      // A complaint about noise needs the noise.
+      stream = await navigator.mediaDevices.getUserMedia({ audio: { noiseSuppression: false } })
+      if (!isGone) await record(stream)
+    } catch {
+      fault.value = t.noMicrophone
+    } finally {
+      for (const track of stream?.getTracks() ?? []) track.stop()
+      state.value = 'idle'
+    }
+  }
+
+  async function record(stream: MediaStream): Promise<void> {
+    const running = (recorder = new MediaRecorder(stream, { audioBitsPerSecond: BITS_PER_S }))
+    const pieces: Blob[] = []
+    running.ondataavailable = ({ data }) => pieces.push(data)
+    running.start()
+    state.value = 'recording'
+    const began = performance.now()
+    const ticking = setInterval(() => {
+      leftS.value = Math.max(0, Math.ceil(LONGEST_S - (performance.now() - began) / 1000))
+    }, 200)
+    unready.value++
+    try {
+      await new Promise(resolve => (running.onstop = resolve))
+      const sound = new Blob(pieces, { type: pieces[0]?.type ?? '' })
+      if (!sound.size || performance.now() - began < SHORTEST_MS) fault.value = t.tooShort
+      else onRecorded(await shotOf(sound))
+    } finally {
+      clearInterval(ticking)
+      unready.value--
+    }
+  }
+
+  function stop(): void {
+    if (recorder?.state === 'recording') recorder.stop()
+  }
+
+  watch(leftS, left => left || stop())
+  // A call comes in, or the screen is locked: what has been said is kept.
+  document.addEventListener('visibilitychange', stop)
+  onScopeDispose(() => {
+    isGone = true
+    document.removeEventListener('visibilitychange', stop)
+    stop()
+  })
+  return { state, leftS, fault, start, stop }
+}

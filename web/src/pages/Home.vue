@@ -1,0 +1,21 @@
+<script setup lang="ts">
+import { defineAsyncComponent } from 'vue'
+import MyCommunity from '../phone/home/MyCommunity.vue'
+import { lazyPage } from '../router/router'
+import { account, may } from '../session/session'
+
+// Most who open the first page are residents.
+const Report = lazyPage(() => import('../phone/Report.vue'))
+const GridDangers = defineAsyncComponent(() => import('../phone/round/GridDangers.vue'))
+const Orders = lazyPage(() => import('../phone/Orders.vue'))
+const Cases = lazyPage(() => import('./Cases.vue'))
+const FindCalls = lazyPage(() => import('../desk/search/FindCalls.vue'))
+</script>
+
+<template>
+  <Orders v-if="may('department')" />
+  <Report v-else-if="may('grid_worker') || account?.by_window_code"><GridDangers v-if="may('grid_worker')" /></Report>
+  <MyCommunity v-else-if="may('resident')" />
+  <FindCalls v-else-if="account?.roles.join() === 'hotline'" />
+  <Cases v-else />
+</template>

@@ -1,0 +1,104 @@
+<script setup lang="ts">
+import { defineAsyncComponent, watch } from 'vue'
+import { read, readList } from '../api/answers'
+import { callerId } from '../api/call'
+import { api } from '../api/client'
+import { url } from '../api/routes'
+import type { MessageView } from '../api/types'
+import { unread } from '../notifications/unread'
+import PhoneFrame from '../phone/Frame.vue'
+import { go, hasDesk, wide } from '../router/router'
+import { may } from '../session/session'
+import { factsOf } from '../storage/store'
+import { since } from '../time/format'
+import Listing from '../ui/Listing.vue'
+import { inChinese, words } from '../words/words'
+
+const isAtDesk = hasDesk.value && wide.matches
+const Frame = isAtDesk ? defineAsyncComponent(() => import('../desk/frame/MessagesFrame.vue')) : PhoneFrame
+
+const messages = readList(url('/messages', { everything: true }))
+watch(messages.answer, page => page && (unread.value = page.unread))
+const announcements = may('resident') ? read(() => '/announcements').answer : null
+
+/** What was announced, in the dispatcher's own words. */
+function announced({ case_id, template }: MessageView): string | null | undefined {
+  const found = announcements?.value?.items.find(each => each.announcement_id === case_id)
+  return template.endsWith('over') ? found?.ending : found?.text
+}
+
+/** Reading a message leads to what it is about: a case, a department's order for it, a vote or another matter. */
+async function open(message: MessageView) {
+  const marked = message.read
+    ? null
+    : api.post(url('/messages/{message_id}/read', message), { body: {} }).catch(() => {})
+  if (message.path) return go(message.path)
+  if (message.template === 'vote.result_published') {
+    // Whoever has voted here looks for their ballot first.
+    const receipts = await factsOf(`ballot ${callerId()} ${message.vote_id}`)
+    return go(`/${receipts.length ? 'votes' : 'recount'}/${message.vote_id}`)
+  }
+  if (message.vote_id && may('resident')) return go(`/votes/${message.vote_id}`)
+  if (message.template === 'week.figures') return go('/cockpit/review')
+  if (message.template.startsWith('watch.')) return go('/watches')
+  if (!message.number) return void marked?.then(messages.refresh)
+  const isOwnWork = message.template.startsWith('order.') && (may('clerk') || may('committee'))
+  if (!may('department') && !isOwnWork) return go(`/cases/${message.case_id}`)
+  const orders = await api.get(url('/department/orders', { limit: 1, case_id: message.case_id })).catch(() => null)
+  go(orders?.items[0] ? `/orders/${orders.items[0].order_id}` : '/')
+}
+</script>
+
+<template>
+  <Frame>
+    <h1 v-if="!isAtDesk">{{ words.messages }}</h1>
+    <Listing :reading="messages" :empty="!messages.answer.value?.items.length" :nothing="words.noMessages">
+      <ul>
+        <li v-for="message in messages.answer.value?.items" :key="message.message_id" :data-unread="!message.read || undefined" :data-danger="message.danger || undefined">
+          <button type="button" @click="open(message)">
+            <span v-if="!message.read" class="unseen">{{ words.unread }}</span>
+            <strong v-if="message.danger">{{ words.dangerAlert }}</strong>
+            <span class="text">{{ inChinese() ? message.text_zh : message.text_en }}</span>
+            <span v-if="announced(message)">{{ announced(message) }}</span>
+            <time class="soft">{{ since(Date.parse(message.at)) }}</time>
+          </button>
+        </li>
+      </ul>
+    </Listing>
+  </Frame>
+</template>
+
+<style scoped>
+ul {
+  display: grid;
+  gap: var(--gap-2);
+  margin-top: var(--gap-4);
+}
+button {
+  display: grid;
+  gap: var(--gap-1);
+  width: 100%;
+  min-height: var(--touch);
+  padding: var(--gap-3) var(--gap-4);
+  border: 0;
+  border-left: 3px solid transparent;
+  border-radius: var(--round);
+  background: var(--paper);
+  text-align: left;
+  cursor: pointer;
+}
+[data-unread] button {
+  border-left-color: var(--lantern);
+}
+[data-unread] .text {
+  font-weight: 600;
+}
+[data-danger] button {
+  border-left-color: var(--seal);
+  background: var(--seal-pale);
+}
+strong {
+  color: var(--seal);
+  font-size: var(--size-s);
+}
+</style>

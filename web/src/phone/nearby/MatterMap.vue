@@ -1,0 +1,42 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { read } from '../../api/answers'
+import { url } from '../../api/routes'
+import type { PublicMatter, PublicMatters } from '../../api/types'
+import { t } from '../../case/public/words'
+import { PlaceMap } from '../../map/placeMap'
+import type { Mark } from '../../map/source'
+import { words } from '../../words/words'
+import { spotName, spotOf } from './matters'
+
+/** Public matters on a map, counted at their buildings; at the middle of their grid if the building has no position. */
+const props = defineProps<{
+  matters: PublicMatter[]
+  names: PublicMatters['names']
+  grid?: string | null | undefined
+}>()
+const emit = defineEmits<{ chosen: [spot: string] }>()
+
+const readings = (['building', 'grid'] as const).map(tier => read(() => url('/reference/places', { tier })))
+const places = computed(() =>
+  readings.every(({ answer }) => answer.value) ? readings.flatMap(({ answer }) => answer.value!.items) : null,
+)
+const marks = computed(() => {
+  const located = new Map(places.value?.filter(each => each.longitude_deg != null).map(each => [each.code, each]))
+  const found = new Map<string, Mark>()
+  for (const matter of props.matters) {
+    const place = located.get(spotOf(matter)) ?? located.get(matter.grid)
+    if (!place) continue
+    const count = (found.get(place.code)?.count ?? 0) + 1
+    const name = spotName(place.code === matter.grid ? { ...matter, building: null } : matter, props.names)
+    const point = { longitude_deg: place.longitude_deg!, latitude_deg: place.latitude_deg! }
+    found.set(place.code, { code: place.code, point, count, label: t.mark(name, count) })
+  }
+  return [...found.values()]
+})
+</script>
+
+<template>
+  <PlaceMap v-if="places" :known="places" :marks="marks" :grid="grid" @chosen="emit('chosen', $event)" />
+  <p v-else class="soft" role="status">{{ readings.some(({ problem }) => problem.value) ? words.noMapNow : words.loading }}</p>
+</template>

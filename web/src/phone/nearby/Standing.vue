@@ -1,0 +1,23 @@
+<script setup lang="ts">
+import type { PublicMatter } from '../../api/types'
+import { t } from '../../case/public/words'
+import { progressOf } from './matters'
+
+/** How far a public matter has come. */
+defineProps<{ matter: PublicMatter }>()
+</script>
+
+<template>
+  <p :class="progressOf(matter)">{{ t.states[matter.state] }}<template v-if="matter.overdue"> · {{ t.progresses.overdue }}</template></p>
+</template>
+
+<style scoped>
+.overdue {
+  color: var(--seal);
+  font-weight: 600;
+}
+.done {
+  color: var(--river-deep);
+  font-weight: 600;
+}
+</style>

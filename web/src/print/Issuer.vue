@@ -1,0 +1,20 @@
+<script setup lang="ts">
+import { nameOfCode } from '../district/names'
+import { now } from '../time/clock'
+import { fullDate } from '../time/times'
+import { t } from './words'
+
+/** Who posts a sheet, and on which day. */
+defineProps<{ community: string }>()
+</script>
+
+<template>
+  <p>{{ t.by(nameOfCode(community)) }}<br>{{ fullDate(now()) }}</p>
+</template>
+
+<style scoped>
+p {
+  text-align: right;
+  break-before: avoid;
+}
+</style>

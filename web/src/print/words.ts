@@ -1,0 +1,11 @@
+import { bilingual } from '../words/words'
+
+const zh = {
+  by: (community: string): string => `${community}居民委员会`,
+}
+const en: typeof zh = {
+  by: community => `Residents’ committee of ${community}`,
+}
+
+/** The texts that print-outs share. */
+export const t = bilingual(zh, en)

@@ -1,0 +1,31 @@
+import { allEntries, erase, factsOf } from '../storage/store'
+
+/** Delete what an account has read and sent: the system has all of it. Unsent work and ballot receipts stay. */
+export async function eraseCopies(account: string): Promise<void> {
+  const own = (await allEntries()).filter(({ owner }) => owner === account)
+  const awaited = new Set(own.filter(({ state }) => state !== 'arrived').map(({ after }) => after))
+  await erase(
+    own.filter(({ key, state }) => state === 'arrived' && !awaited.has(key)),
+    await factsOf(`answer ${account} `),
+  )
+}
+
+/** The lookup codes that this device remembers, by account, with the time of their first use here. */
+export const lookupCodes = (): Record<string, { code: string; since: number }> =>
+  JSON.parse(localStorage.lookupCodes ?? '{}')
+
+/** Delete the lookup codes, and the copies of what was read and sent under them. */
+export async function eraseLookupCodes(): Promise<void> {
+  await Promise.all(Object.keys(lookupCodes()).map(eraseCopies))
+  localStorage.removeItem('lookupCodes')
+}
+
+/** Delete everything of an account; return how many unsent entries were among it. */
+export async function eraseAll(account: string): Promise<number> {
+  const own = (await allEntries()).filter(({ owner }) => owner === account)
+  // The second word of a name is its account, on the disk and in the tab.
+  const isOwn = (name: string) => name.split(' ')[1] === account
+  for (const name of Object.keys(sessionStorage).filter(isOwn)) sessionStorage.removeItem(name)
+  await erase(own, (await factsOf('')).filter(isOwn))
+  return own.filter(({ state }) => state !== 'arrived').length
+}

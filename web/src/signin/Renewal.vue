@@ -1,0 +1,26 @@
+<script setup lang="ts">
+import { onMounted, ref } from 'vue'
+import { renewing } from '../session/session'
+import SignIn from './SignIn.vue'
+
+/** Signing in again. It is a dialog, since the page behind it may have one open, which would keep the focus. */
+const dialog = ref<HTMLDialogElement>()
+onMounted(() => dialog.value?.showModal())
+</script>
+
+<template>
+  <dialog ref="dialog" @close="renewing = false"><SignIn /></dialog>
+</template>
+
+<style scoped>
+dialog {
+  width: 100vw;
+  max-width: none;
+  height: 100vh;
+  max-height: none;
+  padding: 0;
+  border: 0;
+  background: var(--ground);
+  color: inherit;
+}
+</style>

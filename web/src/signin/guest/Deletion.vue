@@ -1,0 +1,33 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { attempt } from '../../api/action'
+import { api } from '../../api/client'
+import { DeleteGuestLimits } from '../../api/lengths'
+import { signOut } from '../../session/session'
+import { t } from './words'
+
+/** A guest deletes their own data. */
+const name = ref('')
+const sending = attempt()
+
+const remove = () =>
+  sending.run(async () => {
+    await api.post('/me/deletion', { body: { name: name.value } })
+    await signOut()
+  })
+</script>
+
+<template>
+  <details class="fold">
+    <summary>{{ t.deletion }}</summary>
+    <div class="stack">
+      <p>{{ t.deletionHow }}</p>
+      <div class="field">
+        <label for="deleted-name">{{ t.deletedName }}</label>
+        <input id="deleted-name" v-model="name" class="input" v-bind="DeleteGuestLimits.name" autocomplete="off">
+      </div>
+      <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+      <button type="button" class="button" :disabled="sending.busy" @click="remove">{{ t.deleteForGood }}</button>
+    </div>
+  </details>
+</template>

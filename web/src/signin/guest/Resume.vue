@@ -1,0 +1,31 @@
+<script setup lang="ts">
+import { ref } from 'vue'
+import { attempt } from '../../api/action'
+import { callerId, Problem } from '../../api/call'
+import { lookupCodes } from '../../session/erasure'
+import { beginAnew, enterByLookupCode } from './session'
+import { t } from './words'
+
+/** Lets a guest without a phone number go on when their session has ended, even if a restore has lost their reports. */
+const code = lookupCodes()[callerId()]?.code
+const isLost = ref(!code)
+const sending = attempt()
+
+const resume = () =>
+  sending.run(
+    () => (isLost.value ? beginAnew() : enterByLookupCode(code!)),
+    error => {
+      if (!(error instanceof Problem && error.code === 'wrong_lookup_code')) return
+      isLost.value = true
+      sending.fault = t.recordsLost
+    },
+  )
+if (code) void resume()
+</script>
+
+<template>
+  <div class="stack">
+    <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+    <button type="button" class="button main" :disabled="sending.busy" @click="resume">{{ isLost ? t.beginAnew : t.resume }}</button>
+  </div>
+</template>

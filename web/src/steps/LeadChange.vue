@@ -1,0 +1,40 @@
+<script setup lang="ts">
+import { computed } from 'vue'
+import { read } from '../api/answers'
+import { url } from '../api/routes'
+import { nameOfCode, readNames } from '../district/names'
+import { categories } from '../session/session'
+import type { Answers } from './form'
+import { t } from './words'
+
+/** Who leads a case once its category is corrected with these `answers`, and a way to keep the present `lead`. */
+const props = defineProps<{ of: string; lead: string; answers: Answers }>()
+const emit = defineEmits<{ keep: [lead: string] }>()
+
+void readNames()
+const orders = read(() => url('/cases/{case_id}/orders', { case_id: props.of })).answer
+const isDesignated = computed(() => orders.value?.items.some(each => each.designated && each.department === props.lead))
+const next = computed(
+  () =>
+    (props.answers.lead as string) || categories.value.find(({ code }) => code === props.answers.category)?.department,
+)
+</script>
+
+<template>
+  <p v-if="next === lead" class="soft" role="status">{{ t.leadStays(nameOfCode(lead)) }}</p>
+  <div v-else-if="next" class="lead-change">
+    <p role="status"><strong>{{ isDesignated ? t.leadIsDesignated(nameOfCode(lead)) : '' }} {{ t.leadChanges(nameOfCode(lead), nameOfCode(next)) }}</strong></p>
+    <button type="button" class="button" @click="emit('keep', lead)">{{ t.keepLead }}</button>
+  </div>
+</template>
+
+<style scoped>
+.lead-change {
+  display: grid;
+  justify-items: start;
+  gap: var(--gap-2);
+  padding: var(--gap-3);
+  border-left: 6px solid var(--lantern);
+  background: var(--lantern-pale);
+}
+</style>

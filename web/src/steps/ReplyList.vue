@@ -1,0 +1,86 @@
+<script setup lang="ts">
+import { computed, ref } from 'vue'
+import { attempt } from '../api/action'
+import { read } from '../api/answers'
+import { api } from '../api/client'
+import { url } from '../api/routes'
+import { uuid } from '../lib/uuid'
+import { may } from '../session/session'
+import { t } from './words'
+
+/** The ready-made texts of somebody and of the district, and a way to keep the one that is being written. */
+const props = defineProps<{ text: string }>()
+const emit = defineEmits<{ chosen: [reply: string] }>()
+
+const shared = ref(may('operator'))
+const sending = attempt({ concurrent: true })
+const replies = read(() => '/replies')
+const items = computed(() => replies.answer.value?.items ?? [])
+const isNew = computed(() => !!props.text.trim() && !items.value.some(each => each.text === props.text.trim()))
+
+async function change(request: Promise<unknown>) {
+  await sending.run(() => request)
+  await replies.refresh()
+}
+const keep = () =>
+  change(api.post('/replies', { key: uuid(), body: { text: props.text.trim(), shared: shared.value } }))
+const drop = (id: string) =>
+  change(api.post(url('/replies/{reply_id}/removal', { reply_id: id }), { key: uuid(), body: {} }))
+</script>
+
+<template>
+  <ul>
+    <li v-for="each in items" :key="each.reply_id">
+      <button type="button" class="reply" @click="emit('chosen', each.text)">{{ each.text }}<small v-if="each.shared" class="soft">{{ t.ofDistrict }}</small></button>
+      <button v-if="each.editable" type="button" class="button plain" :aria-label="t.remove(each.text)" @click="drop(each.reply_id)">×</button>
+    </li>
+  </ul>
+  <p v-if="!items.length" class="soft" data-empty>{{ t.noReplies }}</p>
+  <!-- No form: it may stand in one. -->
+  <div v-if="isNew" class="keep">
+    <p class="new">{{ text }}</p>
+    <label v-if="may('operator')" class="tick"><input v-model="shared" type="checkbox">{{ t.forDistrict }}</label>
+    <button type="button" class="button" @click="keep">{{ t.keepReply }}</button>
+  </div>
+  <p v-if="sending.fault" class="fault" role="alert">{{ sending.fault }}</p>
+</template>
+
+<style scoped>
+li {
+  display: flex;
+  align-items: center;
+  border-top: 1px solid var(--line);
+}
+.plain {
+  flex: none;
+  padding: 0;
+  width: var(--touch);
+}
+.reply {
+  flex: 1;
+  min-height: var(--touch);
+  padding: var(--gap-2);
+  border: 0;
+  border-radius: var(--round);
+  background: none;
+  text-align: left;
+  white-space: pre-wrap;
+  cursor: pointer;
+}
+.reply:hover {
+  background: var(--river-pale);
+}
+small {
+  margin-left: var(--gap-3);
+}
+.keep {
+  display: grid;
+  gap: var(--gap-2);
+  padding-top: var(--gap-4);
+  border-top: 1px solid var(--line);
+}
+.new {
+  color: var(--ink-soft);
+  white-space: pre-wrap;
+}
+</style>

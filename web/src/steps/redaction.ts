@@ -1,0 +1,48 @@
+import type { CaseView } from '../api/types'
+import type { View } from './form'
+
+/** Return a case for the form of a step, with what that step is to correct. */
+export function forStep(view: CaseView, step: string): View {
+  const { redaction, restriction } = view
+  if (step === 'name_accused')
+    return {
+      ...view,
+      given: {
+        accused_role: restriction?.accused_role ?? '',
+        accused_department: restriction?.accused_department ?? '',
+      },
+    }
+  return redaction && step === 'redact'
+    ? { ...view, given: { text: redaction.text, with_place: !!redaction.place, with_files: !!redaction.files?.length } }
+    : view
+}
+
+const CLAUSE_END = /[，。；：！？,.;:!?\n]/
+const ABOUT_REPORTER =
+  /[我俺](?![区市局办处方们]|中心|单位)|本人|(?:举报|上报|反映|来电)人|(?:\d|租户|住户|业主|邻居).{0,24}(?:反映|举报|投诉)|先生|女士|\b(?:I|[Mm]y|me)\b/
+
+/** Two characters tell a name: what follows them may be its third, or the next word. */
+const OWN_NAME =
+  /(?:我叫|我姓|姓名|联系人|(?:举报|投诉|反映|来电)人|(?:我是|本人)(?:[^，。,]{0,14}(?:的|住户|居民|业主))?)[：: ]?([\u4e00-\u9fff]{2})/g
+const NO_NAME = /^(?:住户|居民|业主|小区|社区|这|一|在|是)/
+const FLAT = /\d{3,4}(?![\d元块年米])/g
+
+type Report = { [Name in 'text' | 'address' | 'answer' | 'additions' | 'household']?: CaseView[Name] | undefined }
+
+/** Return the names and flat numbers that a report gives as its reporter's own. */
+function identifiersOf({ text, address, answer, additions = [], household }: Report): string[] {
+  const said = [text, answer, ...additions.map(each => each.text)].join('\n')
+  const names = [...said.matchAll(OWN_NAME)].map(([, name]) => name!).filter(name => !NO_NAME.test(name))
+  const homes = [address, household, ...said.split(CLAUSE_END).filter(each => /我住|我家|我是|本人|家住/.test(each))]
+  return [...names, ...(homes.join(' ').match(FLAT) ?? [])]
+}
+
+/** Return the clauses of a text for departments that seem to speak of a report's author, or have her name or flat. */
+export function telltales(text: string, report: Report = {}): string[] {
+  const identifiers = identifiersOf(report)
+  const clauses = text.split(CLAUSE_END).map(each => each.trim())
+  return clauses.filter(each => ABOUT_REPORTER.test(each) || identifiers.some(known => each.includes(known)))
+}
+
+/** The category of complaints about staff, which makes a report confidential. */
+export const WRONGDOING = '0702'
